@@ -50,6 +50,9 @@ export class RunningDrill {
   #savableZxid: string | null = null;
   readonly #pause = new Pause();
   readonly #end = new Once();
+  readonly #ready = new Once();
+  /** Resolves when the ensemble can take the operator's commands, or when the run has ended. */
+  readonly ready = Promise.race([this.#ready.happened, this.#end.happened]);
 
   constructor(options: RunningDrillOptions) {
     this.#options = options;
@@ -175,6 +178,7 @@ export class RunningDrill {
     const isReady = () => instance.supervisor.view().health.level === 'healthy';
     if (drill.ensemble.settings.elections !== 'manual')
       while (waits() && !isReady()) await this.#pause.last(lookEveryMs);
+    this.#ready.happen();
     while (this.#ending === null) {
       const begun = await asking(this.#ownSources(instance))('workload.start', drill.workload);
       if (begun.ok) return;

@@ -32,10 +32,13 @@ export async function attend(
   const ended = report.finally(() => terminal.release());
   // A defect is thrown where the report is awaited.
   ended.catch(() => undefined);
-  // The commands typed here mean this ensemble.
-  const dataBefore = process.env['MUSTER_DATA'];
-  process.env['MUSTER_DATA'] = instance.supervisor.dataFolder;
+  // The commands typed here mean this ensemble, and need no installation-specific prefix.
+  const overrides = { MUSTER_DATA: instance.supervisor.dataFolder, MUSTER_COMMAND: 'muster' };
+  const before = Object.keys(overrides).map((name) => [name, process.env[name]] as const);
+  Object.assign(process.env, overrides);
   try {
+    // Commands that arrive over a pipe would otherwise run before the first election.
+    await Promise.race([run.ready, ended]);
     for (let line = await terminal.ask(); line !== null; line = await terminal.ask())
       await obey(line, { terminal, runLine });
     // Ctrl-D at a terminal means to leave; a pipe that has ended has said all it wanted.
@@ -43,8 +46,10 @@ export async function attend(
     return await ended;
   } finally {
     clearInterval(timer);
-    if (dataBefore === undefined) delete process.env['MUSTER_DATA'];
-    else process.env['MUSTER_DATA'] = dataBefore;
+    for (const [name, value] of before) {
+      if (value === undefined) delete process.env[name];
+      else process.env[name] = value;
+    }
     await narrator.stop();
   }
 }
