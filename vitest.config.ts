@@ -3,6 +3,9 @@
 import { defineConfig } from 'vitest/config';
 import { findElectron, ownSurroundings } from './build/electron-binary.js';
 
+// Tests expect messages as a global installation prints them.
+process.env['MUSTER_COMMAND'] = 'muster';
+
 const built = ['build/build-once.ts'];
 // A tree copied into .cache (the seeded bugs) holds the same tests once more.
 const never = ['**/node_modules/**', 'build/canary/**', '**/.cache/**'];

@@ -4,15 +4,24 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { make, repositoryRoot } from './make.js';
 
+/** How messages spell `muster` in a checkout. */
+export const checkoutCommand = 'npm run -s muster --';
+
 /**
  * Runs a program in this process, so that its signals and its exit code are the operator's own.
  * @param {string} name @param {readonly string[]} args
  */
 export async function run(name, args) {
-  await make({ only: name === 'muster' && args[0] === 'up' ? ['node', 'renderer'] : ['node'] });
+  await make({
+    only:
+      name === 'muster' && ['up', 'connect', 'drill'].includes(args[0] ?? '')
+        ? ['node', 'renderer']
+        : ['node'],
+  });
   const program = join(repositoryRoot, 'dist/node', `${name}.js`);
   if (!existsSync(program))
     throw new Error(`there is no program ${name}: cluster/bin/${name}.ts does not exist`);
+  process.env['MUSTER_COMMAND'] ??= checkoutCommand;
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);
 }

@@ -16,20 +16,28 @@ const spoken = [
   /^cluster\/fault\/(targets|disk-faults)\.ts$/,
   /^cluster\/replica\/(fatal\.ts$|fence\.ts$|snapshots\/)/,
   /^cluster\/zk\/(foreign|snapshot-file|restore)\//,
-  /^renderer\/bridge\/(acl-subtree|channel|draft-writer|pending-commands)\.ts$/,
+  /^renderer\/bridge\/(acl-subtree|channel|console|draft-writer|pending-commands)\.ts$/,
 ];
 
 /** Files among these whose sentences no screen shows. */
 const unspoken = [
   // Said before there is a console, or to who cannot open it.
-  /^cluster\/console\/(instance|console-client|static-files|server|connection|state-folder)\.ts$/,
+  /^cluster\/console\/(instance|invocation|console-client|static-files|server|connection|state-folder)\.ts$/,
   /^cluster\/supervisor\/(data-folder|plan|process-identity|certificates\/.*)\.ts$/,
   // The console has its own.
   /^cluster\/client\/failure\.ts$/,
 ];
 
 /** Texts with a space that are no sentences: keys, headers and names of settings. */
-const unsaid = ['{} of {}', 'digest {}', '{}/files {}', 'autopilot {}', 'Latency min/avg/max', 'Node count'];
+const unsaid = [
+  '{}; charset=utf-8',
+  '{} of {}',
+  'digest {}',
+  '{}/files {}',
+  'autopilot {}',
+  'Latency min/avg/max',
+  'Node count',
+];
 
 /** Said to developers and in logs. */
 const aside = /^(assert|AssertionFailure|process\.stderr\.write|.*\.describe|.*trace\.emit)$/;

@@ -1,6 +1,6 @@
 // The console in Chromium against a scripted server: what it looks like, whether everyone can use it, and its keys.
 import { mkdirSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
+import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
@@ -8,10 +8,10 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { WebSocketServer } from 'ws';
 import { repositoryRoot } from '../build/make.js';
 import { closeCodes, socketPath } from '../cluster/api/messages.ts';
-import { createStaticFiles } from '../cluster/console/static-files.ts';
 import { ScriptedServer, scriptedToken } from './bridge/testing/scripted-server.ts';
 import { sampleEntry, sampleMember, samplePage, sampleReport } from './store/testing/samples.ts';
 import { hasChromium, launchChromium, obstacles, skipTour } from './testing/chromium.ts';
+import { createSiteServer } from './testing/scripted-site.ts';
 
 const screenshots = join(repositoryRoot, 'screenshots');
 
@@ -41,9 +41,7 @@ let complaints: string[];
 
 async function listen(): Promise<void> {
   let port = 0;
-  http = createServer(
-    createStaticFiles({ assetsFolder: join(repositoryRoot, 'dist/renderer'), port: () => port }),
-  );
+  http = createSiteServer(() => port);
   sockets = new WebSocketServer({ server: http, path: socketPath });
   sockets.on('connection', (socket) => {
     if (stopped) return socket.close(closeCodes.closing);

@@ -79,10 +79,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     const drill = page.url();
     await page.close();
     page = await live.page('#/drills');
-    await page.evaluate(() => {
-      const chosen = JSON.parse(localStorage.getItem('muster.preferences') ?? '{}');
-      localStorage.setItem('muster.preferences', JSON.stringify({ ...chosen, theme: 'dark' }));
-    });
+    live.setPreferences({ tourSeen: true, theme: 'dark' });
     await page.getByRole('button', { name: 'Continue', exact: true }).click();
     await dock().waitFor();
     expect(new URL(page.url()).origin).toBe(new URL(drill).origin);

@@ -5,13 +5,15 @@ import { z } from 'zod';
 import { socketPath } from '../cluster/api/messages.ts';
 import { openConsole } from './bridge/console.ts';
 import { receiveHandover } from './bridge/handover.ts';
-import { storedPreferences, systemTheme, takeToken } from './bridge/page.ts';
+import { systemTheme, takeToken } from './bridge/page.ts';
+import { preferenceClient } from './bridge/preference-client.ts';
 import { browserSurroundings } from './bridge/surroundings.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';
 import { preferredLanguage } from './i18n/language.ts';
-import { initialPreferences, parsePreferences } from './store/preferences.ts';
+import { initialPreferences } from './store/preferences.ts';
 import { initialState } from './store/state.ts';
 import { createStore } from './store/store.ts';
+import { defaultHost, HostContext } from './views/host-context.tsx';
 import './theme/theme.css';
 import { App } from './views/app.tsx';
 
@@ -21,19 +23,24 @@ z.config({ jitless: true });
 receiveHandover();
 const token = takeToken();
 const defaults = initialPreferences(preferredLanguage(navigator.languages), systemTheme());
-const chosen = { ...defaults.chosen, ...parsePreferences(storedPreferences()) };
-const store = createStore(initialState({ ...defaults, chosen }, Date.now()));
+const store = createStore(initialState(defaults, Date.now()));
+const client = preferenceClient(token);
+// A failed read is retried, and reported, once the console is connected.
+const setup = await client.read().then((read) => (read.ok ? read.value : null));
 const { operations } = openConsole({
   store,
   token,
   surroundings: browserSurroundings(`ws://${location.host}${socketPath}`),
+  preferences: { client, initial: setup },
 });
 
-await loadCatalogue(chosen.language);
+await loadCatalogue(store.getState().preferences.chosen.language);
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 createRoot(root).render(
   <StrictMode>
-    <App store={store} operations={operations} />
+    <HostContext value={setup?.host ?? defaultHost}>
+      <App store={store} operations={operations} />
+    </HostContext>
   </StrictMode>,
 );

@@ -1,41 +1,4 @@
 /** The `muster` command line: starts an ensemble, or acts on the one that is running. */
+import { runCli } from './commands/run-cli.ts';
 
-import { CommanderError } from 'commander';
-import { checkExitCodes } from './commands/check.ts';
-import { type CliFailure, endWith, exitCodes, formatOf, usageFailure } from './commands/outcome.ts';
-import { createProgram } from './commands/program.ts';
-
-async function main(args: readonly string[]): Promise<void> {
-  // A reader that has seen enough, such as `head`, closes the pipe; a terminal can be closed, too. Not an error.
-  for (const stream of [process.stdout, process.stderr]) {
-    stream.on('error', (failure: NodeJS.ErrnoException) => {
-      if (failure.code !== 'EPIPE' && failure.code !== 'EIO') throw failure;
-    });
-  }
-  await run(args);
-}
-
-/** One command line, to its end: what it could not do is printed, and in the exit code. */
-async function run(args: readonly string[]): Promise<void> {
-  try {
-    await createProgram(run).parseAsync(args, { from: 'user' });
-  } catch (failure) {
-    if (!(failure instanceof CommanderError)) throw failure;
-    // Help comes as an error with exit code 0; asked for by a wrong command line, with another.
-    if (failure.exitCode === 0) return;
-    if (failure.code === 'commander.help') process.exitCode = exitCodes.usage;
-    else endWith(usageOf(failure, args), formatOf({ json: args.includes('--json') }));
-  }
-}
-
-function usageOf({ message }: CommanderError, args: readonly string[]): CliFailure {
-  const what = message.replace(/^error: /, '').replace(/([^.])$/, '$1.');
-  const failure = usageFailure(
-    `${what[0]?.toUpperCase() ?? ''}${what.slice(1)}`,
-    'Add --help for the usage and an example.',
-  );
-  // The others of its exit codes are verdicts.
-  return args[0] === 'check' ? { ...failure, exit: checkExitCodes.badInput } : failure;
-}
-
-await main(process.argv.slice(2));
+await runCli(process.argv.slice(2));

@@ -29,6 +29,7 @@ export interface InstanceOptions extends SupervisorOptions {
   readonly consolePort: number;
   /** The built renderer. */
   readonly assetsFolder: string;
+  readonly preferencesFile: string;
   /** Where running instances are listed (state-folder.ts). */
   readonly instancesFolder: string;
   /** Told of defects: of Muster itself, not of what was asked. */
@@ -130,6 +131,7 @@ async function openConsole(
       token,
       port,
       assetsFolder,
+      preferencesFile: options.preferencesFile,
       dataFolder,
       onDefect,
     });

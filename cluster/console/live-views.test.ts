@@ -21,6 +21,7 @@ beforeEach(async () => {
     backend: standInBackend({ supervisor, znodes }),
     token,
     port: 0,
+    preferencesFile: `${tmpdir()}/muster-no-such-folder/preferences.json`,
     assetsFolder: `${tmpdir()}/muster-no-such-folder`,
     dataFolder: '/data',
     onDefect: () => undefined,

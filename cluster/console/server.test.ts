@@ -34,6 +34,7 @@ beforeEach(async () => {
     backend: standInBackend({ supervisor, znodes }),
     token,
     port: 0,
+    preferencesFile: join(folder, 'preferences.json'),
     assetsFolder: join(folder, 'site'),
     dataFolder: '/data',
     onDefect: (defect) => defects.push(defect),

@@ -13,6 +13,7 @@ import type { Backend } from './backend.ts';
 import { serveConnection } from './connection.ts';
 import { endSocket } from './end-socket.ts';
 import { hostAllowed, originAllowed } from './guard.ts';
+import { servePreferences } from './preferences/endpoint.ts';
 import { createStaticFiles } from './static-files.ts';
 
 export interface ConsoleServerOptions {
@@ -22,6 +23,7 @@ export interface ConsoleServerOptions {
   readonly token: string;
   /** The built renderer: a folder with index.html. */
   readonly assetsFolder: string;
+  readonly preferencesFile: string;
   readonly dataFolder: string;
   /** Told of defects that commands ran into. */
   readonly onDefect: (defect: unknown) => void;
@@ -49,7 +51,8 @@ export async function createConsoleServer(options: ConsoleServerOptions): Promis
   // Browsers open connections before they need them, and a busy machine is late with what it asks.
   const http = createServer({ requestTimeout: 120_000, headersTimeout: 60_000 });
   http.maxConnections = connectionsMax;
-  http.on('request', createStaticFiles({ assetsFolder: options.assetsFolder, port: () => port }));
+  const site = { ...options, port: () => port };
+  http.on('request', servePreferences(site, createStaticFiles(site)));
   const sockets = acceptSockets(http, { ...options, currentPort: () => port });
   port = await listen(http, options.port);
   const url = `http://127.0.0.1:${port}/`;

@@ -47,3 +47,8 @@ export function instancesFolder(surroundings: Surroundings): string {
 export function connectionsFile(surroundings: Surroundings): string {
   return join(stateFolder(surroundings), 'connections.json');
 }
+
+/** Console preferences and favourites. */
+export function preferencesFile(context: Surroundings): string {
+  return join(stateFolder(context), 'preferences.json');
+}

@@ -19,6 +19,7 @@ import {
   defaultDataFolder,
   instancesFolder,
   ownSurroundings,
+  preferencesFile,
 } from '../../cluster/console/state-folder.ts';
 import type { ShownConsole } from './addresses.ts';
 import type { ShellOptions } from './shell-options.ts';
@@ -83,6 +84,7 @@ function premises(instances: string): Premises {
   const place = {
     assetsFolder: besideTheShell('../renderer'),
     instancesFolder: instances,
+    preferencesFile: preferencesFile(ownSurroundings()),
     onDefect: (defect: unknown) => {
       process.stderr.write(
         `muster: ${defect instanceof Error ? (defect.stack ?? defect.message) : String(defect)}\n`,

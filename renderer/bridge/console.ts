@@ -1,20 +1,23 @@
 /** Puts the bridge together: the channel, what follows the state, and the operations of the views. */
+
+import { fail } from '../../cluster/base/result.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import type { Store } from '../store/store.ts';
 import { Channel } from './channel.ts';
 import { folderOpener } from './desktop.ts';
 import { keepDrafts } from './draft-keeper.ts';
+import { saveFile } from './files.ts';
 import { homeConsole, visitConsole } from './handover.ts';
 import { Keyboard } from './keyboard.ts';
 import { followLiveViews } from './live-views.ts';
 import { logOperations } from './log-operations.ts';
 import { memberOperations } from './member-operations.ts';
 import type { Operations } from './operations.ts';
-import { addressOf, followPage, goTo, rememberPreferences, replaceRoute, saveFile } from './page.ts';
-import { followPlaces } from './places-storage.ts';
+import { addressOf, followPage, goTo, replaceRoute } from './page.ts';
+import { type PreferenceSource, PreferenceSync } from './preference-sync.ts';
 import { reader } from './reader.ts';
 import type { Surroundings } from './surroundings.ts';
-import { createTracker } from './tracker.ts';
+import { createTracker, type Tracker } from './tracker.ts';
 import { travelOperations } from './travel.ts';
 import { treeOperations } from './tree-operations.ts';
 import { WriteGuard } from './write-guard.ts';
@@ -28,6 +31,7 @@ export function openConsole(options: {
   readonly store: Store;
   readonly token: string | null;
   readonly surroundings: Surroundings;
+  readonly preferences: PreferenceSource;
 }): { readonly operations: Operations; readonly stop: Stop } {
   const { store, token, surroundings } = options;
   const scope = new Scope();
@@ -56,19 +60,13 @@ export function openConsole(options: {
 
   const tracker = createTracker(store, now);
   const parts = { store, channel, tracker, surroundings };
-  const prefer: Operations['prefer'] = (change) => {
-    store.dispatch({ kind: 'preference.changed', change });
-    rememberPreferences(store);
-    if (change.readOnly !== undefined) channel.restrict(change.readOnly);
-  };
-  channel.restrict(store.getState().preferences.chosen.readOnly);
+  const prefer = followPreferences(options.preferences, { ...parts, scope });
 
   const keyboard = new Keyboard(() => store.getState().preferences.chosen.shortcuts);
   scope.add(keyboard.listen());
   scope.add(followPage(store));
   scope.add(followLiveViews({ store, channel, now }));
   scope.add(keepDrafts(store, surroundings));
-  scope.add(followPlaces(store));
   scope.add(followClock({ store, now, surroundings }));
 
   const operations: Operations = {
@@ -103,6 +101,30 @@ export function openConsole(options: {
     ...logOperations(parts),
   };
   return { operations, stop: () => void scope.close() };
+}
+
+/** Loads the stored preferences and returns the operation that changes them. */
+function followPreferences(
+  source: PreferenceSource,
+  {
+    store,
+    channel,
+    tracker,
+    scope,
+  }: { readonly store: Store; readonly channel: Channel; readonly tracker: Tracker; readonly scope: Scope },
+): Operations['prefer'] {
+  const sync = new PreferenceSync(store, source, (what) => {
+    const advice =
+      'Preferences apply to this page only. Check that Muster is running and that its home folder is writable.';
+    void tracker.track({ kind: 'preferences' }, async () => fail({ code: 'operationFailed', what, advice }));
+  });
+  scope.add(sync.start());
+  channel.restrict(store.getState().preferences.chosen.readOnly);
+  return (change) => {
+    store.dispatch({ kind: 'preference.changed', change });
+    sync.save({ settings: change });
+    if (change.readOnly !== undefined) channel.restrict(change.readOnly);
+  };
 }
 
 function followClock(options: {

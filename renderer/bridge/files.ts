@@ -1,11 +1,11 @@
-/** Files of the person at the screen. */
+/** Saves files as downloads. The desktop app shows the native save dialog for them. */
 
-/** Hands the bytes to the browser's downloads. */
-export function saveFile(name: string, bytes: Uint8Array<ArrayBuffer>): void {
-  const url = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(url);
+/** The download holds its own reference once it has started. */
+const revokeAfterMs = 60_000;
+
+export function saveFile(name: string, content: Blob | Uint8Array<ArrayBuffer>): void {
+  const blob = content instanceof Blob ? content : new Blob([content], { type: 'application/octet-stream' });
+  const href = URL.createObjectURL(blob);
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), revokeAfterMs);
 }

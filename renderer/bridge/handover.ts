@@ -1,21 +1,16 @@
 /**
  * From one console to another, such as that of a drill, and back. Another port is another origin, which knows nothing of this
- * one, so what was chosen here goes along in the fragment, which no server sees.
+ * one, so the return address travels in the fragment, which no server sees.
  */
 import { type Route, routeHash } from '../store/route.ts';
-import { preferencesKey, tokenKey } from './page.ts';
+import { tokenKey } from './page.ts';
 
 const homeKey = 'muster.home';
-/** Preferences are a few hundred characters; an address that brings more was not made here. */
-const lengthMax = 20_000;
 
-/** Keeps what came along, as if it had been chosen here. Before anything reads it. */
+/** Stores the address of the console that this one was entered from. */
 export function receiveHandover(): void {
   const arrived = new URLSearchParams(location.hash.replace(/^#/, ''));
   if (arrived.get('token') === null) return;
-  const preferences = arrived.get('preferences');
-  if (preferences !== null && preferences.length < lengthMax)
-    localStorage.setItem(preferencesKey, preferences);
   const home = arrived.get('home');
   if (home !== null && isConsole(home)) sessionStorage.setItem(homeKey, home);
   else sessionStorage.removeItem(homeKey);
@@ -38,8 +33,6 @@ export function visitConsole(
   const url = new URL(address);
   const fragment = new URLSearchParams(url.hash.replace(/^#/, ''));
   fragment.set('to', routeHash(route));
-  const preferences = localStorage.getItem(preferencesKey);
-  if (preferences !== null) fragment.set('preferences', preferences);
   const home = isEnding ? homeConsole() : ownAddress();
   if (home !== null && new URL(home).origin !== url.origin) fragment.set('home', home);
   location.assign(`${url.origin}/#${fragment}`);

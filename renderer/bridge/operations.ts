@@ -57,7 +57,7 @@ export interface Operations {
   answerWrites(yes: boolean, options: { readonly lasts: boolean }): void;
   /** The console from which this one was entered, as that of a drill is; null: none. */
   readonly home: string | null;
-  /** Leaves for another console, such as that of a drill, and takes language, theme and all preferences along. */
+  /** Leaves for another console, such as that of a drill. */
   visit(address: string, route: Route): void;
   /** Back to the console from which this one was entered. */
   goHome(route: Route): void;

@@ -6,7 +6,6 @@ import { besides, withBeside } from '../store/selection.ts';
 import { selectContrast, selectName, selectTheme } from '../store/selectors.ts';
 import type { Store } from '../store/store.ts';
 
-export const preferencesKey = 'muster.preferences';
 export const tokenKey = 'muster.token';
 
 /**
@@ -21,11 +20,6 @@ export function takeToken(): string | null {
   const screen = new URLSearchParams(location.hash.slice(1)).get('to') ?? '';
   history.replaceState(null, '', routeHash(parseRoute(screen)));
   return arrived;
-}
-
-/** The preferences that this browser remembers, as text. */
-export function storedPreferences(): string | null {
-  return localStorage.getItem(preferencesKey);
 }
 
 /** The theme that the system asks for. */
@@ -51,15 +45,6 @@ export function addressOf(route: Route): string {
 /** The same without a step in the browser's history. */
 export function replaceRoute(route: Route): void {
   location.replace(routeHash(route));
-}
-
-/** Has the browser save a file, wherever it saves. */
-export function saveFile(name: string, content: Blob): void {
-  const address = URL.createObjectURL(content);
-  const link = Object.assign(document.createElement('a'), { href: address, download: name });
-  link.click();
-  // The browser has taken the content when this turn is over.
-  setTimeout(() => URL.revokeObjectURL(address));
 }
 
 /** Keeps the store informed of the page, and the page like the store. */
@@ -120,11 +105,6 @@ function openBeside(store: Store): Stop {
   return () => {
     for (const kind of kinds) removeEventListener(kind, clicked);
   };
-}
-
-/** Remembers the preferences; a browser that stores nothing merely forgets them. */
-export function rememberPreferences(store: Store): void {
-  localStorage.setItem(preferencesKey, JSON.stringify(store.getState().preferences.chosen));
 }
 
 /** Writes only what changed: each attribute of the root element has the browser style the whole page anew. */

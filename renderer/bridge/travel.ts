@@ -4,6 +4,7 @@ import { ok } from '../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes } from '../format/bytes.ts';
 import { baseName } from '../format/znode-path.ts';
 import type { Channel } from './channel.ts';
+import { saveFile } from './files.ts';
 import type { Operations } from './operations.ts';
 
 export function travelOperations(channel: Channel): Pick<Operations, 'upload' | 'download'> {
@@ -32,20 +33,8 @@ export function travelOperations(channel: Channel): Pick<Operations, 'upload' | 
         if (!read.ok) return read;
         parts.push(decodeBytes(read.value.data));
       }
-      save(new Blob(parts, { type: 'application/jsonl' }), name);
+      saveFile(name, new Blob(parts, { type: 'application/jsonl' }));
       return packed;
     },
   };
-}
-
-/** As if a link to it had been followed. */
-function save(content: Blob, name: string): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(content);
-  link.download = name;
-  document.body.append(link);
-  link.click();
-  link.remove();
-  // The browser has taken it over by the next turn; a minute is for slow disks.
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

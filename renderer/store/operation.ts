@@ -20,6 +20,7 @@ export type Operation =
   | { readonly kind: 'heal' }
   | { readonly kind: 'settings' }
   | { readonly kind: 'backup' }
+  | { readonly kind: 'preferences' }
   | { readonly kind: 'znode.create'; readonly path: string }
   | { readonly kind: 'znode.set'; readonly path: string }
   | { readonly kind: 'znode.delete'; readonly path: string }

@@ -34,11 +34,8 @@ function visited(places: Places, path: string): Places {
   return { ...places, recent };
 }
 
-/** What a browser remembers, as far as it can be understood. */
-export function parsePlaces(text: string | null): Places {
-  const stored = parsed(text);
-  if (typeof stored !== 'object' || stored === null) return noPlaces;
-  const { favourites, recent } = stored as Readonly<Record<string, unknown>>;
+/** Stored places; invalid entries are ignored. */
+export function parsePlaces({ favourites, recent }: Readonly<Record<keyof Places, unknown>>): Places {
   return {
     favourites: Array.isArray(favourites) ? favourites.filter(isFavourite) : [],
     recent: Array.isArray(recent) ? recent.filter((path) => typeof path === 'string') : [],
@@ -49,13 +46,4 @@ function isFavourite(value: unknown): value is Favourite {
   if (typeof value !== 'object' || value === null) return false;
   const { path, name } = value as Readonly<Record<string, unknown>>;
   return typeof path === 'string' && path.startsWith('/') && typeof name === 'string';
-}
-
-function parsed(text: string | null): unknown {
-  try {
-    return text === null ? null : JSON.parse(text);
-  } catch {
-    // Damaged storage: nothing is remembered.
-    return null;
-  }
 }

@@ -1,4 +1,4 @@
-/** What the operator chose and the browser remembers. */
+/** The operator's preferences: defaults, changes and validation. */
 import { type Language, languages } from '../i18n/language.ts';
 import type { Action } from './action.ts';
 import { parseMetricsChoice, usualMetrics } from './metrics-choice.ts';
@@ -61,8 +61,7 @@ export function reducePreferences(state: PreferencesState, action: Action): Pref
 }
 
 /** Remembered preferences as far as they can be understood; anything else is left to the defaults. */
-export function parsePreferences(text: string | null): PreferenceChange {
-  const stored = parseObject(text);
+export function parsePreferences(stored: Readonly<Record<string, unknown>>): PreferenceChange {
   const theme = themeChoices.find((choice) => choice === stored['theme']);
   const language = languages.find((choice) => choice === stored['language']);
   const contrast = contrastChoices.find((choice) => choice === stored['contrast']);
@@ -106,15 +105,4 @@ function parseKeys(stored: unknown): ChosenKeys {
 /** A height within the bounds of the timeline. */
 export function boundedTimelineHeight(height: number): number {
   return Math.round(Math.min(timelineHeightMax, Math.max(timelineHeightMin, height)));
-}
-
-function parseObject(text: string | null): Readonly<Record<string, unknown>> {
-  if (text === null) return {};
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? { ...value } : {};
-  } catch {
-    // Damaged storage: the defaults hold.
-    return {};
-  }
 }

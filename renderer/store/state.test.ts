@@ -175,7 +175,7 @@ describe('routes', () => {
 describe('preferences', () => {
   it('are taken from storage as far as they can be understood', () => {
     expect(
-      parsePreferences('{"theme":"dark","language":"xx","timelineHeight":9999,"timelineOpen":false}'),
+      parsePreferences({ theme: 'dark', language: 'xx', timelineHeight: 9999, timelineOpen: false }),
     ).toEqual({
       theme: 'dark',
       timelineHeight: 480,
@@ -186,10 +186,10 @@ describe('preferences', () => {
       recent: [],
       metrics: usualMetrics,
     });
-    expect(parsePreferences('{"shortcuts":{"go.log":"g y","go.nowhere":"x"}}').shortcuts).toEqual({
+    expect(parsePreferences({ shortcuts: { 'go.log': 'g y', 'go.nowhere': 'x' } }).shortcuts).toEqual({
       'go.log': 'g y',
     });
-    expect(parsePreferences('{').theme).toBeUndefined();
+    expect(parsePreferences({ theme: 7 }).theme).toBeUndefined();
   });
 
   it('follow the system unless a theme was chosen', () => {

@@ -1,13 +1,14 @@
 /** An instance of its own with a real ensemble, and its console in Chromium: for tests that act as a person does. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { repositoryRoot } from '../../build/make.js';
-import { launchChromium, skipTour } from './chromium.ts';
+import type { PreferenceChange } from '../store/preference.ts';
+import { launchChromium } from './chromium.ts';
 
 const program = join(repositoryRoot, 'dist/node/muster.js');
 const run = promisify(execFile);
@@ -48,13 +49,13 @@ export class LiveConsole {
     return new LiveConsole({ folder, instance, browser: await launchChromium(), address });
   }
 
-  /** A page of the console, in a browser profile of its own; `firstTime`: nobody has taken its tour. */
+  /** A page of the console, with a new browser profile and default preferences; `firstTime`: nobody has taken its tour. */
   async page(
     hash = '#/overview',
     { firstTime = false, ...options }: BrowserContextOptions & { readonly firstTime?: boolean } = {},
   ): Promise<Page> {
     const context = await this.#browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
-    if (!firstTime) await skipTour(context);
+    this.setPreferences({ tourSeen: !firstTime });
     const page = await context.newPage();
     page.setDefaultTimeout(patienceMs);
     page.on('console', (message) => message.type() === 'error' && this.complaints.push(message.text()));
@@ -63,6 +64,11 @@ export class LiveConsole {
     await page.locator('main').waitFor();
     await goTo(page, hash);
     return page;
+  }
+
+  /** Replaces all stored preferences. */
+  setPreferences(settings: PreferenceChange): void {
+    writeFileSync(join(this.#folder, 'preferences.json'), JSON.stringify({ format: 1, settings }));
   }
 
   /** Runs the command line against this instance, and answers what it printed. */

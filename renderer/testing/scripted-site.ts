@@ -1,10 +1,14 @@
 /** The built console on a port of its own, served by a scripted server: an ensemble of any size, without one. */
-import { createServer } from 'node:http';
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { WebSocketServer } from 'ws';
 import { repositoryRoot } from '../../build/make.js';
 import { socketPath } from '../../cluster/api/messages.ts';
+import { servePreferences } from '../../cluster/console/preferences/endpoint.ts';
 import { createStaticFiles } from '../../cluster/console/static-files.ts';
 import { ScriptedServer, scriptedToken } from '../bridge/testing/scripted-server.ts';
 
@@ -15,12 +19,21 @@ export interface ScriptedSite {
   readonly close: () => void;
 }
 
+/** Serves the built console. Its preferences are stored in a temporary folder until the server closes. */
+export function createSiteServer(port: () => number): Server {
+  const home = mkdtempSync(join(tmpdir(), 'muster-site-'));
+  const files = createStaticFiles({ assetsFolder: join(repositoryRoot, 'dist/renderer'), port });
+  const options = { preferencesFile: join(home, 'preferences.json'), token: scriptedToken, port };
+  return createServer(servePreferences(options, files)).on('close', () =>
+    rmSync(home, { recursive: true, force: true }),
+  );
+}
+
 export async function openScriptedSite(): Promise<ScriptedSite> {
   const server = new ScriptedServer();
   server.now = Date.now;
   let port = 0;
-  const assetsFolder = join(repositoryRoot, 'dist/renderer');
-  const http = createServer(createStaticFiles({ assetsFolder, port: () => port }));
+  const http = createSiteServer(() => port);
   const sockets = new WebSocketServer({ server: http, path: socketPath });
   sockets.on('connection', (socket) => {
     const connection = server.accept({

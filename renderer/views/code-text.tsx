@@ -1,5 +1,6 @@
 /** A text in paragraphs, with what stands between backticks as code. */
 import { Fragment } from 'react';
+import { CommandText } from './host-context.tsx';
 import { paragraphs } from './paragraphs.ts';
 
 export function CodeText({ text }: { readonly text: string }) {
@@ -8,7 +9,13 @@ export function CodeText({ text }: { readonly text: string }) {
     .map((part, at) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text have no other order.
       <Fragment key={at}>
-        {at % 2 === 1 ? <code className="font-mono text-[0.92em]">{part}</code> : part}
+        {at % 2 === 1 ? (
+          <code className="font-mono text-[0.92em]">
+            <CommandText text={part} />
+          </code>
+        ) : (
+          part
+        )}
       </Fragment>
     ));
 }

@@ -46,7 +46,7 @@ it('shows the members together, and only the charts that are wanted, and remembe
   fireEvent.click(screen.getByRole('button', { name: /^Charts:/ }));
   fireEvent.click(screen.getByRole('checkbox', { name: 'Sessions' }));
   expect(screen.queryByRole('img', { name: /^Sessions over time/ })).toBeNull();
-  expect(localStorage.getItem('muster.preferences')).toContain('"grouping":"together"');
+  expect(scripted.preferences.stored.settings).toMatchObject({ metrics: { grouping: 'together' } });
 });
 
 it('leads to what happened, and back to the present', async () => {

@@ -52,7 +52,7 @@ describe('the frame', () => {
     await click('简体中文', 'menuitemradio');
     screen.getByRole('button', { name: /健康：3\/3 正常/ });
     expect(document.documentElement.lang).toBe('zh-CN');
-    expect(JSON.parse(localStorage.getItem('muster.preferences') ?? '{}')).toMatchObject({ language: 'zh' });
+    expect(scripted.preferences.stored.settings).toMatchObject({ language: 'zh' });
   });
 
   it('shows how old everything is while the server is away, and comes back', async () => {

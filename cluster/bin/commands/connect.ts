@@ -24,6 +24,7 @@ import {
   usageFailure,
 } from './outcome.ts';
 import { connectionBook, premises } from './premises.ts';
+import { runtime } from './runtime.ts';
 import { stopSignals } from './stop-signals.ts';
 import { table } from './table.ts';
 
@@ -162,7 +163,11 @@ function passwordOf(user: string): Promise<string> {
   if (given !== undefined) return Promise.resolve(given);
   process.stderr.write(`Password of ${user}: `);
   const unseen = new Writable({ write: (_text, _encoding, done) => done() });
-  const terminal = createInterface({ input: process.stdin, output: unseen, terminal: process.stdin.isTTY });
+  const terminal = createInterface({
+    input: runtime.stdin(),
+    output: unseen,
+    terminal: runtime.stdin().isTTY,
+  });
   return new Promise((settle) => {
     terminal.once('line', (line) => {
       settle(line);

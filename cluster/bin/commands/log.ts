@@ -42,7 +42,11 @@ export function addLogCommand(program: Command): void {
             ? await ask('log.read', { member, from: options.from ?? null, count: options.count })
             : await search(ask, { member, filter, from: options.from ?? null, count: options.count });
         if (!page.ok) return page;
-        printResult(formatOf(options), { human: describe(page.value), json: { ...page.value } });
+        printResult(formatOf(options), {
+          human: describe(page.value),
+          isUserData: true,
+          json: { ...page.value },
+        });
         return ok(null);
       });
     });

@@ -1,5 +1,7 @@
 /** How every command of the CLI ends: what goes to standard output and error, and the exit code. */
 import type { ApiErrorCode } from '../../api/errors.ts';
+import { withCommand } from '../../base/command-text.ts';
+import { musterCommand } from '../../console/invocation.ts';
 import { fitTerminal } from './wrap.ts';
 
 /** Documented in `muster --help`. */
@@ -37,10 +39,18 @@ export function formatOf(options: FormatOptions): Format {
 /** Prints a result: `human` in lines that fit the terminal, or `{"ok":true,…}` on one line. */
 export function printResult(
   format: Format,
-  result: { readonly human: string; readonly json: Readonly<Record<string, unknown>> },
+  result: {
+    readonly human: string;
+    readonly json: Readonly<Record<string, unknown>>;
+    /** `human` contains znode names or values, in which nothing may be rewritten. */
+    readonly isUserData?: true;
+  },
 ): void {
   if (format === 'json') printLine(JSON.stringify({ ok: true, ...result.json }));
-  else if (result.human !== '') printLine(fitTerminal(result.human, process.stdout));
+  else if (result.human !== '') {
+    const text = fitTerminal(result.human, process.stdout);
+    printLine(result.isUserData ? text : withOwnCommand(text));
+  }
 }
 
 /** Prints a failure and sets the exit code: always on standard error, as JSON on standard output too. */
@@ -48,7 +58,7 @@ export function endWith(failure: CliFailure, format: Format): void {
   const { exit, ...error } = failure;
   if (format === 'json') printLine(JSON.stringify({ ok: false, error }));
   const text = `muster: ${failureLines(error).join('\n')}`;
-  process.stderr.write(`${fitTerminal(text, process.stderr)}\n`);
+  process.stderr.write(`${withOwnCommand(fitTerminal(text, process.stderr))}\n`);
   process.exitCode = exit;
 }
 
@@ -59,6 +69,11 @@ export function failureLines({
   todo,
 }: Pick<CliFailure, 'what' | 'meaning' | 'todo'>): readonly string[] {
   return [what, `  ${meaning}`, `  ${todo}`];
+}
+
+/** Rewrites the `muster …` commands in a message so that they can be pasted into the user's shell. */
+export function withOwnCommand(text: string): string {
+  return withCommand(text, musterCommand());
 }
 
 export function printLine(line: string): void {

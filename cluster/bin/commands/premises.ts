@@ -8,13 +8,19 @@ import { DrillHistory } from '../../console/drills/history.ts';
 import { sweepRuns } from '../../console/drills/run-folder.ts';
 import { ConnectionBook } from '../../console/foreign/connection-book.ts';
 import { ConnectionDesk } from '../../console/foreign/connection-desk.ts';
-import { connectionsFile, instancesFolder, ownSurroundings } from '../../console/state-folder.ts';
-import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
+import {
+  connectionsFile,
+  instancesFolder,
+  ownSurroundings,
+  preferencesFile,
+} from '../../console/state-folder.ts';
+import { runtime } from './runtime.ts';
 
 export function premises(): Premises & { readonly connections: ConnectionDesk } {
   const place = {
     assetsFolder: besideThisProgram('../renderer'),
     instancesFolder: instancesFolder(ownSurroundings()),
+    preferencesFile: preferencesFile(ownSurroundings()),
     onDefect: (defect: unknown) => {
       process.stderr.write(
         `muster: ${defect instanceof Error ? (defect.stack ?? defect.message) : String(defect)}\n`,
@@ -23,8 +29,8 @@ export function premises(): Premises & { readonly connections: ConnectionDesk } 
   };
   return {
     ...place,
-    spawn: childProcessSpawn,
-    memberModule: besideThisProgram('./member.js'),
+    spawn: runtime.spawn,
+    memberModule: besideThisProgram('../node/member.js'),
     connections: new ConnectionDesk({ ...place, book: connectionBook() }),
   };
 }
@@ -35,7 +41,7 @@ export function connectionBook(): ConnectionBook {
 
 export function drillCatalogue(): Catalogue {
   const { own } = drillFolders(ownSurroundings());
-  return new Catalogue({ builtIn: besideThisProgram('./catalogue'), own });
+  return new Catalogue({ builtIn: besideThisProgram('../node/catalogue'), own });
 }
 
 export function drillHistory(): DrillHistory {
@@ -64,7 +70,7 @@ export async function sweepDrills(): Promise<void> {
   process.stderr.write(`Removed what was left of ${what}: ${swept.join(', ')}.\n`);
 }
 
-/** Programs are built into one folder, the console beside it. */
+/** This code is bundled into both `dist/node` and `dist/electron`, so paths go through `dist`. */
 function besideThisProgram(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
 }

@@ -16,6 +16,7 @@ import type { RunLine } from './drill/run-line.ts';
 import { addFaultCommands } from './faults.ts';
 import { addLogCommand } from './log.ts';
 import { addMemberCommands, addPartitionCommand } from './members.ts';
+import { withOwnCommand } from './outcome.ts';
 import { addReadCommands } from './read-znodes.ts';
 import { addRecoverCommand } from './recover.ts';
 import { addRefoundCommand } from './refound.ts';
@@ -47,7 +48,10 @@ export function createProgram(run: RunLine): Command {
     // `set --version 3` means the znode's.
     .enablePositionalOptions()
     // Errors of usage are printed in the same form as all others.
-    .configureOutput({ outputError: () => undefined })
+    .configureOutput({
+      outputError: () => undefined,
+      writeOut: (text) => process.stdout.write(withOwnCommand(text)),
+    })
     .exitOverride();
   addUpCommand(program);
   addStatusCommand(program);

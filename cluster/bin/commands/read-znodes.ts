@@ -20,6 +20,7 @@ export function addReadCommands(program: Command): void {
         if (!names.ok) return names;
         printResult(formatOf(options), {
           human: names.value.join('\n'),
+          isUserData: true,
           json: { path, total: names.value.length, children: names.value },
         });
         return ok(null);

@@ -6,8 +6,6 @@ import { tlsLines } from './tls-line.ts';
 export interface ReadyPlaces {
   readonly address: string;
   readonly dataFolder: string;
-  /** Where npm started this; null when it did not, so that `muster` is a command of its own. */
-  readonly npmFolder: string | null;
 }
 
 /** For scripts: one line. `ready` false: it runs, and nobody leads. */
@@ -28,7 +26,7 @@ export function readyLine(view: EnsembleView, address: string): string {
 }
 
 /** For people. */
-export function readyBlock(view: EnsembleView, { address, dataFolder, npmFolder }: ReadyPlaces): string {
+export function readyBlock(view: EnsembleView, { address, dataFolder }: ReadyPlaces): string {
   const rows = view.members.map((member) => [
     String(member.id),
     String(pidOf(member) ?? '-'),
@@ -47,10 +45,9 @@ export function readyBlock(view: EnsembleView, { address, dataFolder, npmFolder 
     `console  ${address}`,
     `data     ${dataFolder}`,
     '',
-    'Ctrl-C stops everything. In another terminal: muster status, muster kill 1, muster --help.',
-    ...(npmFolder === null
-      ? []
-      : [`muster stands for "npm run -s muster --" in ${npmFolder}; "npm link" there makes it a command.`]),
+    'Ctrl-C stops everything. In another terminal:',
+    '  muster status',
+    '  muster --help',
   ].join('\n');
 }
 

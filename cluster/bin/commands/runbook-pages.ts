@@ -8,7 +8,7 @@ export function isPage(name: string): name is PageName {
 }
 
 export function readPage(name: PageName): string {
-  return readFileSync(new URL(`./runbook/${name}.md`, import.meta.url), 'utf8').trimEnd();
+  return readFileSync(new URL(`../node/runbook/${name}.md`, import.meta.url), 'utf8').trimEnd();
 }
 
 /** Lines that go on with the paragraph or the item before them. */

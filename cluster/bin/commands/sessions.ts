@@ -50,7 +50,11 @@ async function show(session: string, options: ReachOptions): Promise<void> {
   await withInstance(options, async ({ ask }) => {
     const found = await ask('session.show', { session });
     if (!found.ok) return found;
-    printResult(formatOf(options), { human: describeOne(session, found.value), json: { ...found.value } });
+    printResult(formatOf(options), {
+      human: describeOne(session, found.value),
+      isUserData: true,
+      json: { ...found.value },
+    });
     return ok(null);
   });
 }
@@ -69,7 +73,11 @@ async function listWatches(text: string, options: ReachOptions): Promise<void> {
   await withInstance(options, async ({ ask }) => {
     const found = await ask('watch.list', { text, member: null, count: 200 });
     if (!found.ok) return found;
-    printResult(formatOf(options), { human: describeWatches(found.value), json: { ...found.value } });
+    printResult(formatOf(options), {
+      human: describeWatches(found.value),
+      isUserData: true,
+      json: { ...found.value },
+    });
     return ok(null);
   });
 }

@@ -8,7 +8,15 @@ import { type Instance, readInstances } from '../../console/instance-file.ts';
 import { defaultDataFolder, ownSurroundings } from '../../console/state-folder.ts';
 import { nextLook } from '../../supervisor/change/environment.ts';
 import { openInBrowser } from './browser.ts';
-import { type CliFailure, endWith, exitCodes, type FormatOptions, formatOf, printLine } from './outcome.ts';
+import {
+  type CliFailure,
+  endWith,
+  exitCodes,
+  type FormatOptions,
+  formatOf,
+  printLine,
+  withOwnCommand,
+} from './outcome.ts';
 import { drillDesk, premises, sweepDrills } from './premises.ts';
 import { readyBlock, readyLine } from './ready.ts';
 import { type SettingsOptions, settingsWish, withSettingsOptions } from './settings.ts';
@@ -23,7 +31,7 @@ const othersReportTimeoutMs = 5_000;
 /** It stands in the top bar of the console. */
 const nameLengthMax = 40;
 
-interface UpOptions extends FormatOptions, SettingsOptions {
+export interface UpOptions extends FormatOptions, SettingsOptions {
   readonly name?: string;
   readonly members?: number;
   readonly data?: string;
@@ -33,9 +41,13 @@ interface UpOptions extends FormatOptions, SettingsOptions {
 }
 
 export function addUpCommand(program: Command): void {
+  withUpOptions(program.command('up')).action(up);
+}
+
+/** The desktop window takes the same options. */
+export function withUpOptions(command: Command): Command {
   const dataFolder = defaultDataFolder(ownSurroundings());
-  const command = program
-    .command('up')
+  command
     .description('start an ensemble and its console; Ctrl-C stops everything')
     .option('--name <name>', 'what the console calls the ensemble (default: muster)', parseName)
     .option('--members <count>', '1, 3, 5 or 7 members of a new ensemble (default: 3)', parseMembers)
@@ -44,25 +56,22 @@ export function addUpCommand(program: Command): void {
     .option('--console-port <port>', 'port of the console, 0 for any', parsePort, 0)
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready');
-  withSettingsOptions(command)
-    .addHelpText(
-      'after',
-      [
-        '',
-        'Client ports in use are replaced by free ones. The options from --elections on are kept in the data',
-        'folder: they hold for its members until they are given anew.',
-        '',
-        'Example:',
-        '  $ muster up --members 5 --no-open',
-      ].join('\n'),
-    )
-    .action(up);
+  return withSettingsOptions(command).addHelpText(
+    'after',
+    [
+      '',
+      'Client ports in use are replaced by free ones. The options from --elections on are kept in the data',
+      'folder: they hold for its members until they are given anew.',
+      '',
+      'Example:',
+      '  $ muster up --members 5 --no-open',
+    ].join('\n'),
+  );
 }
 
 async function up(options: UpOptions): Promise<void> {
   const signals = stopSignals();
-  const dataFolder = resolve(options.data ?? defaultDataFolder(ownSurroundings()));
-  const started = await start(dataFolder, options);
+  const started = await startEnsemble(options);
   if (!started.ok) {
     endWith(started.error, formatOf(options));
     signals.release();
@@ -83,7 +92,12 @@ async function up(options: UpOptions): Promise<void> {
   signals.release();
 }
 
-async function start(dataFolder: string, options: UpOptions): Promise<Result<RunningInstance, CliFailure>> {
+export function dataFolderOf({ data }: UpOptions): string {
+  return resolve(data ?? defaultDataFolder(ownSurroundings()));
+}
+
+export async function startEnsemble(options: UpOptions): Promise<Result<RunningInstance, CliFailure>> {
+  const dataFolder = dataFolderOf(options);
   await sweepDrills();
   const common = premises();
   const started = await startInstance({
@@ -108,7 +122,7 @@ async function start(dataFolder: string, options: UpOptions): Promise<Result<Run
  * Settles when a leader serves clients, and every member that runs has had time to say its role; or when nobody
  * will lead by itself: then whoever is to bring the ensemble back needs the instance more than ever.
  */
-async function untilReady({ supervisor }: RunningInstance): Promise<void> {
+export async function untilReady({ supervisor }: RunningInstance): Promise<void> {
   const startedMs = performance.now();
   let ledMs: number | null = null;
   for (; ; await nextLook(supervisor)) {
@@ -149,15 +163,14 @@ function leads({ leader, members }: EnsembleView): boolean {
   return members.some(({ id, report }) => id === leader && report?.role === 'leader' && report.serving);
 }
 
-async function announce(instance: RunningInstance, options: UpOptions): Promise<void> {
+export async function announce(instance: RunningInstance, options: UpOptions): Promise<void> {
   const view = instance.supervisor.view();
   const address = instance.console.openUrl;
   if (options.json === true) {
     printLine(readyLine(view, address));
     return;
   }
-  const npmFolder = process.env['npm_lifecycle_event'] === undefined ? null : process.cwd();
-  printLine(readyBlock(view, { address, dataFolder: instance.supervisor.dataFolder, npmFolder }));
+  printLine(withOwnCommand(readyBlock(view, { address, dataFolder: instance.supervisor.dataFolder })));
   if (!options.open) return;
   const opened = await openInBrowser(address);
   if (!opened) printLine(`No browser could be opened here; open this address in one: ${address}`);

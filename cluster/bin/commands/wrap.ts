@@ -64,8 +64,8 @@ export function wrap(text: string, { width, hang = 0 }: Wrapping): string {
 function wrapLine(text: string, { width, hang }: Required<Wrapping>): string {
   const lines: string[] = [];
   let line = '';
-  // Spaces at the beginning of a word belong to it: columns stay columns.
-  for (const word of text.match(/\s*\S+/g) ?? []) {
+  // Spaces at the beginning of a word belong to it: columns stay columns. The start of a command is kept on one line.
+  for (const word of text.match(/\s*(?:(?:\S*[:,;] |\S*`)muster )?\S+/g) ?? []) {
     if (line !== '' && line.length + word.length > width) {
       lines.push(line);
       line = ' '.repeat(hang) + word.trimStart();

@@ -71,7 +71,11 @@ async function create(path: string, text: string | undefined, options: CreateOpt
   await withInstance(options, async ({ ask }) => {
     const made = await ask('znode.create', { path, data: data.value, mode, acl: null });
     if (!made.ok) return made;
-    printResult(formatOf(options), { human: made.value.path, json: { path: made.value.path, mode } });
+    printResult(formatOf(options), {
+      human: made.value.path,
+      isUserData: true,
+      json: { path: made.value.path, mode },
+    });
     return ok(null);
   });
 }
@@ -90,7 +94,11 @@ async function set(
     const answer = await ask('znode.set', { path, data: data.value, version: options.version });
     if (!answer.ok) return answer;
     const { version } = answer.value.stat;
-    printResult(formatOf(options), { human: `${path} has version ${version}.`, json: answer.value });
+    printResult(formatOf(options), {
+      human: `${path} has version ${version}.`,
+      isUserData: true,
+      json: answer.value,
+    });
     return ok(null);
   });
 }
@@ -99,7 +107,7 @@ async function remove(path: string, options: VersionOptions): Promise<void> {
   await withInstance(options, async ({ ask }) => {
     const answer = await ask('znode.delete', { path, version: options.version });
     if (!answer.ok) return answer;
-    printResult(formatOf(options), { human: `${path} is deleted.`, json: { path } });
+    printResult(formatOf(options), { human: `${path} is deleted.`, isUserData: true, json: { path } });
     return ok(null);
   });
 }

@@ -55,6 +55,7 @@ export async function startHostileTarget(
     drills: noDrills,
     connections: noConnectionSource,
     consolePort: 0,
+    preferencesFile: join(folder, 'preferences.json'),
     assetsFolder: folder,
     instancesFolder: join(folder, 'instances'),
     onDefect: (defect) => {

@@ -19,6 +19,7 @@ beforeEach(() => {
     premises: {
       spawn: childProcessSpawn,
       memberModule: join(repositoryRoot, 'dist/node/member.js'),
+      preferencesFile: join(folder, 'preferences.json'),
       assetsFolder: join(repositoryRoot, 'dist/renderer'),
       instancesFolder: join(folder, 'instances'),
       connections: noConnectionSource,

@@ -8,7 +8,13 @@ import type { ConsoleDrills } from '../ports.ts';
 /** What every instance of this process has in common: its programs, and where it is listed. */
 export type Premises = Pick<
   InstanceOptions,
-  'spawn' | 'memberModule' | 'assetsFolder' | 'instancesFolder' | 'connections' | 'onDefect'
+  | 'spawn'
+  | 'memberModule'
+  | 'assetsFolder'
+  | 'preferencesFile'
+  | 'instancesFolder'
+  | 'connections'
+  | 'onDefect'
 >;
 
 export interface RunningDrillOptions {

@@ -30,6 +30,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'muster-foreign-'));
     desk = new ConnectionDesk({
+      preferencesFile: join(folder, 'preferences.json'),
       assetsFolder: folder,
       instancesFolder: join(folder, 'instances'),
       book: new ConnectionBook(join(folder, 'connections.json')),

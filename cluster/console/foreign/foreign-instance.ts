@@ -13,6 +13,7 @@ import type { WayThere } from './way-there.ts';
 export interface ForeignPlace {
   /** The built renderer. */
   readonly assetsFolder: string;
+  readonly preferencesFile: string;
   readonly instancesFolder: string;
   readonly onDefect: (defect: unknown) => void;
 }
@@ -33,7 +34,7 @@ export async function openForeign(
   },
 ): Promise<ForeignInstance> {
   const { connection, way, connections } = parts;
-  const { assetsFolder, instancesFolder, onDefect } = place;
+  const { assetsFolder, instancesFolder, preferencesFile, onDefect } = place;
   const scope = new Scope();
   const closed = new Promise<void>((settle) => scope.add(settle));
   const ensemble = new ForeignEnsemble(connection, way);
@@ -45,7 +46,7 @@ export async function openForeign(
   const console = await createConsoleServer({
     backend: foreignBackend({ ensemble, tree, neighbours, connections }),
     // Who was here before finds his favourites and drafts by it.
-    ...{ token, port: 0, assetsFolder, onDefect, dataFolder: connection.servers },
+    ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
   });
   scope.add(() => console.close());
   const withdraw = publishInstance(instancesFolder, {

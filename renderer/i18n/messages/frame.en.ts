@@ -38,7 +38,8 @@ export const en = {
   'access.how': 'Get the full address of the running instance from a terminal:',
   'access.paste': 'Or paste the address or its token here',
   'access.open': 'Open',
-  'access.then': 'Open the printed address, with everything after the #. `npm start` prints it, too.',
+  'access.then':
+    'Open the printed address, including everything after the #. In a source checkout, the command is `npm run -s muster -- status`.',
 
   'connection.connected': 'Console connected',
   'connection.connecting': 'Console connecting…',
@@ -46,7 +47,7 @@ export const en = {
   'connection.closing': 'The instance stopped. What is shown is {age} old.',
   'connection.nothing': 'No connection to the console server yet.',
   'connection.retryIn': 'Next attempt in {span}.',
-  'connection.startAgain': 'Start it again with `npm start` and open the address it prints.',
+  'connection.startAgain': 'Start the app again, or run `muster up` and open the address it prints.',
   'connection.dataFolder': 'Data folder',
 
   'broken.title': 'Broken on purpose',

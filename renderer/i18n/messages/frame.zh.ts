@@ -41,7 +41,8 @@ export const zh = {
   'access.how': '在终端中获取正在运行的实例的完整地址：',
   'access.paste': '也可以将地址或令牌粘贴到此处',
   'access.open': '打开',
-  'access.then': '打开输出的地址，包括 # 之后的全部内容。`npm start` 也会输出该地址。',
+  'access.then':
+    '打开输出的地址，包括 # 之后的全部内容。在源码目录中，该命令为 `npm run -s muster -- status`。',
 
   'connection.connected': '控制台已连接',
   'connection.connecting': '控制台正在连接…',
@@ -49,7 +50,7 @@ export const zh = {
   'connection.closing': '实例已停止。当前显示的是 {age} 前的内容。',
   'connection.nothing': '尚未连接到控制台服务器。',
   'connection.retryIn': '{span} 后重试。',
-  'connection.startAgain': '请用 `npm start` 重新启动，并打开它输出的地址。',
+  'connection.startAgain': '请重新启动应用，或运行 `muster up` 并打开它输出的地址。',
   'connection.dataFolder': '数据目录',
 
   'broken.title': '人为注入的故障',

@@ -40,4 +40,5 @@ export const en = {
   'tour.palette.title': 'One box finds it all',
   'tour.palette.text':
     'Press {keys} for any screen, command, member or znode. A drill is the best next step: something breaks, and you find out what.',
+  'notice.preferences': 'Save preferences',
 } as const;

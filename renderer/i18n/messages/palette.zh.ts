@@ -43,4 +43,5 @@ export const zh = {
   'tour.palette.title': '一个输入框找到一切',
   'tour.palette.text':
     '按 {keys} 可打开任意界面、命令、成员或 Znode。接下来不妨做一次演练：系统会出现故障，由您找出原因。',
+  'notice.preferences': '保存偏好设置',
 } satisfies Translation<typeof en>;

@@ -8,6 +8,7 @@ import { classNames } from '../../ui/class-names.ts';
 import { CodeBlock } from '../../ui/code-block.tsx';
 import { Message } from '../../ui/message.tsx';
 import { CodeText } from '../code-text.tsx';
+import { useHost } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
 import { KnownClients } from './known-clients.tsx';
@@ -35,6 +36,7 @@ function ForeignClients() {
 }
 
 function OwnClients() {
+  const { command } = useHost();
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   if (ensemble === null) return <Message kind="waiting" title={t('app.loading')} />;
@@ -56,7 +58,7 @@ function OwnClients() {
             <h2 className="mb-1.5 text-sm font-semibold">{t('connect.tls')}</h2>
             <Copyable label={t('connect.tls')} text={encrypted.join()} />
             <p className="mt-1.5 mb-1.5 text-xs text-ink-3">{t('connect.tlsHelp')}</p>
-            <Copyable label={t('connect.certificate')} text="muster certificates ann" />
+            <Copyable label={t('connect.certificate')} text={`${command} certificates ann`} />
           </section>
         )}
         <Addresses members={members} />

@@ -49,9 +49,7 @@ export function AccessPage(props: { readonly why: 'tokenMissing' | 'refused' }) 
         </h1>
         <p className="mt-2 text-ink-2">{missing ? t('access.missing.what') : t('access.refused.what')}</p>
         <p className="mt-4">{t('access.how')}</p>
-        <pre className="mt-2 rounded-md bg-sunken px-3 py-2 font-mono text-xs">
-          npm run -s muster -- status
-        </pre>
+        <pre className="mt-2 rounded-md bg-sunken px-3 py-2 font-mono text-xs">muster status</pre>
         <p className="mt-4 text-ink-2">
           <CodeText text={t('access.then')} />
         </p>

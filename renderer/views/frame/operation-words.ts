@@ -12,6 +12,8 @@ export function operationSentence(t: Translate, operation: Operation): string {
       return t('notice.heal');
     case 'backup':
       return t('notice.backup');
+    case 'preferences':
+      return t('notice.preferences');
     case 'settings':
       return t('notice.settings');
     case 'znode.create':

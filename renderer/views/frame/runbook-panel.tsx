@@ -7,6 +7,7 @@ import { useLanguage, useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
+import { CommandText } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { pageTitles } from './page-titles.ts';
 import { loadPage, pageNamedIn } from './runbook-pages.ts';
@@ -118,7 +119,7 @@ function Line({ text, onOpen }: { readonly text: string; readonly onOpen: (page:
     if (!part.code) return part.text;
     return page === null ? (
       <code key={key} className="rounded bg-sunken px-1 font-mono text-xs text-ink">
-        {part.text}
+        <CommandText text={part.text} />
       </code>
     ) : (
       <button

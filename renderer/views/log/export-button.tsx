@@ -1,8 +1,8 @@
 /** Saves what is shown, one JSON value to a line. */
 import { Download } from 'lucide-react';
+import { saveFile } from '../../bridge/files.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { saveText } from '../save-text.ts';
 
 export function ExportButton(props: {
   readonly lines: () => readonly unknown[];
@@ -18,7 +18,7 @@ export function ExportButton(props: {
       disabled={props.disabled === true}
       onClick={() => {
         const text = props.lines().map((line) => `${JSON.stringify(line)}\n`);
-        saveText({ name: `${props.name}.jsonl`, type: 'application/jsonl', text: text.join('') });
+        saveFile(`${props.name}.jsonl`, new Blob(text, { type: 'application/jsonl' }));
       }}
     >
       {t('log.export')}

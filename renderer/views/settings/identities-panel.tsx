@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { ShownSettings } from '../../../cluster/api/settings.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
+import { CommandText } from '../host-context.tsx';
 
 const command = 'muster settings --sasl-users FILE --super-digest DIGEST';
 
@@ -28,7 +29,9 @@ export function IdentitiesPanel({
         ))}
       </dl>
       <p className="px-3 pt-2 text-xs text-ink-3">{t('settingsScreen.identitiesHelp')}</p>
-      <code className="px-3 pt-1 pb-3 font-mono text-xs break-words">{command}</code>
+      <code className="px-3 pt-1 pb-3 font-mono text-xs break-words">
+        <CommandText text={command} />
+      </code>
     </Panel>
   );
 }

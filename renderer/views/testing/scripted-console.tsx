@@ -2,9 +2,10 @@
 import { act, type ReactNode } from 'react';
 import { openConsole } from '../../bridge/console.ts';
 import { ManualSurroundings } from '../../bridge/testing/manual-surroundings.ts';
+import { MemoryPreferences } from '../../bridge/testing/memory-preferences.ts';
 import { ScriptedServer, scriptedToken } from '../../bridge/testing/scripted-server.ts';
 import { loadCatalogue } from '../../i18n/catalogues.ts';
-import { initialPreferences, type PreferencesState } from '../../store/preferences.ts';
+import { initialPreferences } from '../../store/preferences.ts';
 import { initialState } from '../../store/state.ts';
 import { createStore } from '../../store/store.ts';
 import { noon } from '../../store/testing/samples.ts';
@@ -36,15 +37,16 @@ await Promise.all([loadCatalogue('en'), loadCatalogue('zh')]);
 export class ScriptedConsole {
   readonly server = new ScriptedServer();
   readonly surroundings = new ManualSurroundings(this.server);
+  readonly preferences = new MemoryPreferences();
   #stop: () => void = () => undefined;
 
   /** What to render, for an address with this fragment. */
   open(hash: string, token: string | null = scriptedToken): ReactNode {
     giveRoom();
-    localStorage.clear();
     location.hash = hash;
-    const store = createStore(initialState(withoutTour(initialPreferences('en', 'light')), noon));
-    const opened = openConsole({ store, token, surroundings: this.surroundings });
+    const store = createStore(initialState(initialPreferences('en', 'light'), noon));
+    const preferences = { client: this.preferences, initial: structuredClone(this.preferences.stored) };
+    const opened = openConsole({ store, token, surroundings: this.surroundings, preferences });
     this.#stop = opened.stop;
     return <App store={store} operations={opened.operations} />;
   }
@@ -69,11 +71,6 @@ export class ScriptedConsole {
       return this.surroundings.pass(0);
     });
   }
-}
-
-/** Most tests are about somebody who has been here before. */
-function withoutTour(preferences: PreferencesState): PreferencesState {
-  return { ...preferences, chosen: { ...preferences.chosen, tourSeen: true } };
 }
 
 /** Screens are loaded when they are entered; this file has them in memory, so that it takes no more than a turn. */

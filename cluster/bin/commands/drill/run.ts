@@ -21,6 +21,7 @@ import {
   printLine,
 } from '../outcome.ts';
 import { drillDesk, drillHistory, premises } from '../premises.ts';
+import { runtime } from '../runtime.ts';
 import { type StopSignals, stopSignals } from '../stop-signals.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { findDrill } from './find.ts';
@@ -128,7 +129,7 @@ async function runOne(
   const isPerson = options.operator === 'person';
   // There the report is all that is printed.
   const output = options.json === true ? process.stderr : process.stdout;
-  const terminal = isPerson ? new LiveTerminal({ input: process.stdin, output }) : null;
+  const terminal = isPerson ? new LiveTerminal({ input: runtime.stdin(), output }) : null;
   terminal?.onInterrupt(() => signals.interrupt());
   // From then on the terminal sends a Ctrl-C as a signal again.
   let isStopped = false;

@@ -1,6 +1,7 @@
 /** The end of a run, for the moment until its report is open; where nobody waits for it, with where it is. */
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
+import { CommandText } from '../../host-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
 export function OverPart({ outcome }: { readonly outcome: NonNullable<DrillRunView['outcome']> }) {
@@ -22,7 +23,9 @@ export function OverPart({ outcome }: { readonly outcome: NonNullable<DrillRunVi
       {home === null ? (
         <>
           <p className="mt-2">{t('over.terminal')}</p>
-          <code className="font-mono text-xs">muster drill report --open</code>
+          <code className="font-mono text-xs">
+            <CommandText text="muster drill report --open" />
+          </code>
         </>
       ) : (
         <p className="mt-2 text-ink-2">{t('over.leaving')}</p>

@@ -1,0 +1,138 @@
+/** Keeps the store's preferences and favourites in step with Muster's home. Only changed keys are written. */
+import type { StoredPreferences } from '../../cluster/api/preferences.ts';
+import type { Stop } from '../../cluster/base/scope.ts';
+import { parsePlaces } from '../store/places.ts';
+import { parsePreferences } from '../store/preferences.ts';
+import type { AppState } from '../store/state.ts';
+import type { Store } from '../store/store.ts';
+import type { PreferenceClient } from './preference-client.ts';
+
+const sections = ['settings', 'favourites', 'recent'] as const;
+const empty = (): StoredPreferences => ({ settings: {}, favourites: {}, recent: {} });
+
+export interface PreferenceSource {
+  readonly client: PreferenceClient;
+  /** Read before the first render; null if that failed. */
+  readonly initial: StoredPreferences | null;
+}
+
+export class PreferenceSync {
+  readonly #store: Store;
+  readonly #client: PreferenceClient;
+  readonly #onError: (problem: string) => void;
+  /** Null until a read succeeds. Until then favourites are not written, which would replace the stored ones. */
+  #stored: StoredPreferences | null;
+  #pending: StoredPreferences | null = null;
+  #isWriting = false;
+  #changes = 0;
+  #lastProblem: string | null = null;
+  #ensemble: string | null = null;
+  #places: AppState['places'] | null = null;
+
+  constructor(store: Store, source: PreferenceSource, onError: (problem: string) => void) {
+    this.#store = store;
+    this.#client = source.client;
+    this.#stored = source.initial;
+    this.#onError = onError;
+  }
+
+  start(): Stop {
+    if (this.#stored !== null) {
+      const { settings } = this.#stored;
+      const imported = Object.entries(readLegacy('muster.preferences')).filter(
+        ([name]) => !(name in settings),
+      );
+      if (imported.length > 0) this.save({ settings: Object.fromEntries(imported) });
+      this.#store.dispatch({ kind: 'preference.changed', change: parsePreferences(settings) });
+    }
+    const listeners = new AbortController();
+    addEventListener('focus', () => void this.#refresh(), { signal: listeners.signal });
+    addEventListener('pagehide', () => void this.#flush(), { signal: listeners.signal });
+    const unsubscribe = this.#store.subscribe(() => this.#followPlaces());
+    return () => {
+      listeners.abort();
+      unsubscribe();
+    };
+  }
+
+  save(patch: Partial<StoredPreferences>): void {
+    this.#changes += 1;
+    this.#pending = assign(this.#pending ?? empty(), patch);
+    if (this.#stored !== null) assign(this.#stored, patch);
+    // One request at a time keeps the changes in order.
+    if (!this.#isWriting) void this.#flush();
+  }
+
+  async #flush(): Promise<void> {
+    const patch = this.#pending;
+    if (patch === null) return;
+    this.#pending = null;
+    this.#isWriting = true;
+    const written = await this.#client.write(patch);
+    this.#isWriting = false;
+    this.#report(written.ok ? null : written.error);
+    if (written.ok) return this.#flush();
+    // Retried with the next change.
+    this.#pending = assign(patch, this.#pending ?? {});
+  }
+
+  /** Picks up what other consoles changed. */
+  async #refresh(): Promise<void> {
+    if (this.#isWriting || this.#store.getState().connection.kind !== 'connected') return;
+    const changes = this.#changes;
+    const read = await this.#client.read();
+    if (!read.ok) return this.#report(read.error);
+    if (changes !== this.#changes) return;
+    this.#stored = assign(read.value, this.#pending ?? {});
+    this.#ensemble = null;
+    // Unlocking one console must not unlock another that is already open.
+    const { readOnly: _, ...change } = parsePreferences(this.#stored.settings);
+    this.#store.dispatch({ kind: 'preference.changed', change });
+  }
+
+  #followPlaces(): void {
+    const { run, places } = this.#store.getState();
+    if (run.facts === null) return;
+    // Each drill run has a new data folder, so drills share one entry.
+    const key = run.facts.purpose === 'drill' ? 'drills' : run.facts.dataFolder;
+    if (key !== this.#ensemble) return this.#loadPlaces(key);
+    const before = this.#places;
+    if (before === null) return;
+    this.#places = places;
+    for (const name of ['favourites', 'recent'] as const)
+      if (places[name] !== before[name]) this.save({ [name]: { [key]: places[name] } });
+  }
+
+  #loadPlaces(key: string): void {
+    this.#ensemble = key;
+    if (this.#stored === null) return void this.#refresh();
+    const legacy = readLegacy(`muster.places ${key}`);
+    for (const name of ['favourites', 'recent'] as const)
+      if (name in legacy && !(key in this.#stored[name])) this.save({ [name]: { [key]: legacy[name] } });
+    this.#places = parsePlaces({
+      favourites: this.#stored.favourites[key],
+      recent: this.#stored.recent[key],
+    });
+    this.#store.dispatch({ kind: 'places.changed', places: this.#places });
+  }
+
+  #report(problem: string | null): void {
+    if (problem !== null && problem !== this.#lastProblem) this.#onError(problem);
+    this.#lastProblem = problem;
+  }
+}
+
+function assign(target: StoredPreferences, patch: Partial<StoredPreferences>): StoredPreferences {
+  for (const name of sections) Object.assign(target[name], patch[name]);
+  return target;
+}
+
+/** Earlier versions used localStorage. Its values are imported where the home has none. */
+function readLegacy(key: string): Readonly<Record<string, unknown>> {
+  try {
+    return { ...JSON.parse(localStorage.getItem(key) ?? '{}') };
+  } catch {
+    // Storage is disabled or holds invalid JSON: there is nothing to import.
+    return {};
+  }
+}

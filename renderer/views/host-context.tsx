@@ -1,0 +1,16 @@
+/** What the screens need to know about the machine that runs Muster. */
+import { createContext, useContext } from 'react';
+import type { HostInfo } from '../../cluster/api/preferences.ts';
+
+export const defaultHost: HostInfo = { command: 'muster', platform: 'linux' };
+export const HostContext = createContext(defaultHost);
+
+export function useHost(): HostInfo {
+  return useContext(HostContext);
+}
+
+/** Text shown as code. A `muster …` command is spelled as this installation needs it. */
+export function CommandText({ text }: { readonly text: string }) {
+  const { command } = useHost();
+  return text.replace(/^muster(?= )/, () => command);
+}
