@@ -23,7 +23,7 @@ const spoken = [
 const unspoken = [
   // Said before there is a console, or to who cannot open it.
   /^cluster\/console\/(instance|invocation|console-client|static-files|server|connection|state-folder)\.ts$/,
-  /^cluster\/supervisor\/(data-folder|plan|process-identity|certificates\/.*)\.ts$/,
+  /^cluster\/supervisor\/(data-folder|plan|pause-watchdog|process-identity|certificates\/.*)\.ts$/,
   // The console has its own.
   /^cluster\/client\/failure\.ts$/,
 ];

@@ -73,7 +73,7 @@ class MemberProgram {
     this.#ending = true;
     this.#trace?.emit('error', 'refused', { ...reason, exitCode });
     setTimeout(() => process.exit(exitCode), lastWordsTimeoutMs);
-    await this.#parent.send({ kind: 'fatal', reason });
+    await this.#parent.sendLast({ kind: 'fatal', reason });
     process.exit(exitCode);
   }
 

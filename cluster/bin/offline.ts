@@ -41,6 +41,6 @@ async function work(request: JobRequest): Promise<void> {
 }
 
 async function end(message: JobMessage): Promise<void> {
-  await parent?.send(message);
+  await parent?.sendLast(message);
   process.exit(memberExitCodes.stopped);
 }

@@ -35,7 +35,7 @@ class ClientsProgram {
   /** Says why, then ends. */
   async fail(problem: string): Promise<void> {
     process.stderr.write(`${problem}\n`);
-    await this.#parent.send({ kind: 'failed', problem: problem.split('\n')[0] ?? '' });
+    await this.#parent.sendLast({ kind: 'failed', problem: problem.split('\n')[0] ?? '' });
     process.exit(1);
   }
 
@@ -93,4 +93,3 @@ const program = new ClientsProgram();
 const crash = (failure: unknown) =>
   void program.fail(failure instanceof Error ? (failure.stack ?? failure.message) : String(failure));
 process.on('uncaughtException', crash);
-process.on('unhandledRejection', crash);

@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { presenceBy, presenceOf, processStart } from './process-identity.ts';
+import { expect, it, vi } from 'vitest';
+import { posixStart, presenceBy, presenceOf, processStart } from './process-identity.ts';
 
 it('a process is told from another that has its pid now', () => {
   const { pid } = process;
@@ -15,4 +15,14 @@ it('where only the time of a start is known, who started after the mark is a str
   expect(presenceBy('by 2000', 2_500)).toBe('gone');
   expect(presenceBy('by 2000', null)).toBe('unsure');
   expect(presenceBy('unknown', 1_500)).toBe('unsure');
+});
+
+it('reads the same start time from ps in every time zone', () => {
+  const [tokyo, newYork] = ['JST-9', 'EST5'].map((zone) => {
+    vi.stubEnv('TZ', zone);
+    return posixStart(process.pid);
+  });
+  vi.unstubAllEnvs();
+  expect(tokyo).toMatch(/^UTC \w{3} /);
+  expect(newYork).toBe(tokyo);
 });

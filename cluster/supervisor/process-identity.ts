@@ -4,6 +4,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { startPauseWatchdog, stopPauseWatchdog } from './pause-watchdog.ts';
 import type { ProcessSignal } from './spawn-port.ts';
 
 /** Longest wait for `ps`. */
@@ -14,6 +15,8 @@ const powershellTimeoutMs = 10_000;
 
 /** Stands for "runs, but this system does not tell since when". */
 const unknownStart = 'unknown';
+
+const utcPrefix = 'UTC ';
 
 export interface ProcessMark {
   readonly pid: number;
@@ -38,6 +41,9 @@ export function presenceOf({ pid, start }: ProcessMark): Presence {
   const current = processStart(pid);
   if (current === null) return 'gone';
   if (current === unknownStart || start === unknownStart) return 'unsure';
+  // Earlier versions recorded the start in the caller's time zone and locale.
+  if (current.startsWith(utcPrefix) && !start.startsWith(utcPrefix))
+    return psStart(pid, process.env) === start ? 'running' : 'gone';
   return current === start ? 'running' : 'gone';
 }
 
@@ -56,7 +62,10 @@ export function isRunning(mark: ProcessMark): boolean {
 /** True when the signal was delivered. */
 export function deliverSignal(pid: number, signal: ProcessSignal): boolean {
   if (process.platform === 'win32' && signal !== 'SIGKILL') return false;
-  return kill(pid, signal);
+  const isDelivered = kill(pid, signal);
+  if (signal === 'SIGSTOP' && isDelivered) startPauseWatchdog(pid);
+  else stopPauseWatchdog(pid);
+  return isDelivered;
 }
 
 /** proc_pid_stat(5): field 3 is the state, field 22 the start in clock ticks since boot. */
@@ -70,9 +79,15 @@ function linuxStart(pid: number): string | null {
   return `${readText('/proc/sys/kernel/random/boot_id')?.trim() ?? ''}/${startTicks}`;
 }
 
-function posixStart(pid: number): string {
+/** `ps` formats the time for its time zone and locale, so both are fixed. */
+export function posixStart(pid: number): string {
+  const start = psStart(pid, { ...process.env, LC_ALL: 'C', TZ: 'UTC' });
+  return start === unknownStart ? start : utcPrefix + start;
+}
+
+function psStart(pid: number, env: NodeJS.ProcessEnv): string {
   try {
-    const started = execFileSync('ps', ['-o', 'lstart=', '-p', String(pid)], { timeout: psTimeoutMs });
+    const started = execFileSync('ps', ['-o', 'lstart=', '-p', String(pid)], { env, timeout: psTimeoutMs });
     return started.toString().trim() || unknownStart;
   } catch {
     return unknownStart;

@@ -40,3 +40,9 @@ export interface SpawnPort {
   /** Settles once the process has a pid; the failure says why there is none. */
   spawn(request: SpawnRequest, listener: ProcessListener): Promise<Result<SpawnedProcess, string>>;
 }
+
+/**
+ * Electron discards undelivered messages when a utility process exits. A child posts this marker after its last
+ * message and waits until the parent echoes it.
+ */
+export const flushMarker = 'muster:flush';

@@ -1,9 +1,12 @@
 import { fork as forkProcess } from 'node:child_process';
+import { EventEmitter } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { ProcessExit } from '../../cluster/supervisor/spawn-port.ts';
+import { flushMarker } from '../../cluster/supervisor/spawn-port.ts';
 import { createUtilitySpawn, type ForkUtility } from './utility-spawn.ts';
 
 /** A real process in the shape of Electron's: only the names of the calls differ. */
@@ -15,7 +18,7 @@ const fork: ForkUtility = ({ modulePath, args }) => {
     stderr: child.stderr,
     postMessage: (message) => child.send(message as object),
     kill: () => child.kill(),
-    on: (_, listener) => child.on('message', listener),
+    on: (event: string, listener: (first: string, second: string) => void) => child.on(event, listener),
     once: (event: 'spawn' | 'exit', listener: (code: number) => void) =>
       child.once(event, (code: number | null) => listener(code ?? 9)),
   };
@@ -52,6 +55,39 @@ describe('a member in a utility process', () => {
     await expect.poll(() => exits).toEqual([{ code: 0, signal: null }]);
     expect(messages).toEqual([{ echo: { kind: 'proceed' } }]);
     await expect.poll(() => output().split('\n').sort()).toEqual(['', 'err', 'out --id 1']);
+  });
+
+  it('acknowledges the flush marker after the messages before it', async () => {
+    const { messages, exits } = await start(`
+      process.on('message', (message) => process.exit(message === '${flushMarker}' ? 0 : 1));
+      process.send('last');
+      process.send('${flushMarker}');
+    `);
+    await expect.poll(() => exits).toEqual([{ code: 0, signal: null }]);
+    expect(messages).toEqual(['last']);
+  });
+
+  it('keeps a fatal error and output that arrives after the exit', async () => {
+    const stderr = new PassThrough();
+    const child = Object.assign(new EventEmitter(), {
+      pid: 1,
+      stdout: null,
+      stderr,
+      postMessage: () => undefined,
+      kill: () => true,
+    });
+    const outputFile = join(folder, 'output.log');
+    const spawned = createUtilitySpawn(() => child).spawn(
+      { modulePath: '', args: [], outputFile },
+      { message: () => undefined, exited: () => undefined },
+    );
+    child.emit('spawn');
+    child.emit('error', 'FatalError', 'heap');
+    child.emit('exit', 1);
+    stderr.removeAllListeners();
+    await spawned;
+    stderr.write('late');
+    await expect.poll(() => readFileSync(outputFile, 'utf8')).toBe('FatalError in heap\nlate');
   });
 
   it('tells a kill of its own from an end by itself', async () => {

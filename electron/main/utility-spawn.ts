@@ -2,7 +2,7 @@
  * The spawn port over Electron's `utilityProcess`. The desktop needs no `ELECTRON_RUN_AS_NODE`, whose
  * fuse is off in the packaged application.
  */
-import { createWriteStream } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import { deliverSignal } from '../../cluster/supervisor/process-identity.ts';
 import type {
@@ -12,6 +12,7 @@ import type {
   SpawnPort,
   SpawnRequest,
 } from '../../cluster/supervisor/spawn-port.ts';
+import { flushMarker } from '../../cluster/supervisor/spawn-port.ts';
 
 /** Longest wait for the operating system to give a process. */
 const spawnTimeoutMs = 10_000;
@@ -24,6 +25,7 @@ export interface UtilityChild {
   postMessage(message: unknown): void;
   kill(): boolean;
   on(event: 'message', listener: (message: unknown) => void): unknown;
+  on(event: 'error', listener: (type: string, location: string) => void): unknown;
   once(event: 'spawn', listener: () => void): unknown;
   once(event: 'exit', listener: (code: number) => void): unknown;
 }
@@ -42,7 +44,9 @@ function spawn(
   const child = fork(request);
   keepOutput(child, request.outputFile);
   const life: Life = { child, killed: false, ended: false };
-  child.on('message', (message) => listener.message(message));
+  child.on('message', (message) =>
+    message === flushMarker ? child.postMessage(flushMarker) : listener.message(message),
+  );
   return new Promise((settle) => {
     const deadline = setTimeout(() => {
       settle(fail(`no process within ${spawnTimeoutMs / 1_000} s`));
@@ -90,11 +94,21 @@ function exitOf({ killed }: Life, code: number): ProcessExit {
   return killed ? { code: null, signal: 'SIGKILL' } : { code, signal: null };
 }
 
+/** Output is rare, so each chunk is appended on its own and no file stays open. */
 function keepOutput(child: UtilityChild, outputFile: string): void {
+  const append = (chunk: string | Buffer): void => {
+    try {
+      appendFileSync(outputFile, chunk, { mode: 0o600 });
+    } catch (failure) {
+      process.stderr.write(`muster: cannot write ${outputFile}: ${String(failure)}\n${chunk}`);
+    }
+  };
+  append('');
+  // Without a listener, a fatal V8 error in the child would be thrown in the main process. `exit` follows.
+  child.on('error', (type, location) => append(`${type} in ${location}\n`));
   for (const stream of [child.stdout, child.stderr]) {
-    const file = createWriteStream(outputFile, { flags: 'a', mode: 0o600 });
-    // A full disk must not end the desktop: what the member says is lost, the member itself notices.
-    file.on('error', () => stream?.resume());
-    stream?.pipe(file);
+    stream?.on('data', append);
+    // Electron removes the stream's listeners after `exit`, when output may still be in the pipe.
+    child.once('exit', () => queueMicrotask(() => stream?.off('data', append).on('data', append).resume()));
   }
 }

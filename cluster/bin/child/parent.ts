@@ -3,11 +3,16 @@
  * `child_process.fork`, the parent port under Electron's `utilityProcess`.
  */
 import type { Result } from '../../base/result.ts';
+import { flushMarker } from '../../supervisor/spawn-port.ts';
 
 export interface Parent<Outgoing extends object> {
   /** Settles when the message has left this process, or when there is nobody to take it. */
   send(message: Outgoing): Promise<void>;
+  /** Resolves when the process can exit without losing this message or an earlier one. */
+  sendLast(message: Outgoing): Promise<void>;
 }
+
+const flushTimeoutMs = 30_000;
 
 export interface ParentListener<Incoming> {
   /** Checks what came; the failure says what is wrong with it. */
@@ -35,20 +40,31 @@ export function connectParent<Incoming, Outgoing extends object>(
     else listener.notUnderstood(parsed.error);
   };
   const port = (process as { readonly parentPort?: ParentPort | null }).parentPort ?? null;
-  if (port !== null) {
-    // Electron ends a utility process when its parent goes: there is no event to wait for.
-    port.on('message', (event) => take(event.data));
-    return {
-      send: (message) => {
-        port.postMessage(message);
-        return Promise.resolve();
-      },
-    };
-  }
+  if (port !== null) return connectPort(port, take);
   if (process.send === undefined) return null;
   process.on('message', take);
   process.on('disconnect', listener.gone);
-  return { send: sendToParent };
+  return { send: sendToParent, sendLast: sendToParent };
+}
+
+/** Electron ends a utility process when its parent exits, so there is no disconnect event. */
+function connectPort(port: ParentPort, receive: (value: unknown) => void): Parent<object> {
+  const flushes: (() => void)[] = [];
+  port.on('message', ({ data }) => (data === flushMarker ? flushes.shift()?.() : receive(data)));
+  // Node treats an unhandled rejection as an uncaught exception; Electron only prints a warning.
+  process.on('unhandledRejection', (failure) => {
+    throw failure;
+  });
+  return {
+    send: async (message) => port.postMessage(message),
+    sendLast: (message) =>
+      new Promise((resolve) => {
+        flushes.push(resolve);
+        setTimeout(resolve, flushTimeoutMs);
+        port.postMessage(message);
+        port.postMessage(flushMarker);
+      }),
+  };
 }
 
 function sendToParent(message: object): Promise<void> {
