@@ -28,7 +28,9 @@ function extraForTest(file) {
 function judgeFile(importer, layer, imported) {
   if (testPart.test(imported) && !isTestCode(importer)) return `imports ${imported}, which is for tests only`;
   if (layerOf(imported) === layer) return null;
-  if (isBelow(imported, composition)) return `imports ${imported}, but nobody imports a composition root`;
+  const isListed = layer.may.some((folder) => isBelow(folder, composition) && isBelow(imported, folder));
+  if (isBelow(imported, composition) && !isListed)
+    return `imports ${imported}, but nobody imports a composition root`;
   const allowed = [...layer.may, ...extraForTest(importer)];
   return allowed.some((folder) => isBelow(imported, folder))
     ? null

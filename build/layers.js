@@ -116,11 +116,13 @@ export const layers = [
     may: [
       'cluster/base',
       'cluster/api',
+      // The app takes the options of `muster up` and provides the `muster` command.
+      'cluster/bin/commands',
       'cluster/console',
       'cluster/supervisor',
       'electron/preload/contract.ts',
     ],
-    packages: ['electron', 'zod'],
+    packages: ['commander', 'electron', 'zod'],
   },
   { folder: 'electron/preload', runtime: 'electron', may: ['cluster/base'], packages: ['electron'] },
   // Tests of the whole shell.

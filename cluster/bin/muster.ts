@@ -1,4 +1,5 @@
 /** The `muster` command line: starts an ensemble, or acts on the one that is running. */
-import { runCli } from './commands/run-cli.ts';
+import { ignoreClosedOutput, runCli } from './commands/run-cli.ts';
 
+ignoreClosedOutput();
 await runCli(process.argv.slice(2));

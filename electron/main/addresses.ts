@@ -22,3 +22,10 @@ function originOf(address: string): string | null {
   // Addresses such as data: and about: have the origin "null", which equals nothing.
   return origin === 'null' ? null : origin;
 }
+
+/** Only web links go to the system browser: other schemes can start programs, and a console's token must stay here. */
+export function isExternalLink(address: string): boolean {
+  if (!URL.canParse(address)) return false;
+  const { protocol, hash } = new URL(address);
+  return (protocol === 'http:' || protocol === 'https:') && !hash.includes('token=');
+}

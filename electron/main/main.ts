@@ -1,100 +1,129 @@
-/** The desktop shell: starts or finds the ensemble, shows its console, and stops the members on leaving. */
-import { fileURLToPath } from 'node:url';
-import { app, type BrowserWindow } from 'electron';
-import { consoleAt } from './addresses.ts';
-import { answerPage, installMenu, openFolder, tellFailure } from './desktop.ts';
-import { createHost, type Host } from './host.ts';
-import { createQuit } from './quitting.ts';
-import { parseShellOptions, type ShellOptions } from './shell-options.ts';
-import { focusWindow, openWindow } from './window.ts';
+/** Entry point of the desktop app: opens the window, or runs a `muster` command. */
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { app, dialog, utilityProcess } from 'electron';
+import {
+  type CliFailure,
+  endWith,
+  exitCodes,
+  formatOf,
+  printLine,
+} from '../../cluster/bin/commands/outcome.ts';
+import { ignoreClosedOutput, runCli } from '../../cluster/bin/commands/run-cli.ts';
+import { runtime } from '../../cluster/bin/commands/runtime.ts';
+import { stopSignals } from '../../cluster/bin/commands/stop-signals.ts';
+import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/bin/commands/up.ts';
+import { ownSurroundings, stateFolder } from '../../cluster/console/state-folder.ts';
+import { makeFolder } from '../../cluster/supervisor/make-folder.ts';
+import { installedCommand, windowsStdin } from './command-line.ts';
+import { DesktopApp } from './desktop-app.ts';
+import { createHost } from './host.ts';
+import { parseLaunch } from './shell-options.ts';
+import { createUtilitySpawn } from './utility-spawn.ts';
 
-/** The members stop in under a second; past this they are killed. */
-const quitDeadlineMs = 5_000;
-const preloadFile = fileURLToPath(new URL('./preload.cjs', import.meta.url));
+const home = stateFolder(ownSurroundings());
+const launch = parseLaunch(process.argv.slice(1), process.defaultApp === true);
+/** `npm start` falls back to the browser unless this line appears on standard error. */
+const startedMarker = process.env['MUSTER_STARTED_MARKER'];
 
-class Shell {
-  readonly #host: Host;
-  #window: BrowserWindow;
-
-  constructor(host: Host) {
-    this.#host = host;
-    this.#window = this.#open();
-    answerPage(host);
-    installMenu({
-      show: (fragment) => this.#show(fragment),
-      openDataFolder: () => void openFolder(this.#shownFolder()),
-    });
-    app.on('second-instance', () => focusWindow(this.#shown()));
-    app.on('activate', () => focusWindow(this.#shown()));
-    app.on('window-all-closed', () => {
-      // On a Mac an application outlives its windows, and the ensemble with it.
-      if (process.platform !== 'darwin') app.quit();
-    });
-    const quit = createQuit({
-      close: async () => host.instance?.close(),
-      kill: () => host.instance?.kill(),
-      exit: (code) => app.exit(code),
-      deadlineMs: quitDeadlineMs,
-    });
-    app.on('before-quit', (event) => {
-      event.preventDefault();
-      void quit();
-    });
-  }
-
-  #open(): BrowserWindow {
-    const window = openWindow({
-      mayShow: (address) => consoleAt(address, this.#host.consoles()) !== null,
-      preloadFile,
-    });
-    window.loadURL(this.#host.openUrl).catch((failure: unknown) => {
-      tellFailure({
-        what: 'The console could not be shown.',
-        meaning: `Its page did not load: ${String(failure)}`,
-        todo: `Open ${this.#host.openUrl} in a browser.`,
-      });
-    });
-    return window;
-  }
-
-  /** The window, opened again if it was closed. */
-  #shown(): BrowserWindow {
-    if (this.#window.isDestroyed()) this.#window = this.#open();
-    return this.#window;
-  }
-
-  /** Of the ensemble in the window: a drill's has one of its own. */
-  #shownFolder(): string {
-    const address = this.#window.isDestroyed() ? '' : this.#window.webContents.getURL();
-    return consoleAt(address, this.#host.consoles())?.dataFolder ?? this.#host.dataFolder;
-  }
-
-  #show(fragment: string): void {
-    const window = this.#shown();
-    focusWindow(window);
-    // The page follows its fragment; the path and the token it keeps stay as they are.
-    void window.webContents.executeJavaScript(`location.hash = ${JSON.stringify(fragment)}`);
-  }
+function signalStarted(): void {
+  if (startedMarker !== undefined) process.stderr.write(`${startedMarker}\n`);
 }
 
-async function begin(options: ShellOptions): Promise<void> {
+/** Electron keeps running when the event loop is empty, and `app.exit` does not flush output. */
+async function exit(): Promise<void> {
+  await Promise.all(
+    [process.stdout, process.stderr].map((stream) => new Promise((resolve) => stream.write('', resolve))),
+  );
+  app.exit(Number(process.exitCode ?? 0));
+}
+
+function exitWith(failure: CliFailure): Promise<void> {
+  endWith(failure, formatOf({ json: process.argv.includes('--json') }));
+  const hasTerminal = launch.kind !== 'window' || startedMarker !== undefined || process.stderr.isTTY;
+  if (!hasTerminal) dialog.showErrorBox(failure.what, `${failure.meaning}\n\n${failure.todo}`);
+  return exit();
+}
+
+/** Chromium's profile holds the single-instance lock, so each data folder has its own profile. */
+function selectProfile(name: string): void {
+  if (app.commandLine.hasSwitch('user-data-dir')) return;
+  const folder = join(home, 'desktop', name);
+  makeFolder(folder);
+  app.setPath('userData', folder);
+}
+
+async function runCommand(args: readonly string[]): Promise<void> {
+  selectProfile('cli');
+  app.dock?.hide();
+  if (process.platform === 'win32') runtime.stdin = windowsStdin();
+  // Electron answers a signal by quitting with code 0, which would report an interrupted command as done.
+  app.on('before-quit', () => app.exit(130));
   await app.whenReady();
-  const host = await createHost(options);
-  if (host.ok) {
-    new Shell(host.value);
-    return;
-  }
-  tellFailure(host.error);
-  app.exit(1);
+  await runCli(args);
+  await exit();
 }
 
-app.enableSandbox();
-const options = parseShellOptions(process.argv.slice(1));
-if (!options.ok) {
-  process.stderr.write(`muster: ${options.error}\n`);
-  app.exit(2);
-} else if (!app.requestSingleInstanceLock()) {
-  app.quit();
-} else {
-  void begin(options.value);
+async function runWindow(options: UpOptions): Promise<void> {
+  const dataFolder = dataFolderOf(options);
+  selectProfile(createHash('sha256').update(dataFolder).digest('hex').slice(0, 12));
+  // An AppImage passes --no-sandbox where the sandbox cannot start; enableSandbox() would remove that switch.
+  if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
+  // Windows shows notifications only for the id that the installer registered.
+  if (process.platform === 'win32')
+    app.setAppUserModelId(app.isPackaged ? 'org.muster.console' : process.execPath);
+  if (!app.requestSingleInstanceLock()) {
+    signalStarted();
+    printLine(`Muster is already open on ${dataFolder}. Use --data to start another ensemble.`);
+    return exit();
+  }
+  await app.whenReady();
+  // Registered after `ready`, these handlers replace Electron's.
+  const signals = stopSignals();
+  const host = await createHost(options);
+  if (!host.ok) {
+    signalStarted();
+    return exitWith(host.error);
+  }
+  const { instance } = host.value;
+  const desktop = new DesktopApp(host.value, home);
+  signals.onForce(() => instance?.kill());
+  void signals.requested.then(() => desktop.quit());
+  await desktop.open();
+  signalStarted();
+  if (instance === null)
+    return printLine(
+      `Showing the ensemble that is already running on ${dataFolder}; its settings are unchanged.`,
+    );
+  await untilReady(instance);
+  await announce(instance, { ...options, open: false });
 }
+
+async function main(): Promise<void> {
+  ignoreClosedOutput();
+  if (app.isPackaged) process.env['MUSTER_COMMAND'] ??= installedCommand();
+  runtime.spawn = createUtilitySpawn(({ modulePath, args }) =>
+    utilityProcess.fork(modulePath, [...args], {
+      stdio: ['ignore', 'pipe', 'pipe'],
+      serviceName: 'Muster member',
+    }),
+  );
+  if (launch.kind === 'window') return runWindow(launch.options);
+  signalStarted();
+  return launch.kind === 'cli' ? runCommand(launch.args) : exitWith(launch.failure);
+}
+
+function exitOnError(failure: unknown): void {
+  void exitWith({
+    exit: exitCodes.refused,
+    code: 'internal',
+    what: 'Muster stopped because of an unexpected error.',
+    meaning: failure instanceof Error ? (failure.stack ?? failure.message) : String(failure),
+    todo: `Check that ${home} is writable, then start Muster again.`,
+    facts: {},
+  });
+}
+
+// Electron's default is a dialog, which nobody would see for a command.
+if (launch.kind === 'cli') process.on('uncaughtException', exitOnError).on('unhandledRejection', exitOnError);
+main().catch(exitOnError);

@@ -1,46 +1,45 @@
-import type { MenuItemConstructorOptions } from 'electron';
-import { expect, it } from 'vitest';
-import { menuLabels, menuTemplate } from './menu.ts';
+import type { MenuItemConstructorOptions as Item } from 'electron';
+import { describe, expect, it } from 'vitest';
+import { menuTemplate } from './menu.ts';
+import { messagesFor } from './messages.ts';
 
-function build(platform: NodeJS.Platform, locale: string) {
-  const done: string[] = [];
-  const template = menuTemplate({
-    platform,
-    labels: menuLabels(locale),
-    actions: {
-      show: (fragment) => void done.push(`show ${fragment}`),
-      openDataFolder: () => void done.push('open folder'),
-    },
+describe.each(['linux', 'darwin', 'win32'] as const)('the menu on %s', (platform) => {
+  function build(locale: string) {
+    const calls: string[] = [];
+    const record = (call: string) => void calls.push(call);
+    const menus = menuTemplate({
+      platform,
+      isPackaged: true,
+      messages: messagesFor(locale),
+      run: record,
+      sendToPage: record,
+    });
+    const items = menus
+      .flatMap((menu) => [menu, ...(menu.submenu as Item[])])
+      .filter(({ type }) => type !== 'separator');
+    return { items, calls };
+  }
+
+  it('is fully translated', () => {
+    const labels = build('zh-CN').items.map(({ label }) => label ?? '');
+    expect(labels.filter((label) => !/\p{Script=Han}|^(Muster|Znode)$/u.test(label))).toEqual([]);
   });
-  return { template, done };
-}
 
-/** Every item below the menus. */
-const items = (template: readonly MenuItemConstructorOptions[]) =>
-  template.flatMap(({ submenu }) => (Array.isArray(submenu) ? submenu : []));
+  it('falls back to English and has About and Quit once each', () => {
+    const labels = build('de').items.map(({ label }) => label ?? '');
+    expect(labels.filter((label) => /^(About|Quit)/.test(label)).sort()).toEqual([
+      'About Muster',
+      'Quit Muster',
+    ]);
+    expect(labels[0]).toBe(platform === 'darwin' ? 'Muster' : '&File');
+  });
 
-/** Clicks as Electron would; our items use none of what it passes. */
-function click(item: MenuItemConstructorOptions): void {
-  (item.click as (() => void) | undefined)?.();
-}
-
-it('offers every screen of the console', () => {
-  const { template, done } = build('linux', 'en-GB');
-  items(template).forEach(click);
-  expect(done[0]).toBe('open folder');
-  expect(done).toContain('show #/overview');
-  expect(done).toHaveLength(1 + Object.keys(menuLabels('en').screens).length);
-});
-
-it('quits from the menu everywhere, on a Mac from the application menu', () => {
-  expect(items(build('win32', 'en').template).map(({ role }) => role)).toContain('quit');
-  const mac = build('darwin', 'en').template;
-  expect(mac[0]).toEqual({ role: 'appMenu' });
-  expect(items(mac).map(({ role }) => role)).not.toContain('quit');
-});
-
-it('speaks Chinese on a Chinese system, English elsewhere', () => {
-  expect(build('linux', 'zh-CN').template[0]?.label).toBe('文件(&F)');
-  expect(build('linux', 'fr').template[0]?.label).toBe('&File');
-  expect(Object.keys(menuLabels('zh').screens)).toEqual(Object.keys(menuLabels('en').screens));
+  it('opens screens, help and the data folder', () => {
+    const { items, calls } = build('en');
+    for (const item of items) (item.click as (() => void) | undefined)?.();
+    expect(calls).toEqual(
+      expect.arrayContaining(['#/overview', '#/settings', 'tour', 'shortcuts', 'openDataFolder']),
+    );
+    expect(items.find(({ id }) => id === 'znodes')?.accelerator).toBe('CmdOrCtrl+2');
+  });
 });

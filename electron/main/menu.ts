@@ -1,117 +1,94 @@
-/**
- * The application menu as a template, in the language of the system. It leads to the screens of whichever console the
- * window shows; what can be done there is the console's.
- */
-import type { MenuItemConstructorOptions } from 'electron';
+/** The application menu. Every item has a label because Electron's default labels are English only. */
+import type { MenuItemConstructorOptions as Item } from 'electron';
+import type { MenuCommand } from '../preload/contract.ts';
+import type { Messages } from './messages.ts';
 
-/** What the items of our own do. */
-export interface MenuActions {
-  /** Goes to a screen of the console, by the fragment of its address. */
-  show(fragment: string): void;
-  /** Of the ensemble that the window shows. */
-  openDataFolder(): void;
-}
+export type MenuAction = 'openDataFolder' | 'installCommand' | 'licences' | 'about';
 
-interface Labels {
-  readonly file: string;
-  readonly openDataFolder: string;
-  readonly view: string;
-  /** In the order of the console's rail, by fragment. */
-  readonly screens: Readonly<Record<string, string>>;
-}
-
-const english: Labels = {
-  file: '&File',
-  openDataFolder: 'Open Data Folder',
-  view: '&View',
-  screens: {
-    '#/overview': 'Overview',
-    '#/znodes': 'Znodes',
-    '#/log': 'Log',
-    '#/sessions': 'Sessions',
-    '#/metrics': 'Metrics',
-    '#/faults': 'Faults',
-    '#/drills': 'Drills',
-    '#/recovery': 'Recovery',
-    '#/backups': 'Backups',
-    '#/connect': 'Connect',
-    '#/settings': 'Settings',
-  },
-};
-
-const chinese: Labels = {
-  file: '文件(&F)',
-  openDataFolder: '打开数据文件夹',
-  view: '视图(&V)',
-  screens: {
-    '#/overview': '概览',
-    '#/znodes': 'Znode',
-    '#/log': '日志',
-    '#/sessions': '会话',
-    '#/metrics': '指标',
-    '#/faults': '故障',
-    '#/drills': '演练',
-    '#/recovery': '恢复',
-    '#/backups': '备份',
-    '#/connect': '连接',
-    '#/settings': '设置',
-  },
-};
-
-/** Digits with a key of their own. */
-const digits = 9;
-
-/** The labels for a locale such as `zh-CN`; English for every language that is not translated. */
-export function menuLabels(locale: string): Labels {
-  return locale.toLowerCase().startsWith('zh') ? chinese : english;
-}
-
-export function menuTemplate(options: {
+export interface MenuOptions {
   readonly platform: NodeJS.Platform;
-  readonly labels: Labels;
-  readonly actions: MenuActions;
-}): MenuItemConstructorOptions[] {
-  const isMac = options.platform === 'darwin';
+  readonly isPackaged: boolean;
+  readonly messages: Messages;
+  readonly run: (action: MenuAction) => void;
+  readonly sendToPage: (command: MenuCommand) => void;
+}
+
+/** In the order of the console's navigation. */
+const screens = [
+  'overview',
+  'znodes',
+  'log',
+  'sessions',
+  'metrics',
+  'faults',
+  'drills',
+  'recovery',
+  'backups',
+  'connect',
+  'settings',
+] as const;
+const separator: Item = { type: 'separator' };
+
+export function menuTemplate({ platform, isPackaged, messages, run, sendToPage }: MenuOptions): Item[] {
+  const isMac = platform === 'darwin';
+  const roles = (...names: Extract<Item['role'], keyof Messages>[]): Item[] =>
+    names.map((role) => ({ role, label: messages[role] }));
+  const action = (id: MenuAction): Item => ({ id, label: messages[id], click: () => run(id) });
+  const command = (id: keyof Messages, sent: MenuCommand): Item => ({
+    id,
+    label: messages[id],
+    click: () => sendToPage(sent),
+  });
+  const appMenu: Item = {
+    label: 'Muster',
+    submenu: [
+      action('about'),
+      separator,
+      ...roles('services', 'hide', 'hideOthers', 'unhide'),
+      separator,
+      ...roles('quit'),
+    ],
+  };
+  // The Windows installer provides the command itself.
+  const install = isPackaged && platform !== 'win32' ? [action('installCommand')] : [];
   return [
-    ...(isMac ? [{ role: 'appMenu' } as const] : []),
-    fileMenu(options.labels, { actions: options.actions, isMac }),
-    { role: 'editMenu' },
-    viewMenu(options.labels, options.actions),
-    { role: 'windowMenu' },
+    ...(isMac ? [appMenu] : []),
+    {
+      label: messages.file,
+      submenu: [action('openDataFolder'), ...install, separator, ...roles(isMac ? 'close' : 'quit')],
+    },
+    {
+      label: messages.edit,
+      submenu: [...roles('undo', 'redo'), separator, ...roles('cut', 'copy', 'paste', 'selectAll')],
+    },
+    {
+      label: messages.view,
+      submenu: [
+        ...screens.map((screen, at) => ({
+          ...command(screen, `#/${screen}`),
+          ...(at < 9 ? { accelerator: `CmdOrCtrl+${at + 1}` } : {}),
+        })),
+        separator,
+        ...roles('reload', 'toggleDevTools'),
+        separator,
+        ...roles('resetZoom', 'zoomIn', 'zoomOut', 'togglefullscreen'),
+      ],
+    },
+    {
+      role: 'window',
+      label: messages.window,
+      submenu: isMac ? roles('minimize') : roles('minimize', 'close'),
+    },
+    {
+      role: 'help',
+      label: messages.help,
+      submenu: [
+        command('tour', 'tour'),
+        command('shortcuts', 'shortcuts'),
+        separator,
+        action('licences'),
+        ...(isMac ? [] : [action('about')]),
+      ],
+    },
   ];
-}
-
-function fileMenu(
-  labels: Labels,
-  { actions, isMac }: { readonly actions: MenuActions; readonly isMac: boolean },
-): MenuItemConstructorOptions {
-  return {
-    label: labels.file,
-    submenu: [
-      { label: labels.openDataFolder, click: () => actions.openDataFolder() },
-      { type: 'separator' },
-      { role: isMac ? 'close' : 'quit' },
-    ],
-  };
-}
-
-function viewMenu(labels: Labels, { show }: MenuActions): MenuItemConstructorOptions {
-  return {
-    label: labels.view,
-    submenu: [
-      ...Object.entries(labels.screens).map(([fragment, label], at) => ({
-        label,
-        click: () => show(fragment),
-        ...(at < digits ? { accelerator: `CmdOrCtrl+${at + 1}` } : {}),
-      })),
-      { type: 'separator' },
-      { role: 'reload' },
-      { role: 'toggleDevTools' },
-      { type: 'separator' },
-      { role: 'resetZoom' },
-      { role: 'zoomIn' },
-      { role: 'zoomOut' },
-      { role: 'togglefullscreen' },
-    ],
-  };
 }

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { ok } from '../../cluster/base/result.ts';
-import type { Notice } from '../preload/contract.ts';
-import { isConsoleAddress } from './addresses.ts';
+import type { DesktopRequests } from '../preload/contract.ts';
+import { isConsoleAddress, isExternalLink } from './addresses.ts';
 import { type Asked, createRequestListener } from './requests.ts';
+
+type Notice = DesktopRequests['notify']['in'];
+const failing = () => Promise.reject(new Error('EACCES'));
 
 const consoleAddress = 'http://127.0.0.1:4000/';
 const drillAddress = 'http://127.0.0.1:4002/';
@@ -21,6 +24,11 @@ function ask(changes: Partial<Asked>): {
   const listen = createRequestListener({
     consoles: () => consoles,
     services: {
+      setPageState: failing,
+      choosePath: failing,
+      savePdf: failing,
+      readPassword: failing,
+      savePassword: failing,
       openDataFolder(_, { dataFolder }) {
         opened.push(dataFolder);
         return Promise.resolve(ok(null));
@@ -92,4 +100,19 @@ describe('an address', () => {
     expect(isConsoleAddress('not an address', consoleAddress)).toBe(false);
     expect(isConsoleAddress('data:x', 'about:blank')).toBe(false);
   });
+});
+
+it('returns the error of a service to the page', async () => {
+  expect(await ask({ name: 'savePdf', input: { name: 'a' } }).answer).toEqual({ ok: false, error: 'EACCES' });
+});
+
+it('passes only web links without a token to the system browser', () => {
+  const links = [
+    'http://127.0.0.1:1/metrics',
+    'file:///tmp/a',
+    'ssh://127.0.0.1',
+    'http://127.0.0.1:1/#token=a',
+    '',
+  ];
+  expect(links.filter(isExternalLink)).toEqual([links[0]]);
 });

@@ -24,19 +24,36 @@ export interface Asked {
 const inputs: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRequests[Name]['in']> } = {
   openDataFolder: z.strictObject({ member: z.number().int().min(1).max(999).nullable() }),
   notify: z.strictObject({ title: z.string().min(1).max(100), body: z.string().max(500) }),
+  setPageState: z.strictObject({
+    language: z.enum(['en', 'zh']),
+    theme: z.enum(['system', 'light', 'dark']),
+    hasUnsavedEdits: z.boolean(),
+  }),
+  choosePath: z.strictObject({
+    kind: z.enum(['file', 'folder', 'save']),
+    defaultPath: z.string().max(4_096),
+  }),
+  savePdf: z.strictObject({ name: z.string().min(1).max(200) }),
+  readPassword: z.strictObject({ connection: z.string().max(40) }),
+  savePassword: z.strictObject({
+    connection: z.string().max(40),
+    password: z.string().max(1_024).nullable(),
+  }),
 };
 
 /** Makes the one listener of the channel. It never throws: a refusal is a failure in words. */
 export function createRequestListener(options: {
   readonly consoles: () => readonly ShownConsole[];
   readonly services: DesktopServices;
-}): (asked: Asked) => Promise<Result<null, string>> {
+}): (asked: Asked) => Promise<Result<unknown, string>> {
   return async (asked) => {
     const asker = askerOf(asked, options.consoles());
     if (asker === null) return fail('This page may not ask anything.');
     const { name, input } = asked;
     if (!isName(name)) return fail('There is no such request.');
-    return answer(name, { input, asker, services: options.services });
+    return answer(name, { input, asker, services: options.services }).catch((failure: unknown) =>
+      fail(failure instanceof Error ? failure.message : String(failure)),
+    );
   };
 }
 

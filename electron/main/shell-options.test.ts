@@ -1,38 +1,36 @@
 import { expect, it } from 'vitest';
-import { parseShellOptions } from './shell-options.ts';
+import { parseLaunch } from './shell-options.ts';
 
-it('takes the options of muster up, and leaves the rest to the command line or to Chromium', () => {
-  const args = [
-    '--members',
-    '5',
-    '--data=/tmp/x',
-    '--client-port',
-    '0',
-    '--console-port',
-    '8080',
-    '--lang=de',
-  ];
-  expect(parseShellOptions(args)).toEqual({
-    ok: true,
-    value: { dataFolder: '/tmp/x', members: 5, clientPort: 0, consolePort: 8080 },
+const parse = (line: string, isDefaultApp = false) =>
+  parseLaunch(line.split(' ').filter(Boolean), isDefaultApp);
+
+it('opens a window with the defaults', () => {
+  expect(parse('')).toEqual({ kind: 'window', options: { consolePort: 0, open: true } });
+});
+
+it('takes the options of muster up among the switches of Chromium', () => {
+  const line =
+    '--inspect=0 /app --members 5 --no-sandbox --data=/d --tls-port 2281 --elections manual --log-kept 7';
+  expect(parse(line, true)).toMatchObject({
+    options: { members: 5, data: '/d', tlsPort: 2281, elections: 'manual', logKept: 7 },
   });
 });
 
-it('has a default for each', () => {
-  expect(parseShellOptions([])).toEqual({
-    ok: true,
-    value: { dataFolder: null, members: null, clientPort: null, consolePort: 0 },
-  });
-});
+it.each(['--members 4', '--client-port 70000', '--console-port x', '--data', '--membres 3'])(
+  'rejects %s',
+  (line) => {
+    expect(parse(line)).toMatchObject({
+      failure: { exit: 2, what: expect.stringContaining(line.split(' ')[0] ?? '') },
+    });
+  },
+);
 
 it.each([
-  [['--members', '4']],
-  [['--members', '0']],
-  [['--members', '9']],
-  [['--members']],
-  [['--client-port', '65536']],
-  [['--console-port=-1']],
-  [['--data']],
-])('refuses %j', (args) => {
-  expect(parseShellOptions(args).ok).toBe(false);
+  ['--no-sandbox -- set /a -- --lang', ['set', '/a', '--', '--lang']],
+  ['--no-sandbox --', []],
+  ['stop 1 --force', ['stop', '1', '--force']],
+  ['--version', ['--version']],
+  ['--no-open --json', ['up', '--no-open', '--json']],
+])('runs "%s" without a window', (line, args) => {
+  expect(parse(line)).toEqual({ kind: 'cli', args });
 });

@@ -1,45 +1,40 @@
-/** The shell's command line: the same names as `muster up`, and whatever Chromium itself takes. */
-import { parseArgs } from 'node:util';
-import { fail, ok, type Result } from '../../cluster/base/result.ts';
+/** The app's command line: the options of `muster up` for a window, or any `muster` command without one. */
+import { Command, CommanderError } from 'commander';
+import type { CliFailure } from '../../cluster/bin/commands/outcome.ts';
+import { usageOf } from '../../cluster/bin/commands/run-cli.ts';
+import { type UpOptions, withUpOptions } from '../../cluster/bin/commands/up.ts';
 
-export interface ShellOptions {
-  /** Null: the default. */
-  readonly dataFolder: string | null;
-  readonly members: number | null;
-  readonly clientPort: number | null;
-  readonly consolePort: number;
-}
+export type Launch =
+  | { readonly kind: 'window'; readonly options: UpOptions }
+  | { readonly kind: 'cli'; readonly args: readonly string[] }
+  | { readonly kind: 'invalid'; readonly failure: CliFailure };
 
-const portMax = 65_535;
+/** Switches for Chromium, Electron and the installers. Any other unknown option is an error. */
+const runtimeSwitch =
+  /^(-psn_|--(enable|disable|ozone|remote|use|force|proxy|gtk|wayland|inspect|in-process|ignore-gpu)\b|--(no-sandbox|no-zygote|no-proxy-server|user-data-dir|password-store|lang|class|display|headless|js-flags|log-file|log-level|v|vmodule|updated)(=|$))/;
 
-/** Reads the arguments after the program and its script; the failure names the one that is wrong. */
-export function parseShellOptions(args: readonly string[]): Result<ShellOptions, string> {
-  const { values } = parseArgs({
-    args: [...args],
-    options: {
-      data: { type: 'string' },
-      members: { type: 'string' },
-      'client-port': { type: 'string' },
-      'console-port': { type: 'string' },
-    },
-    // Chromium's own switches come in the same list.
-    strict: false,
-  });
-  const members = wholeNumber(values['members'], 7);
-  const clientPort = wholeNumber(values['client-port'], portMax);
-  const consolePort = wholeNumber(values['console-port'], portMax);
-  if (members === 'wrong' || (members !== null && members % 2 === 0))
-    return fail('--members takes 1, 3, 5 or 7.');
-  if (clientPort === 'wrong') return fail('--client-port takes a port, or 0 for any.');
-  if (consolePort === 'wrong') return fail('--console-port takes a port, or 0 for any.');
-  const { data } = values;
-  if (data !== undefined && typeof data !== 'string') return fail('--data takes a folder.');
-  return ok({ dataFolder: data ?? null, members, clientPort, consolePort: consolePort ?? 0 });
-}
-
-function wholeNumber(value: unknown, max: number): number | null | 'wrong' {
-  if (value === undefined) return null;
-  return typeof value === 'string' && /^[0-9]{1,5}$/.test(value) && Number(value) <= max
-    ? Number(value)
-    : 'wrong';
+/** `isDefaultApp`: started as `electron APP …`, so the first positional argument is the app's path. */
+export function parseLaunch(argv: readonly string[], isDefaultApp: boolean): Launch {
+  const appAt = isDefaultApp
+    ? argv.findIndex((arg, at) => !arg.startsWith('-') && argv[at - 1] !== '-r')
+    : -1;
+  const given = argv.slice(appAt + 1);
+  const ownAt = given.findIndex((arg) => !runtimeSwitch.test(arg));
+  const first = given[ownAt];
+  // The `muster` launcher puts the user's arguments after `--`, where Chromium does not interpret them.
+  if (first === '--') return { kind: 'cli', args: given.slice(ownAt + 1) };
+  if (first !== undefined && (!first.startsWith('-') || first === '--version'))
+    return { kind: 'cli', args: given.slice(ownAt) };
+  const args = given.filter((arg) => !runtimeSwitch.test(arg));
+  if (args.some((arg) => ['--no-open', '--help', '-h'].includes(arg)))
+    return { kind: 'cli', args: ['up', ...args] };
+  try {
+    const command = withUpOptions(new Command('muster'))
+      .configureOutput({ outputError: () => undefined })
+      .exitOverride();
+    return { kind: 'window', options: command.parse(args, { from: 'user' }).opts<UpOptions>() };
+  } catch (failure) {
+    if (!(failure instanceof CommanderError)) throw failure;
+    return { kind: 'invalid', failure: usageOf(failure, args) };
+  }
 }

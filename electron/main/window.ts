@@ -1,21 +1,28 @@
 /** The one window: the console in Chromium's sandbox, unable to go or open anything else. */
-import { BrowserWindow, nativeTheme, type Session, type WebContents } from 'electron';
-import { guardUnsavedEdits } from './unsaved-edits.ts';
+import { BrowserWindow, nativeTheme, type Session, screen, type WebContents } from 'electron';
+import { isExternalLink } from './addresses.ts';
+import { fitBounds, readWindowState, writeWindowState } from './window-state.ts';
 
 export interface WindowOptions {
   /** Whether an address is that of a console. */
   readonly mayShow: (address: string) => boolean;
+  readonly openLink: (address: string) => void;
   readonly preloadFile: string;
+  readonly stateFile: string;
 }
 
 /** The console's own background, so that nothing flashes before its first paint. */
 const background = { light: '#ffffff', dark: '#0b0f14' } as const;
 
+const saveDelayMs = 500;
+
 /** Opens the window; it shows itself once it has something to show. */
-export function openWindow({ mayShow, preloadFile }: WindowOptions): BrowserWindow {
+export function openWindow(options: WindowOptions): BrowserWindow {
+  const { mayShow, preloadFile, stateFile } = options;
+  const { bounds, isMaximized } = readWindowState(stateFile);
+  const display = bounds === null ? screen.getPrimaryDisplay() : screen.getDisplayMatching(bounds);
   const window = new BrowserWindow({
-    width: 1440,
-    height: 900,
+    ...fitBounds(bounds, display.workArea),
     minWidth: 800,
     minHeight: 560,
     show: false,
@@ -32,29 +39,57 @@ export function openWindow({ mayShow, preloadFile }: WindowOptions): BrowserWind
       spellcheck: false,
     },
   });
-  confine(window.webContents, mayShow);
+  confine(window.webContents, options);
   denyPermissions(window.webContents.session, mayShow);
-  guardUnsavedEdits(window);
-  window.once('ready-to-show', () => window.show());
+  saveBoundsOnChange(window, stateFile);
+  window.once('ready-to-show', () => {
+    if (isMaximized) window.maximize();
+    window.show();
+  });
   return window;
+}
+
+function saveBoundsOnChange(window: BrowserWindow, file: string): void {
+  let save: (() => void) | undefined;
+  let timer: NodeJS.Timeout | undefined;
+  const changed = (): void => {
+    const state = { bounds: window.getNormalBounds(), isMaximized: window.isMaximized() };
+    save = () => writeWindowState(file, state);
+    clearTimeout(timer);
+    timer = setTimeout(save, saveDelayMs);
+  };
+  window.on('resize', changed).on('move', changed).on('maximize', changed).on('unmaximize', changed);
+  window.on('closed', () => save?.());
 }
 
 /** Brings the window forward, as a second start of the application asks for. */
 export function focusWindow(window: BrowserWindow): void {
+  if (window.isDestroyed()) return;
   if (window.isMinimized()) window.restore();
   window.show();
   window.focus();
 }
 
-function confine(contents: WebContents, mayShow: WindowOptions['mayShow']): void {
+function confine(contents: WebContents, { mayShow, openLink }: WindowOptions): void {
+  const openOutside = (url: string): void => {
+    if (!mayShow(url) && isExternalLink(url)) openLink(url);
+  };
   const stay = (event: { readonly url: string; preventDefault(): void }): void => {
     if (!mayShow(event.url)) event.preventDefault();
   };
-  contents.on('will-navigate', stay);
+  contents.on('will-navigate', (event) => {
+    stay(event);
+    openOutside(event.url);
+  });
   contents.on('will-redirect', stay);
-  contents.on('will-frame-navigate', stay);
+  contents.on('will-frame-navigate', (event) => {
+    if (!event.isMainFrame) stay(event);
+  });
   contents.on('will-attach-webview', (event) => event.preventDefault());
-  contents.setWindowOpenHandler(() => ({ action: 'deny' }));
+  contents.setWindowOpenHandler(({ url }) => {
+    openOutside(url);
+    return { action: 'deny' };
+  });
 }
 
 /** The console may put text on the clipboard when it is asked to; nothing else is granted to anyone. */

@@ -1,36 +1,58 @@
-/**
- * What the page may ask of the desktop, and nothing else. Preload and main are both derived from
- * this file; the page itself must work without any of it, as it does in a browser.
- */
+/** The requests that the page may send to the desktop app. The page must also work without them, in a browser. */
 import type { Result } from '../../cluster/base/result.ts';
 
-/** Every request with its input and output; an expected failure crosses as a sentence. */
+interface Request<Input, Output = null> {
+  readonly in: Input;
+  /** A failure is a message for the user. */
+  readonly out: Result<Output, string>;
+}
+
 export interface DesktopRequests {
   /** Shows the ensemble's data folder, or that of a member, in the system's file manager. */
-  readonly openDataFolder: {
-    readonly in: { readonly member: number | null };
-    readonly out: Result<null, string>;
-  };
-  /** Shows a notification of the system. */
-  readonly notify: { readonly in: Notice; readonly out: Result<null, string> };
+  readonly openDataFolder: Request<{ readonly member: number | null }>;
+  /** Shows a system notification unless the window has the focus. */
+  readonly notify: Request<{ readonly title: string; readonly body: string }>;
+  readonly setPageState: Request<PageState>;
+  /** Shows a native dialog. The output is null if the user cancels. */
+  readonly choosePath: Request<PathRequest, string | null>;
+  /** Asks for a file name and prints the page to it. */
+  readonly savePdf: Request<{ readonly name: string }>;
+  /** The output is null if no password is saved for the connection. */
+  readonly readPassword: Request<{ readonly connection: string }, string | null>;
+  /** A null password deletes the saved one. */
+  readonly savePassword: Request<{ readonly connection: string; readonly password: string | null }>;
 }
 export type DesktopRequestName = keyof DesktopRequests;
 
-export interface Notice {
-  readonly title: string;
-  readonly body: string;
+/** What menus and native dialogs depend on. */
+export interface PageState {
+  readonly language: 'en' | 'zh';
+  readonly theme: 'system' | 'light' | 'dark';
+  readonly hasUnsavedEdits: boolean;
 }
 
-/** What the page finds as `window.musterDesktop`; a browser has no such thing. */
+export interface PathRequest {
+  readonly kind: 'file' | 'folder' | 'save';
+  readonly defaultPath: string;
+}
+
+/** Menu items that the page carries out: a help overlay, or a route such as `#/znodes`. */
+export type MenuCommand = 'tour' | 'shortcuts' | `#/${string}`;
+
+/** `window.musterDesktop`; undefined in a browser. */
 export type DesktopBridge = {
   readonly [Name in DesktopRequestName]: (
     input: DesktopRequests[Name]['in'],
   ) => Promise<DesktopRequests[Name]['out']>;
 } & {
+  /** Returns a function that removes the listener. */
+  readonly onMenuCommand: (listener: (command: MenuCommand) => void) => () => void;
   readonly platform: string;
   readonly electronVersion: string;
 };
 
 export const bridgeName = 'musterDesktop';
-/** The only IPC channel. A message on it is a name and an input. */
+/** Page to main process: a request's name and input. */
 export const requestChannel = 'muster:request';
+/** Main process to page: a `MenuCommand`. */
+export const menuChannel = 'muster:menu';

@@ -5,6 +5,8 @@ import {
   type DesktopBridge,
   type DesktopRequestName,
   type DesktopRequests,
+  type MenuCommand,
+  menuChannel,
   requestChannel,
 } from './contract.ts';
 
@@ -17,6 +19,16 @@ function ask<Name extends DesktopRequestName>(
 const bridge: DesktopBridge = {
   openDataFolder: ask('openDataFolder'),
   notify: ask('notify'),
+  setPageState: ask('setPageState'),
+  choosePath: ask('choosePath'),
+  savePdf: ask('savePdf'),
+  readPassword: ask('readPassword'),
+  savePassword: ask('savePassword'),
+  onMenuCommand(listener) {
+    const receive = (_event: unknown, command: MenuCommand) => listener(command);
+    ipcRenderer.on(menuChannel, receive);
+    return () => void ipcRenderer.removeListener(menuChannel, receive);
+  },
   platform: process.platform,
   electronVersion: process.versions['electron'] ?? '',
 };

@@ -7,9 +7,14 @@ declare global {
   }
 }
 
+/** Null in a browser. */
+export function desktopBridge(): DesktopBridge | null {
+  return window[bridgeName] ?? null;
+}
+
 /** Shows a member's folder in the system's file manager, and tells whether it opened. Null: this is a browser. */
 export function folderOpener(): ((member: number) => Promise<boolean>) | null {
-  const desktop = window[bridgeName];
-  if (desktop === undefined) return null;
+  const desktop = desktopBridge();
+  if (desktop === null) return null;
   return async (member) => (await desktop.openDataFolder({ member })).ok;
 }

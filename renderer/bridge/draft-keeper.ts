@@ -5,12 +5,15 @@ import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import { decodeBytes, encodeBytes } from '../format/bytes.ts';
 import type { Content } from '../format/value-content.ts';
 import type { Draft, Drafts, ValueView } from '../store/draft.ts';
+import type { AppState } from '../store/state.ts';
 import type { Store } from '../store/store.ts';
 import { isChanged } from '../store/znode-edit.ts';
 import { openValue } from './compression.ts';
+import { desktopBridge } from './desktop.ts';
 import type { Surroundings } from './surroundings.ts';
 
 const draftsKey = 'muster.drafts';
+const drillDraftsKey = 'muster.drillDrafts';
 /** Written after a pause in the typing. */
 const pauseMs = 300;
 
@@ -23,24 +26,30 @@ interface StoredDraft {
     | { readonly kind: 'bytes'; readonly data: EncodedBytes };
 }
 
+export function hasUnsavedEdits({ drafts, drillDrafts }: AppState): boolean {
+  return drillDrafts.size > 0 || [...drafts.values()].some(isChanged);
+}
+
 export function keepDrafts(store: Store, surroundings: Surroundings): Stop {
   const scope = new Scope();
-  let kept: Drafts = store.getState().drafts;
   let stopTimer: Stop = () => undefined;
   void restoreDrafts(store);
+  restoreDrillDrafts(store);
+  let kept = store.getState();
+  const write = () => [writeDrillDrafts(kept), writeDrafts(kept.drafts)].every(Boolean);
   scope.add(
     store.subscribe(() => {
-      const { drafts } = store.getState();
-      if (drafts === kept) return;
-      kept = drafts;
+      const state = store.getState();
+      if (state.drafts === kept.drafts && state.drillDrafts === kept.drillDrafts) return;
+      kept = state;
       stopTimer();
-      stopTimer = surroundings.after(pauseMs, () => writeDrafts(drafts));
+      stopTimer = surroundings.after(pauseMs, write);
     }),
   );
   const ask = (event: BeforeUnloadEvent) => {
-    const { drafts } = store.getState();
-    writeDrafts(drafts);
-    if ([...drafts.values()].some(isChanged)) event.preventDefault();
+    const isStored = write();
+    // The desktop app asks before it quits, and session storage survives everything else.
+    if (hasUnsavedEdits(kept) && (desktopBridge() === null || !isStored)) event.preventDefault();
   };
   addEventListener('beforeunload', ask);
   scope.add(() => removeEventListener('beforeunload', ask));
@@ -48,19 +57,32 @@ export function keepDrafts(store: Store, surroundings: Surroundings): Stop {
   return () => void scope.close();
 }
 
-/** What does not fit any more is left out, the largest first: the question before closing is what is left for it. */
-function writeDrafts(drafts: Drafts): void {
-  const stored = [...drafts.values()].filter(isChanged).map((draft) => JSON.stringify(asStored(draft)));
-  stored.sort((one, other) => one.length - other.length);
+function writeDrafts(drafts: Drafts): boolean {
+  return writeList(draftsKey, [...drafts.values()].filter(isChanged).map(asStored));
+}
+
+function writeDrillDrafts({ drillDrafts }: AppState): boolean {
+  return writeList(drillDraftsKey, [...drillDrafts]);
+}
+
+/** Returns false if the storage quota forced items to be left out; the largest go first. */
+function writeList(key: string, items: readonly unknown[]): boolean {
+  const stored = items.map((item) => JSON.stringify(item)).sort((one, other) => one.length - other.length);
   for (; stored.length > 0; stored.pop()) {
     try {
-      sessionStorage.setItem(draftsKey, `[${stored.join()}]`);
-      return;
+      sessionStorage.setItem(key, `[${stored.join()}]`);
+      return stored.length === items.length;
     } catch {
-      // The browser's bound is reached: once more with one less.
+      // Quota exceeded: retry without the largest item.
     }
   }
-  sessionStorage.removeItem(draftsKey);
+  sessionStorage.removeItem(key);
+  return items.length === 0;
+}
+
+function restoreDrillDrafts(store: Store): void {
+  const stored: readonly [string, string][] = JSON.parse(sessionStorage.getItem(drillDraftsKey) ?? '[]');
+  for (const [file, text] of stored) store.dispatch({ kind: 'drillFile.edited', file, text });
 }
 
 function asStored({ base, content, view }: Draft): StoredDraft {

@@ -1,4 +1,6 @@
 /** The whole console: the frame with a screen in it, or the page that says how to get in. */
+
+import { desktopBridge } from '../bridge/desktop.ts';
 import type { Operations } from '../bridge/operations.ts';
 import { LanguageProvider, useTranslate } from '../i18n/language-context.tsx';
 import { selectConnection, selectIsLive, selectPreferences } from '../store/selectors.ts';
@@ -7,6 +9,7 @@ import { StoreProvider, useSelect } from '../store/store-context.tsx';
 import { BlockedProvider } from '../ui/blocked.tsx';
 import { TooltipProvider } from '../ui/tooltip.tsx';
 import { AccessPage } from './frame/access-page.tsx';
+import { DesktopIntegration } from './frame/desktop-integration.tsx';
 import { Frame } from './frame/frame.tsx';
 import { OperationsProvider } from './operations-context.tsx';
 
@@ -46,6 +49,7 @@ function FrameWithAccess() {
   const why = barred ?? (live ? null : t('blocked.offline'));
   return (
     <BlockedProvider why={why}>
+      {desktopBridge() !== null && <DesktopIntegration />}
       <Frame />
     </BlockedProvider>
   );

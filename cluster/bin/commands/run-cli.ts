@@ -5,20 +5,19 @@ import { checkExitCodes } from './check.ts';
 import { type CliFailure, endWith, exitCodes, formatOf, usageFailure } from './outcome.ts';
 import { createProgram } from './program.ts';
 
-export async function runCli(args: readonly string[]): Promise<void> {
-  // A reader that has seen enough, such as `head`, closes the pipe; a terminal can be closed, too. Not an error.
+/** A closed pipe (`muster … | head`) or terminal is not an error. */
+export function ignoreClosedOutput(): void {
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (failure: NodeJS.ErrnoException) => {
       if (failure.code !== 'EPIPE' && failure.code !== 'EIO') throw failure;
     });
   }
-  await run(args);
 }
 
 /** One command line, to its end: what it could not do is printed, and in the exit code. */
-async function run(args: readonly string[]): Promise<void> {
+export async function runCli(args: readonly string[]): Promise<void> {
   try {
-    await createProgram(run).parseAsync(args, { from: 'user' });
+    await createProgram(runCli).parseAsync(args, { from: 'user' });
   } catch (failure) {
     if (!(failure instanceof CommanderError)) throw failure;
     // Help comes as an error with exit code 0; asked for by a wrong command line, with another.

@@ -121,4 +121,6 @@ export const en = {
   'error.unreachable':
     'None of the servers takes this console in, so nothing was done. The Overview says how each of them is.',
   'error.notConfirmed': 'You did not confirm it, so nothing was sent.',
+  'connections.savePassword': 'Save password',
+  'connections.savedPasswordHelp': 'Stored on disk, encrypted with the system keyring.',
 } as const;

@@ -119,4 +119,6 @@ export const zh = {
 
   'error.unreachable': '没有服务器接受此控制台的连接，未执行任何操作。各服务器的状态见“概览”。',
   'error.notConfirmed': '您没有确认，因此未发送任何内容。',
+  'connections.savePassword': '保存密码',
+  'connections.savedPasswordHelp': '使用系统密钥环加密后保存到磁盘。',
 } satisfies Translation<typeof en>;

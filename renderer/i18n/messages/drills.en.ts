@@ -128,4 +128,5 @@ export const en = {
   'debrief.beside': 'Compare with another run…',
   'debrief.again': 'The same again',
   'debrief.print': 'Print or PDF',
+  'debrief.printOnly': 'Print',
 } as const;

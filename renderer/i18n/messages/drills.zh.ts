@@ -126,4 +126,5 @@ export const zh = {
   'debrief.beside': '与另一次运行对比…',
   'debrief.again': '以相同种子重来',
   'debrief.print': '打印或存为 PDF',
+  'debrief.printOnly': '打印',
 } as const satisfies Translation<typeof en>;

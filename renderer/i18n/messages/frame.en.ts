@@ -217,4 +217,7 @@ export const en = {
   'connection.back': 'Connected again after {age}: everything shown is current.',
   'connection.anotherRun':
     'The instance was started again while the console was cut off for {age}. Its timeline begins anew.',
+  'desktop.drillEnded': 'Drill {drill} ended',
+  'desktop.drillScore': '{result}, score {score} of 100',
+  'desktop.browse': 'Browse…',
 } as const;

@@ -199,4 +199,7 @@ export const zh = {
   'connection.resynced': { one: '{count} 次，{age}已重新同步', other: '{count} 次，最近一次{age}已重新同步' },
   'connection.back': '中断 {age}后已重新连接，当前显示均为最新状态。',
   'connection.anotherRun': '控制台断开的 {age}内，实例已重新启动，时间线重新开始。',
+  'desktop.drillEnded': '演练 {drill} 已结束',
+  'desktop.drillScore': '{result}，得分 {score}/100',
+  'desktop.browse': '浏览…',
 } as const satisfies Translation<typeof en>;

@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import type { BackupView } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { Field, TextInput } from '../../ui/field.tsx';
 import { CommandButton } from '../command-button.tsx';
+import { PathField } from '../path-field.tsx';
 
 export function CopyPart({ backup }: { readonly backup: BackupView }) {
   const t = useTranslate();
@@ -11,18 +11,14 @@ export function CopyPart({ backup }: { readonly backup: BackupView }) {
   const isAbsolute = /^(\/|[A-Za-z]:[\\/]|\\\\)./.test(to);
   return (
     <div className="flex flex-col gap-2">
-      <Field
+      <PathField
+        kind="save"
         label={t('backups.copy.to')}
         help={t('backups.copy.help')}
-        control={(ids) => (
-          <TextInput
-            {...ids}
-            className="font-mono"
-            placeholder={`/mnt/usb/${backup.name}`}
-            value={to}
-            onChange={({ target }) => setTo(target.value.trim())}
-          />
-        )}
+        placeholder={`/mnt/usb/${backup.name}`}
+        defaultName={backup.name}
+        value={to}
+        onChange={setTo}
       />
       <CommandButton name="backup.copy" input={{ backup: backup.name, to }} disabled={!isAbsolute}>
         {t('backups.copy.go')}

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import type { ServerImport } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { Field, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';
+import { PathField } from '../path-field.tsx';
 import { ServerText } from '../server-text.tsx';
 
 const absolute = /^(\/|[A-Za-z]:[\\/]|\\\\)/;
@@ -20,29 +20,14 @@ export function ImportPanel({ onDone }: { readonly onDone: () => void }) {
       <div className="flex flex-col gap-2 px-3 pb-3">
         <p className="max-w-prose text-ink-2">{t('backups.import.help')}</p>
         <div className="grid gap-3 @2xl:grid-cols-2">
-          <Field
+          <PathField
+            kind="folder"
             label={t('backups.import.place')}
-            control={(ids) => (
-              <TextInput
-                {...ids}
-                className="font-mono"
-                placeholder="/var/lib/zookeeper"
-                value={place}
-                onChange={({ target }) => setPlace(target.value.trim())}
-              />
-            )}
+            placeholder="/var/lib/zookeeper"
+            value={place}
+            onChange={setPlace}
           />
-          <Field
-            label={t('backups.import.logs')}
-            control={(ids) => (
-              <TextInput
-                {...ids}
-                className="font-mono"
-                value={logs}
-                onChange={({ target }) => setLogs(target.value.trim())}
-              />
-            )}
-          />
+          <PathField kind="folder" label={t('backups.import.logs')} value={logs} onChange={setLogs} />
         </div>
         <CommandButton
           name="backup.import"

@@ -15,6 +15,7 @@ import { useCommand } from '../use-command.ts';
 import { AttemptResult } from './attempt-result.tsx';
 import { environmentLooks, protectionLevels } from './connection-words.ts';
 import { LoginFields } from './login-fields.tsx';
+import { usePassword } from './password-field.tsx';
 import { TlsFields } from './tls-fields.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
 import type { WishFields } from './wish-fields.ts';
@@ -34,21 +35,24 @@ export function ConnectionForm(props: {
   const { again, enter } = useConnections();
   const { known } = props;
   const [wish, setWish] = useState<ConnectionWish>(known === null ? blank : wishOf(known));
-  const [password, setPassword] = useState('');
+  const [id, setId] = useState(known?.id ?? null);
+  const password = usePassword(known?.id ?? null);
   const attempt = useCommand('connection.try');
   const save = useCommand('connection.save');
   const open = useCommand('connection.open');
   const isReady = wish.name.trim() !== '' && wish.servers.trim() !== '' && wish.login?.user !== '';
   const isBusy = [attempt, save, open].some(({ state }) => state.kind === 'running');
-  const typed = wish.login === null ? null : password;
+  const typed = wish.login === null ? null : password.value;
   const change = (changed: Partial<ConnectionWish>): void => {
     setWish({ ...wish, ...changed });
     attempt.clear();
   };
   const keep = async (next: 'open' | 'close'): Promise<void> => {
-    const saved = await save.give({ id: known?.id ?? null, connection: wish });
+    const saved = await save.give({ id, connection: wish });
     if (!saved.ok) return;
+    setId(saved.value.id);
     again();
+    if (!(await password.commit(saved.value))) return;
     if (next === 'close') return props.onClose();
     const opened = await open.give({ id: saved.value.id, password: typed, anew: true });
     if (opened.ok) enter(opened.value.address);
@@ -63,7 +67,7 @@ export function ConnectionForm(props: {
     >
       <Place wish={wish} onChange={change} />
       <Safety wish={wish} onChange={change} />
-      <LoginFields wish={wish} onChange={change} password={password} onPassword={setPassword} />
+      <LoginFields wish={wish} onChange={change} password={password} />
       <TlsFields wish={wish} onChange={change} />
       {known !== null && known.address !== null && (
         <p className="text-xs text-ink-3">{t('connections.isOpen')}</p>

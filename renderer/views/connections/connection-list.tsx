@@ -1,6 +1,7 @@
 /** Every connection that was written down, to open, change or forget it. */
 import { Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import { desktopBridge } from '../../bridge/desktop.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConnectionsDialog } from '../../store/frame.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
@@ -47,6 +48,13 @@ function Row(props: {
   const forget = useCommand('connection.forget');
   const [isDoomed, setDoomed] = useState(false);
   const { id, name, servers, environment, isAsked } = props.connection;
+  const [problem, setProblem] = useState<string | null>(null);
+  async function remove(): Promise<void> {
+    const deleted = await desktopBridge()?.savePassword({ connection: id, password: null });
+    if (deleted?.ok === false) return setProblem(deleted.error);
+    await forget.give({ id });
+    again();
+  }
   return (
     <li className="flex flex-wrap items-center gap-2 border-t border-line py-1.5 first:border-t-0">
       <span className="w-24 shrink-0">
@@ -65,7 +73,7 @@ function Row(props: {
             autoFocus
             tone="danger"
             disabled={forget.state.kind === 'running'}
-            onClick={() => void forget.give({ id }).then(again)}
+            onClick={() => void remove()}
           >
             {t('connections.forget', { name })}
           </Button>
@@ -85,6 +93,11 @@ function Row(props: {
             <Trash2 size="0.875rem" aria-hidden />
           </IconButton>
         </>
+      )}
+      {problem !== null && (
+        <p role="alert" className="w-full text-bad">
+          {problem}
+        </p>
       )}
       {forget.state.kind === 'failed' && (
         <div role="alert" className="w-full text-bad">

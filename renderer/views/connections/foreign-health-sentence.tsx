@@ -1,6 +1,8 @@
 /** The one sentence on an ensemble that somebody else runs; the Overview says more. */
 import { CircleHelp } from 'lucide-react';
+import type { ForeignView } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
+import type { Translate } from '../../i18n/translate.ts';
 import { foreignHealth } from '../../store/foreign-health.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { selectIsLive } from '../../store/selectors.ts';
@@ -15,16 +17,9 @@ export function ForeignHealthSentence() {
   const foreign = useSelect((state) => state.foreign);
   const live = useSelect(selectIsLive);
   if (foreign === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
-  const { level, serving, total } = foreignHealth(foreign);
+  const { level } = foreignHealth(foreign);
   const { icon: Icon, colors } =
     level === 'unknown' ? unknown : healthLooks[level === 'shut' ? 'noQuorum' : level];
-  const sentences = {
-    unknown: t('foreign.asking'),
-    noQuorum: t('foreign.nobodyServes'),
-    shut: t('foreign.notConnected'),
-    degraded: t('foreign.someServe', { serving, total }),
-    healthy: t('foreign.allServe', { count: total }),
-  };
   return (
     <a
       href={routeHash(entryRoutes.overview)}
@@ -35,8 +30,20 @@ export function ForeignHealthSentence() {
     >
       <Icon size="1rem" className="shrink-0" aria-hidden />
       <span role="status" className="truncate">
-        {sentences[level]}
+        {foreignHealthSentence(t, foreign)}
       </span>
     </a>
   );
+}
+
+export function foreignHealthSentence(t: Translate, foreign: ForeignView): string {
+  const { level, serving, total } = foreignHealth(foreign);
+  const sentences = {
+    unknown: t('foreign.asking'),
+    noQuorum: t('foreign.nobodyServes'),
+    shut: t('foreign.notConnected'),
+    degraded: t('foreign.someServe', { serving, total }),
+    healthy: t('foreign.allServe', { count: total }),
+  };
+  return sentences[level];
 }

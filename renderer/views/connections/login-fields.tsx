@@ -1,13 +1,12 @@
 /** Who logs in at the servers of a connection, if anybody. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
+import { PasswordField, type PasswordState } from './password-field.tsx';
 import type { WishFields } from './wish-fields.ts';
 
 const helps = { digest: 'connections.digestHelp', sasl: 'connections.saslHelp' } as const;
 
-export function LoginFields(
-  props: WishFields & { readonly password: string; readonly onPassword: (password: string) => void },
-) {
+export function LoginFields(props: WishFields & { readonly password: PasswordState }) {
   const t = useTranslate();
   const { wish, onChange } = props;
   const { login } = wish;
@@ -46,18 +45,7 @@ export function LoginFields(
               />
             )}
           />
-          <Field
-            label={t('acl.password')}
-            help={t('connections.passwordHelp')}
-            control={(ids) => (
-              <TextInput
-                {...ids}
-                type="password"
-                value={props.password}
-                onChange={({ target }) => props.onPassword(target.value)}
-              />
-            )}
-          />
+          <PasswordField label={t('acl.password')} password={props.password} />
         </>
       )}
     </div>

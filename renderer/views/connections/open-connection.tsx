@@ -1,11 +1,11 @@
 /** Opens a connection: at once, or with the password of who logs in. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
-import { Field, TextInput } from '../../ui/field.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
+import { PasswordField, usePassword } from './password-field.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
 
 export function OpenConnection(props: {
@@ -16,9 +16,10 @@ export function OpenConnection(props: {
   const t = useTranslate();
   const { enter } = useConnections();
   const { state, give } = useCommand('connection.open');
-  const [password, setPassword] = useState('');
+  const password = usePassword(props.connection.id);
   const { id, login } = props.connection;
   const open = async (typed: string | null): Promise<void> => {
+    if (!(await password.commit(props.connection))) return;
     const opened = await give({ id, password: typed, anew: true });
     if (opened.ok) enter(opened.value.address);
   };
@@ -34,23 +35,14 @@ export function OpenConnection(props: {
       className="flex flex-col gap-3"
       onSubmit={(event) => {
         event.preventDefault();
-        if (!isBusy) void open(login === null ? null : password);
+        if (!isBusy) void open(login === null ? null : password.value);
       }}
     >
       {login !== null && (
-        <Field
+        <PasswordField
+          autoFocus
           label={t('connections.passwordOf', { user: login.user })}
-          help={t('connections.passwordHelp')}
-          control={(ids) => (
-            <TextInput
-              {...ids}
-              autoFocus
-              type="password"
-              value={password}
-              onChange={({ target }) => setPassword(target.value)}
-              className="max-w-72"
-            />
-          )}
+          password={password}
         />
       )}
       {isBusy && <p role="status">{t('connections.opening')}</p>}

@@ -3,7 +3,7 @@ import type { ConnectionWish } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
-import { Field, TextInput } from '../../ui/field.tsx';
+import { PathField } from '../path-field.tsx';
 import type { WishFields } from './wish-fields.ts';
 
 type Tls = NonNullable<ConnectionWish['tls']>;
@@ -29,21 +29,14 @@ export function TlsFields({ wish, onChange }: WishFields) {
         <>
           <div className="grid grid-cols-3 items-start gap-3">
             {files.map(([name, label, help]) => (
-              <Field
+              <PathField
                 key={name}
+                kind="file"
                 label={t(label)}
                 help={t(help)}
-                control={(ids) => (
-                  <TextInput
-                    {...ids}
-                    placeholder="~/certificates/….pem"
-                    value={tls[name] ?? ''}
-                    onChange={({ target: { value } }) =>
-                      onChange({ tls: { ...tls, [name]: value.trim() === '' ? null : value.trim() } })
-                    }
-                    className="font-mono text-xs"
-                  />
-                )}
+                placeholder="~/certificates/….pem"
+                value={tls[name] ?? ''}
+                onChange={(path) => onChange({ tls: { ...tls, [name]: path || null } })}
               />
             ))}
           </div>

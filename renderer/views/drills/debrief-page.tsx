@@ -2,6 +2,7 @@
 import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
+import { desktopBridge } from '../../bridge/desktop.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { selectPreferences } from '../../store/selectors.ts';
@@ -145,9 +146,30 @@ function Exports({ run, page }: { readonly run: string; readonly page: string })
       <Button icon={<Download size="0.875rem" aria-hidden />} onClick={() => void saveMarkdown()}>
         Markdown
       </Button>
+      <SavePdf name={run} />
       <Button icon={<Printer size="0.875rem" aria-hidden />} onClick={() => globalThis.print()}>
-        {t('debrief.print')}
+        {t(desktopBridge() === null ? 'debrief.print' : 'debrief.printOnly')}
       </Button>
+    </>
+  );
+}
+
+/** A browser saves PDF from its print dialog instead. */
+function SavePdf({ name }: { readonly name: string }) {
+  const [problem, setProblem] = useState<string | null>(null);
+  const desktop = desktopBridge();
+  if (desktop === null) return null;
+  const save = () => desktop.savePdf({ name }).then((saved) => setProblem(saved.ok ? null : saved.error));
+  return (
+    <>
+      <Button icon={<Download size="0.875rem" aria-hidden />} onClick={() => void save()}>
+        PDF
+      </Button>
+      {problem !== null && (
+        <span role="alert" className="text-xs text-bad">
+          {problem}
+        </span>
+      )}
     </>
   );
 }

@@ -1,0 +1,223 @@
+/**
+ * The window's life cycle: menu, crash recovery and quitting. Dialogs are always asynchronous, because this process
+ * also runs the supervisor and the drills.
+ */
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { app, type BrowserWindow, dialog, ipcMain, Menu, nativeTheme, shell } from 'electron';
+import { ok } from '../../cluster/base/result.ts';
+import { musterVersion } from '../../cluster/base/version.ts';
+import { menuChannel, type PageState, requestChannel } from '../preload/contract.ts';
+import { consoleAt, type ShownConsole } from './addresses.ts';
+import { installCommand } from './command-line.ts';
+import type { Host } from './host.ts';
+import { type MenuAction, menuTemplate } from './menu.ts';
+import { messagesFor } from './messages.ts';
+import { createQuit } from './quitting.ts';
+import { createRequestListener } from './requests.ts';
+import { createServices, openPath } from './services.ts';
+import { focusWindow, openWindow } from './window.ts';
+
+/** Enough to abort a drill and stop both ensembles; after that the members are killed. */
+const quitDeadlineMs = 10_000;
+const reloadsPerMinuteMax = 3;
+/** Chromium's ERR_ABORTED: another navigation replaced this one. */
+const abortedCode = -3;
+
+export class DesktopApp {
+  /** Quits without asking. */
+  readonly quit: () => Promise<void>;
+  readonly #host: Host;
+  readonly #window: BrowserWindow;
+  /** Addresses of consoles with unsaved edits. The edits stay in session storage while another console is shown. */
+  readonly #unsaved = new Set<string>();
+  #messages = messagesFor(app.getLocale());
+  #isConfirming = false;
+  #crashesAtMs: readonly number[] = [];
+
+  constructor(host: Host, home: string) {
+    this.#host = host;
+    this.#window = openWindow({
+      mayShow: (address) => this.#consoleAt(address) !== null,
+      openLink: (address) => this.#showFailureOf(shell.openExternal(address)),
+      preloadFile: fileURLToPath(new URL('./preload.cjs', import.meta.url)),
+      stateFile: join(home, 'window.json'),
+    });
+    this.quit = createQuit({
+      close: async () => {
+        if (!this.#window.isDestroyed()) this.#window.destroy();
+        await host.instance?.close();
+      },
+      kill: () => host.instance?.kill(),
+      exit: (code) => app.exit(code),
+      deadlineMs: quitDeadlineMs,
+    });
+    this.#handleRequests(home);
+    this.#handleAppEvents();
+    this.#installMenu();
+  }
+
+  /** Resolves when the console has loaded; rejects if Chromium cannot show it. */
+  async open(): Promise<void> {
+    const { webContents } = this.#window;
+    await new Promise<void>((resolve, reject) => {
+      webContents.once('dom-ready', () => resolve());
+      webContents.once('render-process-gone', (_event, { reason }) =>
+        reject(new Error(`Renderer process: ${reason}`)),
+      );
+      webContents
+        .loadURL(this.#host.openUrl)
+        .catch((failure: unknown) => (this.#window.isDestroyed() ? resolve() : reject(failure)));
+    });
+    if (!this.#window.isDestroyed()) this.#handlePageEvents();
+  }
+
+  #handleRequests(home: string): void {
+    const listen = createRequestListener({
+      consoles: this.#host.consoles,
+      services: {
+        ...createServices({ window: this.#window, home, messages: () => this.#messages }),
+        setPageState: async (state, { url }) => {
+          this.#setPageState(state, url);
+          return ok(null);
+        },
+      },
+    });
+    ipcMain.handle(requestChannel, ({ senderFrame }, name: unknown, input: unknown) =>
+      listen({
+        senderAddress: senderFrame?.url ?? null,
+        fromMainFrame: senderFrame?.parent === null,
+        name,
+        input,
+      }),
+    );
+  }
+
+  #handleAppEvents(): void {
+    app.on('second-instance', () => focusWindow(this.#window));
+    app.on('activate', () => focusWindow(this.#window));
+    app.on('window-all-closed', () => setImmediate(() => void this.quit()));
+    app.on('before-quit', (event) => {
+      event.preventDefault();
+      void this.#confirmQuit();
+    });
+    this.#window.on('close', (event) => {
+      event.preventDefault();
+      // On macOS the app outlives its window. Hiding it keeps edits and notifications.
+      if (process.platform === 'darwin') app.hide();
+      else void this.#confirmQuit();
+    });
+  }
+
+  #handlePageEvents(): void {
+    const { webContents } = this.#window;
+    webContents.on('render-process-gone', (_event, { reason }) =>
+      setImmediate(() => this.#reloadAfterCrash(reason)),
+    );
+    webContents.on('will-prevent-unload', () => void this.#show('warning', this.#messages.cannotLeave));
+    webContents.on('did-fail-load', (_event, code, description, address, isMainFrame) => {
+      if (!isMainFrame || code === abortedCode) return;
+      // The console of a drill ends with the drill.
+      if (this.#consoleAt(address) === null) this.#showFailureOf(webContents.loadURL(this.#host.openUrl));
+      else void this.#show('error', this.#messages.failed, description);
+    });
+    webContents.session.on('will-download', (_event, item) => {
+      item.once('done', (_done, state) => {
+        if (state === 'interrupted') void this.#show('error', this.#messages.saveFailed, item.getSavePath());
+      });
+    });
+  }
+
+  #reloadAfterCrash(reason: string): void {
+    if (this.#window.isDestroyed()) return;
+    process.stderr.write(`muster: the renderer process ended (${reason}).\n`);
+    const nowMs = performance.now();
+    this.#crashesAtMs = [...this.#crashesAtMs.filter((atMs) => nowMs - atMs < 60_000), nowMs];
+    if (this.#crashesAtMs.length <= reloadsPerMinuteMax) this.#window.webContents.reload();
+    else void this.#show('error', this.#messages.crashLoop, reason);
+  }
+
+  #setPageState({ language, theme, hasUnsavedEdits }: PageState, address: string): void {
+    if (hasUnsavedEdits) this.#unsaved.add(address);
+    else this.#unsaved.delete(address);
+    nativeTheme.themeSource = theme;
+    if (messagesFor(language) === this.#messages) return;
+    this.#messages = messagesFor(language);
+    this.#installMenu();
+  }
+
+  async #confirmQuit(): Promise<void> {
+    if (this.#isConfirming || this.#window.isDestroyed()) return;
+    const { confirmQuit, unsavedEdits, drillRunning, cancel, quit } = this.#messages;
+    const hasEdits = [...this.#unsaved].some((address) => this.#consoleAt(address) !== null);
+    const warnings = [
+      ...(hasEdits ? [unsavedEdits] : []),
+      ...(this.#host.isDrillRunning() ? [drillRunning] : []),
+    ];
+    if (warnings.length === 0) return this.quit();
+    this.#isConfirming = true;
+    focusWindow(this.#window);
+    const { response } = await dialog.showMessageBox(this.#window, {
+      type: 'warning',
+      title: 'Muster',
+      message: confirmQuit,
+      detail: warnings.join('\n'),
+      buttons: [cancel, quit],
+      defaultId: 0,
+      cancelId: 0,
+    });
+    this.#isConfirming = false;
+    if (response === 1) await this.quit();
+  }
+
+  #installMenu(): void {
+    const template = menuTemplate({
+      platform: process.platform,
+      isPackaged: app.isPackaged,
+      messages: this.#messages,
+      run: (action) => this.#showFailureOf(this.#run(action)),
+      sendToPage: (command) => {
+        focusWindow(this.#window);
+        this.#window.webContents.send(menuChannel, command);
+      },
+    });
+    Menu.setApplicationMenu(Menu.buildFromTemplate(template));
+  }
+
+  async #run(action: MenuAction): Promise<void> {
+    switch (action) {
+      case 'openDataFolder':
+        return openPath((this.#consoleAt(this.#window.webContents.getURL()) ?? this.#host).dataFolder);
+      case 'installCommand':
+        return this.#show('info', this.#messages.commandInstalled, installCommand());
+      case 'licences': {
+        const folder = app.isPackaged ? process.resourcesPath : fileURLToPath(new URL('..', import.meta.url));
+        return openPath(join(folder, 'THIRD-PARTY-LICENSES.txt'));
+      }
+      case 'about': {
+        const { electron, chrome, node } = process.versions;
+        const versions = `Electron ${electron}, Chromium ${chrome}, Node.js ${node}`;
+        return this.#show('info', `Muster ${musterVersion}`, `${this.#messages.description}\n\n${versions}`);
+      }
+    }
+  }
+
+  #consoleAt(address: string): ShownConsole | null {
+    return consoleAt(address, this.#host.consoles());
+  }
+
+  #showFailureOf(work: Promise<unknown>): void {
+    void work.catch((failure: unknown) => this.#show('error', this.#messages.failed, String(failure)));
+  }
+
+  async #show(type: 'info' | 'warning' | 'error', message: string, detail = ''): Promise<void> {
+    if (this.#window.isDestroyed()) return;
+    await dialog.showMessageBox(this.#window, {
+      type,
+      title: 'Muster',
+      message,
+      detail,
+      buttons: [this.#messages.ok],
+    });
+  }
+}

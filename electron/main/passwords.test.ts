@@ -1,0 +1,54 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import type { ConnectionView } from '../../cluster/api/connections.ts';
+import { PasswordStore } from './passwords.ts';
+
+function setUp(keyVersion: 'v10' | 'v11' | null) {
+  const home = mkdtempSync(join(tmpdir(), 'muster-passwords-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const file = join(home, 'passwords.json');
+  const connection: ConnectionView = {
+    id: 'a',
+    name: 'a',
+    servers: '127.0.0.1:1',
+    environment: 'staging',
+    protection: 'off',
+    tls: null,
+    login: { scheme: 'digest', user: 'app' },
+  };
+  const storage = {
+    isEncryptionAvailable: () => keyVersion !== null,
+    encryptString: (text: string) =>
+      Buffer.concat([Buffer.from(keyVersion ?? ''), Buffer.from(text).reverse()]),
+    decryptString: (bytes: Buffer) => bytes.subarray(3).reverse().toString(),
+  };
+  return {
+    file,
+    connection,
+    store: new PasswordStore({ file, storage, platform: 'linux', connections: () => [connection] }),
+  };
+}
+
+it('stores only the encrypted password, until it is deleted', () => {
+  const { store, file } = setUp('v11');
+  expect(store.save('a', 'secret')).toBe(true);
+  expect(atob(JSON.parse(readFileSync(file, 'utf8')).passwords.a.encrypted)).toBe('v11terces');
+  expect(store.read('a')).toBe('secret');
+  store.delete('a');
+  expect(store.read('a')).toBeNull();
+});
+
+it('does not offer a password after the servers changed', () => {
+  const { store, connection } = setUp('v11');
+  store.save('a', 'secret');
+  connection.servers = '127.0.0.1:2';
+  expect(store.read('a')).toBeNull();
+});
+
+it.each([null, 'v10'] as const)('stores nothing without a keyring (key: %s)', (keyVersion) => {
+  const { store, file } = setUp(keyVersion);
+  expect(store.save('a', 'secret')).toBe(false);
+  expect(existsSync(file)).toBe(false);
+});

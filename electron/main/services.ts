@@ -1,0 +1,79 @@
+/** Carries out the page's requests with Electron's native dialogs, notifications and keyring. */
+import { writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { app, type BrowserWindow, dialog, Notification, safeStorage, shell } from 'electron';
+import { fail, ok } from '../../cluster/base/result.ts';
+import { connectionBook } from '../../cluster/bin/commands/premises.ts';
+import type { PathRequest } from '../preload/contract.ts';
+import type { Messages } from './messages.ts';
+import { PasswordStore } from './passwords.ts';
+import type { DesktopServices } from './requests.ts';
+import { focusWindow } from './window.ts';
+
+export function createServices(options: {
+  readonly window: BrowserWindow;
+  readonly home: string;
+  readonly messages: () => Messages;
+}): Omit<DesktopServices, 'setPageState'> {
+  const { window, home, messages } = options;
+  const passwords = new PasswordStore({
+    // On Windows the encryption key belongs to the Chromium profile, not to the user's keyring.
+    file: join(process.platform === 'win32' ? app.getPath('userData') : home, 'passwords.json'),
+    storage: safeStorage,
+    platform: process.platform,
+    connections: () => connectionBook().all(),
+  });
+  // The reference keeps the click handler from being garbage-collected.
+  let notification: Notification | null = null;
+  return {
+    async openDataFolder({ member }, { dataFolder }) {
+      await openPath(member === null ? dataFolder : join(dataFolder, 'members', String(member)));
+      return ok(null);
+    },
+    async notify(content) {
+      if (window.isFocused()) return ok(null);
+      if (Notification.isSupported()) {
+        notification?.close();
+        notification = new Notification(content).on('click', () => focusWindow(window));
+        notification.show();
+      } else window.once('focus', () => window.flashFrame(false)).flashFrame(true);
+      return ok(null);
+    },
+    choosePath: async (request) => ok(await choosePath(window, request)),
+    async savePdf({ name }) {
+      // Printed first: the page may change while the dialog is open.
+      const pdf = await window.webContents.printToPDF({ pageSize: 'A4', printBackground: true });
+      const defaultPath = join(app.getPath('downloads'), `${basename(name)}.pdf`);
+      const file = await choosePath(window, { kind: 'save', defaultPath });
+      if (file !== null) await writeFile(file, pdf);
+      return ok(null);
+    },
+    readPassword: async ({ connection }) => ok(passwords.read(connection)),
+    async savePassword({ connection, password }) {
+      if (password === null) passwords.delete(connection);
+      else if (!passwords.save(connection, password)) return fail(messages().noKeyring);
+      return ok(null);
+    },
+  };
+}
+
+/** Opens a file or folder with the system's default program. Throws if there is none. */
+export async function openPath(path: string): Promise<void> {
+  const problem = await shell.openPath(path);
+  if (problem !== '') throw new Error(`${path}: ${problem}`);
+}
+
+async function choosePath(window: BrowserWindow, { kind, defaultPath }: PathRequest): Promise<string | null> {
+  if (kind === 'save') {
+    const chosen = await dialog.showSaveDialog(window, {
+      defaultPath,
+      properties: ['createDirectory', 'showOverwriteConfirmation'],
+    });
+    return chosen.canceled ? null : chosen.filePath;
+  }
+  const chosen = await dialog.showOpenDialog(window, {
+    defaultPath,
+    properties: [kind === 'file' ? 'openFile' : 'openDirectory'],
+  });
+  return chosen.filePaths[0] ?? null;
+}

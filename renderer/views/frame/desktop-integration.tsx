@@ -1,0 +1,84 @@
+/** Connects the console to the desktop app: menu commands, the quit warning and system notifications. */
+import { useEffect, useEffectEvent, useRef } from 'react';
+import { desktopBridge } from '../../bridge/desktop.ts';
+import { hasUnsavedEdits } from '../../bridge/draft-keeper.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { foreignHealth } from '../../store/foreign-health.ts';
+import { parseRoute } from '../../store/route.ts';
+import { selectEnsemble, selectName, selectPreferences } from '../../store/selectors.ts';
+import type { AppState } from '../../store/state.ts';
+import { useSelect } from '../../store/store-context.tsx';
+import { foreignHealthSentence } from '../connections/foreign-health-sentence.tsx';
+import { resultLabels } from '../drills/run-words.ts';
+import { useOperations } from '../operations-context.tsx';
+import { shortHealthSentence } from './health-words.ts';
+
+/** A health level must last this long, so that an election or a restart causes no notification. */
+const healthStableMs = 1_500;
+
+export function DesktopIntegration() {
+  const { go, tell, runShortcut } = useOperations();
+  const { language, theme } = useSelect(selectPreferences);
+  const hasEdits = useSelect(hasUnsavedEdits);
+  useEffect(() => {
+    void desktopBridge()?.setPageState({ language, theme, hasUnsavedEdits: hasEdits });
+  }, [language, theme, hasEdits]);
+  useEffect(
+    () =>
+      desktopBridge()?.onMenuCommand((command) => {
+        if (command === 'tour') tell({ kind: 'frame.changed', change: { tour: 0 } });
+        else if (command === 'shortcuts') runShortcut('everywhere.shortcuts');
+        else go(parseRoute(command));
+      }),
+    [go, tell, runShortcut],
+  );
+  useHealthNotification();
+  useDrillNotification();
+  return null;
+}
+
+function selectHealthLevel(state: AppState): string {
+  return (
+    (state.foreign === null ? selectEnsemble(state)?.health : foreignHealth(state.foreign))?.level ??
+    'unknown'
+  );
+}
+
+function useHealthNotification(): void {
+  const t = useTranslate();
+  const title = useSelect(selectName) ?? 'Muster';
+  const level = useSelect(selectHealthLevel);
+  const body = useSelect((state) => {
+    if (state.foreign !== null) return foreignHealthSentence(t, state.foreign);
+    const health = selectEnsemble(state)?.health;
+    return health === undefined ? '' : shortHealthSentence(t, health);
+  });
+  const notified = useRef('healthy');
+  const notify = useEffectEvent(() => {
+    notified.current = level;
+    void desktopBridge()?.notify({ title, body });
+  });
+  useEffect(() => {
+    if (level === 'unknown' || level === notified.current) return;
+    const timer = setTimeout(() => notify(), healthStableMs);
+    return () => clearTimeout(timer);
+  }, [level]);
+}
+
+function useDrillNotification(): void {
+  const t = useTranslate();
+  const run = useSelect((state) => state.drill);
+  const running = useRef<string | null>(null);
+  useEffect(() => {
+    if (run === null) return;
+    if (run.outcome !== null && running.current === run.run) {
+      const result = t(resultLabels[run.outcome.result]);
+      const body =
+        run.outcome.result === 'aborted'
+          ? result
+          : t('desktop.drillScore', { result, score: run.outcome.total });
+      void desktopBridge()?.notify({ title: t('desktop.drillEnded', { drill: run.drill }), body });
+    }
+    running.current = run.outcome === null ? run.run : null;
+  }, [run, t]);
+}
