@@ -1,15 +1,18 @@
 // `npm run dist`: packages for this system. Each target is built on its own and within a deadline; one that cannot be
-// built is named with the reason. `npm run dist -- deb` builds only what is named.
+// built is named with the reason. `npm run dist -- deb` builds only what is named; `dir` is the unpacked app.
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { make, repositoryRoot } from './make.js';
 
-/** The helpers of a target are downloaded once, on a slow line too; without a line each fails within a minute. */
-const targetTimeoutMs = 10 * 60_000;
+/** Includes downloads and Apple's notarization. Offline, a target fails within a minute. */
+const targetTimeoutMs = 30 * 60_000;
+const output = join(repositoryRoot, 'release');
 
 /** @type {Readonly<Partial<Record<NodeJS.Platform, { readonly flag: string, readonly targets: readonly string[] }>>>} */
 const systems = {
-  linux: { flag: '--linux', targets: ['AppImage', 'deb', 'rpm'] },
+  linux: { flag: '--linux', targets: ['AppImage', 'deb', 'rpm', 'tar.gz'] },
   darwin: { flag: '--mac', targets: ['dmg'] },
   win32: { flag: '--win', targets: ['nsis'] },
 };
@@ -29,6 +32,7 @@ function build(flag, target) {
     child.once('error', reject);
     child.once('close', (code, signal) => {
       clearTimeout(deadline);
+      writeFileSync(join(output, `${target}.log`), text);
       if (code === 0) resolve(null);
       else resolve(signal === null ? reasonIn(text) : `not done within ${targetTimeoutMs / 60_000} minutes`);
     });
@@ -44,20 +48,44 @@ function reasonIn(text) {
   return complaint?.replace('⨯', '').trim() ?? 'electron-builder failed and did not say why';
 }
 
+/** In the format of `sha256sum --check`. */
+function writeChecksums() {
+  const lines = readdirSync(output)
+    .filter((name) => /\.(AppImage|deb|rpm|tar\.gz|dmg|exe)$/.test(name))
+    .map(
+      (name) =>
+        `${createHash('sha256')
+          .update(readFileSync(join(output, name)))
+          .digest('hex')}  ${name}\n`,
+    );
+  if (lines.length > 0) writeFileSync(join(output, 'SHA256SUMS'), lines.join(''));
+}
+
 async function main() {
   const system = systems[process.platform];
   if (system === undefined) throw new Error(`nothing can be packaged on ${process.platform}`);
   const chosen = process.argv.slice(2);
-  const unknown = chosen.filter((target) => !system.targets.includes(target));
-  if (unknown.length > 0)
-    throw new Error(`this system builds ${system.targets.join(', ')}, not ${unknown.join(', ')}`);
+  const unknown = chosen.filter((target) => ![...system.targets, 'dir'].includes(target));
+  if (unknown.length > 0) {
+    console.error(
+      `Unknown target ${unknown.join(', ')}. This system builds ${system.targets.join(', ')} and dir.`,
+    );
+    process.exitCode = 2;
+    return;
+  }
   await make();
+  mkdirSync(output, { recursive: true });
   let failed = 0;
   for (const target of chosen.length > 0 ? chosen : system.targets) {
     const reason = await build(system.flag, target);
-    console.log(reason === null ? `built      ${target} (in release/)` : `not built  ${target}: ${reason}`);
+    console.log(
+      reason === null
+        ? `built      ${target} (in release/)`
+        : `not built  ${target}: ${reason} (see release/${target}.log)`,
+    );
     if (reason !== null) failed += 1;
   }
+  writeChecksums();
   const elsewhere = Object.values(systems).filter((other) => other !== system);
   console.log(
     `elsewhere  ${elsewhere.flatMap(({ targets }) => targets).join(', ')}: run this on their own system`,

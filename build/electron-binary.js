@@ -10,7 +10,7 @@ import { join } from 'node:path';
  * @property {number | null} userId null where the system has no user ids
  */
 
-/** @typedef {{ readonly kind: 'found', readonly file: string } | { readonly kind: 'missing', readonly why: string }} Found */
+/** @typedef {{ readonly kind: 'found', readonly file: string } | { readonly kind: 'missing', readonly why: string, readonly canDownload?: true }} Found */
 
 /** Where the binary lies below Electron's folder. @param {NodeJS.Platform} platform */
 function defaultName(platform) {
@@ -43,16 +43,20 @@ function hasDisplay({ env, platform }) {
 
 /**
  * The Electron binary, or why the console opens in the browser instead.
- * @param {Surroundings} surroundings @returns {Found}
+ * @param {Surroundings} context @returns {Found}
  */
-export function findElectron(surroundings) {
-  const file = electronFile(surroundings);
-  if (!existsSync(file))
-    return { kind: 'missing', why: 'no Electron binary here (npx install-electron fetches one)' };
-  if (!hasDisplay(surroundings)) return { kind: 'missing', why: 'no display for Electron' };
-  if (surroundings.platform === 'linux' && surroundings.userId === 0)
-    return { kind: 'missing', why: 'Electron keeps its sandbox, which root cannot have' };
-  return { kind: 'found', file };
+export function findElectron(context) {
+  if (!hasDisplay(context)) return { kind: 'missing', why: 'no display is available' };
+  if (context.platform === 'linux' && context.userId === 0)
+    return { kind: 'missing', why: "Electron's sandbox cannot run as root" };
+  const file = electronFile(context);
+  const isOverridden = Boolean(context.env['ELECTRON_OVERRIDE_DIST_PATH']);
+  // The installer writes path.txt last; without it the binary may be incomplete.
+  if (existsSync(file) && (isOverridden || existsSync(join(context.packageFolder, 'path.txt'))))
+    return { kind: 'found', file };
+  return isOverridden
+    ? { kind: 'missing', why: `${file} does not exist (check ELECTRON_OVERRIDE_DIST_PATH)` }
+    : { kind: 'missing', why: 'Electron is not downloaded (run npx install-electron)', canDownload: true };
 }
 
 /** The surroundings of this process. @param {string} repositoryRoot @returns {Surroundings} */

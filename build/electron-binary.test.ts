@@ -26,10 +26,12 @@ const desktop = (changes: Partial<Surroundings> = {}): Surroundings => ({
 });
 
 describe('finding Electron', () => {
-  it('says how to fetch a binary that was never downloaded', () => {
+  it('says how to fetch a binary that was not completely installed', () => {
+    put('dist/electron');
     expect(findElectron(desktop())).toEqual({
       kind: 'missing',
-      why: 'no Electron binary here (npx install-electron fetches one)',
+      why: 'Electron is not downloaded (run npx install-electron)',
+      canDownload: true,
     });
   });
 
@@ -39,7 +41,11 @@ describe('finding Electron', () => {
     ['win32', 'dist/electron.exe'],
   ] as const)('knows where %s keeps it', (platform, path) => {
     const file = put(path);
-    expect(findElectron(desktop({ platform }))).toEqual({ kind: 'found', file });
+    expect(
+      findElectron(
+        desktop({ platform, env: { DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: join(folder, 'dist') } }),
+      ),
+    ).toEqual({ kind: 'found', file });
   });
 
   it('trusts the name the installer recorded', () => {
@@ -56,14 +62,15 @@ describe('finding Electron', () => {
   });
 
   it('needs a display on Linux, X11 or Wayland, and none elsewhere', () => {
+    put('path.txt', 'electron');
     const file = put('dist/electron');
-    expect(findElectron(desktop({ env: {} }))).toEqual({ kind: 'missing', why: 'no display for Electron' });
+    expect(findElectron(desktop({ env: {} }))).toEqual({ kind: 'missing', why: 'no display is available' });
     expect(findElectron(desktop({ env: { WAYLAND_DISPLAY: 'wayland-0' } }))).toEqual({ kind: 'found', file });
-    const mac = put('dist/Electron.app/Contents/MacOS/Electron');
-    expect(findElectron(desktop({ env: {}, platform: 'darwin' }))).toEqual({ kind: 'found', file: mac });
+    expect(findElectron(desktop({ env: {}, platform: 'darwin' }))).toEqual({ kind: 'found', file });
   });
 
   it('does not run as root, which would cost the sandbox', () => {
+    put('path.txt', 'electron');
     put('dist/electron');
     expect(findElectron(desktop({ userId: 0 })).kind).toBe('missing');
   });

@@ -1,7 +1,15 @@
 // What electron-builder packs and how. Everything that runs is bundled into dist/, so no node_modules are packed.
+
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
-const electronVersion = createRequire(import.meta.url)('electron/package.json').version;
+const require = createRequire(import.meta.url);
+const electronVersion = require('electron/package.json').version;
+const manifest = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
+/** @type {string[]} */
+const exclusions = manifest.files.filter((/** @type {string} */ pattern) => pattern.startsWith('!'));
+const launcher = { from: 'build/installer/muster', to: 'bin/muster' };
+const commandOnPath = `${launcher.from}=/usr/bin/muster`;
 
 /** @type {import('electron-builder').Configuration} */
 export default {
@@ -10,16 +18,23 @@ export default {
   copyright: 'Copyright © The Muster authors',
   electronVersion,
   directories: { output: 'release', buildResources: 'build' },
-  files: ['dist/**', '!dist/.*', 'package.json', 'LICENSE', '!**/node_modules/**'],
-  extraMetadata: { devDependencies: {}, scripts: {}, allowScripts: {} },
+  files: ['dist/**', '!dist/.*', ...exclusions, 'package.json', 'LICENSE', '!**/node_modules/**'],
+  extraResources: ['LICENSE', { from: 'dist/THIRD-PARTY-LICENSES.txt', to: 'THIRD-PARTY-LICENSES.txt' }],
+  // deb and rpm require a homepage field, which may be empty. The release workflow sets the repository's address.
+  extraMetadata: { main: 'dist/electron/main.js', homepage: process.env['MUSTER_HOMEPAGE'] ?? '' },
+  electronDist: process.env['ELECTRON_OVERRIDE_DIST_PATH'] || null,
+  publish: null,
+  // This runtime needs no libfuse2, and its desktop entry keeps the sandbox.
+  toolsets: { appimage: '1.0.3' },
   // biome-ignore lint/suspicious/noTemplateCurlyInString: electron-builder fills in these names.
   artifactName: '${productName}-${version}-${os}-${arch}.${ext}',
   asar: true,
   npmRebuild: false,
-  electronLanguages: ['en-US', 'zh-CN'],
+  electronLanguages: ['en-US', 'zh-CN', 'en', 'zh_CN'],
   electronFuses: {
     runAsNode: false,
-    enableCookieEncryption: true,
+    // Muster has no cookies, and on macOS this fuse asks for Keychain access at startup.
+    enableCookieEncryption: false,
     enableNodeOptionsEnvironmentVariable: false,
     enableNodeCliInspectArguments: false,
     enableEmbeddedAsarIntegrityValidation: true,
@@ -28,20 +43,47 @@ export default {
     resetAdHocDarwinSignature: true,
   },
   linux: {
-    target: ['AppImage', 'deb', 'rpm'],
+    target: ['AppImage', 'deb', 'rpm', 'tar.gz'],
     icon: 'build/icons',
-    executableName: 'muster',
+    executableName: 'muster-desktop',
+    syncDesktopName: true,
+    extraResources: [launcher],
     category: 'Development',
     synopsis: 'Flight simulator and ops console for failure recovery',
-    maintainer: 'The Muster authors <authors@muster.invalid>',
+    maintainer: 'The Muster authors',
     vendor: 'The Muster authors',
   },
+  // electron-builder's default dependencies lack two libraries that Electron links against.
+  deb: {
+    packageName: 'muster',
+    fpm: ['--depends=libasound2t64 | libasound2', '--depends=libgbm1', commandOnPath],
+  },
+  // Build-id links would conflict with other Electron apps.
+  rpm: {
+    packageName: 'muster',
+    fpm: [
+      '--rpm-rpmbuild-define=_build_id_links none',
+      '--depends=libasound.so.2()(64bit)',
+      '--depends=libgbm.so.1()(64bit)',
+      commandOnPath,
+    ],
+  },
   mac: {
+    extraResources: [launcher],
     target: ['dmg'],
     icon: 'build/icon.icns',
     category: 'public.app-category.developer-tools',
     hardenedRuntime: true,
   },
-  win: { target: ['nsis'], icon: 'build/icon.ico' },
-  nsis: { oneClick: false, allowToChangeInstallationDirectory: true, deleteAppDataOnUninstall: false },
+  win: {
+    target: ['nsis'],
+    icon: 'build/icon.ico',
+    extraResources: [{ from: 'build/installer/muster.cmd', to: 'bin/muster.cmd' }],
+  },
+  nsis: {
+    include: 'build/installer/command.nsh',
+    oneClick: false,
+    allowToChangeInstallationDirectory: true,
+    deleteAppDataOnUninstall: false,
+  },
 };

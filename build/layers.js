@@ -126,6 +126,7 @@ export const layers = [
   },
   { folder: 'electron/preload', runtime: 'electron', may: ['cluster/base'], packages: ['electron'] },
   // Tests of the whole shell.
+  { folder: 'electron/testing', runtime: 'electron', may: [], packages: [] },
   { folder: 'electron', filesOnly: true, runtime: 'electron', may: [], packages: [] },
   { folder: 'renderer/theme', runtime: 'renderer', may: [], packages: ['react'] },
   { folder: 'renderer/i18n', runtime: 'renderer', may: consoleTypes, packages: ['react'] },
@@ -223,7 +224,13 @@ export const layers = [
  */
 export const testsMay = {
   cluster: ['cluster', 'build/make.js'],
-  electron: ['electron', 'cluster', 'build/make.js', 'build/electron-binary.js'],
+  electron: [
+    'electron',
+    'cluster',
+    'build/make.js',
+    'build/electron-binary.js',
+    'build/electron-builder.config.js',
+  ],
   renderer: ['renderer', 'cluster', 'build/make.js'],
   build: ['build'],
 };
@@ -235,6 +242,9 @@ export const testPackages = [
   '@testing-library/dom',
   'axe-core',
   'playwright-core',
+  'electron',
+  'electron-builder',
+  '@electron/fuses',
   'vite',
   'ws',
   'zod',
@@ -254,6 +264,7 @@ export const entries = [
   'build/make.js',
   'build/run.js',
   'build/start.js',
+  'build/electron-download-monitor.js',
   'build/fuzz.js',
   'build/bench-console.js',
   'build/gallery.js',

@@ -14,6 +14,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { writeLicenses } from './licenses.js';
 
 /** @typedef {'renderer' | 'node' | 'electron'} Part */
 /** @typedef {{ readonly name: Part, readonly ms: number }} Built */
@@ -26,11 +27,14 @@ export const parts = ['renderer', 'node', 'electron'];
 
 /** Folders whose files decide whether a part is stale. Tests are left out: they are never bundled. */
 const inputsOf = {
-  renderer: ['renderer', 'cluster/api', 'cluster/base'],
+  renderer: ['renderer', 'cluster/api', 'cluster/base', 'cluster/fault', 'electron/preload'],
   node: ['cluster'],
   electron: ['electron', 'cluster'],
 };
-const sharedInputs = ['build/make.js', 'package.json', 'package-lock.json'];
+const sharedInputs = ['build/make.js', 'build/licenses.js', 'package.json', 'package-lock.json'];
+/** The programs that are shipped. The others are development tools, bundled separately so that packages omit them. */
+const productPrograms = ['muster', 'member', 'offline', 'workload'];
+const license = { fileName: '.vite/licenses.json' };
 const testFile = /\.(test|[a-z]+\.test)\.tsx?$/;
 
 /** @param {string} path @returns {string[]} every file below `path`, as paths from the repository root */
@@ -46,9 +50,12 @@ function filesBelow(path) {
 /** The fingerprint of a part's input: names, sizes and modification times. @param {Part} part */
 function fingerprint(part) {
   const hash = createHash('sha1');
-  for (const file of [...inputsOf[part], ...sharedInputs].flatMap(filesBelow).sort()) {
+  for (const file of [...inputsOf[part], ...sharedInputs]
+    .flatMap(filesBelow)
+    .map((path) => path.replaceAll('\\', '/'))
+    .sort()) {
     const { mtimeMs, size } = statSync(join(repositoryRoot, file));
-    hash.update(`${file} ${mtimeMs} ${size}\n`);
+    hash.update(`${file} ${Math.floor(mtimeMs)} ${size}\n`);
   }
   return hash.digest('hex');
 }
@@ -76,10 +83,10 @@ const existing = (path) => (existsSync(join(repositoryRoot, path)) ? join(reposi
 /**
  * A Vite configuration for code that runs on Node or in Electron's main process: one flat folder, so that
  * `new URL('./member.js', import.meta.url)` holds in an entry and in a shared chunk alike.
- * @param {{ input: Record<string, string>, outDir: string, format: 'es' | 'cjs' }} options
+ * @param {{ input: Record<string, string>, outDir: string, format: 'es' | 'cjs', isTool?: boolean }} options
  * @returns {import('vite').InlineConfig}
  */
-export function serverConfig({ input, outDir, format }) {
+export function serverConfig({ input, outDir, format, isTool = false }) {
   const extension = format === 'es' ? 'js' : 'cjs';
   return {
     root: repositoryRoot,
@@ -90,7 +97,8 @@ export function serverConfig({ input, outDir, format }) {
       target: 'node20',
       minify: false,
       outDir,
-      emptyOutDir: true,
+      emptyOutDir: !isTool,
+      license: format === 'es' && !isTool && license,
       rolldownOptions: {
         input,
         // ws looks for these two natives and works without them.
@@ -98,7 +106,7 @@ export function serverConfig({ input, outDir, format }) {
         output: {
           format,
           entryFileNames: `[name].${extension}`,
-          chunkFileNames: `[name]-[hash].${extension}`,
+          chunkFileNames: `${isTool ? 'tools-' : ''}[name]-[hash].${extension}`,
           // `npm link` makes it a command, which a shell starts.
           banner: ({ name }) => (name === 'muster' ? '#!/usr/bin/env node' : ''),
         },
@@ -147,6 +155,7 @@ export async function rendererConfig(outDir) {
       target: 'es2023',
       chunkSizeWarningLimit: 1500,
       manifest: true,
+      license,
       rolldownOptions: { output: { codeSplitting: { groups: [{ name: together, debugName: 'together' }] } } },
     },
   };
@@ -157,10 +166,13 @@ async function configsOf(part, outDir) {
   switch (part) {
     case 'renderer':
       return existing('renderer/index.html') ? [await rendererConfig(outDir)] : [];
-    case 'node': {
-      const input = programs();
-      return Object.keys(input).length > 0 ? [serverConfig({ input, outDir, format: 'es' })] : [];
-    }
+    case 'node':
+      return [false, true].map((isTool) => {
+        const entries = Object.entries(programs()).filter(
+          ([name]) => productPrograms.includes(name) !== isTool,
+        );
+        return serverConfig({ input: Object.fromEntries(entries), outDir, format: 'es', isTool });
+      });
     case 'electron': {
       const main = existing('electron/main/main.ts');
       const preload = existing('electron/preload/preload.ts');
@@ -245,6 +257,11 @@ export async function make({ only = parts } = {}) {
     const result = await makePart(part);
     if (result !== null) built.push(result);
   }
+  if (built.length > 0)
+    writeLicenses(
+      repositoryRoot,
+      parts.map((part) => join(distRoot, part, license.fileName)).filter(existsSync),
+    );
   return built;
 }
 
@@ -259,6 +276,8 @@ function partsNamed(name) {
 async function main() {
   const at = process.argv.indexOf('--only');
   const built = await make(at === -1 ? {} : { only: partsNamed(process.argv[at + 1]) });
+  // `npm pack` prints only the file name on standard output.
+  if (process.argv.includes('--quiet')) return;
   for (const { name, ms } of built) console.log(`built dist/${name} in ${Math.round(ms)} ms`);
 }
 

@@ -1,67 +1,122 @@
-// `npm start`: the desktop shell where Electron can run, otherwise the same console in the browser.
+// `npm start`: opens the desktop window, downloading Electron if needed. Falls back to the browser and says why.
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
 import { findElectron, ownSurroundings } from './electron-binary.js';
+import { downloadElectron } from './electron-download.js';
 import { make, repositoryRoot } from './make.js';
-import { run } from './run.js';
+import { checkoutCommand, run } from './run.js';
 
-/** Electron that ends with an error this soon never showed a window. */
-const shellStartMs = 5_000;
+const windowDeadlineMs = 30_000;
 /** With any of these the caller wants the terminal, not a window. */
 const terminalFlags = ['--no-open', '--json', '--help', '-h'];
+/** The app prints this line when it has shown the console or is about to report an error of its own. */
+const startedMarker = 'muster:started';
+const signals = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
 
-/** @typedef {{ readonly code: number | null, readonly afterMs: number, readonly interrupted: boolean }} Ended */
+const interruption = new AbortController();
+/** @type {import('node:child_process').ChildProcess | undefined} */
+let app;
 
-/**
- * Runs the shell until it ends. Ctrl-C reaches it through the terminal; a SIGTERM is passed on.
- * @param {string} electron @param {readonly string[]} args @returns {Promise<Ended>}
- */
-function runShell(electron, args) {
-  const started = performance.now();
+function interrupt() {
+  // On Windows, Ctrl-C reaches the app through the console and kill() is never graceful.
+  if (process.platform === 'win32') setTimeout(() => app?.kill(), 5_000).unref();
+  else app?.kill('SIGTERM');
+  interruption.abort();
+}
+
+/** Updates one line in a terminal; elsewhere prints a line every 20 MB. @returns {Promise<string | null>} */
+async function download(/** @type {string} */ packageFolder) {
+  const { isTTY } = process.stdout;
+  const clearLine = isTTY ? '\r\x1b[K' : '';
+  if (isTTY) process.stdout.write('Downloading Electron…');
+  let nextBytes = 0;
+  const problem = await downloadElectron({
+    packageFolder,
+    env: process.env,
+    signal: interruption.signal,
+    onProgress(bytes, totalBytes) {
+      if (bytes < nextBytes && bytes !== totalBytes) return;
+      nextBytes = bytes + (isTTY ? 1e6 : 20e6);
+      const total = totalBytes > 0 ? ` of ${Math.round(totalBytes / 1e6)}` : '';
+      process.stdout.write(
+        `${clearLine}Downloading Electron: ${Math.round(bytes / 1e6)}${total} MB${isTTY ? '' : '\n'}`,
+      );
+    },
+  });
+  process.stdout.write(clearLine);
+  return problem;
+}
+
+/** Runs the app to its end. @param {string} electron @param {readonly string[]} args @returns {Promise<string | null>} */
+async function runApp(electron, args) {
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
-  const shell = spawn(electron, [join(repositoryRoot, 'dist/electron/main.js'), ...args], {
-    stdio: 'inherit',
-    env,
+  // Electron takes the app's name from package.json only when it is given a folder.
+  const child = spawn(electron, [repositoryRoot, ...args], {
+    stdio: ['inherit', 'inherit', 'pipe'],
+    env: { MUSTER_COMMAND: checkoutCommand, ...env, MUSTER_STARTED_MARKER: startedMarker },
   });
-  let interrupted = false;
-  process.on('SIGINT', () => {
-    interrupted = true;
+  app = child;
+  /** @type {string[]} */
+  const early = [];
+  let hasStarted = false;
+  const deadline = setTimeout(() => {
+    early.splice(0, early.length, `no window after ${windowDeadlineMs / 1_000} s`);
+    child.kill('SIGKILL');
+  }, windowDeadlineMs);
+  const lines = createInterface(child.stderr).on('line', (line) => {
+    if (hasStarted) return console.error(line);
+    if (line !== startedMarker) return void early.push(line);
+    hasStarted = true;
+    clearTimeout(deadline);
+    // Chromium's own startup log lines begin with a bracket.
+    for (const held of early) if (!held.startsWith('[')) console.error(held);
   });
-  process.on('SIGTERM', () => {
-    interrupted = true;
-    shell.kill('SIGTERM');
-  });
-  return new Promise((resolve, reject) => {
-    shell.once('error', reject);
-    shell.once('exit', (code) => resolve({ code, afterMs: performance.now() - started, interrupted }));
-  });
+  const drained = once(lines, 'close');
+  const [code, signal] = await once(child, 'exit').catch((failure) => [null, failure.message]);
+  clearTimeout(deadline);
+  // A browser that the app opened can keep the pipe open.
+  await Promise.race([drained, new Promise((resolve) => setTimeout(resolve, 500).unref())]);
+  child.stderr.destroy();
+  if (!hasStarted) return startupProblem(early, signal ?? `exit code ${code}`);
+  process.exitCode = code ?? 1;
+  return null;
+}
+
+/** @param {readonly string[]} lines @param {string} exit */
+function startupProblem(lines, exit) {
+  const find = (/** @type {RegExp} */ pattern) => lines.find((line) => pattern.test(line));
+  if (find(/FATAL.*(sandbox|zygote|credentials)|SUID sandbox|No usable sandbox|new namespace/i))
+    return "Electron's sandbox cannot start (see docs/install.md)";
+  if (find(/Missing X server|cannot open display|connect to Wayland/i)) return 'the display cannot be opened';
+  const cause = find(/FATAL|Error: /) ?? lines.findLast((line) => line.trim() !== '') ?? exit;
+  return `Electron did not start (${cause.replace(/^\[.*?\]/, '').trim()})`;
+}
+
+/** @param {readonly string[]} args @returns {Promise<string | null>} why there is no window; null if there was one */
+async function runDesktop(args) {
+  const context = ownSurroundings(repositoryRoot);
+  let electron = findElectron(context);
+  if (electron.kind === 'missing' && electron.canDownload) {
+    const problem = await download(context.packageFolder);
+    if (problem !== null) return `Electron could not be downloaded (${problem})`;
+    electron = findElectron(context);
+  }
+  if (electron.kind === 'missing') return electron.why;
+  await make();
+  return interruption.signal.aborted ? null : runApp(electron.file, args);
 }
 
 /** @param {readonly string[]} args */
-async function startInTerminal(args) {
+async function start(args) {
+  if (!args.some((flag) => terminalFlags.includes(flag))) {
+    for (const signal of signals) process.on(signal, interrupt);
+    const problem = await runDesktop(args);
+    if (problem === null || interruption.signal.aborted) return;
+    for (const signal of signals) process.off(signal, interrupt);
+    console.log(`Opening the console in the browser: ${problem}.`);
+  }
   await run('muster', ['up', ...args]);
 }
 
-/** @param {readonly string[]} args */
-export async function start(args) {
-  if (args.some((flag) => terminalFlags.includes(flag))) return startInTerminal(args);
-  const electron = findElectron(ownSurroundings(repositoryRoot));
-  if (electron.kind === 'missing') {
-    console.log(`The console opens in the browser: ${electron.why}.`);
-    return startInTerminal(args);
-  }
-  await make();
-  const ended = await runShell(electron.file, args);
-  if (ended.code === 0 || ended.interrupted || ended.afterMs > shellStartMs) {
-    process.exitCode = ended.code ?? 1;
-    return;
-  }
-  process.removeAllListeners('SIGINT').removeAllListeners('SIGTERM');
-  console.log(
-    `The console opens in the browser: Electron did not start (exit code ${ended.code ?? 'none'}).`,
-  );
-  return startInTerminal(args);
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await start(process.argv.slice(2));
+await start(process.argv.slice(2));

@@ -1,14 +1,13 @@
 /** The one sentence on an ensemble that somebody else runs; the Overview says more. */
 import { CircleHelp } from 'lucide-react';
-import type { ForeignView } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { Translate } from '../../i18n/translate.ts';
 import { foreignHealth } from '../../store/foreign-health.ts';
 import { entryRoutes, routeHash } from '../../store/route.ts';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { healthLooks } from '../frame/health-looks.ts';
+import { foreignHealthSentence } from '../frame/health-words.ts';
 
 const unknown = { icon: CircleHelp, colors: 'bg-sunken text-ink-2' } as const;
 
@@ -34,16 +33,4 @@ export function ForeignHealthSentence() {
       </span>
     </a>
   );
-}
-
-export function foreignHealthSentence(t: Translate, foreign: ForeignView): string {
-  const { level, serving, total } = foreignHealth(foreign);
-  const sentences = {
-    unknown: t('foreign.asking'),
-    noQuorum: t('foreign.nobodyServes'),
-    shut: t('foreign.notConnected'),
-    degraded: t('foreign.someServe', { serving, total }),
-    healthy: t('foreign.allServe', { count: total }),
-  };
-  return sentences[level];
 }

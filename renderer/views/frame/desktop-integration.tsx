@@ -8,10 +8,9 @@ import { parseRoute } from '../../store/route.ts';
 import { selectEnsemble, selectName, selectPreferences } from '../../store/selectors.ts';
 import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { foreignHealthSentence } from '../connections/foreign-health-sentence.tsx';
 import { resultLabels } from '../drills/run-words.ts';
 import { useOperations } from '../operations-context.tsx';
-import { shortHealthSentence } from './health-words.ts';
+import { foreignHealthSentence, shortHealthSentence } from './health-words.ts';
 
 /** A health level must last this long, so that an election or a restart causes no notification. */
 const healthStableMs = 1_500;

@@ -1,8 +1,11 @@
 /** Health in words: the one sentence, and each reason with what it is about. */
+
+import type { ForeignView } from '../../../cluster/api/connections.ts';
 import { type Health, type HealthReason, lacksLeader, membersOf } from '../../../cluster/api/health.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
 import { stopwatch } from '../../format/time.ts';
 import type { Translate } from '../../i18n/translate.ts';
+import { foreignHealth } from '../../store/foreign-health.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 import { settingNames } from '../settings/setting-names.ts';
 
@@ -170,4 +173,17 @@ export function reasonRoute(reason: HealthReason): Route {
       return member === undefined ? entryRoutes.overview : { screen: 'overview', member };
     }
   }
+}
+
+/** The health of a ZooKeeper ensemble that Muster does not run. */
+export function foreignHealthSentence(t: Translate, foreign: ForeignView): string {
+  const { level, serving, total } = foreignHealth(foreign);
+  const sentences = {
+    unknown: t('foreign.asking'),
+    noQuorum: t('foreign.nobodyServes'),
+    shut: t('foreign.notConnected'),
+    degraded: t('foreign.someServe', { serving, total }),
+    healthy: t('foreign.allServe', { count: total }),
+  };
+  return sentences[level];
 }

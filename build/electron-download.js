@@ -1,0 +1,59 @@
+// Runs Electron's own installer, which has no timeout and shows no progress for its first 30 seconds.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** @typedef {{ connectMs: number, stallMs: number, totalMs: number }} Deadlines */
+/** @typedef {{ kind: 'request' | 'downloaded' } | { kind: 'progress', bytes: number, totalBytes: number } | { kind: 'error', reason: string }} DownloadEvent */
+
+/** @type {Deadlines} */
+const defaultDeadlines = { connectMs: 6_000, stallMs: 15_000, totalMs: 300_000 };
+
+/**
+ * @param {{ packageFolder: string, env: NodeJS.ProcessEnv, signal: AbortSignal, onProgress: (bytes: number, totalBytes: number) => void, deadlines?: Partial<Deadlines> }} options
+ * @returns {Promise<string | null>} why it failed; null on success
+ */
+export async function downloadElectron({ packageFolder, env, signal, onProgress, deadlines }) {
+  const { connectMs, stallMs, totalMs } = { ...defaultDeadlines, ...deadlines };
+  // A killed installer would leave its partial download behind.
+  const scratch = mkdtempSync(join(tmpdir(), 'muster-download-'));
+  const monitor = new URL('./electron-download-monitor.js', import.meta.url).href;
+  const installer = spawn(process.execPath, ['--import', monitor, join(packageFolder, 'install.js')], {
+    env: { ...env, ELECTRON_GET_NO_PROGRESS: '1', TMPDIR: scratch, TEMP: scratch },
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+  });
+  /** @type {string | null} */
+  let reason = null;
+  const stop = (/** @type {string} */ why) => {
+    reason ??= why;
+    installer.kill('SIGKILL');
+  };
+  const stopAfter = (/** @type {number} */ ms, /** @type {string} */ what) =>
+    setTimeout(stop, ms, `${what} ${ms / 1_000} s`);
+  const total = stopAfter(totalMs, 'not finished after');
+  /** @type {NodeJS.Timeout | undefined} */
+  let silence;
+  installer.on('message', (/** @type {DownloadEvent} */ event) => {
+    clearTimeout(silence);
+    if (event.kind === 'request') silence = stopAfter(connectMs, 'no response within');
+    if (event.kind === 'error') stop(event.reason);
+    if (event.kind !== 'progress') return;
+    silence = stopAfter(stallMs, 'no data for');
+    onProgress(event.bytes, event.totalBytes);
+  });
+  signal.addEventListener('abort', () => stop('interrupted'));
+  let output = '';
+  installer.stderr?.on('data', (chunk) => {
+    output += chunk;
+  });
+  try {
+    const [code] = await once(installer, 'close');
+    return code === 0 ? null : (reason ?? /^\w*Error.*?: (.+)/m.exec(output)?.[1] ?? `exit code ${code}`);
+  } finally {
+    clearTimeout(total);
+    clearTimeout(silence);
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
