@@ -88,6 +88,8 @@ export const drillReport = z.object({
   /** Wall time of the injection; null: it never came so far. */
   injectedAtMs: z.number().nullable(),
   endedAtMs: z.number(),
+  /** Periods of system sleep, in wall time. Durations, `injectedAtMs`, `seconds` and `timeline` exclude them. */
+  sleeps: z.array(z.object({ fromMs: z.number(), toMs: z.number() })).optional(),
   /** `passed`: recovered in time, nothing lost beyond what was bound to be, and nothing unsafe done. */
   result: z.enum(['passed', 'failed', 'aborted']),
   /** Why it did not pass. */

@@ -130,6 +130,8 @@ export const drillSummary = z.object({
   lastScore: z.number().nullable(),
   bestScore: z.number().nullable(),
   lastPassedAtMs: z.number().nullable(),
+  /** Why it cannot run on this operating system; absent if it can. */
+  unavailable: localText.optional(),
 });
 export type DrillSummary = z.infer<typeof drillSummary>;
 

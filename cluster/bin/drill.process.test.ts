@@ -1,9 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, assert, beforeEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
+import type { EnsembleView } from '../api/ensemble.ts';
+import { DrillHistory } from '../console/drills/history.ts';
 import { readInstances } from '../console/instance-file.ts';
+import { descendantsOf } from '../supervisor/testing/process-tree.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
 
 const program = join(repositoryRoot, 'dist/node/muster.js');
@@ -58,6 +62,36 @@ describe('muster drill run', () => {
     expect([run.code, runs, run.stderr]).toEqual([0, [expect.objectContaining({ result: 'passed' })], '']);
     expect(readdirSync(join(home.folder, 'drills', 'history', runs[0]?.run ?? ''))).toContain('report.html');
     expect([runsLeft(), readInstances(join(home.folder, 'instances'))]).toEqual([[], []]);
+  });
+
+  it('does not count time in which all processes were suspended', async () => {
+    const running = home.run(
+      ['drill', 'run', file, '--operator', 'person', '--hold', '1s', '--json'],
+      Buffer.from('\n'),
+    );
+    await expect
+      .poll(async () => String((await home.run(['status'])).stdout), { timeout: 60_000 })
+      .toContain('crashed');
+    const pid = readInstances(join(home.folder, 'instances'))[0]?.pid ?? Number.NaN;
+    const pids = [pid, ...descendantsOf(pid)];
+    for (const one of pids) process.kill(one, 'SIGSTOP');
+    await sleep(12_000);
+    for (const one of pids) process.kill(one, 'SIGCONT');
+    const { ensemble } = (await home.json('status')) as { ensemble: EnsembleView };
+    await home.json(
+      'start',
+      String(ensemble.members.find((member) => member.process.kind === 'crashed')?.id),
+    );
+    const { runs } = JSON.parse(String((await running).stdout));
+    const report = new DrillHistory(join(home.folder, 'drills', 'history')).report(runs[0].run);
+    assert(report !== null);
+    const sleptMs = (report.sleeps ?? []).reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+    const awakeMs = report.endedAtMs - report.startedAtMs - sleptMs;
+    expect(sleptMs).toBeGreaterThan(11_900);
+    expect(report.result).toBe('passed');
+    expect(report.moments.recoveredMs).toBeLessThan(awakeMs);
+    expect(report.availability.longestOutageMs).toBeLessThan(sleptMs);
+    expect(report.seconds.at(-1)?.atMs).toBeLessThan(report.startedAtMs + awakeMs);
   });
 
   it('takes commands over a pipe, and is gone when it is called off', async () => {

@@ -242,3 +242,8 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultRow>> = {
     anchor: 'Roblox, 2021-10-28',
   },
 };
+
+/** `platform`: a value of `process.platform`. */
+export function isFaultSupported(kind: FaultKind, platform: string): boolean {
+  return faultCatalogue[kind].systems.some((system) => system === platform);
+}

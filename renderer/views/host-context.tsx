@@ -14,3 +14,8 @@ export function CommandText({ text }: { readonly text: string }) {
   const { command } = useHost();
   return text.replace(/^muster(?= )/, () => command);
 }
+
+/** Windows has no SIGSTOP. */
+export function useCanPause(): boolean {
+  return useHost().platform !== 'win32';
+}

@@ -1,4 +1,10 @@
-/** Wall time that never goes back: as the system's clock was when the process began, and monotonic from there. */
+/** Wall time that never goes back. It follows the system clock forward, as after system sleep. */
+
+const jumpMinMs = 1_000;
+let originMs = performance.timeOrigin;
+
 export function steadyWallMs(): number {
-  return performance.timeOrigin + performance.now();
+  const systemOriginMs = Date.now() - performance.now();
+  if (systemOriginMs - originMs > jumpMinMs) originMs = systemOriginMs;
+  return originMs + performance.now();
 }

@@ -2,10 +2,14 @@
 import type { DrillBriefing } from '../../api/drill-commands.ts';
 import type { PastRun } from '../../api/drill-report.ts';
 import type { DrillSummary, LocalText } from '../../api/drills.ts';
+import { textIn } from '../../api/drills.ts';
+import type { ApiError } from '../../api/errors.ts';
 import { durationMs } from '../../drill/duration.ts';
 import { freshnessOf } from '../../drill/history/past-run.ts';
+import { unavailableReason } from '../../drill/platform.ts';
 import { stepText } from '../../drill/report/step-text.ts';
 import type { ListedDrill } from './catalogue.ts';
+import { refused } from './refused.ts';
 
 /** What persons achieved counts; scripted runs show only that the drill works. */
 export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun[]): DrillSummary {
@@ -13,6 +17,7 @@ export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun
     (run) => run.drill === drill.id && run.operator === 'person' && run.result !== 'aborted',
   );
   const scores = own.map(({ total }) => total);
+  const unavailable = unavailableReason(drill, process.platform);
   return {
     id: drill.id,
     title: drill.title,
@@ -25,6 +30,7 @@ export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun
     lastScore: scores[0] ?? null,
     bestScore: scores.length === 0 ? null : Math.max(...scores),
     lastPassedAtMs: freshnessOf(own, 0).lastPassedAtMs,
+    ...(unavailable === null ? {} : { unavailable }),
   };
 }
 
@@ -51,4 +57,10 @@ export function briefingOf(
         }
       : null,
   };
+}
+
+/** The error for a drill that cannot run on this operating system; null if it can. */
+export function platformRefusal(drill: ListedDrill['drill']): ApiError | null {
+  const reason = unavailableReason(drill, process.platform);
+  return reason === null ? null : refused(`${drill.id}: ${textIn(reason, 'en')}`, 'See `muster drill list`.');
 }

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { unavailableReason } from '../../drill/platform.ts';
 import { problemText } from '../../drill/read/problem.ts';
 import { smallest } from '../../drill/testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
@@ -51,4 +52,14 @@ it('lists all others beside a file that cannot be read', () => {
   expect(broken.map(problemText)).toContainEqual(
     expect.stringMatching(/wide\.yaml:1:1: It is no text in UTF-8/),
   );
+});
+
+it('marks D10, and no other built-in drill, as unavailable on Windows', () => {
+  const { drills } = new Catalogue({
+    builtIn: join(import.meta.dirname, '../../drill/catalogue'),
+    own: folder,
+  }).read();
+  const unavailableOn = (platform: string) =>
+    drills.filter(({ drill }) => unavailableReason(drill, platform) !== null).map(({ drill }) => drill.id);
+  expect(['linux', 'darwin', 'win32'].map(unavailableOn)).toEqual([[], [], ['D10']]);
 });

@@ -9,6 +9,7 @@ import type { Ending } from '../../drill/judge/run-record.ts';
 import { type Names, resolve } from '../../drill/names.ts';
 import type { Observation } from '../../drill/observation.ts';
 import type { Debriefed } from '../../drill/run/record.ts';
+import { type Sleeps, toRunTime, toWallTime } from '../../drill/sleep.ts';
 import type { Supervisor } from '../../supervisor/supervisor.ts';
 import type { Ask } from '../execute.ts';
 import type { Sources } from '../feeds.ts';
@@ -27,6 +28,7 @@ export interface DebriefOptions {
   readonly savableZxid: string | null;
   /** When everything was broken, on the clock of the run: what was written later could be saved. */
   readonly brokenAtMs: number | null;
+  readonly sleeps: Sleeps;
   readonly onDefect: (defect: unknown) => void;
 }
 
@@ -77,9 +79,21 @@ async function settledDigests(supervisor: Supervisor): Promise<Debriefed['digest
 }
 
 async function verdictOf(options: DebriefOptions): Promise<WorkloadVerdict | null> {
-  const verdict = await options.ask('workload.stop', { cuts: [...permittedCuts(options.seen, options)] });
+  const { ask, seen, sleeps } = options;
+  // The clients' history is in wall time.
+  const cuts = permittedCuts(seen, options).map((cut) => ({
+    ...cut,
+    fromMs: toWallTime(cut.fromMs, sleeps),
+    toMs: toWallTime(cut.toMs, sleeps),
+  }));
+  const verdict = await ask('workload.stop', { cuts });
   // The report says that there is none.
-  return verdict.ok ? verdict.value : null;
+  if (!verdict.ok) return null;
+  const lost = verdict.value.lost.map((write) => ({
+    ...write,
+    acknowledgedAtMs: toRunTime(write.acknowledgedAtMs, sleeps),
+  }));
+  return { ...verdict.value, lost };
 }
 
 async function rollBack({ drill, names, seen, sources, onDefect }: DebriefOptions): Promise<void> {

@@ -14,7 +14,7 @@ import { planRun, type RunRequest } from '../../drill/run/plan.ts';
 import { apiFailure } from '../failures.ts';
 import type { RunningInstance } from '../instance.ts';
 import type { ConsoleDrills, Outcome } from '../ports.ts';
-import { briefingOf, summaryOf } from './briefing.ts';
+import { briefingOf, platformRefusal, summaryOf } from './briefing.ts';
 import { Campaigns } from './campaigns.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
 import { documentOf } from './document.ts';
@@ -81,6 +81,8 @@ export class DrillDesk implements ConsoleDrills {
   /** Founds a run's ensemble and lets it go. It has a console of its own, at which this run is shown. */
   async begin({ seed, keep, ...order }: RunOrder): Promise<Result<BegunRun, ApiError>> {
     if (this.#isClosed) return fail(refused('Muster is being stopped.', 'Start it again first.'));
+    const unsupported = platformRefusal(order.drill);
+    if (unsupported !== null) return fail(unsupported);
     const run = `${order.drill.id}-${randomInt(36 ** 6)
       .toString(36)
       .padStart(6, '0')}`;
@@ -96,8 +98,8 @@ export class DrillDesk implements ConsoleDrills {
       keep,
       drills: own,
       measured: measuredPars(history.runs().filter(({ drill }) => drill === order.drill.id)),
-      judge: (record, recording) => {
-        const report = judgeRun(record);
+      judge: (record, recording, sleeps) => {
+        const report = { ...judgeRun(record), sleeps: [...sleeps] };
         history.add(report, recording);
         // Who stops Muster has no console left at which to read it.
         if (!this.#isClosed) outcome = { result: report.result, total: report.score.total };

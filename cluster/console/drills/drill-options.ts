@@ -2,6 +2,7 @@
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { RunRecord } from '../../drill/judge/run-record.ts';
 import type { RunPlan } from '../../drill/run/plan.ts';
+import type { Sleeps } from '../../drill/sleep.ts';
 import type { InstanceOptions } from '../instance.ts';
 import type { ConsoleDrills } from '../ports.ts';
 
@@ -29,7 +30,7 @@ export interface RunningDrillOptions {
   /** What the reference needed on this machine. */
   readonly measured: RunRecord['measured'];
   /** Makes the report, and keeps it with the recording. */
-  readonly judge: (record: RunRecord, recording: Uint8Array) => DrillReport;
+  readonly judge: (record: RunRecord, recording: Uint8Array, sleeps: Sleeps) => DrillReport;
   /** Between the judgement and the end of its ensemble's console. */
   readonly farewell: () => Promise<void>;
 }

@@ -6,9 +6,11 @@ import type { WorkloadSecond } from '../../api/workload.ts';
 import { type Comparison, compareDigests } from '../../drill/digests.ts';
 import type { Drill } from '../../drill/drill-file.ts';
 import { type Observation, type PastLook, withLook } from '../../drill/observation.ts';
+import { eventsInRunTime, secondsInRunTime, toRunTime } from '../../drill/sleep.ts';
 import { wanted } from '../../drill/wanted.ts';
 import type { Ask } from '../execute.ts';
 import type { ConsoleSupervisor, Outcome } from '../ports.ts';
+import type { RunClock } from './run-clock.ts';
 import { ZnodeReader } from './znode-reader.ts';
 
 export interface ObserverOptions {
@@ -16,8 +18,7 @@ export interface ObserverOptions {
   readonly supervisor: ConsoleSupervisor;
   /** Asks as nobody: what it does is not the operator's. */
   readonly ask: Ask;
-  /** The clock of the run. */
-  readonly nowMs: () => number;
+  readonly clock: RunClock;
   readonly actions: () => readonly OperatorAction[];
 }
 
@@ -50,12 +51,12 @@ export class Observer {
 
   /** The ensemble as it is this moment, and everything else as at the last look. */
   glance(): Observation | null {
-    const { supervisor, nowMs, actions } = this.#options;
+    const { supervisor, clock, actions } = this.#options;
     if (this.#latest === null) return null;
     return {
       ...this.#latest,
-      nowMs: nowMs(),
-      wallMs: Date.now(),
+      nowMs: clock.nowMs(),
+      wallMs: clock.wallMs(),
       ensemble: supervisor.view(),
       actions: actions(),
       injectedAtMs: this.#injectedAtMs,
@@ -70,15 +71,17 @@ export class Observer {
   }
 
   async look(): Promise<Observation> {
-    const { supervisor, ask, nowMs, actions } = this.#options;
-    const [atMs, wallMs, ensemble] = [nowMs(), Date.now(), supervisor.view()];
+    const { supervisor, ask, clock, actions } = this.#options;
+    const [atMs, wallMs, ensemble] = [clock.nowMs(), clock.wallMs(), supervisor.view()];
     const { values, digests } = await this.#znodes.read(this.#wanted);
     const [workload, faults, backups] = await Promise.all([
       value(ask('workload.read', {})),
       value(ask('fault.list', {})),
       this.#wanted.backups ? value(ask('backup.list', {})).then((list) => list.backups) : [],
     ]);
-    this.#keepSeconds(workload.seconds);
+    const sleeps = clock.sleeps();
+    const seconds = secondsInRunTime(workload.seconds, sleeps);
+    this.#keepSeconds(seconds);
     this.#listen(ensemble.autopilot);
     this.#digests = new Map([...this.#digests, ...digests]);
     this.#looks = withLook(this.#looks, { atMs, ensemble });
@@ -89,13 +92,13 @@ export class Observer {
       ensemble,
       looks: this.#looks,
       compared: this.#compared,
-      workload,
-      events: supervisor.events(0),
+      workload: { ...workload, seconds },
+      events: eventsInRunTime(supervisor.events(0), sleeps),
       injectedAtMs: this.#injectedAtMs,
       before: this.#before?.ensemble ?? null,
       faults,
       actions: actions(),
-      backups,
+      backups: backups.map((backup) => ({ ...backup, takenAtMs: toRunTime(backup.takenAtMs, sleeps) })),
       znodes: values,
       subtrees: this.#subtrees(digests),
     };

@@ -4,6 +4,7 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import type { DrillMark } from '../../api/recording.ts';
 import { fail, ok } from '../../base/result.ts';
 import { storyOf } from '../../drill/report/story.ts';
+import { toWallTime } from '../../drill/sleep.ts';
 import type { Outcome } from '../ports.ts';
 import { readOutline, readPart } from '../recording/recording-file.ts';
 import type { DrillHistory } from './history.ts';
@@ -39,7 +40,7 @@ function marksOf(report: DrillReport): DrillMark[] {
   const { injectedAtMs } = report;
   if (injectedAtMs === null) return [];
   return storyOf(report).map(({ atMs, kind, text }) => ({
-    atMs: Math.round(injectedAtMs + atMs),
+    atMs: Math.round(toWallTime(injectedAtMs + atMs, report.sleeps ?? [])),
     kind,
     text,
   }));

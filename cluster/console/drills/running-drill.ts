@@ -23,6 +23,7 @@ import { executeInDrill } from './execute-in-drill.ts';
 import { Observer } from './observer.ts';
 import { startOwnInstance } from './own-instance.ts';
 import { Once, Pause, within } from './pause.ts';
+import { RunClock, runClockPeriodMs } from './run-clock.ts';
 import { lackOfRoom, makeRunFolder, type RunFolder } from './run-folder.ts';
 import { savableZxid } from './survivors.ts';
 import { Witness } from './witness.ts';
@@ -42,7 +43,7 @@ export class RunningDrill {
   readonly #listeners = new Set<() => void>();
   readonly #underWay = new Set<Promise<void>>();
   readonly #startedWallMs = Date.now();
-  readonly #startedMs = performance.now();
+  readonly #clock = new RunClock();
   #instance: RunningInstance | null = null;
   #observer: Observer | null = null;
   #ending: Ending | null = null;
@@ -100,20 +101,23 @@ export class RunningDrill {
       drill: this.#options.plan.request.drill,
       supervisor: instance.supervisor,
       ask: asking(this.#ownSources(instance)),
-      nowMs: () => this.#nowMs(),
+      clock: this.#clock,
       actions: () => this.#witness.actions,
     });
     this.#observer = observer;
+    const clockTimer = setInterval(() => this.#clock.nowMs(), runClockPeriodMs);
     try {
       // An ensemble in trouble can keep a look waiting, but not whoever calls the run off.
       await Promise.race([this.#follow(instance, observer), this.#end.happened]);
       assert(this.#ending !== null, 'a run is followed until it ends');
       const recording = recordingBytes(await instance.sources.recorder.finish());
-      const report = this.#options.judge(await this.#debrief(instance, this.#ending), recording);
+      const record = await this.#debrief(instance, this.#ending);
+      const report = this.#options.judge(record, recording, this.#clock.sleeps());
       this.#feed({ kind: 'debriefed' });
       await this.#options.farewell();
       return report;
     } finally {
+      clearInterval(clockTimer);
       await observer.close();
       await instance.close();
       if (this.#options.keep) this.#folder.keep();
@@ -122,7 +126,7 @@ export class RunningDrill {
   }
 
   view(): DrillProgress {
-    return runView(this.#run, { facts: factsOf(this.#run, this.#noted()), nowMs: this.#nowMs() });
+    return runView(this.#run, { facts: factsOf(this.#run, this.#noted()), nowMs: this.#clock.nowMs() });
   }
 
   /** Calls back after each change of `view()`, and at least some times a second. */
@@ -132,11 +136,11 @@ export class RunningDrill {
   }
 
   declare(): void {
-    this.#feed({ kind: 'declared', nowMs: this.#nowMs() });
+    this.#feed({ kind: 'declared', nowMs: this.#clock.nowMs() });
   }
 
   diagnose(diagnosis: Diagnosis): Pick<GivenDiagnosis, 'right' | 'partly'> {
-    this.#feed({ kind: 'diagnosed', nowMs: this.#nowMs(), diagnosis });
+    this.#feed({ kind: 'diagnosed', nowMs: this.#clock.nowMs(), diagnosis });
     const { right = false, partly = false } = this.#run.diagnoses.at(-1) ?? {};
     return { right, partly };
   }
@@ -164,7 +168,8 @@ export class RunningDrill {
   async #follow(instance: RunningInstance, observer: Observer): Promise<void> {
     await this.#begin(instance);
     while (this.#ending === null) {
-      this.#feed({ kind: 'observed', observation: await observer.look() });
+      const observation = await observer.look();
+      if (!this.#clock.isWaking()) this.#feed({ kind: 'observed', observation });
       const full = lackOfRoom(this.#options.runsFolder);
       if (full !== null) this.abort(full);
       await this.#pause.last(lookEveryMs);
@@ -173,7 +178,7 @@ export class RunningDrill {
 
   async #begin(instance: RunningInstance): Promise<void> {
     const { drill } = this.#options.plan.request;
-    const waits = () => this.#ending === null && this.#nowMs() < beginTimeoutMs;
+    const waits = () => this.#ending === null && this.#clock.nowMs() < beginTimeoutMs;
     // With manual elections nobody leads before somebody says so, which is then a part of the preparation.
     const isReady = () => instance.supervisor.view().health.level === 'healthy';
     if (drill.ensemble.settings.elections !== 'manual')
@@ -182,7 +187,7 @@ export class RunningDrill {
     while (this.#ending === null) {
       const begun = await asking(this.#ownSources(instance))('workload.start', drill.workload);
       if (begun.ok) return;
-      if (this.#nowMs() > beginTimeoutMs) this.abort(`${begun.error.what} ${begun.error.meaning}`);
+      if (this.#clock.nowMs() > beginTimeoutMs) this.abort(`${begun.error.what} ${begun.error.meaning}`);
       else await this.#pause.last(lookEveryMs);
     }
   }
@@ -195,7 +200,7 @@ export class RunningDrill {
   #carryOut(effect: RunEffect): void {
     switch (effect.kind) {
       case 'injectionBegins':
-        this.#observer?.injectionBegins(this.#run.injection.injectedAtMs ?? this.#nowMs());
+        this.#observer?.injectionBegins(this.#run.injection.injectedAtMs ?? this.#clock.nowMs());
         return;
       case 'command':
         this.#watch(this.#command(effect));
@@ -205,7 +210,7 @@ export class RunningDrill {
         return;
       case 'debrief':
         this.#ending = effect.ending;
-        this.#overAtMs = this.#nowMs();
+        this.#overAtMs = this.#clock.nowMs();
         this.#end.happen();
         return;
       default:
@@ -227,7 +232,7 @@ export class RunningDrill {
   async #command({ sender, command, input }: Extract<RunEffect, { kind: 'command' }>): Promise<void> {
     const sources = sender === 'operator' ? this.#founded().sources : this.#ownSources(this.#founded());
     const outcome = await executeInDrill({ command, input }, sources);
-    this.#feed({ kind: 'answered', sender, nowMs: this.#nowMs(), outcome });
+    this.#feed({ kind: 'answered', sender, nowMs: this.#clock.nowMs(), outcome });
     this.#pause.cut();
   }
 
@@ -237,7 +242,7 @@ export class RunningDrill {
     const { drill } = this.#options.plan.request;
     const ask = asking(this.#ownSources(this.#founded()));
     this.#savableZxid = await savableZxid(drill, { names: this.#run.names, seen, ask });
-    this.#feed({ kind: 'surveyed', nowMs: this.#nowMs() });
+    this.#feed({ kind: 'surveyed', nowMs: this.#clock.nowMs() });
     this.#pause.cut();
   }
 
@@ -258,6 +263,7 @@ export class RunningDrill {
             ask: asking(sources),
             sources,
             savableZxid: this.#savableZxid,
+            sleeps: this.#clock.sleeps(),
             brokenAtMs: this.#run.injection.overAtMs,
             onDefect: premises.onDefect,
           });
@@ -276,7 +282,7 @@ export class RunningDrill {
   #noted(): Noted {
     return {
       startedWallMs: this.#startedWallMs,
-      overAtMs: this.#overAtMs ?? this.#nowMs(),
+      overAtMs: this.#overAtMs ?? this.#clock.nowMs(),
       actions: this.#witness.actions,
       seconds: this.#observer?.seconds ?? [],
     };
@@ -290,9 +296,5 @@ export class RunningDrill {
   #founded(): RunningInstance {
     assert(this.#instance !== null, 'a run begins when its ensemble was founded');
     return this.#instance;
-  }
-
-  #nowMs(): number {
-    return performance.now() - this.#startedMs;
   }
 }

@@ -4,7 +4,7 @@ import type { ApiError } from '../../api/errors.ts';
 import type { FaultRequest, FaultTarget } from '../../api/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
-import { faultCatalogue } from '../../fault/catalogue.ts';
+import { faultCatalogue, isFaultSupported } from '../../fault/catalogue.ts';
 import { isFelt } from '../../fault/felt-faults.ts';
 import { type Crowd, resolveTarget } from '../../fault/targets.ts';
 import { invalidInput } from '../failures.ts';
@@ -22,7 +22,7 @@ export interface Asked {
 export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Result<FaultEntry, ApiError> {
   const { fault, target } = request;
   const row = faultCatalogue[fault.kind];
-  if (!row.systems.some((system) => system === process.platform))
+  if (!isFaultSupported(fault.kind, process.platform))
     return fail(invalidInput(`This system (${process.platform}) cannot do ${fault.kind}: ${row.what.en}.`));
   const seed = request.seed ?? String(randomInt(2 ** 32));
   const random = createSeededRandom(seed);

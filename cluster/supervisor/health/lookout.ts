@@ -35,6 +35,7 @@ export class Lookout {
   #vanished: readonly number[] = [];
   #directoriesMs = Number.NEGATIVE_INFINITY;
   #lookedMs: number | null = null;
+  #sleptMs = 0;
   #heldUp = { ms: 0, atMs: 0 };
 
   constructor(sources: Sources) {
@@ -44,7 +45,10 @@ export class Lookout {
   seen(members: readonly MemberView[]): Seen {
     // Both at once: a process that is held up in between would take that for a clock that was set.
     const [wallMs, nowMs] = [Date.now(), performance.now()];
-    const clockSetMs = this.#time.look({ wallMs, monotonicMs: nowMs });
+    // On macOS and Windows the monotonic clock continues during system sleep. Members were not silent then.
+    const gapMs = nowMs - (this.#lookedMs ?? nowMs);
+    if (gapMs > heldUpMaxMs) this.#sleptMs += gapMs;
+    const clockSetMs = this.#time.look({ wallMs, monotonicMs: nowMs - this.#sleptMs });
     const { changes, crew, roster, workload } = this.#sources;
     const { settings } = roster.record;
     const { current, unfinished } = changes;

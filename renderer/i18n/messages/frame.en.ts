@@ -220,4 +220,5 @@ export const en = {
   'desktop.drillEnded': 'Drill {drill} ended',
   'desktop.drillScore': '{result}, score {score} of 100',
   'desktop.browse': 'Browse…',
+  'common.unsupported': 'Not supported on this operating system',
 } as const;

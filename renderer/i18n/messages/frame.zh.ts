@@ -202,4 +202,5 @@ export const zh = {
   'desktop.drillEnded': '演练 {drill} 已结束',
   'desktop.drillScore': '{result}，得分 {score}/100',
   'desktop.browse': '浏览…',
+  'common.unsupported': '当前操作系统不支持',
 } as const satisfies Translation<typeof en>;

@@ -60,7 +60,7 @@ export function chosenDrills(
 export function nextDrill(drills: readonly DrillSummary[], nowMs: number): DrillSummary | null {
   const unpassed = drills.filter(({ lastPassedAtMs }) => lastPassedAtMs === null).toSorted(orders.level);
   const stale = drills.filter((drill) => practiceOf(drill, nowMs).isStale).toSorted(orders.stalest);
-  return unpassed[0] ?? stale[0] ?? null;
+  return [...unpassed, ...stale].find(({ unavailable }) => unavailable === undefined) ?? null;
 }
 
 type Comparison = (one: DrillSummary, other: DrillSummary) => number;

@@ -32,7 +32,9 @@ export function DrillCard({ drill }: { readonly drill: DrillSummary }) {
         {drill.origin === 'built-in' ? <CodeText text={incident ?? ''} /> : t('drills.own')}
       </span>
       <span className="mt-auto flex items-end gap-5 pt-3">
-        {drill.runs === 0 ? (
+        {drill.unavailable !== undefined ? (
+          <span className="text-xs text-warn">{say(drill.unavailable)}</span>
+        ) : drill.runs === 0 ? (
           <span className="font-medium text-accent">{t('drills.neverRun')}</span>
         ) : (
           <>

@@ -14,6 +14,7 @@ import { Switch } from '../../ui/switch.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
+import { DrillText } from './drill-text.tsx';
 import { selectRunElsewhere } from './run-selectors.ts';
 
 const operators = [
@@ -27,6 +28,19 @@ type Operator = (typeof operators)[number]['value'];
 const holds = [5, 15, 30, 60];
 
 export function StartPanel({ briefing }: { readonly briefing: DrillBriefing }) {
+  const t = useTranslate();
+  const { unavailable } = briefing.summary;
+  if (unavailable === undefined) return <StartForm briefing={briefing} />;
+  return (
+    <Panel title={t('start.title')}>
+      <p className="px-3 pb-3 text-warn">
+        <DrillText text={unavailable} />
+      </p>
+    </Panel>
+  );
+}
+
+function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
   const { visit } = useOperations();
   const isBusy = useSelect((state) => selectRunElsewhere(state) !== null);

@@ -1,9 +1,10 @@
 /** Every kind of fault by where it strikes; the arrow keys go through them. */
 import { type KeyboardEvent, useRef } from 'react';
 import type { FaultKind } from '../../../cluster/api/faults.ts';
-import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
+import { faultCatalogue, isFaultSupported } from '../../../cluster/fault/catalogue.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
+import { useHost } from '../host-context.tsx';
 import { faultGroups, faultNames } from './fault-groups.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
@@ -13,6 +14,7 @@ export function FaultChooser(props: {
   readonly onChoose: (kind: FaultKind) => void;
 }) {
   const t = useTranslate();
+  const { platform } = useHost();
   const list = useRef<HTMLDivElement>(null);
 
   function pressed(event: KeyboardEvent): void {
@@ -52,7 +54,12 @@ export function FaultChooser(props: {
                 kind === props.value ? 'bg-accent-soft font-medium text-accent' : 'hover:bg-hover',
               )}
             >
-              {t(faultNames[kind])}
+              <span>
+                {t(faultNames[kind])}
+                {!isFaultSupported(kind, platform) && (
+                  <span className="block text-2xs text-warn">{t('common.unsupported')}</span>
+                )}
+              </span>
               <span className="font-mono text-2xs text-ink-3" aria-hidden>
                 {faultCatalogue[kind].code}
               </span>

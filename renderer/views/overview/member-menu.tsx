@@ -7,6 +7,7 @@ import { readingOf } from '../../store/reading.ts';
 import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
+import { useCanPause } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 import { type ConfirmedOperation, isConfirmed } from './confirmed-operation.ts';
@@ -61,6 +62,7 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
   const t = useTranslate();
   const { member } = props;
   const ensemble = useSelect(selectEnsemble);
+  const canPause = useCanPause();
   const plans = usePlans(member.id);
   const isDrill = useSelect(({ readings }) => {
     const faults = readingOf(readings, 'fault.list', {});
@@ -72,7 +74,10 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
       {at > 0 && <MenuSeparator />}
       {group.map((row) => {
         const { action, icon: Icon, label, hint } = row;
-        const refusal = refusalOf(t, row, { member, ensemble, plans, isDrill });
+        const refusal =
+          action === 'pause' && !canPause
+            ? t('common.unsupported')
+            : refusalOf(t, row, { member, ensemble, plans, isDrill });
         return (
           <MenuItem
             key={action}

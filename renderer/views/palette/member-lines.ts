@@ -7,6 +7,7 @@ import { cutPairs, selectEnsemble, selectMembers, selectNow } from '../../store/
 import { useSelect } from '../../store/store-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
 import { memberSentences } from '../frame/operation-words.ts';
+import { useCanPause } from '../host-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useOperate } from '../use-operate.ts';
@@ -33,6 +34,7 @@ export function useMemberLines(): readonly PaletteLine[] {
   const { go } = useOperations();
   const operate = useOperate();
   const blocked = useBlocked();
+  const canPause = useCanPause();
   const members = useSelect(selectMembers);
   const leader = useSelect((state) => selectEnsemble(state)?.leader ?? null);
   const nowMs = useSelect(selectNow);
@@ -63,7 +65,7 @@ export function useMemberLines(): readonly PaletteLine[] {
           group: 'palette.group.commands',
           icon: Zap,
           label: t(memberSentences[operation], { member: id }),
-          blocked,
+          blocked: operation === 'pause' && !canPause ? t('common.unsupported') : blocked,
           run: () => operate(operation, id),
         }),
       ),

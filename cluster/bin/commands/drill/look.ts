@@ -68,6 +68,9 @@ function listText(summaries: readonly DrillSummary[]): string {
   return [
     table([['drill', 'level', 'mode', 'last', 'best', 'passed', 'title'], ...rows]),
     '',
+    ...summaries.flatMap(({ id, unavailable }) =>
+      unavailable === undefined ? [] : [`${id}: ${textIn(unavailable, 'en')}`],
+    ),
     'active: the system recovers by itself, you watch and keep your hands still; passive: you bring it back.',
     'Begin with `muster drill run D01`.',
   ].join('\n');

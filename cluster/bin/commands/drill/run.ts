@@ -4,6 +4,7 @@ import type { DrillReport } from '../../../api/drill-report.ts';
 import { drillOperator, textIn } from '../../../api/drills.ts';
 import type { ApiError } from '../../../api/errors.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
+import { platformRefusal } from '../../../console/drills/briefing.ts';
 import type { ListedDrill } from '../../../console/drills/catalogue.ts';
 import type { BegunRun, DrillDesk } from '../../../console/drills/desk.ts';
 import { duration, durationMs } from '../../../drill/duration.ts';
@@ -84,6 +85,8 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
   for (const name of names) {
     const drill = findDrill(name);
     if (!drill.ok) return endWith(drill.error, format);
+    const unsupported = platformRefusal(drill.value.drill);
+    if (unsupported !== null) return endWith(failureOf(unsupported), format);
     found.push(drill.value);
   }
   const signals = stopSignals();

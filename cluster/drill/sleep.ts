@@ -1,0 +1,36 @@
+/** Converts between wall time and a run's time, which is wall time without the periods of system sleep. */
+import type { DrillReport } from '../api/drill-report.ts';
+import type { TimelineEvent } from '../api/timeline.ts';
+import type { WorkloadSecond } from '../api/workload.ts';
+
+export type Sleeps = Readonly<NonNullable<DrillReport['sleeps']>>;
+
+/** After waking, clients need this long to reconnect. */
+export const wakeGraceMs = 1_500;
+
+export function toRunTime(wallMs: number, sleeps: Sleeps): number {
+  return sleeps.reduce((ms, { fromMs, toMs }) => ms - Math.max(0, Math.min(wallMs, toMs) - fromMs), wallMs);
+}
+
+export function toWallTime(runMs: number, sleeps: Sleeps): number {
+  return sleeps.reduce((ms, { fromMs, toMs }) => (ms > fromMs ? ms + toMs - fromMs : ms), runMs);
+}
+
+/** Seconds that a sleep interrupted are dropped: their timeouts say nothing about the ensemble. */
+export function secondsInRunTime(seconds: readonly WorkloadSecond[], sleeps: Sleeps): WorkloadSecond[] {
+  return seconds
+    .filter(
+      ({ atMs }) => !sleeps.some(({ fromMs, toMs }) => atMs + 1_000 > fromMs && atMs < toMs + wakeGraceMs),
+    )
+    .map((second) => ({
+      ...second,
+      atMs: toRunTime(second.atMs, sleeps),
+      gap: { fromMs: toRunTime(second.gap.fromMs, sleeps), toMs: toRunTime(second.gap.toMs, sleeps) },
+    }));
+}
+
+export function eventsInRunTime(events: readonly TimelineEvent[], sleeps: Sleeps): readonly TimelineEvent[] {
+  return sleeps.length === 0
+    ? events
+    : events.map((event) => ({ ...event, atMs: toRunTime(event.atMs, sleeps) }));
+}
