@@ -20,6 +20,7 @@ import type { MemberOperationRequest } from './member-operations.ts';
 
 /** The target catches up, then an election; given up by the leader after an election timeout. */
 const leadTimeoutMs = 8_000;
+const campaignRetryMs = 2_000;
 /** A large store is written in slices between requests; the snapshot is taken even when nobody waits any more. */
 const snapshotTimeoutMs = 12_000;
 
@@ -103,7 +104,7 @@ async function lead(
     if (!mayPass(taken.error) || performance.now() - startedMs > settleMs) return taken;
     await nextLook(environment);
   }
-  for (;;) {
+  for (let askedMs = performance.now(); ; ) {
     if (environment.isClosing()) return fail(closing());
     const { leader, term } = environment.view();
     const tookMs = Math.round(performance.now() - startedMs);
@@ -113,6 +114,16 @@ async function lead(
       const what =
         asked.to === null ? 'No other member took over' : `Member ${asked.to} did not become leader`;
       return fail(actionLate(what, leadTimeoutMs));
+    }
+    // With manual elections a member does not repeat a campaign that timed out, on a slow disk for example.
+    if (
+      asked.operation.kind === 'campaign' &&
+      leader === null &&
+      performance.now() - askedMs > campaignRetryMs
+    ) {
+      const repeated = await ask(environment, { member: asked.ask, operation: asked.operation });
+      if (!repeated.ok && environment.view().leader === null) return repeated;
+      askedMs = performance.now();
     }
     await nextLook(environment);
   }
