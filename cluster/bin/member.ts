@@ -28,6 +28,8 @@ import { watchTrace } from './member/timeline-trace.ts';
 
 /** Reports come five times a second, and at once when the role changes. */
 const reportPeriodMs = 200;
+/** Below one second, so that every sample of the metrics has a new report. */
+const idleReportPeriodMs = 840;
 /** Handing over and closing take at most this long; what was acknowledged is on disk already. */
 const stopTimeoutMs = 1_500;
 /** How long last words may take to leave. */
@@ -46,7 +48,7 @@ class MemberProgram {
   #surroundings: Surroundings | null = null;
   #running: RunningMember | null = null;
   #proceed: (() => void) | null = null;
-  #reportTimer: NodeJS.Timeout | null = null;
+  #reportSlot = 0;
   #reportSoon = false;
   #probing: Promise<Probed> | null = null;
   #toldLoadingMs = 0;
@@ -86,6 +88,7 @@ class MemberProgram {
   }
 
   #handle(message: SupervisorMessage): void {
+    this.#running?.wake();
     switch (message.kind) {
       case 'configure':
         void this.#start(message.configuration);
@@ -145,6 +148,7 @@ class MemberProgram {
       trace: this.#trace,
       onFatal: (refusal) => void this.refuse(refusal),
       onLoading: (progress) => this.#loading(progress),
+      onTick: (isIdle) => this.#reportIfDue(isIdle),
       reconfigure: this.#questions.ask,
     });
     if (!running.ok) return this.refuse(running.error);
@@ -153,7 +157,6 @@ class MemberProgram {
     running.value.setPeers(peers, removed);
     running.value.setSettings(settings);
     this.#report();
-    this.#reportTimer = setInterval(() => this.#report(), reportPeriodMs);
     await this.#parent.send({ kind: 'ready' });
   }
 
@@ -236,16 +239,23 @@ class MemberProgram {
     setImmediate(then);
   }
 
-  #report(): void {
+  /** Periods are aligned to the wall clock, so that the supervisor receives all members' reports together. */
+  #reportIfDue(isIdle: boolean): void {
+    const slot = Math.floor(Date.now() / (isIdle ? idleReportPeriodMs : reportPeriodMs));
+    if (slot === this.#reportSlot) return;
+    this.#reportSlot = slot;
+    this.#report(isIdle);
+  }
+
+  #report(isIdle = false): void {
     if (this.#running === null || this.#ending) return;
-    void this.#parent.send({ kind: 'report', report: this.#running.report() });
+    void this.#parent.send({ kind: 'report', report: this.#running.report(), isIdle });
   }
 
   async #stop(why: string): Promise<void> {
     if (this.#ending) return;
     this.#ending = true;
     this.#trace?.emit('info', 'stopping', { why });
-    if (this.#reportTimer !== null) clearInterval(this.#reportTimer);
     setTimeout(() => process.exit(memberExitCodes.stopped), stopTimeoutMs);
     await this.#running?.stop();
     this.#trace?.emit('info', 'stopped');

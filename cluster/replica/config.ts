@@ -3,6 +3,7 @@ import type { Safeguards } from '../api/faults.ts';
 import type { EnsembleSettings } from '../api/settings.ts';
 import type { ClusterId, MemberId } from '../base/ids.ts';
 import type { Seat } from '../base/membership.ts';
+import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
 import type { Disk } from '../ports/disk.ts';
@@ -18,6 +19,8 @@ import type { MemberAddress } from './upkeep/description.ts';
 /** The world, passed once. The simulator and the real process differ in nothing else. */
 export interface ReplicaPorts {
   readonly clock: Clock;
+  /** Calls `tick` once per `tickMs` on average. The default is a timer of `clock`. */
+  readonly startTicks?: (tick: (isIdle: boolean) => void) => Stop;
   readonly random: Random;
   readonly disk: Disk;
   readonly network: Network;

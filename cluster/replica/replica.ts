@@ -106,7 +106,8 @@ export class Replica implements MemberFacts {
         },
       }),
     );
-    this.#running.add(ports.clock.every(config.tickMs, () => this.#tick()));
+    const tick = (isIdle = false) => this.#tick(isIdle);
+    this.#running.add(ports.startTicks?.(tick) ?? ports.clock.every(config.tickMs, tick));
     if (memory.opened.fenced !== null) fence.restore(memory.opened.fenced);
     if (this.fenced !== null) driver.stop();
   }
@@ -248,11 +249,11 @@ export class Replica implements MemberFacts {
     await this.#running.close();
   }
 
-  #tick(): void {
+  #tick(isIdle: boolean): void {
     if (this.#ended) return;
     const { driver, chores, leadership, fence } = this.#parts;
     driver.step({ kind: 'tick' });
-    chores.tick(leadership.status);
+    chores.tick(leadership.status, isIdle);
     fence.tick();
   }
 

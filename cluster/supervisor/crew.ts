@@ -23,7 +23,7 @@ export interface CrewOptions {
   readonly roster: Roster;
   /** A process made its data directory, as this incarnation, and waits. */
   readonly created: (id: number, incarnation: number) => void;
-  readonly changed: () => void;
+  readonly changed: (isIdleReport?: boolean) => void;
   readonly event: (event: NewEvent) => void;
   /** A client of a member asks for other members. */
   readonly reconfigure: (plan: ReconfigPlan) => Promise<ReconfigOutcome>;

@@ -21,7 +21,7 @@ export interface LifeListener {
   /** It loads what it knows, and says that it gets on. */
   starting(): void;
   ready(life: MemberLife): void;
-  report(report: MemberReport): void;
+  report(report: MemberReport, isIdle: boolean): void;
   event(event: MemberEvent): void;
   /** A client of the member asks for other members. */
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
@@ -132,7 +132,7 @@ export class MemberLife {
         this.#ready.settle();
         break;
       case 'report':
-        this.#listener.report(message.report);
+        this.#listener.report(message.report, message.isIdle);
         break;
       case 'event':
         this.#listener.event(message.event);

@@ -161,7 +161,7 @@ const memberMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('starting'), done: z.number(), total: z.number() }),
   /** Ports are open; the first report was sent. */
   z.object({ kind: z.literal('ready') }),
-  z.object({ kind: z.literal('report'), report: memberReport }),
+  z.object({ kind: z.literal('report'), report: memberReport, isIdle: z.boolean().default(false) }),
   z.object({ kind: z.literal('event'), event: memberEvent }),
   z.object({ kind: z.literal('logPage'), request, page: logPage }),
   z.object({ kind: z.literal('looked'), request, finding: memberFinding }),

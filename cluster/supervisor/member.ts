@@ -46,7 +46,7 @@ export interface MemberHost {
   refusal(): FatalReason | null;
   /** The process initialised its directory and waits. */
   created(incarnation: number): void;
-  changed(): void;
+  changed(isIdleReport?: boolean): void;
   event(event: NewEvent): void;
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
 }
@@ -241,10 +241,10 @@ export class Member {
         this.#enter({ kind: 'up', pid: life.pid });
         this.#announce({ kind: 'memberStarted', level: 'info', facts: { pid: life.pid } });
       },
-      report: (report) => {
+      report: (report, isIdle) => {
         if (this.#report === null) recordLife(this.folders.lifeFile, report);
         this.#report = { report, atMs: Date.now() };
-        this.#host.changed();
+        this.#host.changed(isIdle);
       },
       event: (event) => this.#announce(event),
       reconfigure: (plan) => this.#host.reconfigure(plan),

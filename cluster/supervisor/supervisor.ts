@@ -26,6 +26,7 @@ import { closing, memberRemoved, type StartError, unknownMember } from './failur
 import { FaultDesk } from './faults/fault-desk.ts';
 import type { FolderLock } from './folder-lock.ts';
 import { Founding } from './founding.ts';
+import { CheckScheduler } from './health/check-scheduler.ts';
 import { EnsembleWatch } from './health/ensemble-watch.ts';
 import { Lookout } from './health/lookout.ts';
 import { currentLeader } from './health/scene.ts';
@@ -45,9 +46,6 @@ import type { DrillOptions, SupervisorOptions } from './supervisor-options.ts';
 import { type NewEvent, Timeline } from './timeline.ts';
 import { Unattended } from './unattended.ts';
 import { WorkloadDesk } from './workload/desk.ts';
-
-/** Looks at the members' silence this often; reports and exits are looked at when they come. */
-const lookPeriodMs = 250;
 
 export type MemberOperation = 'start' | 'stop' | 'kill' | 'pause' | 'resume' | 'restart';
 
@@ -104,8 +102,7 @@ export class Supervisor {
   readonly #watch = new EnsembleWatch();
   readonly #lookout: Lookout;
   readonly #onlookers = new Onlookers();
-  #lookSoon: NodeJS.Immediate | null = null;
-  readonly #lookTimer: NodeJS.Timeout;
+  readonly #checks = new CheckScheduler(() => void this.#unattended.run(() => this.#look()));
   #closing: Promise<void> | null = null;
 
   constructor(
@@ -117,7 +114,10 @@ export class Supervisor {
     this.#roster = folder.roster;
     const { spawn, memberModule, drill } = options;
     const { roster } = folder;
-    const tell = { changed: () => this.#changed(), event: (event: NewEvent) => this.#timeline.add(event) };
+    const tell = {
+      changed: (isIdleReport = false) => this.#checks.changed(isIdleReport),
+      event: (event: NewEvent) => this.#timeline.add(event),
+    };
     const created = (id: number): void => this.#founding.created(id);
     const asked: CrewOptions['reconfigure'] = (plan) => reconfigure(this.changes, plan);
     this.#crew = new Crew({ spawn, memberModule, drill, roster, created, reconfigure: asked, ...tell });
@@ -147,8 +147,12 @@ export class Supervisor {
     });
     const { changes, settings, backups } = this;
     this.autopilot = new Autopilot({ ...this.#surroundings, ...tell, changes, settings, backups });
-    this.#lookout = new Lookout({ ...this.#surroundings, changes, workload: this.workload });
-    this.#lookTimer = setInterval(() => this.#changed(), lookPeriodMs);
+    this.#lookout = new Lookout({
+      ...this.#surroundings,
+      changes,
+      workload: this.workload,
+      checks: this.#checks,
+    });
   }
 
   get dataFolder(): string {
@@ -266,8 +270,7 @@ export class Supervisor {
     const desks = [this.changes, this.backups, this.work, this.#crew];
     await Promise.all(desks.map((desk) => desk.close()));
     await this.faults.close();
-    clearInterval(this.#lookTimer);
-    if (this.#lookSoon !== null) clearImmediate(this.#lookSoon);
+    this.#checks.close();
     await this.#unattended.run(() => this.#look());
     this.#timeline.add({ kind: 'ensembleStopped', level: 'info', member: null, facts: {} });
     this.#onlookers.clear();
@@ -277,14 +280,6 @@ export class Supervisor {
   #notThere(id: number): ApiError {
     const wasRemoved = this.#roster.record.removed.some(({ member }) => member === id);
     return wasRemoved ? memberRemoved(id) : unknownMember(id);
-  }
-
-  /** Looks once for all that changes in one turn of the event loop. */
-  #changed(): void {
-    this.#lookSoon ??= setImmediate(() => {
-      this.#lookSoon = null;
-      void this.#unattended.run(() => this.#look());
-    });
   }
 
   #look(): void {

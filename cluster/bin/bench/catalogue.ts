@@ -1,6 +1,7 @@
 /** Everything `npm run bench` can measure, in the order in which it does, and the names for `--only`. */
 import type { Measure } from './measure.ts';
-import { coldStartMeasure, faultMeasures } from './measures/failover.ts';
+import { coldStartMeasure, faultMeasures, idleFaultMeasures } from './measures/failover.ts';
+import { idleCpuMeasure } from './measures/idle-cpu.ts';
 import { loadMeasures, sessionMeasure, singleMeasure, watchMeasure } from './measures/load.ts';
 import { idleMemoryMeasure, loadedMemoryMeasure } from './measures/memory.ts';
 import { restartMeasure, scaleMeasures } from './measures/scale.ts';
@@ -10,6 +11,7 @@ import { storeMeasure } from './measures/store.ts';
 const usual: readonly Measure[] = [
   coldStartMeasure,
   idleMemoryMeasure,
+  idleCpuMeasure,
   singleMeasure,
   ...loadMeasures,
   sessionMeasure,
@@ -21,11 +23,12 @@ const usual: readonly Measure[] = [
 /** Each leaves its znodes behind: the restart at the end has all of them. */
 const scale: readonly Measure[] = [storeMeasure, ...scaleMeasures, restartMeasure];
 
-const all: readonly Measure[] = [...usual, ...scale];
+const all: readonly Measure[] = [...usual, ...idleFaultMeasures, ...scale];
 
 const groups: ReadonlyMap<string, readonly Measure[]> = new Map([
   ['load', loadMeasures],
   ['failover', [coldStartMeasure, ...faultMeasures]],
+  ['idle-failover', idleFaultMeasures],
   ['scale', scale],
   ...all.map((measure) => [measure.name, [measure]] as const),
 ]);

@@ -7,6 +7,7 @@ export const metrics = {
   p999: { text: 'p99.9', unit: 'ms', better: 'less' },
   /** User and system time of all members. */
   processor: { text: 'CPU per million', unit: 's', better: 'less' },
+  core: { text: 'CPU, of one core', unit: '%', better: 'less' },
   duration: { text: 'takes', unit: 'ms', better: 'less' },
   pause: { text: 'longest pause', unit: 'ms', better: 'less' },
   memory: { text: 'memory', unit: 'MB', better: 'less' },
@@ -39,6 +40,7 @@ export interface Budget {
 export const subjects = {
   cold: 'cold start to first write',
   idle: 'idle member',
+  idleCpu: 'idle ensemble',
   loaded: 'member after the loads',
   singleSet: 'set, one at a time',
   singleGet: 'get, one at a time',
@@ -67,6 +69,7 @@ export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget(subjects.singleSet, 'p50', { ratioMax: 1 }),
   budget(subjects.singleGet, 'p50', { ratioMax: 1 }),
   budget(subjects.idle, 'memory', { max: 90 }),
+  budget(subjects.idleCpu, 'core', { max: 3 }),
   budget(subjects.loaded, 'memory', { ratioMax: 1 / 2 }),
   budget(subjects.image, 'pause', { max: 20 }),
   budget(subjects.load, 'pause', { max: 20 }),

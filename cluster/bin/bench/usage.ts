@@ -39,7 +39,7 @@ export async function measureUsage<
   return { value, memberSeconds, usage: { members, generator, others } };
 }
 
-function processorSeconds(pids: readonly number[]): number {
+export function processorSeconds(pids: readonly number[]): number {
   return pids.reduce((sum, pid) => sum + secondsOf(pid), 0);
 }
 

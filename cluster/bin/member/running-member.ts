@@ -35,13 +35,16 @@ import { seatOf } from './directory.ts';
 import { createEngine, tickMs } from './engine.ts';
 import { whenThereIsRoom } from './full-disk.ts';
 import { collectWhenIdle } from './idle-collections.ts';
+import { activityOf, scheduledPorts } from './idle-mode.ts';
 import { look } from './look.ts';
-import { type LoopLag, watchLoopLag } from './loop-lag.ts';
 import { dataRefused, ended, portTaken, type Refusal } from './refusal.ts';
 import type { Surroundings } from './surroundings.ts';
+import { TickScheduler } from './tick-scheduler.ts';
 
 export interface RunningMember {
   report(): MemberReport;
+  /** Ends idle mode. */
+  wake(): void;
   readLog(range: { readonly from: number | null; readonly count: number }): LogPage;
   look(question: MemberQuestion): Promise<MemberFinding>;
   setPeers(peers: readonly Peer[], removed: readonly SeatRecord[]): void;
@@ -62,6 +65,8 @@ export interface MemberStart {
   readonly onFatal: (refusal: Refusal) => void;
   /** A snapshot is being loaded, before anything else works. */
   readonly onLoading: (progress: LoadProgress) => void;
+  /** Called after each tick, or after each batch of ticks in idle mode. */
+  readonly onTick: (isIdle: boolean) => void;
   /** Asks the supervisor for other members. */
   readonly reconfigure: Reconfigure;
 }
@@ -91,7 +96,7 @@ async function attempt(
 
 async function start(
   configuration: MemberConfiguration,
-  { incarnation, surroundings, trace, onFatal, onLoading, reconfigure }: MemberStart,
+  { incarnation, surroundings, trace, onFatal, onLoading, onTick, reconfigure }: MemberStart,
   scope: Scope,
 ): Promise<Result<RunningMember, Refusal>> {
   const { dataFolder, clientPort, settings, removed, safeguards } = configuration;
@@ -100,15 +105,20 @@ async function start(
   scope.add(peers.value.stop);
   const clock = createClock();
   const { ports } = surroundings;
-  const loopLag = watchLoopLag(clock, tickMs);
-  scope.add(loopLag.stop);
+  const scheduler: TickScheduler = new TickScheduler({
+    clock,
+    tickMs,
+    electionMinMs: configuration.timing.electionMinMs,
+    activity: () => (surroundings.hasFaults ? null : activityOf(replica)),
+    ticked: onTick,
+  });
   scope.add(collectWhenIdle(clock));
   const created = createReplica(
     {
       clock: ports.clock,
       random: createRandom(),
       disk: ports.disk,
-      network: ports.network(peers.value.network),
+      ...scheduledPorts(ports.network(peers.value.network), scheduler),
       trace,
       machine: createMachine(),
       createConsensus: (restored) => ports.consensus(createEngine(configuration, incarnation, restored)),
@@ -142,30 +152,31 @@ async function start(
   const admin = await openAdminPort(configuration.adminPort, { replica, trace });
   scope.add(admin.stop);
   const outside = { clock: ports.clock, setPeers: peers.value.setPeers, adminPort: admin.port };
-  return ok(runningMember({ ...outside, replica, loopLag, scope }));
+  return ok(runningMember({ ...outside, replica, scheduler, scope }));
 }
 
 interface RunningParts {
   /** As the member sees it: its wall time may be wrong. */
   readonly clock: Clock;
   readonly replica: Replica;
-  readonly loopLag: LoopLag;
+  readonly scheduler: TickScheduler;
   readonly scope: Scope;
   readonly setPeers: OpenPeerNetwork['setPeers'];
   readonly adminPort: number | null;
 }
 
 function runningMember(parts: RunningParts): RunningMember {
-  const { replica, loopLag } = parts;
+  const { replica, scheduler } = parts;
   return {
     report: () => ({
       ...replica.report(),
       adminPort: parts.adminPort,
-      loopLagMs: loopLag.takeMaxMs(),
+      loopLagMs: scheduler.takeMaxLagMs(),
       memoryBytes: process.memoryUsage.rss(),
       cpuMs: cpuMs(),
       wallMs: parts.clock.wallMs(),
     }),
+    wake: () => scheduler.wake(),
     readLog: ({ from, count }) => {
       const first = from ?? Math.max(1, replica.status.last - count + 1);
       return replica.log.read({ from: first, count });

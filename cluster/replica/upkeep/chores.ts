@@ -25,6 +25,8 @@ const expiryPeriodMs = 100;
 /** Well below the shortest session timeout. */
 const touchPeriodMs = 500;
 const probePeriodMs = 500;
+/** Each probe wakes every member. A link counts as broken after two seconds of silence. */
+const idleProbePeriodMs = 1_200;
 const overduePeriodMs = 1_000;
 const slowDiskPeriodMs = 1_000;
 const secondMs = 1_000;
@@ -79,7 +81,7 @@ export class Chores {
     return this.#service.leaderless;
   }
 
-  tick(status: ConsensusStatus): void {
+  tick(status: ConsensusStatus, isIdle: boolean): void {
     const { forwarder, intake, sessionClock, links, clients, clock, snapshots, checkpoints } = this.#options;
     this.#ticks += 1;
     forwarder.tick();
@@ -96,7 +98,7 @@ export class Chores {
     if (this.#due(this.#options.currentSettings.clients.containerCheckMs)) this.#deleteLeftovers();
     if (this.#due(quotaPeriodMs)) this.#tellOverQuota();
     if (this.#due(touchPeriodMs) && status.leader !== null) this.#touch(status.leader);
-    if (this.#due(probePeriodMs)) links.probe();
+    if (this.#due(isIdle ? idleProbePeriodMs : probePeriodMs)) links.probe();
     if (this.#due(secondMs)) {
       clients.measureDemand();
       this.#options.vitals.secondPassed();

@@ -11,8 +11,8 @@ import type { WorkloadDesk } from '../workload/desk.ts';
 import type { Seen } from './scene.ts';
 import { SteadyTime } from './steady-time.ts';
 
-/** It looks at least this often, and a little late on any machine. */
-const looksEveryMs = 400;
+/** A check is this late on any machine. */
+const usualDelayMs = 150;
 /** A machine that was busy goes on being so for a while. */
 const heldUpKeptMs = 5_000;
 const heldUpMaxMs = 5_000;
@@ -23,6 +23,7 @@ const directoriesPeriodMs = 1_000;
 const clearing: ReadonlySet<WorkloadView['state']> = new Set(['starting', 'stopping']);
 
 interface Sources {
+  readonly checks: { readonly periodMs: number };
   readonly changes: Pick<Changes, 'current' | 'unfinished'>;
   readonly crew: Pick<Crew, 'startedWith'>;
   readonly roster: Pick<Roster, 'record' | 'path'>;
@@ -74,7 +75,7 @@ export class Lookout {
   #heldUpMs(nowMs: number): number {
     const sinceMs = nowMs - (this.#lookedMs ?? nowMs);
     this.#lookedMs = nowMs;
-    const ms = Math.min(heldUpMaxMs, Math.max(0, sinceMs - looksEveryMs));
+    const ms = Math.min(heldUpMaxMs, Math.max(0, sinceMs - this.#sources.checks.periodMs - usualDelayMs));
     if (ms >= this.#heldUp.ms || nowMs - this.#heldUp.atMs > heldUpKeptMs) this.#heldUp = { ms, atMs: nowMs };
     return this.#heldUp.ms;
   }

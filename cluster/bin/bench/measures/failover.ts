@@ -11,6 +11,7 @@ const warmUpMs = 200;
 const aftermathMs = 200;
 /** ZooKeeper needs 10 s to give up a frozen leader: it gets fewer runs of that. */
 const slowPauseRunsMax = 3;
+const idleMs = 6_000;
 
 /** From the start of the processes of a fresh ensemble to the first acknowledged write. */
 export const coldStartMeasure: Measure = {
@@ -66,3 +67,27 @@ async function failover({ running }: Subject, fault: FaultKind): Promise<readonl
     { subject, metric: 'seen', value: disconnects + errors },
   ];
 }
+
+/** The leader fails after members have entered idle mode; a connected client writes only afterwards. */
+export const idleFaultMeasures: readonly Measure[] = (['kill', 'pause'] as const).map((fault) => ({
+  name: `idle-${fault}`,
+  text: `idle ${subjects[fault]}`,
+  warmUp: false,
+  runsMax: (engine) => (engine === 'muster' ? Number.POSITIVE_INFINITY : slowPauseRunsMax),
+  once: async ({ running, run }) => {
+    const ensemble = await running();
+    const leader = await ensemble.leader();
+    const client = openBenchClient(ensemble.connect(ensemble.members.filter((member) => member !== leader)));
+    await createFirst(client, `/before-${fault}-${run}`);
+    // Each run meets another phase of the heartbeat interval.
+    await sleep(idleMs + 37 * run);
+    const faultMs = performance.now();
+    const injected = ensemble.inject(fault, leader);
+    await createFirst(client, `/after-${fault}-${run}`);
+    const value = performance.now() - faultMs;
+    await Promise.all([client.close(), injected]);
+    await ensemble.repair(fault, leader);
+    await ensemble.untilHealthy();
+    return { readings: [{ subject: `idle ${subjects[fault]}`, metric: 'duration', value }] };
+  },
+}));
