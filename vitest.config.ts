@@ -14,7 +14,25 @@ const withoutElectron =
   findElectron(ownSurroundings(import.meta.dirname)).kind === 'found' ? [] : ['electron/*.browser.test.ts'];
 /** Long enough for a busy machine: a condition that never comes true fails all the same. */
 const patience = { poll: { timeout: 30_000 } };
-const special = ['**/*.{process,foreign,browser}.test.ts', 'renderer/**/*.test.tsx'];
+const special = ['**/*.{process,foreign,browser,bench}.test.ts', 'renderer/**/*.test.tsx'];
+
+/** The process tests in `npm test`: real ensembles through failover, faults, backup, restore and a drill. */
+const smoke = [
+  'build/{electron-download,first-load}.process.test.ts',
+  'cluster/bin/{backups,doctor,drill,faults,member,monitoring,znodes}.process.test.ts',
+  'cluster/supervisor/supervisor.process.test.ts',
+];
+const withProcesses = {
+  expect: patience,
+  globalSetup: built,
+  maxWorkers: 2,
+  testTimeout: 120_000,
+  hookTimeout: 60_000,
+  sequence: { groupOrder: 1 },
+};
+const oneAtATime = { ...withProcesses, maxWorkers: 1, testTimeout: 180_000, hookTimeout: 120_000 };
+/** Only `npm run bench-console` sets this variable. */
+const benchmarks = process.env['MUSTER_BENCH_MINUTES'] === undefined ? [] : ['**/*.bench.test.ts'];
 
 export default defineConfig({
   test: {
@@ -22,6 +40,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
+          maxWorkers: '100%',
           expect: patience,
           include: ['{cluster,build,electron,renderer}/**/*.test.ts'],
           exclude: [...never, ...special],
@@ -32,6 +51,7 @@ export default defineConfig({
       {
         test: {
           name: 'dom',
+          maxWorkers: '100%',
           expect: patience,
           environment: 'happy-dom',
           // Testing Library looks for the runner's hooks here, to tell React that it is under test.
@@ -42,43 +62,40 @@ export default defineConfig({
           hookTimeout: 60_000,
         },
       },
+      { test: { ...withProcesses, name: 'smoke', include: smoke } },
       {
         test: {
+          ...withProcesses,
           name: 'process',
-          expect: patience,
           include: ['**/*.process.test.ts'],
-          exclude: never,
-          globalSetup: built,
-          maxWorkers: 2,
-          testTimeout: 120_000,
-          hookTimeout: 60_000,
-          sequence: { groupOrder: 1 },
+          exclude: [...never, ...smoke],
         },
       },
       {
         test: {
+          ...oneAtATime,
           name: 'foreign',
-          expect: patience,
           include: ['**/*.foreign.test.ts'],
           exclude: never,
-          globalSetup: built,
-          maxWorkers: 1,
           sequence: { groupOrder: 2 },
-          testTimeout: 180_000,
-          hookTimeout: 120_000,
         },
       },
       {
         test: {
+          ...oneAtATime,
           name: 'browser',
-          expect: patience,
           include: ['**/*.browser.test.ts'],
           exclude: [...never, ...withoutElectron],
-          globalSetup: built,
-          maxWorkers: 1,
           sequence: { groupOrder: 3 },
-          testTimeout: 180_000,
-          hookTimeout: 120_000,
+        },
+      },
+      {
+        test: {
+          ...oneAtATime,
+          name: 'bench',
+          include: benchmarks,
+          exclude: never,
+          sequence: { groupOrder: 4 },
         },
       },
     ],

@@ -1,5 +1,5 @@
-// `npm run bench-console -- [--minutes 30]`: the console in Chromium against its budgets (DESIGN.md 8), as a table.
-// Fails when one is broken. The same measures run briefly, with more room, among the tests.
+// `npm run bench-console -- [--minutes 30]`: the console in Chromium against its budgets, as a table.
+// Fails when one is broken.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -15,7 +15,7 @@ const minutes = readArguments(usage, () => {
 });
 
 const vitest = join(repositoryRoot, 'node_modules/vitest/vitest.mjs');
-const { status } = spawnSync(process.execPath, [vitest, 'run', '--project', 'browser', 'renderer/speed'], {
+const { status } = spawnSync(process.execPath, [vitest, 'run', '--project', 'bench'], {
   cwd: repositoryRoot,
   env: { ...process.env, MUSTER_BENCH_MINUTES: minutes },
   stdio: 'inherit',

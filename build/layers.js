@@ -262,6 +262,7 @@ export const entries = [
   'vitest.config.ts',
   'build/build-once.ts',
   'build/make.js',
+  'build/prepare.js',
   'build/run.js',
   'build/start.js',
   'build/electron-download-monitor.js',

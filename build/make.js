@@ -276,8 +276,6 @@ function partsNamed(name) {
 async function main() {
   const at = process.argv.indexOf('--only');
   const built = await make(at === -1 ? {} : { only: partsNamed(process.argv[at + 1]) });
-  // `npm pack` prints only the file name on standard output.
-  if (process.argv.includes('--quiet')) return;
   for (const { name, ms } of built) console.log(`built dist/${name} in ${Math.round(ms)} ms`);
 }
 

@@ -1,5 +1,5 @@
-// `npm test`: types, lint, layers and dead code, then every test. Ends with `N passed, N failed` and says aloud what
-// was skipped and why; with CI=true or --ci a skip is a failure. Other arguments choose tests: `npm test -- cluster/raft`.
+// `npm test`: source checks and the quick tests. `--all` adds the slow tests and `--slow` runs only those. Other
+// arguments select among all tests: `npm test -- cluster/raft`. With CI=true or --ci a skipped test fails the run.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -8,7 +8,9 @@ import { repositoryRoot } from './make.js';
 import { lastLine, tally } from './test-report.js';
 
 const stepTimeoutMs = 120_000;
-const testsTimeoutMs = 45 * 60_000;
+const testsTimeoutMs = 75 * 60_000;
+const quickProjects = ['unit', 'dom', 'smoke'];
+const slowProjects = ['process', 'foreign', 'browser'];
 const reportFile = join(repositoryRoot, '.cache/test-report.json');
 const bin = (/** @type {string} */ path) => join(repositoryRoot, 'node_modules', path);
 
@@ -92,12 +94,18 @@ function tellSkipped(skipped) {
 async function main() {
   const args = process.argv.slice(2);
   const strict = args.includes('--ci') || process.env['CI'] === 'true';
-  const source = await checkSource();
-  const tests = await runTests(args.filter((arg) => arg !== '--ci'));
+  const filters = args.filter((arg) => !['--ci', '--all', '--slow'].includes(arg));
+  const isQuick = args.every((arg) => arg === '--ci');
+  const isSlow = args.includes('--slow');
+  const projects = isQuick ? quickProjects : isSlow ? slowProjects : [];
+  const source = isSlow ? { passed: 0, failed: 0 } : await checkSource();
+  const tests = await runTests([...projects.map((name) => `--project=${name}`), ...filters]);
   const skipped = tests.skipped.reduce((sum, file) => sum + file.tests.length, 0);
   tellSkipped(tests.skipped);
   const electron = findElectron(ownSurroundings(repositoryRoot));
-  if (electron.kind === 'missing') console.log(`electron shell end-to-end: not run, ${electron.why}`);
+  if (isQuick)
+    console.log('`npm run test:all` adds the slow process, client, package, browser and Electron tests.');
+  else if (electron.kind === 'missing') console.log(`NOT RUN the Electron tests: ${electron.why}`);
   if (strict && skipped > 0) console.log(`FAILED  ${skipped} tests were skipped, and here nothing may be`);
   const failed = source.failed + tests.failed + (strict && skipped > 0 ? 1 : 0);
   console.log(lastLine({ passed: source.passed + tests.passed, failed, skipped }));

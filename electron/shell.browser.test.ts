@@ -1,78 +1,152 @@
-// The desktop shell end to end, where an Electron binary can run. Elsewhere vitest.config.ts leaves this file out, and
-// build/test.js says in a line of its own that it was not run.
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+// The desktop app on a real Electron. The tests share one home and run in order.
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { _electron, type ElectronApplication, type Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findElectron, ownSurroundings } from '../build/electron-binary.js';
-import { repositoryRoot } from '../build/make.js';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { descendantsOf } from '../cluster/supervisor/testing/process-tree.ts';
+import { contentOf, startDrill, stillRunning, untilDrillPassed } from './testing/desktop.ts';
+import { type LaunchedApp, launchApp } from './testing/launched-app.ts';
 
-const launchTimeoutMs = 60_000;
-const folder = mkdtempSync(join(tmpdir(), 'muster-shell-'));
-const instances = join(folder, 'home', 'instances');
-let shell: ElectronApplication;
-let page: Page;
+const home = mkdtempSync(join(tmpdir(), 'muster-shell-'));
+const bounds = { x: 40, y: 50, width: 1400, height: 880 };
+let muster: LaunchedApp;
 
 beforeAll(async () => {
-  const electron = findElectron(ownSurroundings(repositoryRoot));
-  if (electron.kind === 'missing') throw new Error(electron.why);
-  shell = await _electron.launch({
-    executablePath: electron.file,
-    args: [
-      join(repositoryRoot, 'dist/electron/main.js'),
-      '--client-port',
-      '0',
-      `--user-data-dir=${folder}/user`,
-    ],
-    env: { ...process.env, MUSTER_HOME: join(folder, 'home') },
-    timeout: launchTimeoutMs,
-  });
-  page = await shell.firstWindow({ timeout: launchTimeoutMs });
-}, launchTimeoutMs);
-
+  muster = await launchApp(home, '--name', 'orders', '--pre-vote', 'off');
+});
 afterAll(async () => {
-  await shell?.close();
-  rmSync(folder, { recursive: true, force: true });
+  for (const pid of stillRunning([muster.pid])) process.kill(pid, 'SIGKILL');
+  rmSync(home, { recursive: true, force: true, maxRetries: 5 });
 });
 
-it('shows the console of an ensemble of its own', async () => {
-  expect(await page.title()).toContain('Muster');
-  expect(new URL(page.url()).hostname).toBe('127.0.0.1');
-  expect(readdirSync(instances)).toHaveLength(1);
+const button = (name: string | RegExp) => muster.page.getByRole('button', { name, exact: true });
+const expectCall = (text: string) => expect.poll(muster.calls).toContainEqual(expect.stringContaining(text));
+const menuTitles = () =>
+  muster.app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label));
+const processes = async () =>
+  (await muster.command('ensemble.read', {})).members.map((member) => member.process);
+
+it('starts an ensemble with the options of muster up', async () => {
+  await button(/^Healthy/).waitFor();
+  await button('Leave the tour').click();
+  expect(await muster.page.title()).toBe('orders · Muster');
+  expect(await muster.app.evaluate(({ app }) => app.name)).toBe('Muster');
+  expect((await muster.command('ensemble.read', {})).settings.preVote).toBe('off');
 });
 
-it('gives the page the bridge and nothing of Node or Electron', async () => {
-  const seen = await page.evaluate(() => ({
-    bridge: Object.keys(Reflect.get(globalThis, 'musterDesktop')).sort(),
+it('gives the page a validating bridge and nothing of Node or Electron', async () => {
+  const seen = await muster.page.evaluate(async () => ({
+    bridge: Object.keys(Reflect.get(globalThis, 'musterDesktop')).sort().join(' '),
+    answer: await Reflect.get(globalThis, 'musterDesktop').notify({ title: '', body: '' }),
     leaked: ['require', 'process', 'module', 'Buffer', 'ipcRenderer'].filter((name) => name in globalThis),
   }));
-  expect(seen).toEqual({
-    bridge: ['electronVersion', 'notify', 'openDataFolder', 'platform'],
+  expect(seen).toMatchObject({
+    bridge:
+      'choosePath electronVersion notify onMenuCommand openDataFolder platform readPassword savePassword savePdf setPageState',
+    answer: { ok: false },
     leaked: [],
   });
 });
 
-it('answers a request that is not of the contract with a refusal', async () => {
-  const answer = await page.evaluate(() =>
-    Reflect.get(globalThis, 'musterDesktop').notify({ title: '', body: '' }),
+it('opens help, About and a native folder dialog', async () => {
+  await muster.clickMenu('about');
+  await expectCall('Apache-2.0');
+  await muster.clickMenu('shortcuts');
+  await muster.page.getByRole('dialog').waitFor();
+  await muster.page.keyboard.press('Escape');
+  await muster.clickMenu('backups');
+  await button('Browse…').first().click();
+  await expect.poll(() => muster.page.getByPlaceholder('/var/lib/zookeeper').inputValue()).toBe(home);
+});
+
+it('notifies of health changes in the background', async () => {
+  await muster.window.evaluate((window) => window.hide());
+  await muster.command('member.kill', { member: 1 });
+  await expectCall('orders: Degraded');
+  await muster.command('member.start', { member: 1 });
+  await expectCall('orders: Healthy');
+  await muster.window.evaluate((window) => window.show());
+});
+
+it('asks before quitting during a drill, notifies of its end and saves the report as PDF', async () => {
+  const member = Number(await startDrill(muster.page));
+  await muster.app.evaluate(({ app }) => app.quit());
+  await expectCall('The running drill will be aborted');
+  await muster.window.evaluate((window) => window.hide());
+  await muster.command('member.start', { member });
+  await expectCall('Drill D01 ended: passed');
+  await muster.window.evaluate((window) => window.show());
+  await untilDrillPassed(muster.page);
+  await button('PDF').click();
+  await expect.poll(() => contentOf(join(home, 'saved')).slice(0, 5)).toBe('%PDF-');
+});
+
+it('asks before closing with unsaved edits', async () => {
+  await muster.clickMenu('znodes');
+  await button('Add to favourites').click();
+  await muster.page.keyboard.press('Escape');
+  await button('Edit').click();
+  await muster.page.getByRole('textbox', { name: 'New data as text' }).fill('draft');
+  await muster.page.reload();
+  await muster.page.getByText('draft', { exact: true }).waitFor();
+  await muster.window.evaluate((window) => window.close());
+  await expectCall('Unsaved edits will be lost');
+});
+
+it("switches its menus to the console's language", async () => {
+  await button('Appearance and language').click();
+  await muster.page.getByRole('menuitemradio', { name: '简体中文' }).click();
+  await expect.poll(menuTitles).toContain('帮助(&H)');
+});
+
+it('passes links to the system browser and never loads them', async () => {
+  const requests: unknown[] = [];
+  const server = createServer(({ url }, response) => response.end(String(requests.push(url)))).listen(
+    0,
+    '127.0.0.1',
   );
-  expect(answer).toMatchObject({ ok: false });
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const before = muster.page.url();
+  expect(await muster.page.evaluate((url) => window.open(url), `${site}/opened`)).toBeNull();
+  await muster.page.evaluate((url) => location.assign(url), `${site}/followed`);
+  await expectCall(`${site}/opened`);
+  await expectCall(`${site}/followed`);
+  expect([muster.page.url(), muster.app.windows().length, requests]).toEqual([before, 1, []]);
 });
 
-it('opens no window and leaves the console for no address', async () => {
-  const before = page.url();
-  expect(await page.evaluate(() => window.open('https://example.com/') === null)).toBe(true);
-  await page.evaluate(() => location.assign('https://example.com/'));
-  await page.waitForTimeout(500);
-  expect(page.url()).toBe(before);
-  expect(shell.windows()).toHaveLength(1);
+it('stops every process when the user confirms quitting', async () => {
+  const pids = [muster.pid, ...descendantsOf(muster.pid)];
+  await muster.window.evaluate((window, next) => window.setBounds(next), bounds);
+  await expect.poll(() => contentOf(join(home, 'window.json'))).toContain('1400');
+  await muster.native.evaluate((state) => Object.assign(state, { button: 1 }));
+  await muster.app.close();
+  await expect.poll(() => stillRunning(pids)).toEqual([]);
+  expect(readdirSync(join(home, 'instances'))).toEqual([]);
 });
 
-it('stops the members when it quits', async () => {
-  const [file = ''] = readdirSync(instances);
-  const { pid } = JSON.parse(readFileSync(join(instances, file), 'utf8'));
-  expect(pid).toBe(shell.process().pid);
-  await shell.close();
-  expect(readdirSync(instances)).toEqual([]);
+it('restores language, favourites and window bounds', async () => {
+  muster = await launchApp(home);
+  await expect.poll(menuTitles).toContain('帮助(&H)');
+  expect(await muster.window.evaluate((window) => window.getBounds())).toEqual(bounds);
+  await muster.clickMenu('znodes');
+  await button('已收藏：重命名或移除').waitFor();
+});
+
+it('opens a second ensemble for another data folder', async () => {
+  const second = await launchApp(home, '--data', join(home, 'second'), '--members', '1');
+  onTestFinished(() => second.app.close());
+  expect((await second.command('ensemble.read', {})).members).toHaveLength(1);
+});
+
+it('leaves no process behind when it is killed, not even a paused member', async () => {
+  await muster.command('member.pause', { member: 1 });
+  expect((await processes())[0]?.kind).toBe('paused');
+  const pids = descendantsOf(muster.pid);
+  process.kill(muster.pid, 'SIGKILL');
+  await expect.poll(() => stillRunning(pids)).toEqual([]);
 });

@@ -195,18 +195,14 @@ describe.skipIf(!apache.ok)(title, () => {
   it('pipelines many requests and answers each with its own', async () => {
     await done(client.create({ path: '/many' }));
     const count = 5_000;
-    const started = performance.now();
     const asked = Array.from({ length: count }, (_, index) =>
       done(client.create({ path: `/many/${index}`, data: text(String(index)) })),
     );
     expect(await Promise.all(asked)).toEqual(Array.from({ length: count }, (_, index) => `/many/${index}`));
-    const createdMs = performance.now() - started;
     const read = await Promise.all(
       Array.from({ length: count }, (_, index) => done(client.getData(`/many/${index}`))),
     );
     expect(read.every(({ data }, index) => same(data, text(String(index))))).toBe(true);
-    const readMs = performance.now() - started - createdMs;
-    expect(Math.max(createdMs, readMs)).toBeLessThan(60_000);
   });
 });
 

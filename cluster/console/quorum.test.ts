@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { Health } from '../api/health.ts';
 import { untilQuorum } from './quorum.ts';
@@ -27,9 +28,7 @@ describe('waiting for a majority', () => {
       .view()
       .members.map((member) => ({ ...member, process: { kind: 'stopped' } as const }));
     supervisor.change({ ...level('noQuorum'), members });
-    const before = performance.now();
-    expect(await untilQuorum(supervisor)).toBe(false);
-    expect(performance.now() - before).toBeLessThan(500);
+    expect(await Promise.race([untilQuorum(supervisor), setImmediate('still waiting')])).toBe(false);
   });
 
   it('gives up when no election comes to an end', async () => {

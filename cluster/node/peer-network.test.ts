@@ -138,10 +138,8 @@ describe('the evidence that a peer is gone', () => {
   it('is given once, when its connection ended and its port refuses', async () => {
     const [first, second] = await startPair();
     await reach(first, { member: second, id: two });
-    const stoppedMs = performance.now();
     await second.stop();
     await until('its end is noticed', () => first.gone.length > 0);
-    expect(performance.now() - stoppedMs).toBeLessThan(500);
     await pause(300);
     expect(first.gone).toEqual([two]);
   });

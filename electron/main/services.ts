@@ -32,11 +32,13 @@ export function createServices(options: {
     },
     async notify(content) {
       if (window.isFocused()) return ok(null);
+      const flash = () => window.once('focus', () => window.flashFrame(false)).flashFrame(true);
       if (Notification.isSupported()) {
         notification?.close();
         notification = new Notification(content).on('click', () => focusWindow(window));
-        notification.show();
-      } else window.once('focus', () => window.flashFrame(false)).flashFrame(true);
+        // macOS refuses notifications from an unsigned app.
+        notification.on('failed', flash).show();
+      } else flash();
       return ok(null);
     },
     choosePath: async (request) => ok(await choosePath(window, request)),

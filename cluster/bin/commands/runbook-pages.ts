@@ -1,5 +1,6 @@
 /** The pages of the runbook: short Markdown files that the build puts beside the programs. */
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { type PageName, pageNames } from '../../api/runbook.ts';
 import { textWidth, wrap } from './wrap.ts';
 
@@ -8,7 +9,11 @@ export function isPage(name: string): name is PageName {
 }
 
 export function readPage(name: PageName): string {
-  return readFileSync(new URL(`../node/runbook/${name}.md`, import.meta.url), 'utf8').trimEnd();
+  // Electron reads from an asar archive only by path, not by URL.
+  return readFileSync(
+    fileURLToPath(new URL(`../node/runbook/${name}.md`, import.meta.url)),
+    'utf8',
+  ).trimEnd();
 }
 
 /** Lines that go on with the paragraph or the item before them. */

@@ -1,19 +1,18 @@
-// How fast the console is under its budgets (DESIGN.md 8), in Chromium against a scripted server. `npm run
-// bench-console` measures for longer, holds it to the budgets themselves, and prints the table.
+// `npm run bench-console`: the console's speed and memory against their budgets, in Chromium with a scripted server.
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { noon, sampleEntry, sampleEvent, samplePage } from './store/testing/samples.ts';
-import { hasChromium, launchChromium } from './testing/chromium.ts';
+import { launchChromium } from './testing/chromium.ts';
 import { heapBytes, type PageWork, workOf } from './testing/page-work.ts';
 import { openScriptedSite, type ScriptedSite } from './testing/scripted-site.ts';
+import { sessionList } from './testing/session-list.ts';
 
-/** Minutes for which memory is watched; absent: a short look, with room for a busy machine. */
-const minutes = Number(process.env['MUSTER_BENCH_MINUTES'] ?? 0);
-const room = minutes > 0 ? 1 : 3;
+/** Minutes for which memory is watched. */
+const minutes = Number(process.env['MUSTER_BENCH_MINUTES'] ?? 1);
 
 const rows: { readonly what: string; readonly result: string; readonly budget: string }[] = [];
 
-describe.skipIf(!hasChromium)('the speed of the console', () => {
+describe('the speed of the console', () => {
   let site: ScriptedSite;
   let browser: Browser;
   let page: Page;
@@ -23,7 +22,7 @@ describe.skipIf(!hasChromium)('the speed of the console', () => {
   });
   afterAll(async () => {
     await browser?.close();
-    if (minutes > 0) console.table(rows);
+    console.table(rows);
   });
   beforeEach(async () => {
     site = await openScriptedSite();
@@ -45,7 +44,7 @@ describe.skipIf(!hasChromium)('the speed of the console', () => {
 
   function judge(what: string, result: number, { budget, unit }: { budget: number; unit: string }): void {
     rows.push({ what, result: `${result.toFixed(1)} ${unit}`, budget: `${budget} ${unit}` });
-    expect(result, what).toBeLessThan(budget * room);
+    expect.soft(result, what).toBeLessThan(budget);
   }
 
   /** Sixty frames in each second, none of them long. On a busy machine fewer are drawn, each with no more work. */
@@ -90,6 +89,14 @@ describe.skipIf(!hasChromium)('the speed of the console', () => {
     judgeScrolling('1,000,000 log entries', await workOf({ browser, page }, () => scroll('grid')));
   });
 
+  it('scrolls through ten thousand sessions', async () => {
+    site.server.answers.set('session.list', sessionList(10_000));
+    await open('#/sessions');
+    await page.getByText('10,000 sessions').waitFor();
+    const { perFrameMs } = await workOf({ browser, page }, () => scroll('grid'));
+    judge('10,000 sessions: work for a frame', perFrameMs, { budget: 200, unit: 'ms' });
+  });
+
   /** So many events in each of these tenths of a second. */
   async function happen(perTenth: number, tenths: number): Promise<void> {
     for (let tenth = 0; tenth < tenths; tenth += 1) {
@@ -116,7 +123,7 @@ describe.skipIf(!hasChromium)('the speed of the console', () => {
       const devTools = await page.context().newCDPSession(page);
       await happen(500, 30);
       const before = await heapBytes(devTools);
-      await happen(500, Math.max(50, minutes * 600));
+      await happen(500, minutes * 600);
       const grownMiB = ((await heapBytes(devTools)) - before) / 1024 / 1024;
       rows.push({ what: 'memory grown', result: `${grownMiB.toFixed(1)} MiB`, budget: '5 MiB' });
       expect(grownMiB).toBeLessThan(5);
@@ -135,7 +142,6 @@ describe.skipIf(!hasChromium)('the speed of the console', () => {
         .reduce((sum, entry) => sum + (entry as PerformanceResourceTiming).encodedBodySize, 0),
     );
     judge('loaded at first', bytes / 1024, { budget: 1_000, unit: 'KiB' });
-    // Whole seconds of a busy machine say nothing of the page.
-    if (minutes > 0) judge('first page', tookMs, { budget: 1_000, unit: 'ms' });
+    judge('first page', tookMs, { budget: 1_000, unit: 'ms' });
   });
 });

@@ -1,0 +1,71 @@
+// `npm start` with a real Electron: the window, the fallback to the browser, and signals.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { repositoryRoot } from '../build/make.js';
+import { descendantsOf } from '../cluster/supervisor/testing/process-tree.ts';
+import { stillRunning } from './testing/desktop.ts';
+
+let home: string;
+beforeEach(() => {
+  home = mkdtempSync(join(tmpdir(), 'muster-start-'));
+  // Keeps the fallback from opening a real browser.
+  writeFileSync(join(home, 'xdg-open'), '#!/bin/sh\n', { mode: 0o755 });
+});
+afterEach(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
+
+function npmStart(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+  const npm = spawn('npm', ['start', '-s', '--', ...args], {
+    cwd: repositoryRoot,
+    detached: true,
+    env: { ...process.env, MUSTER_HOME: home, PATH: home + delimiter + process.env['PATH'], ...env },
+  });
+  const exited = once(npm, 'close');
+  onTestFinished(async () => {
+    npm.kill();
+    await exited;
+  });
+  const chunks: string[] = [];
+  for (const stream of [npm.stdout, npm.stderr]) stream.on('data', (chunk) => chunks.push(String(chunk)));
+  return { pid: npm.pid ?? Number.NaN, exited, output: () => chunks.join('') };
+}
+
+it.each(['SIGTERM', 'SIGINT'])(
+  'opens the window although its port is taken, and stops on %s',
+  async (signal) => {
+    const taken = createServer().listen(0, '127.0.0.1');
+    onTestFinished(() => void taken.close());
+    await once(taken, 'listening');
+    const { pid, exited, output } = npmStart([
+      '--client-port',
+      String((taken.address() as AddressInfo).port),
+    ]);
+    await expect.poll(output).toContain('Muster is ready');
+    expect(output()).not.toContain('in the browser');
+    const pids = descendantsOf(pid);
+    // Ctrl-C reaches the whole process group.
+    process.kill(signal === 'SIGINT' ? -pid : pid, signal);
+    expect(await exited).toEqual([0, null]);
+    await expect.poll(() => stillRunning(pids)).toEqual([]);
+    expect(readdirSync(join(home, 'instances'))).toEqual([]);
+  },
+);
+
+it('reports an invalid option without falling back', async () => {
+  const { exited, output } = npmStart(['--members', '4']);
+  expect(await exited).toEqual([2, null]);
+  expect(output()).toMatch(/^muster: .*1, 3, 5 or 7/);
+});
+
+it.each([
+  ['no display is available', [], { DISPLAY: '', WAYLAND_DISPLAY: '' }],
+  ['the display cannot be opened', ['--ozone-platform=x11'], { DISPLAY: 'invalid' }],
+  ["Electron's sandbox cannot start", ['--disable-namespace-sandbox', '--disable-setuid-sandbox'], {}],
+])('says in its first line that %s', async (reason, args, env) => {
+  const { output } = npmStart(['--client-port', '0', ...args], env);
+  await expect.poll(() => output().split('\n')[0]).toContain(`in the browser: ${reason}`);
+});

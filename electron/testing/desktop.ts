@@ -1,0 +1,42 @@
+/** Shared by the tests that run a real Electron. */
+import { existsSync, readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { findElectron, ownSurroundings } from '../../build/electron-binary.js';
+import { repositoryRoot } from '../../build/make.js';
+import { processStart } from '../../cluster/supervisor/process-identity.ts';
+
+export function electronBinary(): string {
+  const electron = findElectron(ownSurroundings(repositoryRoot));
+  if (electron.kind === 'missing') throw new Error(electron.why);
+  return electron.file;
+}
+
+export const stillRunning = (pids: readonly number[]): readonly number[] =>
+  pids.filter((pid) => processStart(pid) !== null);
+
+/** Empty until the file exists. */
+export const contentOf = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+
+export async function memberAction(page: Page, state: string, action: RegExp): Promise<void> {
+  await page
+    .getByRole('button', { name: new RegExp(`^Member \\d: ${state}`) })
+    .first()
+    .click();
+  await page.getByRole('menuitem', { name: action }).click();
+}
+
+/** From the card of D01 to its own console, once the leader has crashed. Returns that member's id. */
+export async function startDrill(page: Page): Promise<string> {
+  await page.getByRole('link', { name: 'Drills', exact: true }).click();
+  await page.getByRole('listitem').filter({ hasText: 'Leader crash' }).getByRole('link').click();
+  await page.getByText('More choices').click();
+  await page.getByLabel('Success has to last').selectOption('5 s');
+  await page.getByRole('button', { name: 'Start the drill' }).click();
+  const label = await page.getByRole('button', { name: /^Member \d: Crashed/ }).getAttribute('aria-label');
+  return label?.replace(/\D/g, '') ?? '';
+}
+
+export async function untilDrillPassed(page: Page): Promise<void> {
+  await page.getByRole('toolbar', { name: 'Report' }).waitFor();
+  await page.getByText('Passed', { exact: true }).first().waitFor();
+}

@@ -1,0 +1,71 @@
+/** The app under Playwright. Calls to the operating system's UI are recorded and answered instead of shown. */
+import { join } from 'node:path';
+import type { MessageBoxOptions } from 'electron';
+import { _electron } from 'playwright-core';
+import { repositoryRoot } from '../../build/make.js';
+import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
+import { connectConsole } from '../../cluster/console/console-client.ts';
+import { readInstances } from '../../cluster/console/instance-file.ts';
+import { electronBinary } from './desktop.ts';
+
+export type LaunchedApp = Awaited<ReturnType<typeof launchApp>>;
+
+export async function launchApp(home: string, ...args: readonly string[]) {
+  const app = await _electron.launch({
+    executablePath: electronBinary(),
+    args: [repositoryRoot, '--client-port', '0', ...args],
+    env: { ...process.env, MUSTER_HOME: home },
+    chromiumSandbox: true,
+  });
+  const page = await app.firstWindow();
+  page.setDefaultTimeout(60_000);
+  await page.locator('main').waitFor();
+  const native = await app.evaluateHandle(({ dialog, shell, Notification }, folder) => {
+    const state = { calls: [] as string[], button: 0 };
+    Object.assign(dialog, {
+      async showMessageBox(_window: unknown, { message, detail }: MessageBoxOptions) {
+        state.calls.push(`${message} ${detail}`);
+        return { response: state.button };
+      },
+      showSaveDialog: async () => ({ canceled: false, filePath: `${folder}/saved` }),
+      showOpenDialog: async () => ({ canceled: false, filePaths: [folder] }),
+    });
+    shell.openExternal = async (address) => void state.calls.push(address);
+    Notification.isSupported = () => true;
+    // `show` is defined on each instance, so a notification is recorded when it gets its click handler.
+    Notification.prototype.on = function () {
+      state.calls.push(`${this.title}: ${this.body}`);
+      return this;
+    };
+    return state;
+  }, home);
+  const { pid = Number.NaN } = app.process();
+  return {
+    app,
+    page,
+    pid,
+    native,
+    window: await app.browserWindow(page),
+    calls: () => native.evaluate(({ calls }) => calls),
+    clickMenu: (id: string) =>
+      app.evaluate(({ Menu }, item) => void Menu.getApplicationMenu()?.getMenuItemById(item)?.click(), id),
+    /** Sends a command to the app's newest ensemble: the drill's, while one runs. */
+    async command<Name extends CommandName>(
+      name: Name,
+      input: CommandInput<Name>,
+    ): Promise<CommandOutput<Name>> {
+      const instance = readInstances(join(home, 'instances')).findLast((one) => one.pid === pid);
+      if (instance === undefined) throw new Error('the app runs no ensemble');
+      const client = await connectConsole({
+        ...instance,
+        connectTimeoutMs: 30_000,
+        commandTimeoutMs: 30_000,
+      });
+      if (!client.ok) throw new Error(client.error.why);
+      const answer = await client.value.command(name, input);
+      client.value.close();
+      if (!answer.ok) throw new Error(answer.error.what);
+      return answer.value;
+    },
+  };
+}
