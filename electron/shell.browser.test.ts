@@ -87,6 +87,7 @@ it('asks before quitting during a drill, notifies of its end and saves the repor
 it('asks before closing with unsaved edits', async () => {
   await muster.clickMenu('znodes');
   await button('Add to favourites').click();
+  await muster.page.getByLabel('Name of this favourite').press('Enter');
   await muster.page.keyboard.press('Escape');
   await button('Edit').click();
   await muster.page.getByRole('textbox', { name: 'New data as text' }).fill('draft');

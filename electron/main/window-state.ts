@@ -45,3 +45,15 @@ export function fitBounds(saved: Rectangle | null, area: Rectangle): Rectangle {
     height,
   };
 }
+
+const frameSizeMax = 40;
+
+/** X11 window managers shift a new window by the size of its frame. Saving that would move it with every start. */
+export function withoutFrameOffset(current: Rectangle, initial: Rectangle): Rectangle {
+  const isShifted = [current.x - initial.x, current.y - initial.y].every(
+    (by) => by >= 0 && by <= frameSizeMax,
+  );
+  return isShifted && current.width === initial.width && current.height === initial.height
+    ? initial
+    : current;
+}

@@ -1,7 +1,7 @@
 /** The one window: the console in Chromium's sandbox, unable to go or open anything else. */
 import { BrowserWindow, nativeTheme, type Session, screen, type WebContents } from 'electron';
 import { isExternalLink } from './addresses.ts';
-import { fitBounds, readWindowState, writeWindowState } from './window-state.ts';
+import { fitBounds, readWindowState, withoutFrameOffset, writeWindowState } from './window-state.ts';
 
 export interface WindowOptions {
   /** Whether an address is that of a console. */
@@ -50,10 +50,14 @@ export function openWindow(options: WindowOptions): BrowserWindow {
 }
 
 function saveBoundsOnChange(window: BrowserWindow, file: string): void {
+  const initial = window.getNormalBounds();
   let save: (() => void) | undefined;
   let timer: NodeJS.Timeout | undefined;
   const changed = (): void => {
-    const state = { bounds: window.getNormalBounds(), isMaximized: window.isMaximized() };
+    const state = {
+      bounds: withoutFrameOffset(window.getNormalBounds(), initial),
+      isMaximized: window.isMaximized(),
+    };
     save = () => writeWindowState(file, state);
     clearTimeout(timer);
     timer = setTimeout(save, saveDelayMs);
