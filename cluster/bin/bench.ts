@@ -43,7 +43,7 @@ const command = new Command('bench')
     `some of ${measureNames.join(', ')} (default: ${usualMeasures.map(({ name }) => name).join(', ')})`,
     parseNames,
   )
-  .option('--quick', 'a fifth of the work, once: about two minutes')
+  .option('--quick', 'a fifth of the work, once')
   .option('--share <factor>', 'of the usual work, such as 0.01', parseShare)
   .option('--no-apache', 'leave Apache ZooKeeper out')
   .option('--profile', "tell where Muster's leader spends its time under each load")
