@@ -73,7 +73,7 @@ describe('the same log', () => {
   it('forgets what a forced recovery gave up, and goes on from there', () => {
     const checker = new SameLog();
     checker.observe(one, logOf('1a', '1b'));
-    expect(checker.keep(logIndex(1)).map(({ index }) => index)).toEqual([1]);
+    expect(checker.keep(logIndex(1), []).map(({ index }) => index)).toEqual([1]);
     checker.observe(two, logOf('1a', '2x'));
     expect(checker.length).toBe(2);
   });

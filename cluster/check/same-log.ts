@@ -39,9 +39,16 @@ export class SameLog {
     return null;
   }
 
-  /** A forced recovery kept only what stands up to `last`: forgets the rest, and returns what is left. */
-  keep(last: LogIndex): readonly Entry[] {
-    this.#committed.length = Math.min(this.#committed.length, last);
+  /**
+   * After a forced recovery: returns the committed entries that the survivor holds and forgets the rest. `log` is the
+   * survivor's log up to `last`. Its uncommitted tail may differ from what the lost majority committed.
+   */
+  keep(last: LogIndex, log: readonly Entry[]): readonly Entry[] {
+    const diverged = log.find(({ index, term }) => this.#committed[index - 1]?.entry.term !== term);
+    this.#committed.length = Math.min(
+      this.#committed.length,
+      diverged === undefined ? last : diverged.index - 1,
+    );
     this.#checkedUpTo.clear();
     return this.#committed.map(({ entry }) => entry);
   }

@@ -2,6 +2,8 @@
  * A whole ensemble under virtual time: members, clients, faults and checkers, all drawn from one seed.
  * First safety, while faults run; then everything is healed, and progress must resume.
  */
+
+import type { Entry } from '../base/entry.ts';
 import { clusterId, type LogIndex, type MemberId } from '../base/ids.ts';
 import { createSeededRandom, type SeededRandom } from '../base/seeded-random.ts';
 import { Violation } from '../check/violation.ts';
@@ -104,7 +106,7 @@ class World {
       budget: new DamageBudget(this.#ensemble, committed),
       counts: noFaults(),
       committed,
-      recovered: (lastKept) => this.#recovered(lastKept),
+      recovered: (lastKept, log) => this.#recovered(lastKept, log),
       background: (work) =>
         void work.catch((thrown: unknown) => {
           this.#thrown = { thrown };
@@ -201,8 +203,8 @@ class World {
   }
 
   /** The ensemble goes on from a survivor's log: what came behind may be lost. */
-  #recovered(lastKept: LogIndex): void {
-    this.#judges.recovered(this.#engines.logs.keep(lastKept));
+  #recovered(lastKept: LogIndex, log: readonly Entry[]): void {
+    this.#judges.recovered(this.#engines.logs.keep(lastKept, log));
     this.#digested.clear();
     for (const client of this.#clients) client.beginAgain();
   }

@@ -5,6 +5,7 @@
  * byte of it can be read again.
  */
 import type { MemberId } from '../../base/ids.ts';
+import { inspectWal } from '../../wal/offline/inspect.ts';
 import { verifyWal } from '../../wal/offline/verify.ts';
 import type { SimEnsemble } from '../ensemble.ts';
 import type { SimMember } from '../member.ts';
@@ -30,8 +31,21 @@ export class DamageBudget {
   allows(member: SimMember): boolean {
     if (this.#changes > 0 || this.#damaged.has(member.id) || member.state === 'refused') return false;
     this.review();
-    const { voters, outgoing } = this.#ensemble.membership;
-    const smallest = Math.min(voters.length, outgoing.length === 0 ? voters.length : outgoing.length);
+    // A change that the operator abandoned may still be in a log, and a membership applies before it is committed.
+    const onDisk = this.#ensemble.seated.flatMap(({ directory }) => {
+      const inspected = inspectWal(directory.disk.look());
+      const latest = inspected.ok ? inspected.value.membership : null;
+      return latest !== null && latest.index > this.#committed() ? [latest.membership] : [];
+    });
+    const inMemory = this.#ensemble.seated.flatMap(({ replica }) =>
+      replica !== null && replica.status.membershipIndex > this.#committed()
+        ? [replica.status.membership]
+        : [],
+    );
+    const sizes = [this.#ensemble.membership, ...onDisk, ...inMemory].flatMap(({ voters, outgoing }) =>
+      outgoing.length === 0 ? [voters.length] : [voters.length, outgoing.length],
+    );
+    const smallest = Math.min(...sizes);
     const unwell = this.#ensemble.members.filter(({ state }) => state === 'refused').length;
     return (this.#damaged.size + unwell + 1) * 2 < smallest;
   }

@@ -3,7 +3,9 @@
  * made the whole ensemble by force (wal/offline), and everybody else comes back with an empty directory.
  * What only the destroyed held may be lost; the checkers are told from where on.
  */
-import { term } from '../../base/ids.ts';
+
+import type { Entry } from '../../base/entry.ts';
+import { nextIndex, term } from '../../base/ids.ts';
 import { isJoint } from '../../base/membership.ts';
 import { Violation } from '../../check/violation.ts';
 import { decodeHardState, encodeHardState } from '../../raft/codec.ts';
@@ -41,7 +43,7 @@ export async function strike(field: Field, restore: (machines: readonly SimMembe
   for (const client of clients) client.cutOff();
   for (const member of doomed) ensemble.wipe(member);
   happened(field, 'forcedRecovery', `destroyed ${doomed.map(({ id }) => id).join(',')}`);
-  const { survivor, plan } = choose(survivors);
+  const { survivor, plan, log } = choose(survivors);
   field.trace.say(`recovers from ${survivor.name}: ${plan.last.index} entries, term ${plan.term}`);
   const recovered = await forceRecovery({
     disk: survivor.directory.disk.open((callback) => callback()),
@@ -50,7 +52,7 @@ export async function strike(field: Field, restore: (machines: readonly SimMembe
     hardState: encodeHardState({ term: plan.term, votedFor: null }),
   });
   if (!recovered.ok) throw new Violation('forced recovery', recovered.error.what);
-  field.recovered(plan.last.index);
+  field.recovered(plan.last.index, log);
   for (const member of ensemble.members) member.release();
   survivor.start();
   const others = [...survivors.filter((member) => member !== survivor), ...doomed];
@@ -73,6 +75,7 @@ function pickDoomed({ ensemble, random }: Field): readonly SimMember[] {
 function choose(survivors: readonly SimMember[]): {
   readonly survivor: SimMember;
   readonly plan: RecoveryPlan;
+  readonly log: readonly Entry[];
 } {
   const comparison = compareDirectories(
     survivors.map((member) => ({
@@ -90,5 +93,10 @@ function choose(survivors: readonly SimMember[]): {
     },
   });
   if (!plan.ok) throw new Violation('forced recovery', `${survivor.name} is refused: ${plan.error.kind}`);
-  return { survivor, plan: plan.value };
+  const log = comparison.surveys.flatMap((survey) =>
+    survey.name === survivor.name && survey.kind === 'readable'
+      ? survey.inspection.entries(nextIndex(survey.inspection.base.index), plan.value.last.index)
+      : [],
+  );
+  return { survivor, plan: plan.value, log };
 }

@@ -1,4 +1,6 @@
 /** What every fault works on, and what it gives back: the way to undo it. */
+
+import type { Entry } from '../../base/entry.ts';
 import type { LogIndex } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { SimClient } from '../client.ts';
@@ -19,8 +21,8 @@ export interface Field {
   readonly trace: SimTrace;
   readonly budget: DamageBudget;
   readonly counts: FaultCounts;
-  /** Only what stands up to this index was kept by a forced recovery. */
-  readonly recovered: (lastKept: LogIndex) => void;
+  /** A forced recovery kept the survivor's log, which ends at this index. */
+  readonly recovered: (lastKept: LogIndex, log: readonly Entry[]) => void;
   /** Something that goes on while virtual time does; what it throws ends the run. */
   readonly background: (work: Promise<void>) => void;
   /** Highest index that any member committed. */
