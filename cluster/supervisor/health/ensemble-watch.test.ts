@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { crashedWith, sampleMembers, sampleSeen } from '../testing/sample-ensemble.ts';
+import {
+  crashedWith,
+  follows,
+  leads,
+  sampleMembers,
+  sampleNowMs,
+  sampleSeen,
+  stopped,
+} from '../testing/sample-ensemble.ts';
 import { EnsembleWatch } from './ensemble-watch.ts';
 import type { Seen } from './scene.ts';
 
@@ -72,4 +80,19 @@ describe('watching an ensemble', () => {
       { kind: 'leaderElected', member: 1, facts: { term: 3, withoutLeaderMs: null, before: 1 } },
     ]);
   });
+});
+
+it('logs no health warning during a clean start', () => {
+  const starting = { process: { kind: 'starting', pid: 1 } } as const;
+  const watch = new EnsembleWatch();
+  const steps = [
+    [stopped, stopped, stopped],
+    [starting, starting, starting],
+    [leads, follows, starting],
+    [leads, follows, follows],
+  ];
+  const events = steps.flatMap((members) => watch.look(sampleSeen(sampleMembers(members)), sampleNowMs));
+  expect(events.filter(({ kind }) => kind === 'healthChanged').map(({ facts }) => facts['level'])).toEqual([
+    'healthy',
+  ]);
 });

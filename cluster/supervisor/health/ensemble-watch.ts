@@ -126,7 +126,7 @@ export class EnsembleWatch {
     const { level } = health;
     const isLeaderless = lacksLeader(health);
     if (level === before?.level && isLeaderless === before.isLeaderless) return [];
-    if (before === null && level === 'noQuorum' && watchedMs < startedMs) return [];
+    if (before === null && level !== 'healthy' && watchedMs < startedMs) return [];
     this.#told = { level, isLeaderless };
     const facts = {
       level,

@@ -98,7 +98,7 @@ function unknownAmong(members: readonly MemberView[], source: Reporting | null):
   return voters.map(({ id }) => id).filter((id) => !known.has(id));
 }
 
-function newest(reporting: readonly Reporting[]): Reporting | null {
+export function newest(reporting: readonly Reporting[]): Reporting | null {
   const byMembership = [...reporting].sort((a, b) => b.report.membershipIndex - a.report.membershipIndex);
   return byMembership[0] ?? null;
 }

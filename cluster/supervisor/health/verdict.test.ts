@@ -279,3 +279,11 @@ describe('the leader', () => {
     expect(currentLeader(sampleSeen(members, { heldUpMs: 1_000 }), nowMs)).not.toBeNull();
   });
 });
+
+it('reports no quorum when only the old voters of a membership change have a majority', () => {
+  const outgoing = [1, 2, 3].map((id) => ({ id, incarnation: String(id) }));
+  const membership = { voters: outgoing.slice(1), outgoing, learners: [], removed: [] };
+  const joint = { report: { ...lost.report, membership } };
+  const { reasons } = new EnsembleWatch().health(sampleSeen(sampleMembers([joint, joint, crashed])), nowMs);
+  expect(reasons).toContainEqual(expect.objectContaining({ kind: 'noQuorum', working: 1, needed: 2 }));
+});

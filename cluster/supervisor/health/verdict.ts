@@ -6,7 +6,7 @@
 import type { Finding, Health, HealthReason } from '../../api/health.ts';
 import { byWeight, suffersFrom } from '../../api/runbook.ts';
 import { toleranceOf } from '../../api/tolerance.ts';
-import type { Scene } from './scene.ts';
+import { newest, type Scene } from './scene.ts';
 
 export interface Verdict extends Omit<Health, 'sinceMs' | 'reasons'> {
   /** Why nothing can be written; null: it can. */
@@ -34,13 +34,15 @@ export function verdictOf(
   const needed = Math.floor(voters.size / 2) + 1;
   const reportingVoters = reporting.flatMap(({ id }) => (voters.has(id) ? [id] : []));
   const isTroubled = findings.some((found) => suffersFrom(found) === 'members');
-  const outage = outageOf({
-    reportingVoters,
-    findings,
-    working,
-    needed,
-    isLed: leader !== null && (isConfirmed || working >= needed),
-  });
+  const outage =
+    jointOutageOf(scene) ??
+    outageOf({
+      reportingVoters,
+      findings,
+      working,
+      needed,
+      isLed: leader !== null && (isConfirmed || working >= needed),
+    });
   return {
     level: levelOf(scene, { working, needed, isTroubled }),
     working: outage?.kind === 'noQuorum' ? outage.working : working,
@@ -48,6 +50,18 @@ export function verdictOf(
     tolerance: Math.max(0, toleranceOf({ working: atWork, needed, reasons: findings })),
     outage,
   };
+}
+
+/** During a membership change an election needs a majority of the new voters and a majority of the old ones. */
+function jointOutageOf({ leader, reporting }: Scene): HealthReason | null {
+  const membership = newest(reporting)?.report.membership;
+  if (leader !== null || membership === undefined || membership.outgoing.length === 0) return null;
+  for (const voters of [membership.voters, membership.outgoing]) {
+    const working = voters.filter((voter) => reporting.some(({ id }) => id === voter.id)).length;
+    const needed = Math.floor(voters.length / 2) + 1;
+    if (working < needed) return { kind: 'noQuorum', working, needed };
+  }
+  return null;
 }
 
 function outageOf(facts: {
