@@ -1,7 +1,10 @@
 /** From a connection as it was written down to what a client needs of it. */
-import { readFileSync } from 'node:fs';
+
+import { X509Certificate } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { createSecureContext } from 'node:tls';
 import type { ConnectionWish } from '../../api/connections.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -48,7 +51,7 @@ export function wayThere(connection: ConnectionWish, password: string | null): R
 function readTls(wish: NonNullable<ConnectionWish['tls']>): Result<ClientTls, ApiError> {
   const { caFile, certificateFile, keyFile, verifiesHost } = wish;
   try {
-    return ok({
+    return validateTls({
       ca: caFile === null ? null : read(caFile),
       own:
         certificateFile === null
@@ -61,7 +64,30 @@ function readTls(wish: NonNullable<ConnectionWish['tls']>): Result<ClientTls, Ap
   }
 }
 
+/** `tls.connect` throws on an unusable certificate or key, and ignores an unusable CA file. */
+function validateTls(tls: ClientTls): Result<ClientTls, ApiError> {
+  try {
+    if (tls.ca !== null) new X509Certificate(tls.ca);
+    if (tls.own !== null) {
+      new X509Certificate(tls.own.certificate);
+      createSecureContext({ cert: tls.own.certificate, key: tls.own.key });
+    }
+    return ok(tls);
+  } catch (failure) {
+    return fail({
+      ...noWay(`The TLS certificate or key is invalid: ${String(failure)}.`),
+      meaning: 'The files must be in PEM format, with an unencrypted key that matches the certificate.',
+      todo: 'Convert PKCS#12 with `openssl pkcs12 -in client.p12 -nodes -out client.pem`. Convert JKS to PKCS#12 with `keytool -importkeystore`. Decrypt a key with `openssl pkey`.',
+    });
+  }
+}
+
 /** Paths are typed as in a terminal. */
 function read(file: string): string {
-  return readFileSync(file.startsWith('~/') ? join(homedir(), file.slice(2)) : file, 'utf8');
+  const path = file.startsWith('~/') ? join(homedir(), file.slice(2)) : file;
+  const stats = statSync(path);
+  // Reading a pipe or a device would block the supervisor.
+  if (!stats.isFile() || stats.size > 4 * 1024 * 1024)
+    throw new Error(`${path} is not a regular file of at most 4 MiB`);
+  return readFileSync(path, 'utf8');
 }
