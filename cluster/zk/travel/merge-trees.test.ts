@@ -110,6 +110,17 @@ describe('a queue', () => {
     expect(bring(past(mode), logOf())).toBe(6);
   });
 
+  it('that was drained keeps its counter, also where it was created again', () => {
+    const jobs = [0, 1, 2].flatMap((at) => [
+      create('/queue/job-', sequential),
+      remove(`/queue/job-000000000${at}`),
+    ]);
+    for (const live of [logOf(), logOf(create('/queue'))]) {
+      bring(logOf(create('/queue'), ...jobs), live);
+      expect(live.state.tree.get('/queue')?.childNames()).toEqual(['job-0000000003']);
+    }
+  });
+
   it('that somebody has made anew does so as well, and one of which a single job comes back', () => {
     expect(bring(past(), logOf(create('/queue')))).toBe(6);
     expect(bring(past(), logOf(create('/queue')), '/queue/job-0000000005')).toBe(2);

@@ -56,7 +56,12 @@ export function* mergeTrees({ source, into, existing }: Merge): Generator<MergeS
     if (compared.before !== undefined && isSession(compared.before.owner)) held = path;
     const step = stepOf(path, compared, existing);
     const isNew = step.what === 'added';
-    yield isNew ? { ...step, writes: [...step.writes, ...numbers.after(compared.below)] } : step;
+    const isRestored = isNew || (existing !== 'keep' && step.what !== 'skipped' && held !== path);
+    const counting = [
+      ...(isRestored ? numbers.ofEmpty(compared.below) : []),
+      ...(isNew ? numbers.after(compared.below) : []),
+    ];
+    yield counting.length === 0 ? step : { ...step, writes: [...step.writes, ...counting] };
   }
   // By the other rules nobody asks about what only this tree has.
   if (existing !== 'replace') return;

@@ -2,7 +2,9 @@
  * New children of a queue have to get numbers behind those that come back: the server counts what was ever created
  * below a znode, and never tries another number when the next one is taken.
  */
-import { parentPath, rootPath } from '../path.ts';
+
+import { isSession } from '../owner.ts';
+import { childPathOf, isSpecialPath, parentPath, rootPath } from '../path.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import { type Part, placeOf } from './compare-trees.ts';
@@ -21,6 +23,8 @@ export class QueueNumbers {
   readonly #source: Part;
   readonly #into: Part;
   readonly #counted = new Set<string>();
+  /** Shared by all empty znodes: a tree may have thousands of locks. */
+  #emptyBudget = countedMax;
 
   constructor({ source, into }: { readonly source: Part; readonly into: Part }) {
     this.#source = source;
@@ -38,12 +42,30 @@ export class QueueNumbers {
     this.#counted.add(parent);
     const model = this.#source.tree.get(parentPath(placeOf(this.#source, below)));
     if (model === undefined) return;
+    const created = this.#into.tree.get(parent)?.childrenCreated ?? 0;
+    yield* this.#advance(parent, model, nextNumber(model, created) - created);
+  }
+
+  /** The same for a drained queue or a lock: it has no persistent child whose creation would advance the counter. */
+  *ofEmpty(below: string): Generator<TreeWrite, void> {
+    const { tree } = this.#source;
+    const [from, path] = [placeOf(this.#source, below), placeOf(this.#into, below)];
+    const model = tree.get(from);
+    if (model === undefined || isSpecialPath(path) || path === rootPath) return;
+    const missing = model.childrenCreated - (this.#into.tree.get(path)?.childrenCreated ?? 0);
+    if (missing <= 0 || missing > this.#emptyBudget) return;
+    const children = model.childNames().map((name) => tree.get(childPathOf(from, name)));
+    if (children.some((child) => child !== undefined && !isSession(child.owner))) return;
+    this.#emptyBudget -= missing;
+    yield* this.#advance(path, model, missing);
+  }
+
+  *#advance(parent: string, model: Znode, count: number): Generator<TreeWrite, void> {
     const live = this.#into.tree.get(parent);
     const name = freeName([...model.childNames(), ...(live?.childNames() ?? [])]);
-    const child = parent === rootPath ? `/${name}` : `${parent}/${name}`;
-    const created = live?.childrenCreated ?? 0;
+    const child = childPathOf(parent, name);
     const [made, gone] = [plainCreation(child), { kind: 'delete', path: child, version: -1 } as const];
-    for (let left = nextNumber(model, created) - created; left > 0; left -= 1) {
+    for (let left = count; left > 0; left -= 1) {
       yield made;
       yield gone;
     }
