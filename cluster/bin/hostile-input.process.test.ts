@@ -47,6 +47,24 @@ describe('the client port', () => {
     await socket.send(frame(int32(1))).closed();
   });
 
+  it.each([0, 12_345])(
+    'answers with the readOnly field only if the client sent it (session %d)',
+    async (session) => {
+      for (const [sent, answered] of [
+        [44, 36],
+        [45, 37],
+      ] as const) {
+        const hello = Buffer.alloc(sent);
+        hello.writeInt32BE(4_000, 12);
+        hello.writeInt32BE(session, 20);
+        hello.writeInt32BE(16, 24);
+        const client = new RawSocket(target.clientPort(1)).send(frame(hello));
+        expect(await client.frame()).toHaveLength(answered);
+        client.socket.destroy();
+      }
+    },
+  );
+
   it('lets go of frames that are never finished', async () => {
     for (let round = 0; round < 50; round += 1) {
       const { socket } = await openSession(target.clientPort(2));

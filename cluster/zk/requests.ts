@@ -141,7 +141,8 @@ export interface ConnectRequest {
   /** 0 asks for a new session. */
   readonly sessionId: SessionId;
   readonly password: Uint8Array;
-  readonly readOnly: boolean;
+  /** Null: the client left the field out, and does not accept it in the response. */
+  readonly readOnly: boolean | null;
 }
 
 /** Its answer (`ConnectResponse`); timeout 0 and session 0 say that the session has expired. */

@@ -260,22 +260,22 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     }
     this.#host.vitals.connectRequests += 1;
     this.#phase = { kind: 'joining', session: decoded.value.sessionId };
-    greet(this.#host, decoded.value, (greeting) => this.#greeted(greeting));
+    greet(this.#host, decoded.value, (greeting) => this.#greeted(greeting, decoded.value.readOnly !== null));
   }
 
-  #greeted(greeting: Greeting): void {
+  #greeted(greeting: Greeting, hasReadOnly: boolean): void {
     if (this.#phase.kind !== 'joining') return;
     if (greeting.kind === 'welcome') {
-      this.#open(greeting.welcome);
+      this.#open(greeting.welcome, hasReadOnly);
     } else if (greeting.kind === 'expired') {
-      this.send(encodeConnectResponse(expiredResponse));
+      this.send(encodeConnectResponse(expiredResponse, hasReadOnly));
       this.end();
     } else {
       this.#refuse('connectRefused', greeting.reason);
     }
   }
 
-  #open(welcome: ConnectResponse): void {
+  #open(welcome: ConnectResponse, hasReadOnly: boolean): void {
     this.#session = welcome.sessionId;
     this.#timeoutMs = welcome.timeoutMs;
     const requests = new SessionRequests({
@@ -287,7 +287,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     });
     this.#phase = { kind: 'open', requests };
     this.#host.joined(welcome.sessionId, this);
-    this.send(encodeConnectResponse(welcome));
+    this.send(encodeConnectResponse(welcome, hasReadOnly));
     this.resume();
   }
 

@@ -14,17 +14,17 @@ export function decodeConnectRequest(frame: Uint8Array): Result<ConnectRequest, 
     timeoutMs: reader.readInt32(),
     sessionId: readSessionId(reader),
     password: reader.readBuffer() ?? noPassword,
-    readOnly: reader.remaining > 0 && reader.readBoolean(),
+    readOnly: reader.remaining > 0 ? reader.readBoolean() : null,
   }));
 }
 
 /** The server's answer, as a packet. */
-export function encodeConnectResponse(response: ConnectResponse): Uint8Array {
+export function encodeConnectResponse(response: ConnectResponse, hasReadOnly = true): Uint8Array {
   return encodePacket((writer) => {
     writer.writeInt32(0);
     writer.writeInt32(response.timeoutMs);
     writer.writeInt64(response.sessionId);
     writer.writeBuffer(response.password);
-    writer.writeBoolean(response.readOnly);
+    if (hasReadOnly) writer.writeBoolean(response.readOnly);
   });
 }

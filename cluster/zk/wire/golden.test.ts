@@ -468,7 +468,7 @@ describe('the handshake', () => {
 
   it('reads a request of before 3.4, which ends without the readOnly flag', () => {
     const decoded = decodeConnectRequest(bytes(requestHex.slice(0, -2)));
-    expect(decoded.ok && decoded.value.readOnly).toBe(false);
+    expect(decoded.ok && decoded.value.readOnly).toBeNull();
   });
 
   it('reads the response of ZooKeeper, whose session ids do not fit a number', () => {
