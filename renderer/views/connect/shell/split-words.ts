@@ -1,26 +1,11 @@
-/** A typed line as words, with quotes and backslashes as in zkCli.sh. */
+/** Splits a typed line as zkCli.sh does: a quote counts only at the start of a word, and a backslash is ordinary text. */
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 
 export function splitWords(line: string): Result<readonly string[], 'openQuote'> {
   const words: string[] = [];
-  let word: string | null = null;
-  let quote: string | null = null;
-  for (let at = 0; at < line.length; at += 1) {
-    const character = line.charAt(at);
-    if (character === '\\' && quote !== "'" && at + 1 < line.length) {
-      at += 1;
-      word = (word ?? '') + line.charAt(at);
-    } else if (quote !== null) {
-      if (character === quote) quote = null;
-      else word = (word ?? '') + character;
-    } else if (character === '"' || character === "'") {
-      quote = character;
-      word ??= '';
-    } else if (/\s/.test(character)) {
-      if (word !== null) words.push(word);
-      word = null;
-    } else word = (word ?? '') + character;
+  for (const [word, , quoted] of line.matchAll(/(["'])(.*?)\1|\S+/gs)) {
+    if (quoted === undefined && /^["']/.test(word)) return fail('openQuote');
+    words.push(quoted ?? word);
   }
-  if (quote !== null) return fail('openQuote');
-  return ok(word === null ? words : [...words, word]);
+  return ok(words);
 }
