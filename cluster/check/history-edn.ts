@@ -2,6 +2,8 @@
  * Reads EDN, the notation of Clojure programs, into values: keywords and symbols become their names, sets and lists
  * become lists, tags are dropped, so that `#jepsen.history.Op{:f :read}` reads as {"f": "read"}.
  */
+
+import { exactNumber } from './exact-numbers.ts';
 import { canonicalText, depthMax, type Value } from './history.ts';
 
 /** The text is not EDN. Turned into a value by whoever asked for it to be read. */
@@ -201,9 +203,6 @@ function atomOf(token: string): Value {
   if (token === 'true') return true;
   if (token === 'false') return false;
   if (token.startsWith(':')) return token.slice(1);
-  const number = /^[+-]?\d/.test(token) ? Number(token.replace(/[NM]$/, '')) : Number.NaN;
-  // A number that would lose digits stays a text: it is only ever compared.
-  return Number.isFinite(number) && (Number.isSafeInteger(number) || !Number.isInteger(number))
-    ? number
-    : token;
+  // Clojure also reads hexadecimal integers.
+  return exactNumber(/^0x[0-9a-f]+$/i.test(token) ? String(BigInt(token)) : token) ?? token;
 }

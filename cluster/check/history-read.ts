@@ -3,6 +3,7 @@
  * log. Which of them it is, the text tells.
  */
 import { fail, ok, type Result } from '../base/result.ts';
+import { parseExactJson } from './exact-numbers.ts';
 import {
   depthMax,
   type HistoryEvent,
@@ -72,7 +73,7 @@ function jsonList(text: string, name: string): Records {
 
 function parseJson(text: string): Value | undefined {
   try {
-    return JSON.parse(text) as Value;
+    return parseExactJson(text);
   } catch {
     return undefined;
   }

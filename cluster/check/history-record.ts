@@ -43,6 +43,8 @@ export function eventOf({ value: record, place }: PlacedRecord): Result<Numbered
   if (!type.ok) return type;
   const f = field(fields, 'f');
   if (typeof f !== 'string') return fail('an event without "f"; expected the name of the operation');
+  const missing = missingValue(fields, type.value, withoutColon(f).toLowerCase());
+  if (missing !== null) return fail(missing);
   const key = field(fields, 'key') ?? null;
   const index = field(fields, 'index');
   const event: HistoryEvent = {
@@ -55,6 +57,20 @@ export function eventOf({ value: record, place }: PlacedRecord): Result<Numbered
     place,
   };
   return ok({ event, index: typeof index === 'number' ? index : null });
+}
+
+const writes = new Set(['write', 'w', 'put', 'set', 'append']);
+const reads = new Set(['read', 'r', 'get']);
+const knownFields = new Set<string>([...Object.values(fieldNames).flat(), 'node']);
+
+/** A value under an unknown name must not be read as null. Recorders may omit the null result of a read. */
+function missingValue(fields: Fields, type: EventType, f: string): string | null {
+  if (field(fields, 'value') !== undefined) return null;
+  const unknown = [...fields.keys()].filter((name) => !knownFields.has(name));
+  const isRequired = type === 'invoke' ? writes.has(f) : type === 'ok' && reads.has(f) && unknown.length > 0;
+  if (!isRequired) return null;
+  const found = unknown.length === 0 ? '' : ` (unknown fields: ${shown(unknown)})`;
+  return `${f} without "value"${found}; expected that field, which may be null`;
 }
 
 /** The text by which a key is known, whatever it was. */
@@ -100,6 +116,8 @@ function timeOf(fields: Fields): number | null {
   const ms = field(fields, 'timeMs');
   if (typeof ms === 'number') return ms;
   const ns = field(fields, 'timeNs');
+  // Nanoseconds since 1970 exceed the precision of a double and are read as text.
+  if (typeof ns === 'string' && /^\d+N$/.test(ns)) return Number.parseFloat(ns) / nanosecondsPerMs;
   return typeof ns === 'number' ? ns / nanosecondsPerMs : null;
 }
 

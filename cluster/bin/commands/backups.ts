@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { ServerImport, TreeSource } from '../../api/backups.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { parseWhole } from './option-values.ts';
+import { parseDuration, parseWhole } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { backupTable, backupText, differenceText, scheduleText } from './tree-words.ts';
@@ -240,9 +240,5 @@ export function parseZxid(text: string): string {
 }
 
 function parseEvery(text: string): number {
-  if (text === 'off') return 0;
-  const [, count = '', unit = ''] = /^([0-9]{1,6})(s|m|h|d)$/.exec(text) ?? [];
-  const unitMs = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit];
-  if (unitMs === undefined) throw new InvalidArgumentError('It is a time such as 90s, 10m or 6h, or "off".');
-  return Number(count) * unitMs;
+  return text === 'off' ? 0 : parseDuration(text);
 }

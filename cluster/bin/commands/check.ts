@@ -1,8 +1,9 @@
 /** `check`: judges a recorded history by itself; no instance is asked. */
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { parseExactJson } from '../../check/exact-numbers.ts';
 import type { HistoryEvent, Value } from '../../check/history.ts';
 import { readHistory } from '../../check/history-read.ts';
 import {
@@ -15,6 +16,7 @@ import { drawFailure } from '../../check/linearizability/picture/draw.ts';
 import type { ModelName } from '../../check/models/model.ts';
 import { modelsByName } from '../../check/models/named.ts';
 import { transactionOrder } from '../../check/transaction-order.ts';
+import { readTextFile } from '../../node/text-file.ts';
 import { type CliFailure, endWith, type FormatOptions, formatOf, printLine } from './outcome.ts';
 
 /** Of this command alone; documented in its help. */
@@ -115,10 +117,7 @@ function judgeEvents(events: readonly HistoryEvent[], options: CheckOptions): Re
 
 function readText(file: string): Result<string, CliFailure> {
   try {
-    if (file === '-') return ok(readFileSync(0, 'utf8'));
-    if (statSync(file).size > historyBytesMax)
-      return fail(unreadable(`${file} is larger than ${historyBytesMax} bytes.`));
-    return ok(readFileSync(file, 'utf8'));
+    return ok(readTextFile(file === '-' ? 0 : file, historyBytesMax));
   } catch (failure) {
     return fail(unreadable(`${file} cannot be read: ${messageOf(failure)}.`));
   }
@@ -190,7 +189,7 @@ function parseSeconds(text: string): number {
 
 function parseValue(text: string): Value {
   try {
-    return JSON.parse(text) as Value;
+    return parseExactJson(text);
   } catch {
     throw new InvalidArgumentError('It is a value of JSON, such as 0 or "a".');
   }

@@ -1,6 +1,4 @@
 /** The options of `up` for clients: their limits, and who they may be. */
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { z } from 'zod';
 import {
@@ -12,6 +10,7 @@ import {
 } from '../../api/client-settings.ts';
 import { describeProblem } from '../../api/problem.ts';
 import { type OnOff, parseOnOff, withoutUndefined } from './option-values.ts';
+import { parseSaslUsers } from './sasl-users.ts';
 
 /** As commander collects them. */
 export interface ClientOptions {
@@ -75,7 +74,7 @@ export function withClientOptions(command: Command): Command {
     .optionsGroup('Who clients may be (passwords are kept as digests):')
     .option('--super-digest <digest|off>', 'may do all: user:base64(sha1(user:password))', parseSuperDigest)
     .option('--super-subject <name|off>', 'may do all: subject of a certificate, CN=ann', parseSuperSubject)
-    .option('--sasl-users <file|off>', 'for DIGEST-MD5: a line name:password for each', parseSaslUsers)
+    .option('--sasl-users <file|off>', 'for DIGEST-MD5: name:password lines, # for comments', parseSaslUsers)
     .option('--sasl-super-users <names|off>', 'may do all: those of them, such as ann,bob', parseNames);
 }
 
@@ -157,29 +156,8 @@ function parseSuperSubject(text: string): string | null {
   );
 }
 
-/** The passwords are read from a file, since everybody sees a command line, and only digests are kept. */
-function parseSaslUsers(file: string): IdentitySettings['saslUsers'] {
-  if (file === 'off') return [];
-  return linesOf(file).map((line, at) => {
-    const [, name = '', password = ''] = /^([^:]+):(.+)$/.exec(line) ?? [];
-    if (name === '') throw new InvalidArgumentError(`Line ${at + 1} of ${file} is not name:password.`);
-    const key = createHash('md5').update(`${name}:zk-sasl-md5:${password}`, 'utf8').digest('hex');
-    return { name, key };
-  });
-}
-
 function parseNames(text: string): IdentitySettings['saslSuperUsers'] {
   if (text === 'off') return [];
   const names = text.split(',').map((name) => name.trim());
   return parseWith(identityLimits.shape.saslSuperUsers, names);
-}
-
-function linesOf(file: string): readonly string[] {
-  try {
-    return readFileSync(file, 'utf8')
-      .split(/\r?\n/)
-      .filter((line) => line !== '');
-  } catch (failure) {
-    throw new InvalidArgumentError(failure instanceof Error ? `${failure.message}.` : String(failure));
-  }
 }

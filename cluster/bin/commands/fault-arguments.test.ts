@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeSettings, faultKinds, parseDuration, parseFault } from './fault-arguments.ts';
+import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
+import { parseDuration } from './option-values.ts';
 
 function problemOf(act: () => unknown): string {
   try {
@@ -47,6 +48,7 @@ describe('a fault of the command line', () => {
 describe('a duration', () => {
   it('has a unit', () => {
     expect(['500ms', '30s', '2m', '1h'].map(parseDuration)).toEqual([500, 30_000, 120_000, 3_600_000]);
+    expect(['10min', '10 min', '1d'].map(parseDuration)).toEqual([600_000, 600_000, 86_400_000]);
     expect(problemOf(() => parseDuration('30'))).toContain('30s');
   });
 });

@@ -38,19 +38,6 @@ export function describeSettings(kind: FaultKind): string | null {
   return settings.length === 0 ? null : settings.join(' ');
 }
 
-/** `30s`, `500ms`, `2m`, `1h`, as milliseconds. */
-export function parseDuration(text: string): number {
-  const [, count, unit] = /^([0-9]{1,9})(ms|s|m|h)$/.exec(text) ?? [];
-  const factor = new Map([
-    ['ms', 1],
-    ['s', 1_000],
-    ['m', 60_000],
-    ['h', 3_600_000],
-  ]).get(unit ?? '');
-  if (count !== undefined && factor !== undefined) return Number(count) * factor;
-  throw new InvalidArgumentError('It is a number with its unit: 500ms, 30s, 2m, 1h.');
-}
-
 function settingsOf(kind: FaultKind): ReadonlyMap<string, z.ZodType> {
   const option = fault.options.find(({ shape }) => shape.kind.value === kind);
   return new Map(Object.entries<z.ZodType>(option?.shape ?? {}).filter(([name]) => name !== 'kind'));

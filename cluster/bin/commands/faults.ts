@@ -11,8 +11,9 @@ import {
 import { describeProblem } from '../../api/problem.ts';
 import { ok } from '../../base/result.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
-import { describeSettings, faultKinds, parseDuration, parseFault } from './fault-arguments.ts';
+import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
 import { parseMember } from './members.ts';
+import { parseDuration } from './option-values.ts';
 import { exitCodes, formatOf, printResult } from './outcome.ts';
 import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { table } from './table.ts';

@@ -1,5 +1,6 @@
 /** How options of the command line read their values. */
 import { InvalidArgumentError } from 'commander';
+import { parseDurationMs } from '../../base/duration.ts';
 
 export type OnOff = 'on' | 'off';
 
@@ -21,6 +22,13 @@ export function parseWhole({
     if (/^[0-9]{1,9}$/.test(text) && value >= min && value <= max) return value;
     throw new InvalidArgumentError(`It is a whole number from ${min} to ${max}.`);
   };
+}
+
+/** In milliseconds. */
+export function parseDuration(text: string): number {
+  const ms = parseDurationMs(text);
+  if (ms !== null) return ms;
+  throw new InvalidArgumentError('Expected a duration such as 500ms, 30s, 2min, 6h or 1d.');
 }
 
 type Defined<T> = { [Key in keyof T]?: Exclude<T[Key], undefined> };

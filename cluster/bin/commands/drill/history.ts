@@ -46,10 +46,12 @@ function history(drill: string | undefined, options: FormatOptions): void {
   const runs = drillHistory()
     .runs()
     .filter((run) => drill === undefined || run.drill.toLowerCase() === drill.toLowerCase());
-  printResult(formatOf(options), { human: historyText(runs.slice(0, listedMax)), json: { runs } });
+  printResult(formatOf(options), { human: historyText(runs.slice(0, listedMax), drill), json: { runs } });
 }
 
-function historyText(runs: readonly PastRun[]): string {
+function historyText(runs: readonly PastRun[], drill: string | undefined): string {
+  if (runs.length === 0 && drill !== undefined)
+    return `No runs of ${drill} are recorded. See \`muster drill list\`.`;
   if (runs.length === 0) return 'No drill was run yet. Begin with `muster drill run D01`.';
   const rows = runs.map(({ run, startedAtMs, operator, autopilot, result, total, recoverMs, lost }) => [
     run,

@@ -7,11 +7,11 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import { platformRefusal } from '../../../console/drills/briefing.ts';
 import type { ListedDrill } from '../../../console/drills/catalogue.ts';
 import type { BegunRun, DrillDesk } from '../../../console/drills/desk.ts';
-import { duration, durationMs } from '../../../drill/duration.ts';
 import { campaignScore } from '../../../drill/history/campaign.ts';
 import { pastRunOf } from '../../../drill/history/past-run.ts';
 import { undoneLines } from '../../../drill/report/undone.ts';
 import { reportWords } from '../../../drill/report/words.ts';
+import { parseDuration } from '../option-values.ts';
 import {
   type CliFailure,
   endWith,
@@ -56,7 +56,7 @@ export function addRunCommand(drill: Command, runLine: RunLine): void {
     .option(
       '--hold <time>',
       'how long success has to last, such as 5s (default: as the drill says)',
-      parseHold,
+      parseDuration,
     )
     .option('--keep', "keep the ensemble's data folder")
     .option('--json', 'print one JSON object when everything is over')
@@ -252,10 +252,4 @@ function parseOperator(text: string): string {
   const parsed = drillOperator.safeParse(text);
   if (parsed.success) return parsed.data;
   throw new InvalidArgumentError('It is person, none, reference, wrong or wrong:NAME.');
-}
-
-function parseHold(text: string): number {
-  const parsed = duration.safeParse(text);
-  if (parsed.success) return durationMs(parsed.data);
-  throw new InvalidArgumentError('It is a time such as 500ms, 30s or 2min.');
 }

@@ -105,7 +105,7 @@ describe('a bundle', () => {
     await refusal(lines.slice(0, 4)).toThrow('line 4: the bundle is cut short');
     await refusal([...lines.slice(0, 4), '']).toThrow('line 4: the bundle is cut short');
     await refusal(lines.with(2, '{"path":"/a","text":"x","base64":"eA=="}')).toThrow('line 3: both text and');
-    await refusal(lines.toSpliced(3, 1)).toThrow(/line 7: 5 znodes of 6/);
+    await refusal(lines.toSpliced(3, 1)).toThrow(/line 7: the file has 5 znodes, but its last line says 6/);
     await refusal(lines.with(2, '{"path":"/a/b"}')).toThrow(
       'line 3: /a/b is there twice, or without its parent',
     );

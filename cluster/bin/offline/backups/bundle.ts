@@ -10,6 +10,7 @@ import { z } from 'zod';
 import { describeProblem } from '../../../api/problem.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { zxid } from '../../../base/ids.ts';
+import { encodingOf } from '../../../base/text-format.ts';
 import { isResolvedAcl, openAcl } from '../../../zk/acl.ts';
 import { ForeignTree } from '../../../zk/foreign/foreign-tree.ts';
 import { containerOwner, nobody, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
@@ -52,7 +53,7 @@ const line = z
 const end = z.strictObject({ end: z.literal(true), znodes: z.number() });
 
 export function beginsAsBundle(start: Uint8Array): boolean {
-  return /^\ufeff?\s*(?:$|[{/#-])/.test(Buffer.from(start).toString('utf8'));
+  return /^\s*(?:$|[{/#-])/.test(new TextDecoder(encodingOf(start)).decode(start));
 }
 
 export function bundleHead(content: Pick<Head, 'path' | 'ensemble' | 'zxid'>): string {
@@ -83,7 +84,7 @@ export class BundleReader {
   take(text: string, at: number): void {
     if (this.#head === null) this.#head = parse(head, text, at);
     else if (this.#isWhole && text.trim() !== '') throw wrong(at, 'something follows the end of the bundle');
-    else if (text.startsWith('{"end"')) this.#end(text, at);
+    else if (/^\s*\{\s*"(end|znodes)"/.test(text)) this.#end(text, at);
     else if (!this.#isWhole) this.#znode(text, at);
   }
 
@@ -96,7 +97,11 @@ export class BundleReader {
   #end(text: string, at: number): void {
     const { znodes } = parse(end, text, at);
     const { count } = this.#foreign.tree;
-    if (znodes !== count) throw wrong(at, `${count} znodes of ${znodes}`);
+    if (znodes !== count)
+      throw wrong(
+        at,
+        `the file has ${count} znodes, but its last line says ${znodes}; correct that count if the file was edited`,
+      );
     this.#isWhole = true;
   }
 

@@ -1,6 +1,8 @@
 /** Reads a part of a tree as text, line by line: a bundle (`bundle.ts`), or properties (`zkui-lines.ts`). */
 import { createReadStream } from 'node:fs';
+import { TextDecoder } from 'node:util';
 import { MalformedInput } from '../../../base/bytes.ts';
+import { encodingOf } from '../../../base/text-format.ts';
 import type { ForeignTree } from '../../../zk/foreign/foreign-tree.ts';
 import { BundleReader } from './bundle.ts';
 import { type ToldParts, ZkuiReader } from './zkui-lines.ts';
@@ -22,8 +24,8 @@ export async function readBundle(file: string): Promise<ReadBundle> {
   let at = 0;
   for await (const line of linesOf(file)) {
     at += 1;
-    if (reader === null && line.trim() === '') continue;
-    reader ??= line.startsWith('{') ? new BundleReader() : new ZkuiReader();
+    if (line.trim() === '') continue;
+    reader ??= line.trimStart().startsWith('{') ? new BundleReader() : new ZkuiReader();
     reader.take(line, at);
   }
   if (reader === null) throw new MalformedInput('it is empty');
@@ -44,10 +46,13 @@ async function* linesOf(file: string): AsyncGenerator<string, void> {
 
 /** Bytes that are no text must not become other data on their way. */
 async function* textOf(file: string): AsyncGenerator<string, void> {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
+  let decoder: TextDecoder | undefined;
   try {
-    for await (const bytes of createReadStream(file)) yield decoder.decode(bytes, { stream: true });
-    yield decoder.decode();
+    for await (const bytes of createReadStream(file)) {
+      decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true });
+      yield decoder.decode(bytes, { stream: true });
+    }
+    yield decoder?.decode() ?? '';
   } catch (failure) {
     throw failure instanceof TypeError
       ? new MalformedInput('it is no text in UTF-8: save it as such, and write other data as base64')

@@ -4,6 +4,7 @@
  */
 import { assert } from '../../../base/assert.ts';
 import { zxid } from '../../../base/ids.ts';
+import { zkuiValue } from '../../../base/text-format.ts';
 import { openAcl } from '../../../zk/acl.ts';
 import { ForeignTree } from '../../../zk/foreign/foreign-tree.ts';
 import { nobody } from '../../../zk/owner.ts';
@@ -32,11 +33,11 @@ export class ZkuiReader {
     const [, path = '', name = '', value = ''] = /^(\/[^=]*)=([^=]+)=(.*?)\r?$/.exec(line) ?? [];
     if (path === '') throw wrong(at, 'not `/path=name=value`; znodes are not removed by an import');
     const place = path === rootPath ? `/${name}` : `${path}/${name}`;
-    if (!isValidPath(place)) throw wrong(at, `not a path: ${place}`);
+    if (!isValidPath(place)) throw wrong(at, `not a path: ${JSON.stringify(place)}`);
     if (this.#told.get(place) === 'data') throw wrong(at, `${place} is there twice`);
     const { tree } = this.#foreign;
     const znode = tree.get(place) ?? this.#place(place);
-    tree.setData(znode, { data: Buffer.from(value), version: 0 }, never);
+    tree.setData(znode, { data: Buffer.from(zkuiValue(value)), version: 0 }, never);
     this.#told.set(place, 'data');
   }
 

@@ -1,4 +1,5 @@
 /** Looks into a file of a tree for what it says of one znode, as its formats are told in cluster/README.md. */
+import { encodingOf, zkuiValue } from '../../../../cluster/base/text-format.ts';
 
 /** More is not looked through in the browser. */
 const looked = 64 * 1024 * 1024;
@@ -11,7 +12,8 @@ export interface TreeFile {
 }
 
 export async function readTreeFile(file: File): Promise<TreeFile> {
-  const text = file.size > looked ? '' : await file.text();
+  const bytes = new Uint8Array(file.size > looked ? [] : await file.arrayBuffer());
+  const text = new TextDecoder(encodingOf(bytes)).decode(bytes).trimStart();
   const lines = text.split('\n');
   return { name: file.name, top: topOf(lines[0] ?? ''), lines };
 }
@@ -42,5 +44,5 @@ function propertyIn(lines: readonly string[], path: string): string | null {
   const at = path.lastIndexOf('/');
   const start = `${path.slice(0, at) || '/'}=${path.slice(at + 1)}=`;
   const line = lines.find((one) => one.startsWith(start));
-  return line === undefined ? null : line.slice(start.length).replace(/\r$/, '');
+  return line === undefined ? null : zkuiValue(line.slice(start.length).replace(/\r$/, ''));
 }
