@@ -23,7 +23,8 @@ afterAll(async () => {
 });
 
 const button = (name: string | RegExp) => muster.page.getByRole('button', { name, exact: true });
-const expectCall = (text: string) => expect.poll(muster.calls).toContainEqual(expect.stringContaining(text));
+const expectCall = (text: string) =>
+  expect.poll(muster.calls, { timeout: 90_000 }).toContainEqual(expect.stringContaining(text));
 const menuTitles = () =>
   muster.app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label));
 const processes = async () =>

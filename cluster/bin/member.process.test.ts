@@ -116,7 +116,10 @@ describe('an ensemble of three real members', () => {
     await supervisor.operate(leader, 'resume');
     await eventually('it follows', () => supervisor.view().health.level === 'healthy');
     expect(reportOf(supervisor.view(), leader).role).toBe('follower');
-    expect(eventsOf(supervisor, 'memberSteppedDown').map(({ member }) => member)).toContain(leader);
+    // A member sends the event after the report that shows its new role.
+    await expect
+      .poll(() => eventsOf(supervisor, 'memberSteppedDown').map(({ member }) => member))
+      .toContain(leader);
   });
 
   it('deposes a leader that is cut off, until the partition heals', async () => {
