@@ -254,5 +254,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     await stranger.getByRole('heading', { name: 'This token belongs to another run' }).waitFor();
     await shoot(stranger, 'refused-light-en');
     expect(await obstacles(stranger)).toEqual([]);
+    // The server also refuses to send the preferences.
+    expect(complaints.splice(0)).toEqual([expect.stringContaining('403')]);
   });
 });
