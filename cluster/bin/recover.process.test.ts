@@ -218,7 +218,10 @@ describe('the files of members', () => {
     expect(await home.json('wal', 'inspect', '1')).toMatchObject({
       directories: [{ member: 1, live: true, holds: { identity: { member: 1 }, damage: [] } }],
     });
-    expect(await home.json('recover')).toMatchObject({ majority: [1, 2, 3], recommended: 1, refusals: [] });
+    // Member 1 wins the tie only while the logs are equal, and the running members append at different times.
+    await expect
+      .poll(() => home.json('recover'), { timeout: 30_000 })
+      .toMatchObject({ majority: [1, 2, 3], recommended: 1, refusals: [] });
     await stop(up);
     const lines = (await run('wal', 'export', '1')).trimEnd().split('\n');
     const entries = lines.map((line) =>
