@@ -3,12 +3,14 @@
  * where Debian's packages are installed, and beside the budgets of the design.
  */
 import { fileURLToPath } from 'node:url';
-import { Command, InvalidArgumentError } from 'commander';
+import { join } from 'node:path';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { findApache } from '../client/testing/apache.ts';
 import { measureNames, measuresNamed, usualMeasures } from './bench/catalogue.ts';
 import { Contest, type ContestResult } from './bench/contest.ts';
 import type { Engine } from './bench/engine.ts';
-import { instantRate, startGenerator } from './bench/load/generator.ts';
+import { cClientLoads, startCGenerator } from './bench/load/c-generator.ts';
+import { instantRate, type LoadGenerator, startGenerator } from './bench/load/generator.ts';
 import type { Measure } from './bench/measure.ts';
 import { musterEngine } from './bench/muster-engine.ts';
 import { writeReport } from './bench/report.ts';
@@ -24,6 +26,7 @@ interface Arguments {
   readonly only?: readonly Measure[];
   readonly quick?: true;
   readonly share?: number;
+  readonly client: 'builtin' | 'c';
   readonly apache: boolean;
   readonly profile?: true;
   readonly json?: true;
@@ -43,6 +46,11 @@ const command = new Command('bench')
     `some of ${measureNames.join(', ')} (default: ${usualMeasures.map(({ name }) => name).join(', ')})`,
     parseNames,
   )
+  .addOption(
+    new Option('--client <client>', `c: Apache's C client, for ${cClientLoads.join(', ')}`)
+      .choices(['builtin', 'c'])
+      .default('builtin'),
+  )
   .option('--quick', 'a fifth of the work, once')
   .option('--share <factor>', 'of the usual work, such as 0.01', parseShare)
   .option('--no-apache', 'leave Apache ZooKeeper out')
@@ -60,12 +68,14 @@ await main(command.opts<Arguments>());
 async function main(given: Arguments): Promise<void> {
   const signals = stopSignals();
   const generatorModule = fileURLToPath(new URL('./bench-load.js', import.meta.url));
+  const measures =
+    given.only ?? usualMeasures.filter(({ name }) => given.client !== 'c' || cClientLoads.includes(name));
   const contest = new Contest({
     engines: enginesOf(given),
-    measures: given.only ?? usualMeasures,
+    measures,
     runs: given.runs ?? (given.quick === true ? 1 : usualRuns),
     share: given.share ?? (given.quick === true ? quickShare : 1),
-    generatorModule,
+    generator: given.client === 'c' ? cGeneratorFor(measures) : startGenerator(generatorModule),
     profile: given.profile === true,
     progress,
   });
@@ -83,7 +93,8 @@ async function main(given: Arguments): Promise<void> {
     const loaded = result.runs.some(({ usage }) => usage !== undefined);
     publish(given, {
       ...result,
-      instant: loaded ? await instantRate(startGenerator(generatorModule)) : null,
+      instant:
+        loaded && given.client === 'builtin' ? await instantRate(startGenerator(generatorModule)) : null,
     });
   } finally {
     await contest.close();
@@ -103,6 +114,13 @@ function publish(
   if (json === true) printLine(JSON.stringify({ rows, notes, runs }));
   else printLine([table([headings, ...rows.map(cellsOf)]), '', ...notes].join('\n'));
   process.exitCode = rows.every(({ met }) => met !== false) ? 0 : 1;
+}
+
+function cGeneratorFor(measures: readonly Measure[]): LoadGenerator {
+  if (measures.some(({ name }) => !cClientLoads.includes(name)))
+    command.error(`With --client c, choose from --only ${cClientLoads.join(',')}.`);
+  const generator = startCGenerator(join(import.meta.dirname, '../../cluster/bin/bench/load/c_load.c'));
+  return generator.ok ? generator.value : command.error(generator.error);
 }
 
 function enginesOf({ apache }: Arguments): readonly Engine[] {

@@ -5,7 +5,7 @@
 import { availableParallelism } from 'node:os';
 import { Scope } from '../../base/scope.ts';
 import type { Engine, Ensemble, PreparedEnsemble } from './engine.ts';
-import { type LoadGenerator, startGenerator } from './load/generator.ts';
+import type { LoadGenerator } from './load/generator.ts';
 import type { Measure, RunReadings } from './measure.ts';
 import { type ProfileLine, profileDuring } from './profile.ts';
 import { machineSeconds } from './usage.ts';
@@ -16,7 +16,8 @@ export interface ContestOptions {
   readonly runs: number;
   /** Of the usual amount of work. */
   readonly share: number;
-  readonly generatorModule: string;
+  /** The contest stops it on close. */
+  readonly generator: LoadGenerator;
   /** Whether one more run of each load, which does not count, tells where Muster's leader spends its time. */
   readonly profile: boolean;
   /** Called before each run of each measure. */
@@ -73,7 +74,7 @@ export class Contest {
 
   /** Fails when a measure fails, or once `close` was called. */
   async run(): Promise<ContestResult> {
-    const generator = startGenerator(this.#options.generatorModule);
+    const { generator } = this.#options;
     this.#scope.add(() => generator.stop());
     const runs: ContestRun[] = [];
     const profiles: LoadProfile[] = [];

@@ -5,7 +5,7 @@ import { startInstantServer } from './instant-server.ts';
 import type { LoadAnswer, LoadPlan, LoadResult } from './load-plan.ts';
 
 /** Beyond any load of the bench on a slow machine. */
-const loadTimeoutMs = 300_000;
+export const loadTimeoutMs = 300_000;
 const instantRequests = 500_000;
 
 export interface LoadGenerator {
