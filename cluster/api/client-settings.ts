@@ -62,6 +62,8 @@ export const clientSettings = withDefaults(clientLimits, clientDefaults);
 const attribute = String.raw`(?:[A-Z]+=(?![ #])(?:[^,+\\]|\\.)+|[0-9.]+=#[0-9a-f]+)`;
 const subject = new RegExp(`^${attribute}(?:[,+]${attribute})*$`);
 
+const md5Key = z.string().regex(/^[0-9a-f]{32}$/);
+
 /** Who may be super user and who may log in. Only digests are kept, and they are as good as the passwords. */
 export const identityLimits = z.object({
   /** `user:base64(sha1(user:password))` of who may do everything (`DigestAuthenticationProvider.superDigest`). */
@@ -73,7 +75,7 @@ export const identityLimits = z.object({
   superSubject: z.string().max(1_000).regex(subject).nullable(),
   /** Users of SASL DIGEST-MD5, each with the hexadecimal MD5 of `name:zk-sasl-md5:password`. */
   saslUsers: z
-    .array(z.object({ name: z.string().min(1).max(255), key: z.string().regex(/^[0-9a-f]{32}$/) }))
+    .array(z.object({ name: z.string().min(1).max(255), key: md5Key, latin1Key: md5Key.optional() }))
     .max(1_000),
   /** Those of them who may do everything (`zookeeper.superUser`). */
   saslSuperUsers: z.array(z.string().min(1).max(255)).max(100),

@@ -58,7 +58,7 @@ export class SaslLogin {
     const { user, password } = this.#credential;
     const realm = asked.get('realm') ?? '';
     const ownNonce = randomBytes(16).toString('hex');
-    const secret = md5(`${user}:${realm}:${password}`);
+    const secret = md5(Buffer.concat([user, ':', realm, ':', password].map(credentialBytes)));
     const session = createHash('md5').update(secret).update(`:${nonce}:${ownNonce}:${user}`).digest('hex');
     const proof = (method: string): string =>
       md5(
@@ -91,8 +91,13 @@ function saslPacket(token: Uint8Array): Uint8Array {
   });
 }
 
-function md5(text: string): Buffer {
-  return createHash('md5').update(text, 'utf8').digest();
+/** ISO 8859-1 where it fits, otherwise UTF-8 (§2.1.2.1). */
+function credentialBytes(text: string): Buffer {
+  return Buffer.from(text, /[\u0100-\uffff]/.test(text) ? 'utf8' : 'latin1');
+}
+
+function md5(text: string | Buffer): Buffer {
+  return createHash('md5').update(text).digest();
 }
 
 /** `name=value` or `name="value"`, separated by commas. */

@@ -77,10 +77,13 @@ function openServer(
     handshakeTimeout: tlsHandshakeTimeoutMs,
     noDelay: true,
   });
-  server.on('connection', (socket: Socket) => void admit(socket));
+  server.on('connection', (socket: Socket) => {
+    if (admit(socket)) counter.tlsHandshakeStarted(socket);
+  });
   // Node reports a handshake that failed or took too long, and leaves the socket open.
   server.on('tlsClientError', (failure, socket) => counter.refuseTls(socket, failure));
   server.on('secureConnection', (socket) => {
+    counter.tlsHandshakeEnded(socket);
     const certificate = socket.getPeerX509Certificate();
     // `want` forgives a missing certificate, not a foreign one; Node lets both in.
     if (certificate !== undefined && !socket.authorized) {
@@ -119,6 +122,11 @@ async function listenOnLocalhost(
   }
 }
 
+/** `cons` and `stat` print the IPv6 loopback address as Java does. */
+function javaAddress(address: string): string {
+  return address === '::1' ? '[0:0:0:0:0:0:0:1]' : address;
+}
+
 function attach(
   socket: Socket,
   {
@@ -133,7 +141,7 @@ function attach(
   const link: ClientLink = {
     remoteAddress: addressOf(socket),
     certificateSubject,
-    label: `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`,
+    label: `${javaAddress(addressOf(socket))}:${socket.remotePort ?? 0}`,
     get unsentBytes() {
       return writer.unsentBytes;
     },

@@ -12,17 +12,26 @@ export interface ConnectionLimits {
   readonly connectionsMax: number;
 }
 
+interface ConnectionMetrics {
+  connectionsRejected: number;
+  /** Remote endpoints whose TLS handshake is in progress. */
+  readonly tlsHandshakes: Set<string>;
+}
+
 export class ConnectionCounter {
   readonly #limits: () => ConnectionLimits;
   readonly #tellRefusal: ReturnType<typeof refusalTeller>;
   readonly #perAddress = new Map<string, number>();
+  readonly #metrics: ConnectionMetrics;
   #total = 0;
 
   constructor(options: {
     readonly trace: Trace;
     /** Asked for every client that comes. */
     readonly limits: () => ConnectionLimits;
+    readonly metrics?: ConnectionMetrics;
   }) {
+    this.#metrics = options.metrics ?? { connectionsRejected: 0, tlsHandshakes: new Set() };
     this.#limits = options.limits;
     this.#tellRefusal = refusalTeller(options.trace);
   }
@@ -33,6 +42,7 @@ export class ConnectionCounter {
     const held = this.#perAddress.get(address) ?? 0;
     const refusal = refusalOf({ address, held, total: this.#total }, this.#limits());
     if (refusal !== null) {
+      this.#metrics.connectionsRejected += 1;
       this.#tellRefusal(refusal);
       socket.destroy();
       return false;
@@ -41,6 +51,16 @@ export class ConnectionCounter {
     this.#perAddress.set(address, held + 1);
     socket.once('close', () => this.#leave(address));
     return true;
+  }
+
+  tlsHandshakeStarted(socket: Socket): void {
+    const endpoint = endpointOf(socket);
+    this.#metrics.tlsHandshakes.add(endpoint);
+    socket.once('close', () => this.#metrics.tlsHandshakes.delete(endpoint));
+  }
+
+  tlsHandshakeEnded(socket: TLSSocket): void {
+    this.#metrics.tlsHandshakes.delete(endpointOf(socket));
   }
 
   /** Closes a connection that never became one of TLS. */
@@ -57,6 +77,10 @@ export class ConnectionCounter {
     if (left === 0) this.#perAddress.delete(address);
     else this.#perAddress.set(address, left);
   }
+}
+
+function endpointOf(socket: Socket): string {
+  return `${socket.remoteAddress}:${socket.remotePort}`;
 }
 
 export function addressOf(socket: Socket): string {

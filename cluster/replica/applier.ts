@@ -11,6 +11,7 @@ import type { LogReader } from './log-reader.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Checkpoints } from './upkeep/checkpoints.ts';
 import type { SessionClock } from './upkeep/session-clock.ts';
+import type { Vitals } from './vitals.ts';
 
 export interface ApplierOptions {
   readonly origin: Origin;
@@ -21,6 +22,7 @@ export interface ApplierOptions {
   readonly logReader: LogReader;
   readonly checkpoints: Checkpoints;
   readonly snapshots: Snapshots;
+  readonly vitals: Vitals;
   /** A noop is applied: if it is this leader's own, everything older is applied as well. */
   readonly noopApplied: (noop: Entry) => void;
   readonly membershipApplied: (entry: Entry) => void;
@@ -39,6 +41,7 @@ export class Applier {
     logReader.applied(entry, applied);
     if (entry.kind === 'noop') this.#options.noopApplied(entry);
     if (entry.kind === 'membership') this.#options.membershipApplied(entry);
+    if (applied.command !== null) this.#options.vitals.commandApplied(applied.command);
     if (applied.events.length > 0) clients.fire(applied.events, applied.zxid);
     const own = applied.command !== null && isSameOrigin(applied.command.origin, origin);
     if (own) forwarder.applied(applied.command.sequence, applied);
@@ -67,7 +70,7 @@ export class Applier {
     const { store, sessionClock, clients } = this.#options;
     const timeoutMs = store.session(session)?.timeoutMs;
     if (timeoutMs !== undefined) sessionClock.opened(session, timeoutMs);
-    if (!here) clients.sessionGone(session);
+    if (!here) clients.sessionMoved(session);
   }
 
   #sessionClosed(session: SessionId): void {

@@ -44,13 +44,12 @@ export class Distribution implements SummaryFacts {
     return Object.fromEntries(entries);
   }
 
-  #newestSorted(newest: number): readonly number[] {
+  #newestSorted(newest: number): Float64Array {
     const { length } = this.#recent;
-    const values = Array.from(
-      { length: Math.min(newest, length) },
-      (_, back) => this.#recent[(this.#next - 1 - back + length) % length] ?? 0,
-    );
-    return values.sort((one, other) => one - other);
+    const values = new Float64Array(Math.min(newest, length));
+    for (let back = 0; back < values.length; back += 1)
+      values[back] = this.#recent[(this.#next - 1 - back + length) % length] ?? 0;
+    return values.sort();
   }
 
   reset(): void {
@@ -63,7 +62,7 @@ export class Distribution implements SummaryFacts {
   }
 }
 
-function quantileOf(sorted: readonly number[], share: number): number {
+function quantileOf(sorted: Float64Array, share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 }
 

@@ -25,8 +25,10 @@ import type {
 import type { DiskFailure } from '../ports/disk.ts';
 import type { Wal } from '../wal/wal.ts';
 import { LogWriter, type Unpersisted } from './log-writer.ts';
+import type { ReplicationStats } from './replication-stats.ts';
 
 export interface DriverHost {
+  readonly stats?: ReplicationStats;
   send(to: MemberId, message: Uint8Array): void;
   apply(entry: Entry): void;
   /** The slice of entries handed to `apply` is done. */
@@ -45,6 +47,7 @@ export interface DriverHost {
 
 /** Entries applied in one turn of the loop: about 5 ms of work. */
 const applySliceMax = 1_000;
+const noEntries: readonly Entry[] = [];
 
 /** `notNeeded`: the log got there by itself. */
 type InstallOutcome = 'installed' | 'notNeeded';
@@ -137,7 +140,9 @@ export class ConsensusDriver {
     }
     this.#sendAll(effects.send);
     this.#writer.write();
-    this.#host.statusChanged(this.#consensus.status());
+    const status = this.#consensus.status();
+    this.#host.stats?.stepped(status, effects.persist?.entries ?? noEntries, effects.apply);
+    this.#host.statusChanged(status);
     for (const outcome of effects.reads) this.#host.readAnswered(outcome);
     if (effects.fetchSnapshot !== null) this.#host.snapshotOffered(effects.fetchSnapshot);
     if (this.#toApply.length > 0 && !this.#applying) this.#applySlice();
@@ -145,11 +150,15 @@ export class ConsensusDriver {
 
   #written(written: readonly Unpersisted[]): void {
     let last: Entry | undefined;
+    let count = 0;
     for (const { batch, send } of written) {
+      count += batch?.entries.length ?? 0;
       this.#sendAll(send);
       last = batch?.entries.at(-1) ?? last;
     }
-    if (last !== undefined) this.step({ kind: 'persisted', upTo: last.index, term: last.term });
+    if (last === undefined) return;
+    this.#host.stats?.persisted(last, count);
+    this.step({ kind: 'persisted', upTo: last.index, term: last.term });
   }
 
   #sendAll(envelopes: readonly Envelope[]): void {
@@ -173,6 +182,7 @@ export class ConsensusDriver {
       this.#applying = false;
     }
     if (last !== undefined) {
+      this.#host.stats?.applied(last);
       this.step({ kind: 'applied', upTo: last.index });
       this.#host.appliedUpTo(last.index);
     }

@@ -6,9 +6,9 @@ import type { DigestFacts } from '../zk/admin/server-facts.ts';
 import type { Origin } from '../zk/command.ts';
 import type { Store } from '../zk/store.ts';
 import type { Clients } from './clients/clients.ts';
-import type { Histogram } from './histogram.ts';
 import type { LogReader } from './log-reader.ts';
 import type { Links } from './peers/links.ts';
+import type { Memory } from './start.ts';
 import type { Checkpoint } from './upkeep/checkpoints.ts';
 import type { DiskState } from './upkeep/disk-watch.ts';
 import type { Vitals } from './vitals.ts';
@@ -41,8 +41,7 @@ export interface MemberFacts {
   readonly logBytes: number;
   /** The newest digest that was compared with the others'. */
   readonly checkpoint: Checkpoint | null;
-  /** From proposals of this leader to their commit. */
-  readonly commitTimes: Histogram;
+  readonly startup: Memory['startup'];
   /** Digests taken so far, oldest first. */
   readonly digests: readonly DigestFacts[];
   /** On the leader: how long a session still has, unless its client is heard. */

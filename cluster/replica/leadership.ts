@@ -10,7 +10,6 @@ import type { Forwarder } from './forwarding/forwarder.ts';
 import type { Intake } from './forwarding/intake.ts';
 import type { Links } from './peers/links.ts';
 import type { Roster } from './peers/roster.ts';
-import type { CommitSampler } from './upkeep/commit-sampler.ts';
 import type { SessionClock } from './upkeep/session-clock.ts';
 import type { Vitals } from './vitals.ts';
 
@@ -25,7 +24,6 @@ export interface LeadershipOptions {
   readonly links: Links;
   readonly clock: Clock;
   readonly vitals: Vitals;
-  readonly commitSampler: CommitSampler;
   /** A leader has replaced what this member's disk lost. */
   readonly repaired: () => void;
 }
@@ -47,7 +45,7 @@ export class Leadership {
   }
 
   #count(before: ConsensusStatus, status: ConsensusStatus): void {
-    const { vitals, commitSampler } = this.#options;
+    const { vitals } = this.#options;
     if (status.role === 'candidate' && (before.role !== 'candidate' || before.term !== status.term))
       vitals.campaigns += 1;
     if (before.leader === status.leader) return;
@@ -55,7 +53,6 @@ export class Leadership {
     if (status.leader !== null && status.leader !== this.#lastLeader) {
       vitals.leaderChanges += 1;
       this.#lastLeader = status.leader;
-      commitSampler.forget();
     }
   }
 

@@ -27,7 +27,6 @@ import { Snapshots } from './snapshots/snapshots.ts';
 import type { Memory } from './start.ts';
 import { Checkpoints } from './upkeep/checkpoints.ts';
 import { Chores } from './upkeep/chores.ts';
-import { CommitSampler } from './upkeep/commit-sampler.ts';
 import { Description } from './upkeep/description.ts';
 import { DiskWatch } from './upkeep/disk-watch.ts';
 import { Eligibility } from './upkeep/eligibility.ts';
@@ -64,11 +63,11 @@ export function assemble(
     wal,
     clock,
     host: {
+      stats: ground.vitals.replication,
       send: (to, message) => ground.post.send(to, { kind: 'consensus', message }),
       apply: (entry) => upkeep.applier.apply(entry),
       appliedUpTo: (index) => {
         forwarding.barriers.applied(index);
-        ground.commitSampler.applied(index);
         clients.resume();
       },
       readAnswered: (outcome) => forwarding.barriers.answered(outcome),
@@ -115,7 +114,6 @@ function layGround(
     links: new Links({ clock, post }),
     vitals: new Vitals({ clock }),
     currentSettings: new CurrentSettings(settings),
-    commitSampler: new CommitSampler({ clock }),
     clients: new Clients(),
     sessionClock: new SessionClock({ tickMs }),
     logReader: new LogReader({ member, consensus, restored, store }),
@@ -149,10 +147,7 @@ function joinForwarding(ground: Ground, driver: ConsensusDriver) {
   const { clock, origin, consensus, post } = ground;
   const propose = (payloads: readonly Uint8Array[]): boolean => {
     const taken = driver.step({ kind: 'proposed', payloads }) === null;
-    if (taken) {
-      ground.vitals.proposed(payloads);
-      ground.commitSampler.proposed(() => consensus.status().last);
-    }
+    if (taken) ground.vitals.proposed(payloads);
     return taken;
   };
   return {

@@ -53,6 +53,7 @@ export class Replica implements MemberFacts {
   readonly #host: ConnectionHost;
   readonly #running = new Scope();
   readonly admin: AdminDesk;
+  readonly startup: Memory['startup'];
   /** Whoever opens the ports says which one it is. */
   tlsPort: number | null = null;
   readonly #startedMs: number;
@@ -66,6 +67,7 @@ export class Replica implements MemberFacts {
   ) {
     this.#ports = ports;
     this.#config = config;
+    this.startup = memory.startup;
     this.#listener = listener;
     this.#startedMs = ports.clock.monotonicMs();
     this.#parts = assemble(ports, config, {
@@ -209,10 +211,6 @@ export class Replica implements MemberFacts {
 
   get checkpoint(): MemberFacts['checkpoint'] {
     return this.#parts.checkpoints.newest;
-  }
-
-  get commitTimes(): MemberFacts['commitTimes'] {
-    return this.#parts.commitSampler.durations;
   }
 
   get digests(): MemberFacts['digests'] {

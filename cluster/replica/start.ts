@@ -14,6 +14,8 @@ export interface Memory {
   readonly opened: OpenedWal;
   /** Holds the newest snapshot. */
   readonly store: Store;
+  /** Time to open the data directory, the snapshot's share of it, and the log entries after the snapshot. */
+  readonly startup: { readonly totalMs: number; readonly snapshotMs: number; readonly entries: number };
 }
 
 /**
@@ -22,22 +24,33 @@ export interface Memory {
  * the one before it is taken.
  */
 export function openMemory(
-  { disk, trace }: Pick<ReplicaPorts, 'disk' | 'trace'>,
+  { disk, trace, clock }: Pick<ReplicaPorts, 'disk' | 'trace' | 'clock'>,
   { cluster, member, safeguards }: Pick<ReplicaConfig, 'cluster' | 'member' | 'safeguards'>,
   loading: ReplicaListener['loading'],
 ): Result<Memory, WalError> {
+  const startedMs = clock.monotonicMs();
   for (;;) {
     const opening = openWal(disk, { cluster, member }, safeguards);
     if (!opening.ok) return opening;
     const opened = opening.value;
     const store = createStore();
     const { snapshot } = opened.restored;
-    if (snapshot === null) return ok({ opened, store });
+    const openedMs = clock.monotonicMs();
+    const finish = () => {
+      const nowMs = clock.monotonicMs();
+      const entries = opened.restored.entries.filter(({ index }) => index > store.appliedIndex).length;
+      return ok({
+        opened,
+        store,
+        startup: { totalMs: nowMs - startedMs, snapshotMs: nowMs - openedMs, entries },
+      });
+    };
+    if (snapshot === null) return finish();
     const reader = opened.snapshots.open(snapshot.index);
     const loaded = reader.ok ? loadAtOnce(store, reader.value, loading) : fail(reader.error.what);
     if (loaded.ok) {
       store.install(loaded.value);
-      return ok({ opened, store });
+      return finish();
     }
     trace.emit('warn', 'snapshotSetAside', { index: snapshot.index, reason: loaded.error });
     opened.wal.close();

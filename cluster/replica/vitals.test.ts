@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Vitals } from './vitals.ts';
 
 it('the latency told is that of the last ten seconds, of whichever kind takes longer', () => {
-  const vitals = new Vitals({ clock: { monotonicMs: () => 0 } });
+  const vitals = new Vitals({ clock: { wallMs: () => 0, monotonicMs: () => 0 } });
   expect(vitals.latencyP99Ms).toBeNull();
   for (let at = 0; at < 600; at += 1) vitals.answered(4_000, 'update');
   vitals.secondPassed();
@@ -19,7 +19,7 @@ it('the latency told is that of the last ten seconds, of whichever kind takes lo
 });
 
 it('tells the times of reads and writes apart, of the last second or two', () => {
-  const vitals = new Vitals({ clock: { monotonicMs: () => 0 } });
+  const vitals = new Vitals({ clock: { wallMs: () => 0, monotonicMs: () => 0 } });
   expect([vitals.readTimes, vitals.writeTimes]).toEqual([null, null]);
   for (let at = 1; at <= 100; at += 1) vitals.answered(at, 'read');
   vitals.answered(7, 'update');

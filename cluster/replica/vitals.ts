@@ -2,9 +2,12 @@
 import type { RequestTimes } from '../api/ensemble.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { LatencyFacts, VitalFacts } from '../zk/admin/server-facts.ts';
+import type { Applied } from '../zk/store.ts';
 import { Distribution, Sizes } from './distribution.ts';
 import { Histogram } from './histogram.ts';
+import { NamespaceTraffic } from './namespace-traffic.ts';
 import { RecentTimes } from './recent-times.ts';
+import { ReplicationStats } from './replication-stats.ts';
 
 /** From here on ZooKeeper warns of an fsync (`fsync.warningthresholdms`). */
 const slowFsyncMs = 1_000;
@@ -20,6 +23,13 @@ export class Vitals implements VitalFacts {
   connectRequests = 0;
   sessionsExpired = 0;
   divergences = 0;
+  sessionsRevalidated = 0;
+  connectionsRejected = 0;
+  connectionsDropped = 0;
+  connectionsExpired = 0;
+  readonly tlsHandshakes = new Set<string>();
+  readonly namespaces = new NamespaceTraffic();
+  readonly replication: ReplicationStats;
   /** Milliseconds that snapshots took. */
   readonly snapshots = new Distribution();
   /** Connections that showed no certificate, since the start. */
@@ -48,7 +58,8 @@ export class Vitals implements VitalFacts {
   campaigns = 0;
   leaderChanges = 0;
 
-  constructor(options: { readonly clock: Pick<Clock, 'monotonicMs'> }) {
+  constructor(options: { readonly clock: Pick<Clock, 'monotonicMs' | 'wallMs'> }) {
+    this.replication = new ReplicationStats(options.clock);
     this.recentFsyncs = new RecentTimes(options);
   }
 
@@ -79,6 +90,12 @@ export class Vitals implements VitalFacts {
   proposed(payloads: readonly Uint8Array[]): void {
     this.proposals += payloads.length;
     for (const { length } of payloads) this.proposalBytes.add(length);
+  }
+
+  commandApplied({ body, answer }: NonNullable<Applied['command']>): void {
+    if (body.kind === 'attachSession') this.sessionsRevalidated += 1;
+    const outcome = answer.kind === 'multi' ? answer.parts.at(-1) : answer;
+    if (body.kind === 'write' && outcome?.kind !== 'error') this.namespaces.written(body.request);
   }
 
   persisted(durationMs: number): void {

@@ -73,6 +73,11 @@ export function stampCommands(timeMs: number, encoded: readonly Uint8Array[]): r
   });
 }
 
+/** The leader's wall time when it proposed this payload. */
+export function proposalTimeMs(payload: Uint8Array): number {
+  return new ByteReader(payload).readSafeInteger();
+}
+
 /** One command, stamped. */
 export function stampCommand(timeMs: number, encoded: Uint8Array): Uint8Array {
   return stampCommands(timeMs, [encoded])[0] as Uint8Array;

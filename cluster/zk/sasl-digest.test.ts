@@ -51,13 +51,13 @@ describe('SASL DIGEST-MD5', () => {
     });
   });
 
-  it('takes a response once, and none without a challenge', () => {
+  it('answers a replayed or initial response with a new challenge', () => {
     const server = handshake();
     const challenge = challengeOf(server.take(new Uint8Array(0), users));
-    const refused = { kind: 'refused', reason: 'a response without a challenge' };
+    const challenged = { kind: 'challenged', token: expect.any(Uint8Array) };
     expect(server.take(saslResponse(challenge), users).kind).toBe('proved');
-    expect(server.take(saslResponse(challenge), users)).toEqual(refused);
-    expect(handshake().take(saslResponse(challenge), users)).toEqual(refused);
+    expect(server.take(saslResponse(challenge), users)).toEqual(challenged);
+    expect(handshake().take(saslResponse(challenge), users)).toEqual(challenged);
   });
 
   it('refuses everybody while no users are set', () => {

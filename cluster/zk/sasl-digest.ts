@@ -13,8 +13,10 @@ const responseBytesMax = 4_096;
 
 export interface SaslUser {
   readonly name: string;
-  /** Hexadecimal MD5 of `name:zk-sasl-md5:password`. */
+  /** Hexadecimal MD5 of `name:zk-sasl-md5:password` in UTF-8, as kazoo computes it. */
   readonly key: string;
+  /** The key of `saslSecret`, where it differs. */
+  readonly latin1Key?: string | undefined;
 }
 
 export type SaslStep =
@@ -24,6 +26,18 @@ export type SaslStep =
 
 /** What a client says in its second step, unquoted; each character is a byte. */
 type Directives = ReadonlyMap<string, string>;
+
+/** The password digest of §2.1.2.1: each part is hashed in ISO 8859-1 if it fits, otherwise in UTF-8. */
+function saslSecret(name: string, password: string): Uint8Array {
+  const encode = (part: string): string => (/[\u0100-\uffff]/.test(part) ? textOf(encodeUtf8(part)) : part);
+  return md5(bytesOf([name, realm, password].map(encode).join(':')));
+}
+
+export function createSaslUser(name: string, password: string): SaslUser {
+  const key = hexOf(md5(encodeUtf8(`${name}:${realm}:${password}`)));
+  const latin1Key = hexOf(saslSecret(name, password));
+  return key === latin1Key ? { name, key } : { name, key, latin1Key };
+}
 
 /** One client's handshake. A nonce serves once. */
 export class SaslHandshake {
@@ -38,8 +52,8 @@ export class SaslHandshake {
     if (users.length === 0) return { kind: 'refused', reason: 'no SASL users are set' };
     const nonce = this.#nonce;
     this.#nonce = null;
-    if (token.length === 0) return this.#challenge();
-    if (nonce === null) return { kind: 'refused', reason: 'a response without a challenge' };
+    // An initial response asks for subsequent authentication; a server may challenge instead (§2.2.2).
+    if (token.length === 0 || nonce === null) return this.#challenge();
     return judge(token, { nonce, users });
   }
 
@@ -57,47 +71,58 @@ function judge(
 ): SaslStep {
   const said = token.length <= responseBytesMax ? parseDirectives(textOf(token)) : null;
   if (said === null) return { kind: 'refused', reason: 'a response that cannot be read' };
-  const name = nameIn(said);
-  const user = users.find((one) => one.name === name);
+  const [user] = namesIn(said).flatMap((name) => users.filter((one) => one.name === name));
   if (user === undefined) return { kind: 'refused', reason: 'no such user' };
   const fits =
     said.get('nonce') === nonce &&
     said.get('realm') === realm &&
-    (said.get('qop') ?? 'auth') === 'auth' &&
-    said.get('digest-uri')?.startsWith('zookeeper/') === true;
+    (said.get('qop')?.toLowerCase() ?? 'auth') === 'auth' &&
+    Number.parseInt(said.get('nc') ?? '1', 16) === 1 &&
+    said.get('digest-uri')?.toLowerCase().startsWith('zookeeper/') === true;
   if (!fits) return { kind: 'refused', reason: 'a response to another challenge' };
-  if (said.get('response') !== digestOf(user, said, 'AUTHENTICATE'))
-    return { kind: 'refused', reason: 'wrong password' };
-  return { kind: 'proved', user: user.name, token: encodeUtf8(`rspauth=${digestOf(user, said, '')}`) };
+  const key = [user.key, user.latin1Key ?? user.key].find(
+    (candidate) => said.get('response') === digestOf(candidate, said, 'AUTHENTICATE'),
+  );
+  if (key === undefined) return { kind: 'refused', reason: 'wrong password' };
+  return { kind: 'proved', user: user.name, token: encodeUtf8(`rspauth=${digestOf(key, said, '')}`) };
 }
 
 /** The response of §2.1.2.1; the server's own proof (§2.1.3) differs in the method alone. */
-function digestOf({ key }: SaslUser, said: Directives, method: 'AUTHENTICATE' | ''): string {
+function digestOf(key: string, said: Directives, method: 'AUTHENTICATE' | ''): string {
   const value = (name: string): string => said.get(name) ?? '';
   const secret = textOf(bytesOfHex(key));
   const authorization = said.has('authzid') ? `:${value('authzid')}` : '';
   const session = hash(`${secret}:${value('nonce')}:${value('cnonce')}${authorization}`);
   const purpose = hash(`${method}:${value('digest-uri')}`);
-  // RFC 2069's shorter form, for clients that name no quality of protection.
-  const count = said.has('qop') ? `${value('nc')}:${value('cnonce')}:${value('qop')}:` : '';
+  // RFC 2069's shorter form, for clients that send no nonce count.
+  const count = said.has('nc') ? `${value('nc')}:${value('cnonce')}:${said.get('qop') ?? 'auth'}:` : '';
   return hash(`${session}:${value('nonce')}:${count}${purpose}`);
 }
 
-/** `name=value` and `name="quoted"`, with commas between; null when it is anything else, or says a name twice. */
+const knownDirective = /^(username|realm|c?nonce|nc|qop|digest-uri|response|maxbuf|charset|cipher|authzid)$/;
+
+/**
+ * Parses the list of §7.1: names are case-insensitive, and empty elements and unknown directives are ignored.
+ * Null for a syntax error or a repeated directive.
+ */
 function parseDirectives(text: string): Directives | null {
   const directives = new Map<string, string>();
-  const directive = /\s*([a-z-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^",\s]*))\s*(?:,|$)/gsy;
-  while (directive.lastIndex < text.length) {
-    const [, name, quoted, plain = ''] = directive.exec(text) ?? [];
-    if (name === undefined || directives.has(name)) return null;
-    directives.set(name, quoted === undefined ? plain : quoted.replace(/\\(.)/gs, '$1'));
+  const element = /[\s,]+|([\w!#$%&'*+.^`|~-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"\s*|([^",\s]+)\s*)?(?:,|$)/gsy;
+  while (element.lastIndex < text.length) {
+    const match = element.exec(text);
+    if (match === null) return null;
+    const name = match[1]?.toLowerCase() ?? '';
+    if (directives.has(name)) return null;
+    if (knownDirective.test(name)) directives.set(name, match[2]?.replace(/\\(.)/gs, '$1') ?? match[3] ?? '');
   }
   return directives;
 }
 
-function nameIn(said: Directives): string {
+/** Without `charset` the name is ISO 8859-1, but kazoo sends UTF-8 there too. */
+function namesIn(said: Directives): readonly string[] {
   const name = said.get('username') ?? '';
-  return said.get('charset') === 'utf-8' ? decodeUtf8(bytesOf(name)) : name;
+  const utf8 = decodeUtf8(bytesOf(name));
+  return said.has('charset') ? [utf8] : [name, utf8];
 }
 
 function hash(text: string): string {

@@ -10,7 +10,7 @@ import type { Membership } from '../base/membership.ts';
 import { readMembershipRecord } from '../base/membership-codec.ts';
 import { type AppliedAnswer, applyCommand } from './apply-command.ts';
 import { endAllSessions } from './apply-session.ts';
-import type { Origin } from './command.ts';
+import type { Command, Origin } from './command.ts';
 import { decodeCommand } from './command-codec.ts';
 import type { Owner } from './owner.ts';
 import { type QuotaTotals, quotaTotals } from './quota.ts';
@@ -27,11 +27,7 @@ import { statOf } from './znode.ts';
 export interface Applied {
   readonly zxid: Zxid;
   /** Null for a noop, a membership, and for a command that was not the next of its origin: nothing changed then. */
-  readonly command: {
-    readonly origin: Origin;
-    readonly sequence: number;
-    readonly answer: AppliedAnswer;
-  } | null;
+  readonly command: (Command & { readonly answer: AppliedAnswer }) | null;
   /** For the watch table, in order. */
   readonly events: readonly TreeEvent[];
   /** One for the end of a session; all of them for a forced recovery and for a restore. */
@@ -261,7 +257,7 @@ class ReplicatedStore implements Store {
     const answer = applyCommand(this.#state, command, { origin, events });
     return {
       zxid: this.#state.zxid,
-      command: { origin, sequence: command.sequence, answer },
+      command: { origin, sequence: command.sequence, body: command.body, answer },
       events: events.length === 0 ? noEvents : events,
       closedSessions: closedBy(answer),
       openedSession:

@@ -1,26 +1,26 @@
 /** The file of `--sasl-users`. Passwords come from a file because command lines are public; only digests are kept. */
-import { createHash } from 'node:crypto';
 import { InvalidArgumentError } from 'commander';
 import type { IdentitySettings } from '../../api/client-settings.ts';
 import { readTextFile } from '../../node/text-file.ts';
+import { createSaslUser } from '../../zk/sasl-digest.ts';
 
 const fileBytesMax = 1024 * 1024;
 
 /** Blank lines, comment lines and spaces around a name are ignored. The password is everything after the first colon. */
 export function parseSaslUsers(file: string): IdentitySettings['saslUsers'] {
   if (file === 'off') return [];
-  const keys = new Map<string, string>();
+  const passwords = new Map<string, string>();
   for (const [at, line] of read(file).split('\n').entries()) {
     if (/^\s*(#|;|\/\/|$)/.test(line)) continue;
     const [, paddedName = '', password = ''] = /^([^:]+):(.+)$/s.exec(line) ?? [];
     const name = paddedName.trim();
     const invalid = (problem: string) => new InvalidArgumentError(`Line ${at + 1} of ${file} ${problem}.`);
     if (name === '') throw invalid('is not name:password');
-    if (keys.has(name)) throw invalid('repeats a user name; remove one of the lines');
+    if (passwords.has(name)) throw invalid('repeats a user name; remove one of the lines');
     if (password !== password.trim()) throw invalid('has spaces around the password; remove them');
-    keys.set(name, createHash('md5').update(`${name}:zk-sasl-md5:${password}`, 'utf8').digest('hex'));
+    passwords.set(name, password);
   }
-  return [...keys].map(([name, key]) => ({ name, key }));
+  return [...passwords].map(([name, password]) => createSaslUser(name, password));
 }
 
 function read(file: string): string {

@@ -11,7 +11,7 @@ import type { MemberConfiguration } from '../../supervisor/member-messages.ts';
 import { portTaken, type Refusal } from './refusal.ts';
 
 interface Served {
-  readonly replica: Pick<Replica, 'limits'>;
+  readonly replica: Pick<Replica, 'limits' | 'vitals'>;
   readonly accept: ClientServerOptions['accept'];
   readonly trace: Trace;
 }
@@ -33,7 +33,7 @@ export async function openClientPorts(
   };
   const common = {
     trace,
-    counter: new ConnectionCounter({ trace, limits }),
+    counter: new ConnectionCounter({ trace, limits, metrics: replica.vitals }),
     accept,
   };
   try {

@@ -36,6 +36,7 @@ const settings = {
   superSubject: 'The subject of the super user in a certificate.',
   saslUsers: 'Users of SASL DIGEST-MD5.',
   'saslUsers.name': 'The name.',
+  'saslUsers.latin1Key': 'The same digest over ISO 8859-1 text, where it differs.',
   'saslUsers.key': 'Hexadecimal MD5 of `name:zk-sasl-md5:password`.',
   saslSuperUsers: 'Those of them who may do everything.',
 };

@@ -12,6 +12,9 @@ export function znodesAsCounted({ znodeCount }: { readonly znodeCount: number })
   return znodeCount + 1;
 }
 
+/** A follower that has been silent for this long does not count as connected. */
+const silenceMaxMs = 1_000;
+
 export interface MetricSources {
   readonly member: MemberFacts;
   readonly machine: Machine;
@@ -32,6 +35,9 @@ export function* memberMetrics({ member, machine, mode }: MetricSources): Iterab
   }
   if (mode === 'leader') yield* leaderMetrics(member);
   yield* durationMetrics(member);
+  yield* replicationMetrics(member);
+  yield* watchMetrics(member);
+  yield* startupMetrics(member);
 }
 
 function* storeMetrics({ store, clients, uptimeMs }: MemberFacts): Iterable<MetricFacts> {
@@ -80,22 +86,41 @@ function* trafficMetrics({ clients, vitals }: MemberFacts): Iterable<MetricFacts
   yield gauge('non_mtls_remote_conn_count', 0, 'Connections from other machines: there are none');
   yield gauge('non_mtls_local_conn_count', vitals.plainConnections, 'Connections that showed no certificate');
   yield counter('connection_request_count', vitals.connectRequests, 'Handshakes of clients');
+  yield counter('connection_rejected', vitals.connectionsRejected, 'Connections refused by a limit');
+  yield counter('connection_drop_count', vitals.connectionsDropped, 'Connections closed by the client');
+  yield counter('sessionless_connections_expired', vitals.connectionsExpired, 'Connections that timed out');
+  yield gauge('outstanding_tls_handshake', vitals.tlsHandshakes.size, 'TLS handshakes in progress');
+  yield counter(
+    'revalidate_count',
+    vitals.sessionsRevalidated,
+    'Requests to resume a session, ensemble-wide',
+  );
+  const { reads, writes } = vitals.namespaces;
+  for (const [name, { byName }] of [
+    ['read', reads],
+    ['write', writes],
+  ] as const) {
+    const summaries = [...byName].map(([key, sizes]) => [key, basic(sizes)] as const);
+    yield { kind: 'summarySet', name: `${name}_per_namespace`, summaries, help: `Bytes per ${name}` };
+  }
   yield counter('stale_sessions_expired', vitals.sessionsExpired, 'Sessions that this leader let expire');
   yield counter('bytes_received_count', vitals.receivedBytes, 'Bytes of packets from clients');
   yield counter('response_bytes', vitals.sentBytes, 'Bytes of packets to clients');
 }
 
-function* leaderMetrics({ status, vitals }: MemberFacts): Iterable<MetricFacts> {
-  const followers = countFollowers(status, status.membership.voters);
-  const observers = countFollowers(status, status.membership.learners);
+function* leaderMetrics({ status, vitals, tickMs }: MemberFacts): Iterable<MetricFacts> {
+  const connected = status.followers.filter(({ ticksSinceHeard }) => ticksSinceHeard * tickMs < silenceMaxMs);
+  const followers = countFollowers(connected, status.membership.voters);
+  const observers = countFollowers(connected, status.membership.learners);
   const learners = followers.all + observers.all;
   const synced = followers.synced + observers.synced;
+  yield gauge('leader_uptime', Math.floor(vitals.replication.leaderUptimeMs), 'Milliseconds as leader');
   yield gauge('learners', learners, 'Members that follow this leader');
   yield gauge('followers', followers.all, 'Voting members that follow this leader');
-  yield gauge('synced_followers', followers.synced, 'Voting members that hold all that is committed');
+  yield gauge('synced_followers', followers.synced, 'Connected voters that replicate normally');
   yield gauge('synced_non_voting_followers', 0, 'Participants without a vote: there are none of that kind');
-  yield gauge('synced_observers', observers.synced, 'Learners that hold all that is committed');
-  yield gauge('pending_syncs', learners - synced, 'Members that do not hold all that is committed');
+  yield gauge('synced_observers', observers.synced, 'Connected learners that replicate normally');
+  yield gauge('pending_syncs', learners - synced, 'Connected members that are catching up');
   yield* sizeMetrics('proposal_size', 'proposal', vitals.proposalBytes);
   yield counter('proposal_count', vitals.proposals, 'Proposals of this member');
 }
@@ -104,10 +129,65 @@ function* durationMetrics({ vitals }: MemberFacts): Iterable<MetricFacts> {
   yield summary('readlatency', vitals.reads, 'Milliseconds from a read to its answer');
   yield summary('updatelatency', vitals.updates, 'Milliseconds from a write to its answer');
   yield summary('fsynctime', basic(vitals.fsyncs), 'Milliseconds of one write to the log with its fsync');
+  yield summary(
+    'sync_processor_queue_flush_time_ms',
+    vitals.fsyncs,
+    'The same as fsynctime, with percentiles',
+  );
   yield summary('snapshottime', basic(vitals.snapshots), 'Milliseconds that a snapshot took');
   yield counter('digest_mismatches_count', vitals.divergences, 'Members found to hold something else');
   yield counter('looking_count', vitals.searches, 'Times that this member began to look for a leader');
   yield summary('election_time', basic(vitals.searchTimes), 'Milliseconds from no leader to the next');
+}
+
+function* replicationMetrics({ vitals: { replication: stats }, fenced }: MemberFacts): Iterable<MetricFacts> {
+  yield counter('commit_count', stats.commitsAsLeader, 'Entries committed as leader');
+  yield counter('learner_commit_received_count', stats.commitsAsFollower, 'Entries committed as follower');
+  yield counter('diff_count', stats.syncs.log, 'Followers synchronized from the log');
+  yield counter('snap_count', stats.syncs.snapshot, 'Followers synchronized with a snapshot');
+  yield counter('unrecoverable_error_count', fenced === null ? 0 : 1, 'Whether this member is fenced');
+  yield counter('sync_processor_request_queued', stats.entriesQueued, 'Entries queued for the log writer');
+  yield summary('sync_processor_batch_size', basic(stats.batchSizes), 'Entries per fsync');
+  yield summary(
+    'follower_sync_time',
+    basic(stats.followerSyncMs),
+    'Milliseconds to catch up with a new leader',
+  );
+  const until = (stage: string): string => `Milliseconds from a proposal until ${stage}, sampled`;
+  yield summary('quorum_ack_latency', stats.quorumAckMs, until('a quorum acknowledges it'));
+  yield {
+    kind: 'summarySet',
+    name: 'ack_latency',
+    summaries: stats.ackMs,
+    help: until('a follower acknowledges it'),
+  };
+  yield summary('proposal_latency', stats.receivedMs, until('this follower receives it'));
+  yield summary('proposal_ack_creation_latency', stats.persistedMs, until('it is durable here'));
+  yield summary('commit_propagation_latency', stats.committedMs, until('this follower learns of its commit'));
+  yield summary('propagation_latency', stats.appliedMs, until('it is applied here'));
+}
+
+function* watchMetrics({ clients: { triggeredWatches } }: MemberFacts): Iterable<MetricFacts> {
+  const {
+    nodeCreated: created,
+    nodeDeleted: deleted,
+    nodeDataChanged: changed,
+    nodeChildrenChanged: children,
+  } = triggeredWatches;
+  for (const [event, counts] of Object.entries({ created, deleted, changed, children }))
+    yield summary(`node_${event}_watch_count`, basic(counts), 'Watches triggered per event');
+}
+
+function* startupMetrics({ startup }: MemberFacts): Iterable<MetricFacts> {
+  const once = (value: number) =>
+    basic({ count: 1, sum: value, min: value, max: value, quantile: () => value });
+  yield summary('dbinittime', once(startup.totalMs), 'Milliseconds to open the data directory at startup');
+  yield summary(
+    'startup_snap_load_time',
+    once(startup.snapshotMs),
+    'Milliseconds to load the snapshot at startup',
+  );
+  yield summary('startup_txns_loaded', once(startup.entries), 'Log entries after the snapshot at startup');
 }
 
 function* sizeMetrics(name: string, what: string, { last, min, max }: SizeFacts): Iterable<MetricFacts> {
@@ -117,11 +197,11 @@ function* sizeMetrics(name: string, what: string, { last, min, max }: SizeFacts)
 }
 
 function countFollowers(
-  { followers, commit }: ConsensusStatus,
+  followers: ConsensusStatus['followers'],
   of: readonly { readonly id: number }[],
 ): { readonly all: number; readonly synced: number } {
   const counted = followers.filter(({ id }) => of.some((seat) => seat.id === id));
-  return { all: counted.length, synced: counted.filter(({ match }) => match >= commit).length };
+  return { all: counted.length, synced: counted.filter(({ mode }) => mode === 'replicate').length };
 }
 
 function gauge(name: string, value: number, help: string): MetricFacts {
@@ -136,7 +216,6 @@ function summary(name: string, values: SummaryFacts, help: string): MetricFacts 
   return { kind: 'summary', name, summary: values, help };
 }
 
-/** Where ZooKeeper keeps no percentiles (`DetailLevel.BASIC`). */
-function basic({ count, sum, min, max }: SummaryFacts): SummaryFacts {
-  return { count, sum, min, max, quantile: null };
+function basic({ count, sum, min, max, quantile }: SummaryFacts): SummaryFacts {
+  return { count, sum, min, max, quantile, isBasic: true };
 }

@@ -29,7 +29,7 @@ export function* raftMetrics(member: MemberFacts): Iterable<MetricFamily> {
   };
   yield histogram(
     'raft_commit_seconds',
-    member.commitTimes,
+    vitals.replication.commitTimes,
     'From a proposal to its commit here, sampled; told by the leader',
   );
   yield histogram('raft_fsync_seconds', vitals.fsyncSpread, 'One write to the log with its fsync');

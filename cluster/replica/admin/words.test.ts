@@ -129,3 +129,59 @@ it('sends a long text no faster than it is read, and gives up on who does not re
   ensemble.run(12_000);
   expect([sleeper.text, sleeper.closed]).toEqual(['', true]);
 });
+
+describe('mntr', () => {
+  function metricsAt(ensemble: VirtualEnsemble, member: MemberId): Record<string, number> {
+    const lines = wordAt(ensemble, member, 'mntr').matchAll(/^zk_(.+)\t(.+)$/gm);
+    return Object.fromEntries([...lines].map(([, name, value]) => [name, Number(value)]));
+  }
+  const create = (path: string) =>
+    ({ kind: 'create', wantsStat: false, path, data: new Uint8Array(3), acl, mode: 'persistent' }) as const;
+
+  it('counts commits, watches, namespace bytes and connections', () => {
+    const ensemble = new VirtualEnsemble(3);
+    const { leader, follower } = ensemble;
+    const client = ensemble.openSession(follower);
+    client.ask({ kind: 'exists', path: '/a', watch: true }, ...['/a', '/a', '/a/b', '/ab'].map(create));
+    client.ask({ kind: 'getData', path: '/a', watch: false });
+    ensemble.run(100);
+    client.leave();
+    ensemble.client(follower);
+    ensemble.run(12_000);
+    expect(metricsAt(ensemble, follower)).toMatchObject({
+      sum_node_created_watch_count: 1,
+      sum_node_deleted_watch_count: 0,
+      sum_a_write_per_namespace: 5 + 7,
+      sum_ab_write_per_namespace: 6,
+      sum_a_read_per_namespace: 2 + 3 + 68,
+      connection_drop_count: 1,
+      sessionless_connections_expired: 1,
+      cnt_follower_sync_time: 1,
+      commit_count: 0,
+    });
+    const atLeader = metricsAt(ensemble, leader);
+    expect(atLeader['commit_count']).toBe(metricsAt(ensemble, follower)['learner_commit_received_count']);
+    expect(atLeader['leader_uptime']).toBeGreaterThan(12_000);
+    // Each direction of a link takes 1 ms.
+    expect(atLeader['avg_quorum_ack_latency']).toBeGreaterThanOrEqual(2);
+    expect(atLeader[`avg_${follower}_ack_latency`]).toBeGreaterThanOrEqual(2);
+  });
+
+  it('leaves out an unreachable follower, and counts its snapshot transfer', () => {
+    const snapshots = { ...defaultSettings.snapshots, everyEntries: 100, logEntriesKept: 0 };
+    const ensemble = new VirtualEnsemble(3, { snapshots });
+    const { leader, follower } = ensemble;
+    expect(metricsAt(ensemble, leader)).toMatchObject({ synced_followers: 2, diff_count: 2, snap_count: 0 });
+    const heal = ensemble.isolate(follower);
+    ensemble.run(2_000);
+    expect(metricsAt(ensemble, leader)).toMatchObject({ learners: 1, synced_followers: 1 });
+    const client = ensemble.openSession(leader);
+    for (let at = 0; at < 600; at += 1) {
+      client.ask(create('/a'));
+      ensemble.run(10);
+    }
+    heal();
+    ensemble.run(2_000);
+    expect(metricsAt(ensemble, leader)).toMatchObject({ synced_followers: 2, diff_count: 2, snap_count: 1 });
+  });
+});

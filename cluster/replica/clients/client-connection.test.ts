@@ -217,16 +217,30 @@ describe('a connection', () => {
 });
 
 describe('a session', () => {
-  it('has one connection: the newest, on this member or another', () => {
+  it('accepts writes only from its newest connection', () => {
     const ensemble = new VirtualEnsemble(3);
     const first = ensemble.openSession(one);
     const second = ensemble.openSession(one, { session: first.session });
     expect([first.closed, second.closed]).toEqual([true, false]);
     const third = ensemble.openSession(memberId(2), { session: first.session });
-    expect([second.closed, third.closed]).toEqual([true, false]);
+    expect(second.closed).toBe(false);
+    second.ask(create('/mine'));
+    ensemble.run(200);
+    expect([second.closed, second.outcomes, third.closed]).toEqual([true, [], false]);
     third.ask(create('/mine'));
     ensemble.run(200);
     expect(third.outcomes).toEqual(['created']);
+  });
+
+  it('closes its old connection on another member after a session timeout of silence', () => {
+    const ensemble = new VirtualEnsemble(3);
+    const first = ensemble.openSession(one);
+    const second = ensemble.openSession(memberId(2), { session: first.session });
+    ensemble.run(6_000);
+    second.ask({ kind: 'ping' });
+    expect(first.closed).toBe(false);
+    ensemble.run(6_000);
+    expect([first.closed, second.closed]).toEqual([true, false]);
   });
 
   it('expires with its ephemerals when its client is silent, and its connection ends', () => {

@@ -67,7 +67,6 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     return this.#session;
   }
 
-  /** The session whose attachment is in the log; 0 otherwise. */
   get returningTo(): SessionId {
     return this.#phase.kind === 'joining' ? this.#phase.session : noSession;
   }
@@ -76,12 +75,10 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     return this.#phase.kind !== 'closed';
   }
 
-  /** True when it is served without a quorum. */
   get readOnly(): boolean {
     return this.#phase.kind === 'open' && this.#phase.requests.readOnly;
   }
 
-  /** True while the client has so much unread that its next requests wait. */
   get congested(): boolean {
     return this.#link.unsentBytes >= clientUnsentBytesForPause;
   }
@@ -96,8 +93,9 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     return received;
   }
 
-  /** True when it has been here too long at this monotonic time for one without a session. */
   overdue(nowMs: number): boolean {
+    if (this.#phase.kind === 'open')
+      return nowMs - this.#phase.requests.stats.lastArrivalMs > this.#timeoutMs;
     const hasNoSession = ['fresh', 'word', 'handshake'].includes(this.#phase.kind);
     return hasNoSession && nowMs - this.#openedMs > handshakeTimeoutMs;
   }
@@ -143,22 +141,22 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   }
 
   /** The socket is gone. The session lives on until it expires or its client comes back. */
-  closed(): void {
+  closed(byPeer = true): void {
     if (this.#phase.kind === 'closed') return;
+    if (byPeer) this.#host.vitals.connectionsDropped += 1;
     if (this.#phase.kind === 'open') this.#phase.requests.forget();
     this.#phase = { kind: 'closed' };
     this.#frames = [];
     this.#host.left(this);
   }
 
-  /** Closes the connection from this side, after what was sent. */
   end(): void {
     if (this.#phase.kind === 'closed') return;
     this.#link.close();
-    this.closed();
+    this.closed(false);
   }
 
-  /** The session was closed, expired or moved away. A close that this client asked for answers first. */
+  /** The session was closed or expired. A close that this client asked for answers first. */
   sessionGone(): void {
     if (this.#phase.kind === 'open' && this.#phase.requests.closing) return;
     this.end();
@@ -188,7 +186,6 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     this.#unsentBytesMax = clientUnsentBytesMax + packetBytes;
   }
 
-  /** Takes up frames that waited for room; harmless when none do. */
   resume(): void {
     if (!this.#paused || this.#working) return;
     this.#work();
@@ -285,6 +282,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
       link: this.#link,
       readOnly: welcome.readOnly,
     });
+    if (this.returningTo === noSession) requests.stats.created(this.#host.store.zxid);
     this.#phase = { kind: 'open', requests };
     this.#host.joined(welcome.sessionId, this);
     this.send(encodeConnectResponse(welcome, hasReadOnly));

@@ -6,6 +6,7 @@ import type { ClientFacts, WatchFacts } from '../../zk/admin/server-facts.ts';
 import { type AuthId, permissions, type TreeEvent } from '../../zk/records.ts';
 import { createWatchTable, type WatchTable } from '../../zk/watch-table.ts';
 import { encodeWatchEvent } from '../../zk/wire/watch-event.ts';
+import { Distribution } from '../distribution.ts';
 import { ClientConnection } from './client-connection.ts';
 import type { ConnectionHost, SessionConnection, Watcher } from './connection-host.ts';
 import { type Demand, demandOf, noDemand } from './demand.ts';
@@ -17,6 +18,15 @@ export class Clients {
   readonly watches: WatchTable<Watcher> = createWatchTable<Watcher>();
   readonly #connections = new Set<SessionConnection>();
   readonly #bySession = new Map<SessionId, SessionConnection>();
+  /** Connections whose session was resumed on another member. */
+  readonly #superseded = new WeakSet<SessionConnection>();
+  /** Watches triggered per event. */
+  readonly triggeredWatches: Readonly<Record<TreeEvent['kind'], Distribution>> = {
+    nodeCreated: new Distribution(),
+    nodeDeleted: new Distribution(),
+    nodeDataChanged: new Distribution(),
+    nodeChildrenChanged: new Distribution(),
+  };
   #heard = new Set<SessionId>();
   #demand = noDemand;
   #awayTicks = 0;
@@ -89,7 +99,8 @@ export class Clients {
 
   /** The connection of a session whose client is here. */
   of(session: SessionId): SessionConnection | undefined {
-    return this.#bySession.get(session);
+    const connection = this.#bySession.get(session);
+    return connection === undefined || this.#superseded.has(connection) ? undefined : connection;
   }
 
   heard(session: SessionId): void {
@@ -110,13 +121,23 @@ export class Clients {
     for (const event of events) {
       const watchers = this.watches.fire(event);
       if (watchers.length === 0) continue;
+      this.triggeredWatches[event.kind].add(watchers.length);
       const packet = encodeWatchEvent(event, zxid);
       const open = permits(event.acl, permissions.read, nobody);
       for (const watcher of watchers) if (open || watcher.mayRead(event.acl)) watcher.notify(packet);
     }
   }
 
-  /** Ends the connection of a session that was closed, expired, or moved to another member. */
+  /**
+   * As in ZooKeeper, the old connection stays open until it writes or times out. Closing it now would make
+   * its client reconnect and take the session back from the new connection.
+   */
+  sessionMoved(session: SessionId): void {
+    const connection = this.#bySession.get(session);
+    if (connection !== undefined) this.#superseded.add(connection);
+  }
+
+  /** Ends the connection of a session that was closed or expired. */
   sessionGone(session: SessionId): void {
     this.#bySession.get(session)?.sessionGone();
   }
@@ -135,7 +156,13 @@ export class Clients {
     for (const connection of this.#connections) if (connection.readOnly) connection.end();
   }
 
-  endOverdue(nowMs: number): void {
-    for (const connection of this.#connections) if (connection.overdue(nowMs)) connection.end();
+  /** Closes timed-out connections that no session expiry would close. Returns their number. */
+  endOverdue(nowMs: number): number {
+    const before = this.count;
+    for (const connection of this.#connections) {
+      const ownsSession = connection.session !== 0 && !this.#superseded.has(connection);
+      if (!ownsSession && connection.overdue(nowMs)) connection.end();
+    }
+    return before - this.count;
   }
 }

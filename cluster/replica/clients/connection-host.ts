@@ -70,11 +70,11 @@ export interface SessionConnection extends Watcher {
   readonly unsentBytes: number;
   /** Takes up requests that waited for room; harmless when none do. */
   resume(): void;
-  /** The session was closed, expired or moved away. */
+  /** The session was closed or expired. */
   sessionGone(): void;
   /** Closes the connection from this side, after what was sent. */
   end(): void;
-  /** True when the handshake took too long at this monotonic time. */
+  /** True when the handshake took too long, or the client was silent for its session timeout. */
   overdue(nowMs: number): boolean;
   /** `wallAheadMs`: what a monotonic time lacks to be a wall time. */
   facts(wallAheadMs: number): ClientFacts;

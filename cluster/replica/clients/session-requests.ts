@@ -40,7 +40,7 @@ export class SessionRequests {
   readonly #session: SessionId;
   readonly #answers: AnswerQueue;
   readonly #identities: Identities;
-  readonly stats = new SessionStats();
+  readonly stats: SessionStats;
   /** Served without a quorum (read-only.ts). */
   readonly readOnly: boolean;
   /** What the answer at hand is to. */
@@ -59,6 +59,7 @@ export class SessionRequests {
     this.#connection = options.connection;
     this.#host = options.host;
     this.#session = options.session;
+    this.stats = new SessionStats(this.#host.clock.monotonicMs());
     this.#identities = new Identities(this.#host, options.link);
     this.#answers = new AnswerQueue({
       counter: this.#host.vitals,
@@ -97,9 +98,8 @@ export class SessionRequests {
 
   /** What `cons` prints of the session. */
   facts(connection: { readonly timeoutMs: number; readonly wallAheadMs: number }): ClientSessionFacts {
-    const lastZxid = this.#zxidTold === zxidOfNothing ? -1 : this.#zxidTold;
     const { list: identities } = this.#identities;
-    return { ...this.stats.facts(connection), id: this.#session, lastZxid, identities };
+    return { ...this.stats.facts(connection), id: this.#session, identities };
   }
 
   mayRead(acl: readonly Acl[]): boolean {
@@ -171,7 +171,9 @@ export class SessionRequests {
         if (answer === undefined || !isWriteAnswer(answer)) return;
         this.#answers.complete(waiting, () => {
           this.#answering = 'update';
-          this.#reply(xid, answer, applied.zxid);
+          // The client must reconnect to own its session again (ZOOKEEPER-710).
+          if (answer === failures.sessionMoved) this.#connection.end();
+          else this.#reply(xid, answer, applied.zxid);
         });
       },
     );
@@ -184,6 +186,7 @@ export class SessionRequests {
       // Its turn may come after the end of the connection: a watch left now would stay forever.
       if (!this.#connection.isOpen) return;
       const answer = this.#host.store.read(request, auth);
+      this.#host.vitals.namespaces.read(request, answer);
       leaveWatch(this.#host, this.#connection, { request, answer });
       this.#reply(xid, answer);
     });
@@ -290,6 +293,7 @@ export class SessionRequests {
    */
   #reply(xid: number, answer: ReplyAnswer, zxid: Zxid = this.#host.store.zxid): void {
     if (zxid > this.#zxidTold) this.#zxidTold = zxid;
+    this.stats.lastZxid = this.#zxidTold;
     this.#connection.send(encodeReply({ xid, zxid: this.#zxidTold, answer }));
   }
 }

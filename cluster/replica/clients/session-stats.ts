@@ -4,6 +4,7 @@ import type { ClientRequest } from '../../zk/requests.ts';
 
 /** Requests by the names of `FinalRequestProcessor`. */
 const operationNames: Readonly<Partial<Record<ClientRequest['kind'], string>>> = {
+  reconfig: 'RECO',
   ping: 'PING',
   create: 'CREA',
   delete: 'DELE',
@@ -28,15 +29,28 @@ const operationNames: Readonly<Partial<Record<ClientRequest['kind'], string>>> =
 };
 
 export class SessionStats {
-  #lastCxid = -1;
-  #lastArrivalMs = 0;
+  lastZxid = 0;
+  lastArrivalMs: number;
+  #lastCxid = 0;
   #lastAnswerMs = 0;
   #lastLatencyMs = 0;
-  #lastKind: ClientRequest['kind'] | null = null;
+  /** ZooKeeper prints Java's null until the first request. */
+  #lastOperation = 'null';
   #count = 0;
   #sumMs = 0;
   #minMs = 0;
   #maxMs = 0;
+
+  constructor(nowMs: number) {
+    this.lastArrivalMs = nowMs;
+  }
+
+  /** Creating a session counts as a request; resuming one does not. */
+  created(zxid: number): void {
+    this.#lastOperation = 'SESS';
+    this.#lastAnswerMs = this.lastArrivalMs;
+    this.lastZxid = zxid;
+  }
 
   /** `wallAheadMs`: what a monotonic time lacks to be a wall time. */
   facts({
@@ -45,11 +59,12 @@ export class SessionStats {
   }: {
     readonly timeoutMs: number;
     readonly wallAheadMs: number;
-  }): Omit<ClientSessionFacts, 'id' | 'lastZxid' | 'identities'> {
+  }): Omit<ClientSessionFacts, 'id' | 'identities'> {
     return {
       timeoutMs,
-      expiresMs: this.#lastArrivalMs + timeoutMs + wallAheadMs,
-      lastOperation: this.#lastKind === null ? 'NA' : (operationNames[this.#lastKind] ?? 'NA'),
+      expiresMs: this.lastArrivalMs + timeoutMs + wallAheadMs,
+      lastOperation: this.#lastOperation,
+      lastZxid: this.lastZxid,
       lastCxid: this.#lastCxid,
       lastAnswerMs: this.#lastAnswerMs,
       lastLatencyMs: this.#lastLatencyMs,
@@ -63,21 +78,22 @@ export class SessionStats {
   }
 
   requested(xid: number, kind: ClientRequest['kind']): void {
+    if (kind === 'auth' || kind === 'sasl') return;
     // The reserved numbers of pings and their like are negative.
     if (xid >= 0) this.#lastCxid = xid;
-    this.#lastKind = kind;
+    this.#lastOperation = operationNames[kind] ?? 'NA';
   }
 
   /** The client is there, and was answered at once. */
   heard(nowMs: number): void {
-    this.#lastArrivalMs = nowMs;
+    this.lastArrivalMs = nowMs;
     this.#lastAnswerMs = nowMs;
     this.#lastLatencyMs = 0;
   }
 
   answered(arrivedMs: number, nowMs: number): void {
     const latencyMs = nowMs - arrivedMs;
-    this.#lastArrivalMs = arrivedMs;
+    this.lastArrivalMs = arrivedMs;
     this.#lastAnswerMs = nowMs;
     this.#lastLatencyMs = latencyMs;
     if (this.#count === 0 || latencyMs < this.#minMs) this.#minMs = latencyMs;
@@ -89,9 +105,10 @@ export class SessionStats {
   /** As `crst` asks. */
   reset(): void {
     this.#lastCxid = -1;
+    this.lastZxid = -1;
     this.#lastAnswerMs = 0;
     this.#lastLatencyMs = 0;
-    this.#lastKind = null;
+    this.#lastOperation = 'NA';
     this.#count = 0;
     this.#sumMs = 0;
     this.#minMs = 0;

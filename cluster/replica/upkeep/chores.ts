@@ -103,7 +103,8 @@ export class Chores {
       clients.measureDemand();
       this.#options.vitals.secondPassed();
     }
-    if (this.#due(overduePeriodMs)) clients.endOverdue(clock.monotonicMs());
+    if (this.#due(overduePeriodMs))
+      this.#options.vitals.connectionsExpired += clients.endOverdue(clock.monotonicMs());
     if (this.#due(slowDiskPeriodMs)) this.#options.slowDisk.check(status);
   }
 

@@ -1,7 +1,7 @@
 /** `dump`: sessions, ephemeral znodes and connections (`DumpCommand`, `ExpiryQueue.dump`). */
 import { hex } from '../../base/ids.ts';
 import { javaDate } from './numbers.ts';
-import type { ServiceFacts, SessionFacts } from './server-facts.ts';
+import type { ServiceFacts } from './server-facts.ts';
 
 /** A connection has this long for its handshake (`zookeeper.nio.sessionlessCnxnTimeout`). */
 const sessionlessTimeoutMs = 10_000;
@@ -9,7 +9,7 @@ const sessionlessTimeoutMs = 10_000;
 export function* dumpLines(service: ServiceFacts): Iterable<string> {
   const { tickMs } = service.configuration;
   yield 'SessionTracker dump:\n';
-  yield* sessionLines([...service.sessions()], tickMs);
+  yield* sessionLines(service, tickMs);
   const owners = [...service.ephemerals()];
   yield `ephemeral nodes dump:\nSessions with Ephemerals (${owners.length}):\n`;
   for (const [session, paths] of owners) {
@@ -25,11 +25,12 @@ export function* dumpLines(service: ServiceFacts): Iterable<string> {
 }
 
 /** Who leads knows when sessions expire (`SessionTrackerImpl`); the others know them (`LearnerSessionTracker`). */
-function* sessionLines(sessions: readonly SessionFacts[], tickMs: number): Iterable<string> {
+function* sessionLines(service: ServiceFacts, tickMs: number): Iterable<string> {
+  const sessions = [...service.sessions()];
   const tracked = sessions.flatMap(({ id, expiresMs }) =>
     expiresMs === null ? [] : [{ text: hex(id), expiresMs }],
   );
-  if (tracked.length === sessions.length) {
+  if (tracked.length === sessions.length && ['leader', 'standalone'].includes(service.mode)) {
     yield 'Session ';
     yield* expiryLines(tracked, tickMs);
     return;

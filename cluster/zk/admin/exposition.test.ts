@@ -20,6 +20,7 @@ readlatency_sum 9.5
 readlatency_count 3
 # HELP fsynctime Milliseconds of one write to the log
 # TYPE fsynctime summary
+fsynctime{quantile="0.5"} NaN
 fsynctime_sum 0
 fsynctime_count 0
 `);

@@ -26,6 +26,12 @@ export function familyOf({ name, help, ...metric }: MetricFacts): MetricFamily {
   if (metric.kind === 'summary') {
     return { name, help, type: 'summary', samples: summarySamples(metric.summary) };
   }
+  if (metric.kind === 'summarySet') {
+    const samples = [...metric.summaries].flatMap(([key, summary]) =>
+      summarySamples(summary).map((sample) => ({ ...sample, labels: { key, ...sample.labels } })),
+    );
+    return { name, help, type: 'summary', samples };
+  }
   if ('value' in metric) return { name, help, type: metric.kind, samples: [{ value: metric.value }] };
   const samples = [...metric.values].map(([key, value]) => ({ labels: { key }, value }));
   return { name, help, type: metric.kind === 'gaugeSet' ? 'gauge' : 'counter', samples };
@@ -40,15 +46,12 @@ export function* expositionText(families: Iterable<MetricFamily>): Iterable<stri
   }
 }
 
-function summarySamples({ count, sum, quantile }: SummaryFacts): readonly MetricSample[] {
-  const quantiles =
-    quantile === null
-      ? []
-      : shares.map((share) => ({
-          labels: { quantile: share },
-          // Of nothing there is no quantile.
-          value: count === 0 ? Number.NaN : quantile(share),
-        }));
+function summarySamples({ count, sum, quantile, isBasic }: SummaryFacts): readonly MetricSample[] {
+  const quantiles = (isBasic ? [0.5] : shares).map((share) => ({
+    labels: { quantile: share },
+    // Of nothing there is no quantile.
+    value: count === 0 ? Number.NaN : quantile(share),
+  }));
   return [...quantiles, { suffix: '_sum', value: sum }, { suffix: '_count', value: count }];
 }
 

@@ -29,6 +29,8 @@ const peerStates: Readonly<Record<Exclude<ServerMode, 'standalone'>, string>> = 
 
 function* valuesOf(metric: MetricFacts): Iterable<readonly [string, number]> {
   if (metric.kind === 'summary') yield* summaryValues(metric.name, metric.summary);
+  else if (metric.kind === 'summarySet')
+    for (const [key, summary] of metric.summaries) yield* summaryValues(`${key}_${metric.name}`, summary);
   else if ('value' in metric) yield [metric.name, metric.value];
   else for (const [key, value] of metric.values) yield [`${key}_${metric.name}`, value];
 }
@@ -41,7 +43,7 @@ function* summaryValues(name: string, summary: SummaryFacts): Iterable<readonly 
   yield [`max_${name}`, Math.floor(max)];
   yield [`cnt_${name}`, count];
   yield [`sum_${name}`, Math.floor(sum)];
-  if (quantile === null) return;
+  if (summary.isBasic) return;
   for (const [suffix, share] of percentiles) yield [`${suffix}_${name}`, Math.floor(quantile(share))];
 }
 

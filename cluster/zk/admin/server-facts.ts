@@ -127,11 +127,11 @@ export interface ClientSessionFacts {
   readonly timeoutMs: number;
   /** When it is given up unless the client is heard again, in wall milliseconds. */
   readonly expiresMs: number;
-  /** Four letters: `GETD`; `NA` before the first request. */
+  /** Four letters: `GETD`; `NA` after `crst`. */
   readonly lastOperation: string;
-  /** Number of the client's last request; -1 before the first. */
+  /** Number of the client's last request; -1 after `crst`. */
   readonly lastCxid: number;
-  /** The state that the last answer told of; -1 before the first. */
+  /** The state that the last answer told of; -1 after `crst`. */
   readonly lastZxid: number;
   /** On the clock of `monotonicMs`; 0 before the first answer. */
   readonly lastAnswerMs: number;
@@ -186,6 +186,10 @@ export type MetricFacts = {
       readonly values: Iterable<readonly [key: string, value: number]>;
     }
   | { readonly kind: 'summary'; readonly summary: SummaryFacts }
+  | {
+      readonly kind: 'summarySet';
+      readonly summaries: Iterable<readonly [key: string, summary: SummaryFacts]>;
+    }
 );
 
 /** Values as they came, in the unit that ZooKeeper's metric has: milliseconds or bytes mostly. */
@@ -194,6 +198,8 @@ export interface SummaryFacts {
   readonly sum: number;
   readonly min: number;
   readonly max: number;
-  /** The value that this share of the recent ones does not exceed; null where only the above is kept. */
-  readonly quantile: ((share: number) => number) | null;
+  /** The value that this share of the recent ones does not exceed. */
+  readonly quantile: (share: number) => number;
+  /** ZooKeeper's `DetailLevel.BASIC`: no percentiles in `mntr`, and only the median for Prometheus. */
+  readonly isBasic?: true;
 }

@@ -89,7 +89,7 @@ export const sampleService: ServiceFacts = {
       kind: 'summary',
       name: 'fsynctime',
       help: 'Milliseconds of one write to the log',
-      summary: { count: 0, sum: 0, min: 0, max: 0, quantile: null },
+      summary: { count: 0, sum: 0, min: 0, max: 0, quantile: () => 0, isBasic: true },
     },
   ],
   clients: () => clients,
