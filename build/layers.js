@@ -15,7 +15,7 @@
  * @property {readonly string[]} packages npm packages it may import; '*' for any
  */
 
-const zkVocabulary = ['errors', 'path', 'records', 'requests'].map((name) => `cluster/zk/${name}.ts`);
+const zkVocabulary = ['errors', 'records', 'requests'].map((name) => `cluster/zk/${name}.ts`);
 const consoleTypes = ['cluster/api', 'cluster/base'];
 
 /** @param {string} part */

@@ -2,8 +2,9 @@
  * `npm run bench`: what three members can do, beside as many Apache ZooKeeper servers in the same minutes
  * where Debian's packages are installed, and beside the budgets of the design.
  */
-import { fileURLToPath } from 'node:url';
+
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { findApache } from '../client/testing/apache.ts';
 import { measureNames, measuresNamed, usualMeasures } from './bench/catalogue.ts';

@@ -3,6 +3,7 @@
  * reconnects. Works with Muster and with Apache's servers. See `failure.ts` for what failures say.
  */
 import { assert } from '../base/assert.ts';
+import { parseServers } from '../base/connect-string.ts';
 import type { SessionId, Zxid } from '../base/ids.ts';
 import { clientFrameBytesMax, zkClientWaitingMax } from '../base/limits.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -14,7 +15,6 @@ import type { ReplyAnswer } from '../zk/wire/reply.ts';
 import { expectKind } from './answers.ts';
 import type { ZkClientOptions } from './client-options.ts';
 import { refusal, type ZkFailure } from './failure.ts';
-import { parseServers } from './servers.ts';
 import { type ClientState, Session } from './session.ts';
 import type { Watcher } from './watches.ts';
 

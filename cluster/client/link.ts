@@ -1,10 +1,11 @@
 /** One TCP connection to one server: opens it, shakes hands, then carries packets until it breaks. */
+
+import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { createFrameSplitter } from '../base/frames.ts';
 import { zkClientReplyBytesMax } from '../base/limits.ts';
 import { decodeConnectResponse, type ServerHello } from '../zk/wire/connect-client.ts';
 import { decodeFrame } from '../zk/wire/packet.ts';
 import { type SaslCredential, SaslLogin } from './sasl-login.ts';
-import { formatServer, type ServerAddress } from './servers.ts';
 import { type ClientTls, openSocket } from './socket.ts';
 
 export interface LinkEvents {

@@ -6,6 +6,7 @@
  * server after two thirds without an answer.
  */
 import { randomInt } from 'node:crypto';
+import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import type { SessionId } from '../base/ids.ts';
 import type { Stop } from '../base/scope.ts';
 import {
@@ -20,7 +21,7 @@ import type { Call } from './calls.ts';
 import { Chroot } from './chroot.ts';
 import { Exchange } from './exchange.ts';
 import { type Link, type LinkManner, openLink } from './link.ts';
-import { formatServer, type ServerAddress, shuffled } from './servers.ts';
+import { shuffled } from './socket.ts';
 
 export type ClientState =
   /** Looking for a server; `reason` is why the last connection or attempt failed, null at first. */

@@ -1,7 +1,9 @@
 /** Opens the socket to a server, plain or with TLS. */
+
+import { randomInt } from 'node:crypto';
 import { createConnection, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import type { ServerAddress } from './servers.ts';
+import type { ServerAddress } from '../base/connect-string.ts';
 
 /** Certificates and key are PEM texts. */
 export interface ClientTls {
@@ -31,4 +33,12 @@ export function openSocket(
     onOpen,
   );
   return socket.setNoDelay(true);
+}
+
+/** The same servers in random order, so that clients spread over the members. */
+export function shuffled(servers: readonly ServerAddress[]): ServerAddress[] {
+  const rest = [...servers];
+  const order: ServerAddress[] = [];
+  while (rest.length > 0) order.push(...rest.splice(randomInt(rest.length), 1));
+  return order;
 }

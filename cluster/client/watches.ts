@@ -1,6 +1,6 @@
 /** The watches of one client: who is told of which znode's next change (`ZKWatchManager`). */
 import type { Zxid } from '../base/ids.ts';
-import { parentPath, rootPath } from '../zk/path.ts';
+import { parentPath, rootPath } from '../base/path.ts';
 import type { WatchEvent, WatchEventKind, WatcherKind, WatchMode } from '../zk/records.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 

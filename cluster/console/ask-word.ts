@@ -1,8 +1,8 @@
 /** Asks a server a four-letter word, as `echo mntr | nc localhost 2181` does. */
 import type { ReachProblem } from '../api/connections.ts';
 import { wordAnswerMax } from '../api/member-words.ts';
+import type { ServerAddress } from '../base/connect-string.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { ServerAddress } from '../client/servers.ts';
 import { type ClientTls, openSocket } from '../client/socket.ts';
 
 interface WordAnswer {

@@ -99,7 +99,9 @@ describe('the port for clients', () => {
     socket.write('hello');
     await until('the greeting arrives', () => accepted[0]?.received.join('') === 'hello');
     expect(accepted[0]?.link.remoteAddress).toEqual(address);
-    expect(accepted[0]?.link.label).toBe(`${socket.localAddress?.replace('::1', '[0:0:0:0:0:0:0:1]')}:${socket.localPort}`);
+    expect(accepted[0]?.link.label).toBe(
+      `${socket.localAddress?.replace('::1', '[0:0:0:0:0:0:0:1]')}:${socket.localPort}`,
+    );
     accepted[0]?.link.send(encodeUtf8('welcome'));
     await until('the answer arrives', () => chunks.join('') === 'welcome');
   });

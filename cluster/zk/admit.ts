@@ -4,11 +4,11 @@
  * by itself, and because apply must be total whatever the log holds.
  */
 import { aclEntriesMax, aclGrowthBytesMax, clientFrameBytesLimit } from '../base/limits.ts';
+import { isSpecialPath, isValidPath } from '../base/path.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { isWellFormedAcl, openAcl, resolveAcl } from './acl.ts';
 import type { ZkError } from './errors.ts';
 import { isTtl } from './owner.ts';
-import { isSpecialPath, isValidPath } from './path.ts';
 import type { AuthId } from './records.ts';
 import type { TreeWrite, WriteRequest } from './requests.ts';
 

@@ -1,6 +1,7 @@
 /** Applies what a leader wrote about the ensemble to `/zookeeper/config` (`DataTree.setData` of a reconfig). */
+
+import { configPath } from '../base/path.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
-import { configPath } from './path.ts';
 import { configurationIn, serverLines } from './server-lines.ts';
 import type { WriteContext } from './write-context.ts';
 

@@ -1,9 +1,10 @@
 /** Applies `create` and `create2` (`PrepRequestProcessor.pRequest2TxnCreate`, `DataTree.createNode`). */
+
+import { isValidPath, parentPath } from '../base/path.ts';
 import { isResolvedAcl, permits } from './acl.ts';
 import { findFlaw } from './admit.ts';
 import { isSequential, ownerOf } from './create-mode.ts';
 import { isSession } from './owner.ts';
-import { isValidPath, parentPath } from './path.ts';
 import { countAnew, countGrowth, quotaAbove, refusesGrowth } from './quota.ts';
 import { permissions } from './records.ts';
 import type { TreeWrite } from './requests.ts';

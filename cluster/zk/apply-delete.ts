@@ -1,8 +1,9 @@
 /** Applies `delete` (`PrepRequestProcessor`, `DataTree.deleteNode`). */
+
+import { parentPath } from '../base/path.ts';
 import { openAcl, permits } from './acl.ts';
 import { findFlaw } from './admit.ts';
 import { isLeftover } from './leftovers.ts';
-import { parentPath } from './path.ts';
 import { countGrowth, quotaAbove } from './quota.ts';
 import { permissions } from './records.ts';
 import type { TreeWrite } from './requests.ts';

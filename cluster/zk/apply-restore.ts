@@ -1,7 +1,7 @@
 /** Applies the steps of a restore. The last one replaces the tree, and ends every session. */
 import { assert, unreachable } from '../base/assert.ts';
 import type { SessionId } from '../base/ids.ts';
-import { configPath } from './path.ts';
+import { configPath } from '../base/path.ts';
 import { countAllAnew } from './quota.ts';
 import type { RestoreStep } from './restore/restore-step.ts';
 import { SessionTable } from './sessions.ts';

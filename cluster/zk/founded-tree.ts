@@ -1,9 +1,9 @@
 /** A tree with what every tree has from the start. */
 import { assert } from '../base/assert.ts';
 import { zxid } from '../base/ids.ts';
+import { configPath, quotaPath, rootPath, systemPath } from '../base/path.ts';
 import { openAcl, readOnlyAcl } from './acl.ts';
 import { nobody } from './owner.ts';
-import { configPath, quotaPath, rootPath, systemPath } from './path.ts';
 import { Tree } from './tree.ts';
 import { newborn } from './znode-fields.ts';
 

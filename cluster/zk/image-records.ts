@@ -4,10 +4,10 @@
  */
 import { type ByteReader, type ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { incarnation, memberId, type SessionId, sessionId, type Zxid, zxid } from '../base/ids.ts';
+import { isValidPath } from '../base/path.ts';
 import type { Origin } from './command.ts';
 import type { OriginRecord } from './origins.ts';
 import { containerOwner, isSession, isTtl, nobody, type Owner, ttlOf, ttlOwner } from './owner.ts';
-import { isValidPath } from './path.ts';
 import { readBlob, readText } from './request-codec.ts';
 import type { SessionRecord } from './sessions.ts';
 import type { ZnodeRow } from './znode.ts';

@@ -1,6 +1,6 @@
 /** Watches of one table, by path and by watcher, each in one or more modes (`WatchManager`, `WatchStats`). */
 
-import { parentPath, rootPath } from './path.ts';
+import { parentPath, rootPath } from '../base/path.ts';
 
 /** How long a watch lasts, and how far it reaches: a watcher may watch a path in several modes. */
 export const watchModes = { standard: 1, persistent: 2, recursive: 4 } as const;

@@ -4,8 +4,8 @@
  * `zookeeper_stats`. The znodes there are all there is: no index that would have to follow them.
  */
 import { quotaRefusalNamesMax } from '../base/limits.ts';
+import { quotaPath } from '../base/path.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
-import { quotaPath } from './path.ts';
 import type { Tree } from './tree.ts';
 import type { WriteContext } from './write-context.ts';
 import type { Znode } from './znode.ts';

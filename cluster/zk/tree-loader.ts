@@ -1,9 +1,9 @@
 /** Builds a tree from the znodes of an image, in which a parent comes before its children. */
 import { MalformedInput } from '../base/bytes.ts';
 import type { SessionId } from '../base/ids.ts';
+import { configPath, quotaPath, rootPath, systemPath } from '../base/path.ts';
 import { isResolvedAcl } from './acl.ts';
 import type { SharedAcl } from './acl-cache.ts';
-import { configPath, quotaPath, rootPath, systemPath } from './path.ts';
 import type { Acl } from './records.ts';
 import { Tree } from './tree.ts';
 import type { LoadedZnode } from './znode-fields.ts';

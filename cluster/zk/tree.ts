@@ -5,12 +5,12 @@
  */
 import { assert, unreachable } from '../base/assert.ts';
 import type { SessionId, Zxid } from '../base/ids.ts';
+import { quotaPath, rootPath } from '../base/path.ts';
 import { take } from '../base/take.ts';
 import type { SharedAcl } from './acl-cache.ts';
 import type { DigestSum } from './digest.ts';
 import { fieldsOf, restoreFields, type Undo } from './journal.ts';
 import { containerOwner, isSession, nobody, type Owner } from './owner.ts';
-import { quotaPath, rootPath } from './path.ts';
 import type { Acl } from './records.ts';
 import { Tally } from './tally.ts';
 import { TreeImage } from './tree-image.ts';

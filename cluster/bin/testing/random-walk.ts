@@ -3,9 +3,9 @@
  * same questions: what two servers answer can be compared line by line.
  */
 import { ByteReader, ByteWriter } from '../../base/bytes.ts';
+import { configPath } from '../../base/path.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import { configPath } from '../../zk/path.ts';
 import type { ClientRequest } from '../../zk/requests.ts';
 import { type Pick, paths, pickRead, pickWrite } from '../../zk/testing/requests.ts';
 import { reservedXids } from '../../zk/wire/opcodes.ts';

@@ -1,7 +1,7 @@
 /** Goes through a tree by asking for one znode after the other, as any client can: a parent before what is below it. */
 import type { ApiError } from '../../api/errors.ts';
+import { childPathOf } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { childPathOf } from '../../zk/path.ts';
 import type { Stat } from '../../zk/records.ts';
 import type { Ask } from '../ask-znodes.ts';
 import { apiFailure } from '../failures.ts';

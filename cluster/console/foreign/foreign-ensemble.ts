@@ -4,9 +4,9 @@
  */
 import type { ConnectionView, ForeignView, Protection } from '../../api/connections.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { formatServer } from '../../base/connect-string.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
-import { formatServer } from '../../client/servers.ts';
 import type { ServingEnsemble } from '../quorum.ts';
 import { createZnodes, type OwnedZnodes } from '../znodes.ts';
 import { noWay } from './refusals.ts';

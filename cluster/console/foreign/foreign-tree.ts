@@ -2,11 +2,11 @@
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { type Deletion, hitsListedMax, type SearchHit, type TreeWork } from '../../api/tree-work.ts';
+import { isSpecialPath } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { matcherOf, type Subject } from '../../supervisor/tree/matcher.ts';
 import { notAPattern } from '../../supervisor/tree/refusals.ts';
 import { type Reporter, Works } from '../../supervisor/tree/works.ts';
-import { isSpecialPath } from '../../zk/path.ts';
 import type { Ask } from '../ask-znodes.ts';
 import type { Outcome } from '../ports.ts';
 import { crawl, type Met } from './crawl.ts';

@@ -1,6 +1,6 @@
 /** Asks each server of a connection string how it is, by the words that it lets one ask. */
 import type { ServerLook } from '../../api/connections.ts';
-import { formatServer } from '../../client/servers.ts';
+import { formatServer } from '../../base/connect-string.ts';
 import { askWord } from '../ask-word.ts';
 import { isWithheld, receivedIn, stateOf } from './server-facts.ts';
 import type { WayThere } from './way-there.ts';

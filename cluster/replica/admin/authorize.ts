@@ -3,11 +3,11 @@
  * (`Commands.handleAuthentication`, `handleAuthorization`). `Authorization: digest user:password`, or `ip`.
  */
 
+import { rootPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import type { AdminRequest } from '../../ports/admin.ts';
 import { permits, superUser } from '../../zk/acl.ts';
 import { digestIdentity } from '../../zk/digest-auth.ts';
-import { rootPath } from '../../zk/path.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { Store } from '../../zk/store.ts';
 import type { Refusal } from './refusal.ts';

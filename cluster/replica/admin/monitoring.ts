@@ -1,5 +1,6 @@
 /** Everything that monitoring tools may ask of a member, gathered from its parts when it is asked. */
 import { isVoter } from '../../base/membership.ts';
+import { configPath } from '../../base/path.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { musterBuilt, musterVersion } from '../../base/version.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -15,7 +16,6 @@ import type {
   ServiceFacts,
   SessionFacts,
 } from '../../zk/admin/server-facts.ts';
-import { configPath } from '../../zk/path.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { MemberFacts } from '../facts.ts';
 import { memberMetrics, znodesAsCounted } from './member-metrics.ts';

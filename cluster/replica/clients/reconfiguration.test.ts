@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { identityDefaults } from '../../api/client-settings.ts';
 import { memberId } from '../../base/ids.ts';
+import { configPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { digestIdentity } from '../../zk/digest-auth.ts';
-import { configPath } from '../../zk/path.ts';
 import type { ReconfigRequest } from '../../zk/reconfig.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { ReadAnswer } from '../../zk/requests.ts';

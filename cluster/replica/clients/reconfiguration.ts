@@ -3,12 +3,12 @@
  * with the configuration as it is then (`FinalRequestProcessor`, `reconfig`).
  */
 import type { MemberId } from '../../base/ids.ts';
+import { configPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Trace } from '../../ports/trace.ts';
 import { permits, superUser } from '../../zk/acl.ts';
 import type { ZkError } from '../../zk/errors.ts';
-import { configPath } from '../../zk/path.ts';
 import { planReconfig, type ReconfigPlan, type ReconfigRequest } from '../../zk/reconfig.ts';
 import { type AuthId, permissions } from '../../zk/records.ts';
 import type { ReadAnswer } from '../../zk/requests.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { identityDefaults } from '../../api/client-settings.ts';
 import { memberId } from '../../base/ids.ts';
+import { configPath } from '../../base/path.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { superUser } from '../../zk/acl.ts';
 import { digestIdentity } from '../../zk/digest-auth.ts';
-import { configPath } from '../../zk/path.ts';
 import { permissions } from '../../zk/records.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 

@@ -4,8 +4,8 @@
  */
 import type { MemberId } from '../../base/ids.ts';
 import type { Membership, Seat } from '../../base/membership.ts';
+import { configPath } from '../../base/path.ts';
 import { superUser } from '../../zk/acl.ts';
-import { configPath } from '../../zk/path.ts';
 import { configurationIn, type ServerLine, serverLines } from '../../zk/server-lines.ts';
 import type { Store } from '../../zk/store.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';

@@ -3,8 +3,8 @@
  * (`DigestCalculator`, `AdHash`): whoever read its files can tell whether nothing is missing.
  */
 import { ByteWriter } from '../../base/bytes.ts';
+import { rootPath, systemPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import { rootPath, systemPath } from '../path.ts';
 import { statBytes, writeOwner } from '../snapshot-file/file-format.ts';
 import type { Znode } from '../znode.ts';
 import type { ForeignTree } from './foreign-tree.ts';

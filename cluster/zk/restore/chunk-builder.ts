@@ -1,10 +1,10 @@
 /** Packs znodes into the chunks of a restore: whole records, each ACL list before its first znode. */
 import { ByteWriter } from '../../base/bytes.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
+import { configPath, quotaPath, rootPath, systemPath } from '../../base/path.ts';
 import { openAcl } from '../acl.ts';
 import { tags, writeZnode, type ZnodeRecord } from '../image-records.ts';
 import { nobody } from '../owner.ts';
-import { configPath, quotaPath, rootPath, systemPath } from '../path.ts';
 import type { Acl } from '../records.ts';
 import { writeAcl } from '../request-codec.ts';
 import { newborn } from '../znode-fields.ts';

@@ -5,11 +5,11 @@
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
 import { restoreZnodeBytesMax } from '../../base/limits.ts';
+import { isValidPath, rootPath } from '../../base/path.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { isResolvedAcl, openAcl } from '../acl.ts';
 import type { ZnodeRecord } from '../image-records.ts';
 import { nobody } from '../owner.ts';
-import { isValidPath, rootPath } from '../path.ts';
 import type { Acl } from '../records.ts';
 import { readText } from '../request-codec.ts';
 import { ByteFeed } from './byte-feed.ts';

@@ -5,10 +5,10 @@
 import { Adler32 } from '../../base/adler32.ts';
 import { ByteWriter } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/ids.ts';
+import { rootPath } from '../../base/path.ts';
 import { utf8ByteLength } from '../../base/utf8.ts';
 import type { ZnodeRecord } from '../image-records.ts';
 import { walkImage } from '../image-walk.ts';
-import { rootPath } from '../path.ts';
 import type { Acl } from '../records.ts';
 import type { SessionRecord } from '../sessions.ts';
 import {

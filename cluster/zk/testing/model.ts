@@ -4,11 +4,11 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { SessionId, Zxid } from '../../base/ids.ts';
+import { isValidPath } from '../../base/path.ts';
 import { isResolvedAcl, openAcl, permits, readOnlyAcl } from '../acl.ts';
 import { findFlaw } from '../admit.ts';
 import { isSequential, ownerOf } from '../create-mode.ts';
 import type { ZkError } from '../errors.ts';
-import { isValidPath } from '../path.ts';
 import { type Acl, type AuthId, permissions, type Stat } from '../records.ts';
 import type { MultiPartAnswer, TreeWrite, WriteAnswer, WriteRequest } from '../requests.ts';
 

@@ -1,11 +1,11 @@
 /** Restores sent through a test's log, whole or bit by bit. */
 import type { Zxid } from '../../base/ids.ts';
+import { configPath, quotaPath, rootPath, systemPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { openAcl } from '../acl.ts';
 import type { AppliedAnswer } from '../apply-command.ts';
 import type { ZnodeRecord } from '../image-records.ts';
 import { nobody } from '../owner.ts';
-import { configPath, quotaPath, rootPath, systemPath } from '../path.ts';
 import type { Acl } from '../records.ts';
 import { ChunkBuilder } from '../restore/chunk-builder.ts';
 import { RestoreDigest } from '../restore/restore-digest.ts';

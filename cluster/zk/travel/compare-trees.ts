@@ -1,6 +1,7 @@
 /** How two trees, or parts of them, differ: znode by znode, a parent before its children. */
+
+import { configPath, quotaPath, rootPath } from '../../base/path.ts';
 import { isSession } from '../owner.ts';
-import { configPath, quotaPath, rootPath } from '../path.ts';
 import type { Tree } from '../tree.ts';
 import type { Znode } from '../znode.ts';
 

@@ -3,8 +3,8 @@
  * is bound to what was there when it was planned: what changes meanwhile is not overwritten unseen.
  */
 import { unreachable } from '../../base/assert.ts';
+import { isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
 import { isSession } from '../owner.ts';
-import { isSpecialPath, parentPath, rootPath } from '../path.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import { type ComparedZnode, type Comparison, compareTrees, type Part, placeOf } from './compare-trees.ts';

@@ -3,8 +3,8 @@
  * below a znode, and never tries another number when the next one is taken.
  */
 
+import { childPathOf, isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
 import { isSession } from '../owner.ts';
-import { childPathOf, isSpecialPath, parentPath, rootPath } from '../path.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import { type Part, placeOf } from './compare-trees.ts';

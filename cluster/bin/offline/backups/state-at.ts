@@ -3,12 +3,12 @@
  * where they have forgotten, from backups and the entries in them.
  */
 import { hex, type Zxid } from '../../../base/ids.ts';
+import { rootPath } from '../../../base/path.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { readBackupTitle } from '../../../supervisor/backups/file-format.ts';
 import { type Inspection, inspectWal } from '../../../wal/offline/inspect.ts';
 import { type LogPoint, origin } from '../../../wal/point.ts';
-import { rootPath } from '../../../zk/path.ts';
 import { foundedState, type StoreState } from '../../../zk/store-state.ts';
 import { type EntrySource, type Moment, replayTo, termAt } from '../replay.ts';
 import { loadSnapshot } from '../store-state.ts';

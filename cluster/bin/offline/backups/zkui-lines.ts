@@ -4,11 +4,11 @@
  */
 import { assert } from '../../../base/assert.ts';
 import { zxid } from '../../../base/ids.ts';
+import { isValidPath, parentPath, rootPath } from '../../../base/path.ts';
 import { zkuiValue } from '../../../base/text-format.ts';
 import { openAcl } from '../../../zk/acl.ts';
 import { ForeignTree } from '../../../zk/foreign/foreign-tree.ts';
 import { nobody } from '../../../zk/owner.ts';
-import { isValidPath, parentPath, rootPath } from '../../../zk/path.ts';
 import { type Part, placeOf } from '../../../zk/travel/compare-trees.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';

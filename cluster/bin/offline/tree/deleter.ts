@@ -1,10 +1,10 @@
 /** Deletes znodes in batches, each bound to what was looked at; keeps count of what became of them. */
 import type { Deletion, LeftAlone } from '../../../api/tree-work.ts';
+import { parentPath } from '../../../base/path.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import type { TellProgress } from '../../../supervisor/offline/jobs.ts';
-import { parentPath } from '../../../zk/path.ts';
 import type { Stat } from '../../../zk/records.ts';
 import type { OwnersClient } from '../backups/write-znodes.ts';
 

@@ -1,5 +1,5 @@
 /** Subtrees that were chosen together. */
-import { rootPath, systemPath } from '../../../zk/path.ts';
+import { rootPath, systemPath } from '../../../base/path.ts';
 
 /** Without those that lie in another one, and each once; by name. */
 export function outermost(paths: readonly string[]): readonly string[] {

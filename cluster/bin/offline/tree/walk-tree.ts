@@ -1,6 +1,7 @@
 /** Goes through a part of a tree as people read it: a parent before its children, these by name. */
+
+import { childPathOf } from '../../../base/path.ts';
 import { isSession, nobody, ttlOf } from '../../../zk/owner.ts';
-import { childPathOf } from '../../../zk/path.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';
 

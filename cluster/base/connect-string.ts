@@ -1,7 +1,7 @@
 /** The servers a client may connect to: `host:port,host:port`. */
-import { randomInt } from 'node:crypto';
-import { fail, ok, type Result } from '../base/result.ts';
-import { isValidPath } from '../zk/path.ts';
+
+import { isValidPath } from './path.ts';
+import { fail, ok, type Result } from './result.ts';
 
 export interface ServerAddress {
   readonly host: string;
@@ -45,14 +45,6 @@ export function parseConnectString(text: string): Result<ConnectString, string> 
 /** `host:port`, with brackets around an IPv6 host. */
 export function formatServer({ host, port }: ServerAddress): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
-/** The same servers in random order, so that clients spread over the members. */
-export function shuffled(servers: readonly ServerAddress[]): ServerAddress[] {
-  const rest = [...servers];
-  const order: ServerAddress[] = [];
-  while (rest.length > 0) order.push(...rest.splice(randomInt(rest.length), 1));
-  return order;
 }
 
 function parseServer(text: string): ServerAddress | null {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatServer, parseServers, shuffled } from './servers.ts';
+import { shuffled } from '../client/socket.ts';
+import { formatServer, parseServers } from './connect-string.ts';
 
 describe('parseServers', () => {
   it('reads names, addresses and ports', () => {
