@@ -100,6 +100,7 @@ export const layers = [
       'cluster/supervisor',
       'cluster/drill',
       'cluster/client',
+      'cluster/node/text-file.ts',
       ...zkVocabulary,
     ],
     packages: ['ws', 'zod'],

@@ -10,7 +10,7 @@ import { sourceFiles } from './module-graph.js';
 const spoken = [
   /^cluster\/(supervisor|console|client|wal)\//,
   /^cluster\/api\/(health-words|faults|backups|bytes|settings|znode)\.ts$/,
-  /^cluster\/base\/span-text\.ts$/,
+  /^cluster\/(base\/(span-text|text-format|connect-string)|node\/text-file)\.ts$/,
   /^cluster\/bin\/(offline|member)\//,
   /^cluster\/check\/(workload\/|linearizability\/(failure|judge)\.ts$)/,
   /^cluster\/fault\/(targets|disk-faults)\.ts$/,

@@ -134,6 +134,8 @@ export const treeDifference = z.object({
   listed: z
     .array(z.object({ path: z.string(), what: z.enum(['added', 'changed', 'removed', 'kept', 'skipped']) }))
     .max(differencesListedMax),
+  /** Znodes whose sequence counter is too high to restore, and the first of their paths. Absent: none. */
+  lostCounters: z.object({ count: z.number(), paths: z.array(z.string()) }).optional(),
 });
 export type TreeDifference = z.infer<typeof treeDifference>;
 

@@ -14,7 +14,7 @@ describe('parseServers', () => {
     });
   });
 
-  it.each(['', 'a,,b', 'host:0', 'host:65536', 'host:x', 'host:2181/app', '::1', 'a b:1'])(
+  it.each(['', ',', 'host:0', 'host:65536', 'host:x', 'host:2181/app', '::1', 'a b:1'])(
     'refuses "%s"',
     (list) => {
       expect(parseServers(list)).toMatchObject({ ok: false, error: expect.stringContaining(`"${list}"`) });

@@ -1,4 +1,4 @@
-/** The servers a client may connect to: `host:port,host:port`. */
+/** ZooKeeper connection strings: `host:port,host:port/chroot`. */
 
 import { isValidPath } from './path.ts';
 import { fail, ok, type Result } from './result.ts';
@@ -17,7 +17,8 @@ const defaultPort = 2181;
  */
 export function parseServers(text: string): Result<readonly ServerAddress[], string> {
   const servers: ServerAddress[] = [];
-  for (const part of text.split(',')) {
+  const parts = text.split(',').filter((part) => part.trim() !== '');
+  for (const part of parts.length === 0 ? [text] : parts) {
     const server = parseServer(part.trim());
     if (server === null) return fail(`"${part}" is not host:port in the server list "${text}"`);
     servers.push(server);
@@ -32,14 +33,27 @@ export interface ConnectString {
 }
 
 /** Reads a connection string as ZooKeeper's clients take it: `host:port,host:port/path`. */
-export function parseConnectString(text: string): Result<ConnectString, string> {
+export function parseConnectString(typed: string): Result<ConnectString, string> {
+  const text = typed.replace(/(?<=^|,)\s*(zk|zookeeper|tcp):\/\//gi, '');
+  const [scheme] = /^\s*[\w+]+:\/\//.exec(text) ?? [];
+  if (scheme !== undefined)
+    return fail(`Remove "${scheme.trim()}": a connection string is host:port,host:port/chroot`);
   const slash = text.indexOf('/');
   const servers = parseServers((slash === -1 ? text : text.slice(0, slash)).trim());
   if (!servers.ok) return servers;
   const chroot = slash === -1 ? '' : text.slice(slash).trim().replace(/\/$/, '');
+  const [first = '', ...later] = chroot.split(',');
+  if (later.some((part) => /^[^/]+:[0-9]+\s*(\/|$)/.test(part) || part.endsWith(first))) {
+    const hosts = text.split(',').map((part) => part.replace(/\/.*/, '').trim());
+    return fail(`The chroot comes once, after the last server: ${hosts.join(',')}${first}`);
+  }
   if (chroot !== '' && !isValidPath(chroot))
     return fail(`"${chroot}" behind the servers is not the path of a znode`);
   return ok({ servers: servers.value, chroot });
+}
+
+export function formatConnectString({ servers, chroot }: ConnectString): string {
+  return servers.map(formatServer).join(',') + chroot;
 }
 
 /** `host:port`, with brackets around an IPv6 host. */
@@ -48,9 +62,15 @@ export function formatServer({ host, port }: ServerAddress): string {
 }
 
 function parseServer(text: string): ServerAddress | null {
-  const match = /^(?:\[([0-9a-fA-F:]+)\]|([^:/[\]\s]+))(?::([0-9]{1,5}))?$/.exec(text);
+  const match = /^(?:\[([0-9a-fA-F:.]+(?:%\w+)?)\]|([\p{L}\p{N}_.-]+))(?::([0-9]{1,5}))?$/u.exec(text);
   const host = match?.[1] ?? match?.[2];
   if (host === undefined) return null;
   const port = match?.[3] === undefined ? defaultPort : Number(match[3]);
   return port >= 1 && port <= 65_535 ? { host, port } : null;
+}
+
+/** Empty if there is none, or the text is no connection string. */
+export function chrootOf(text: string): string {
+  const parsed = parseConnectString(text);
+  return parsed.ok ? parsed.value.chroot : '';
 }

@@ -1,6 +1,6 @@
-/** The syntax of durations in options and drill files: `500ms`, `30s`, `2m` or `2min`, `6h`, `1d`. */
+/** The syntax of durations in options and drill files: `500ms`, `30s`, `2m` or `2min`, `1.5h`, `1d`. */
 
-export const durationPattern = /^([0-9]{1,9}) ?(ms|s|m|min|h|d)$/;
+export const durationPattern = /^([0-9]{1,9}(?:\.[0-9]{1,3})?) ?(ms|s|m|min|h|d)$/;
 const unitMs: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1_000,
@@ -14,5 +14,5 @@ const unitMs: Readonly<Record<string, number>> = {
 export function parseDurationMs(text: string): number | null {
   const [, count, unit = ''] = durationPattern.exec(text) ?? [];
   const factor = unitMs[unit];
-  return factor === undefined ? null : Number(count) * factor;
+  return factor === undefined ? null : Math.round(Number(count) * factor);
 }

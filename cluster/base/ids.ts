@@ -100,3 +100,11 @@ export function clusterId(value: number): ClusterId {
 export function hex(id: number): string {
   return `0x${id.toString(16)}`;
 }
+
+/** Reads a zxid or session id: decimal, or hexadecimal if it has 0x or a letter. Returns decimal text, or null. */
+export function parseId(text: string): string | null {
+  const id = text.trim();
+  if (/^[0-9]{1,19}$/.test(id)) return String(BigInt(id));
+  const [, digits] = /^(?:0x)?([0-9a-f]{1,16})$/i.exec(id) ?? [];
+  return digits === undefined ? null : String(BigInt(`0x${digits}`));
+}

@@ -1,5 +1,11 @@
 /** The `muster` command line: starts an ensemble, or acts on the one that is running. */
+
+import { printDefect } from './commands/contain-failures.ts';
 import { ignoreClosedOutput, runCli } from './commands/run-cli.ts';
 
 ignoreClosedOutput();
-await runCli(process.argv.slice(2));
+await runCli(process.argv.slice(2)).catch((failure) => {
+  // `containFailures` must not keep the process alive when the command itself has failed.
+  printDefect(failure);
+  process.exit(1);
+});

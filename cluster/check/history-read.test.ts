@@ -117,7 +117,7 @@ describe('an error of the format', () => {
     ['{"process":0,"type":"done","f":"read"}', 'h:1: the type "done"; expected invoke, ok, fail or info.'],
     ['\n{"process":0,"type":"ok"}', 'h:2: an event without "f"; expected the name of the operation.'],
     ['{:process 0\n:type :ok', 'h:2: not EDN: the list is not closed; expected }.'],
-    ['[{:process 0}\n}', 'h:2: not EDN: "}" closes nothing.'],
+    ['[{:process 0 :type :invoke :f :read}\n}', 'h:2: not EDN: "}" closes nothing.'],
     ['{:process}', 'h:1: not EDN: a map with a name and no value.'],
     ['[1 2]', 'h:1: 1 is not an event; expected an object.'],
     ['[{"process":0', 'h: it begins as a JSON list and is none; expected [{…}, {…}].'],

@@ -22,28 +22,35 @@ export interface ReadHistory {
   readonly skipped: number;
 }
 
-/** The events of a history in the order of real time. `name` is what places are told from. */
-export function readHistory(text: string, name: string): Result<ReadHistory, HistoryProblem> {
-  const records = readRecords(text.replace(/^\uFEFF/, ''), name);
-  if (!records.ok) return records;
+/** Records between two calls of `checkLimits`. */
+const recordsPerCheck = 4_096;
+
+/** The events in the order of real time. `name` labels places in errors; `checkLimits` throws to stop reading. */
+export function readHistory(
+  text: string,
+  name: string,
+  checkLimits?: () => void,
+): Result<ReadHistory, HistoryProblem> {
   const numbered: NumberedEvent[] = [];
-  for (const record of records.value) {
+  let count = 0;
+  for (const record of readRecords(text.replace(/^\uFEFF/, ''), name)) {
+    if ('message' in record) return fail(record);
+    count += 1;
+    if (count % recordsPerCheck === 0) checkLimits?.();
     if (isDeeperThan(record.value, depthMax))
       return fail({ place: record.place, message: `more than ${depthMax} levels of lists and objects.` });
     const event = eventOf(record);
     if (!event.ok) return fail({ place: record.place, message: `${event.error}.` });
     if (event.value !== null) numbered.push(event.value);
   }
-  const skipped = records.value.length - numbered.length;
-  return ok({ events: withKeys(inOrder(numbered)), skipped });
+  return ok({ events: withKeys(inOrder(numbered)), skipped: count - numbered.length });
 }
 
-type Records = Result<readonly PlacedRecord[], HistoryProblem>;
+type Records = Iterable<PlacedRecord | HistoryProblem>;
 
 function readRecords(text: string, name: string): Records {
   const start = text.search(/[^\s]/);
-  if (start === -1)
-    return fail({ place: name, message: 'nothing in it; expected a history, one event a line.' });
+  if (start === -1) return [{ place: name, message: 'nothing in it; expected a history, one event a line.' }];
   const opening = text.slice(start, start + 200);
   if (/^\{\s*("|\})/.test(opening)) return jsonLines(text, name);
   if (/^\[\s*(\{\s*"|\])/.test(opening)) return jsonList(text, name);
@@ -51,24 +58,30 @@ function readRecords(text: string, name: string): Records {
   return logLines(text, name);
 }
 
-function jsonLines(text: string, name: string): Records {
-  const records: PlacedRecord[] = [];
-  for (const [at, line] of text.split('\n').entries()) {
-    if (line.trim() === '') continue;
-    const place = `${name}:${at + 1}`;
-    const parsed = parseJson(line);
-    if (parsed === undefined)
-      return fail({ place, message: `${cut(line)} is not JSON; expected one object a line.` });
-    records.push({ value: parsed, place });
+/** The lines that are not blank, without an array of all lines. */
+function* linesOf(text: string, name: string): Iterable<{ readonly line: string; readonly place: string }> {
+  for (let start = 0, number = 1; start < text.length; number += 1) {
+    const next = text.indexOf('\n', start) + 1 || text.length + 1;
+    const line = text.slice(start, next - 1);
+    if (line.trim() !== '') yield { line, place: `${name}:${number}` };
+    start = next;
   }
-  return ok(records);
 }
 
-function jsonList(text: string, name: string): Records {
+function* jsonLines(text: string, name: string): Records {
+  for (const { line, place } of linesOf(text, name)) {
+    const value = parseJson(line);
+    yield value === undefined
+      ? { place, message: `${shown(line)} is not JSON; expected one object a line.` }
+      : { value, place };
+  }
+}
+
+function* jsonList(text: string, name: string): Records {
   const parsed = parseJson(text);
   if (!isList(parsed))
-    return fail({ place: name, message: 'it begins as a JSON list and is none; expected [{…}, {…}].' });
-  return ok(parsed.map((value, at) => ({ value, place: `${name}, event ${at + 1}` })));
+    yield { place: name, message: 'it begins as a JSON list and is none; expected [{…}, {…}].' };
+  else for (const [at, value] of parsed.entries()) yield { value, place: `${name}, event ${at + 1}` };
 }
 
 function parseJson(text: string): Value | undefined {
@@ -79,33 +92,30 @@ function parseJson(text: string): Value | undefined {
   }
 }
 
-function ednForms(text: string, name: string): Records {
-  const records: PlacedRecord[] = [];
+function* ednForms(text: string, name: string): Records {
   try {
-    for (const { value, line } of new EdnReader(text).elements())
-      records.push({ value, place: `${name}:${line}` });
+    for (const { value, line } of new EdnReader(text).elements()) yield { value, place: `${name}:${line}` };
   } catch (failure) {
     if (!(failure instanceof MalformedEdn)) throw failure;
-    return fail({ place: `${name}:${failure.line}`, message: `not EDN: ${failure.message}.` });
+    yield { place: `${name}:${failure.line}`, message: `not EDN: ${failure.message}.` };
   }
-  return ok(records);
 }
 
-function logLines(text: string, name: string): Records {
-  const records: PlacedRecord[] = [];
-  for (const [at, line] of text.split('\n').entries()) {
+function* logLines(text: string, name: string): Records {
+  let hasEvents = false;
+  for (const { line, place } of linesOf(text, name)) {
     const value = logRecord(line);
-    if (value !== null) records.push({ value, place: `${name}:${at + 1}` });
+    if (value === null) continue;
+    hasEvents = true;
+    yield { value, place };
   }
-  if (records.length > 0) return ok(records);
-  const first = text.trim().split('\n')[0] ?? '';
-  return fail({
+  if (hasEvents) return;
+  const [first = ''] = text.trim().split('\n', 1);
+  yield {
     place: `${name}:1`,
-    message: `${cut(first)} is no event; expected JSON lines such as {"process":0,"type":"invoke","f":"read","value":null}, EDN, or Jepsen's log.`,
-  });
+    message: `${shown(first)} is no event; expected JSON lines such as {"process":0,"type":"invoke","f":"read","value":null}, EDN, or Jepsen's log.`,
+  };
 }
-
-const cut = (text: string): string => shown(text);
 
 /** Lines are in the order of time; events that are all numbered may be shuffled, as when keys were written apart. */
 function inOrder(numbered: readonly NumberedEvent[]): readonly HistoryEvent[] {

@@ -1,6 +1,7 @@
 /** Determines what the user has to type to run this installation's `muster` command. */
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { shellQuote } from '../base/command-text.ts';
 
 export interface Invocation {
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -34,7 +35,7 @@ export function searchPath(env: Invocation['env']): readonly string[] {
 
 export function quoteArgument(text: string, platform = process.platform): string {
   if (platform === 'win32') return /^[\w.:\\/-]+$/.test(text) ? text : `"${text}"`;
-  return /^[\w./@+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+  return shellQuote(text);
 }
 
 function isSameFile(one: string, other: string): boolean {

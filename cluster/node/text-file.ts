@@ -1,27 +1,83 @@
-/** Reads a user's text file: UTF-8, or UTF-16 with a byte order mark; any line ends; optionally gzipped. */
-import { isUtf8 } from 'node:buffer';
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
-import { encodingOf } from '../base/text-format.ts';
+/** Reads users' files, gzipped or not, within limits. Content errors are thrown as `MalformedInput`. */
+import { closeSync, createReadStream, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import { createGunzip, gunzipSync } from 'node:zlib';
+import { MalformedInput } from '../base/bytes.ts';
+import { InputTooLarge, isGzip, TextFileDecoder } from '../base/text-format.ts';
 
-/** Returns the text with LF line ends; 0 is standard input. Throws with the cause. The limit also applies unpacked. */
+/** Returns the text with LF line ends; 0 is standard input. The limit also applies after decompression. */
 export function readTextFile(file: string | 0, bytesMax: number): string {
-  const stored = readBytes(file, bytesMax);
-  const bytes =
-    stored[0] === 0x1f && stored[1] === 0x8b ? gunzipSync(stored, { maxOutputLength: bytesMax }) : stored;
-  const encoding = encodingOf(bytes);
-  const isText = (part: Buffer) => isUtf8(part) && !part.includes(0);
-  if (encoding === 'utf-8' && !isText(bytes)) {
-    const line = bytes
-      .toString('latin1')
-      .split('\n')
-      .findIndex((text) => !isText(Buffer.from(text, 'latin1')));
-    throw new Error(`line ${line + 1} is not UTF-8 text; save the file as UTF-8`);
-  }
-  return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
+  return new TextFileDecoder().decode(decompress(readBytes(file, bytesMax), bytesMax), true);
 }
 
-function readBytes(file: string | 0, bytesMax: number): Buffer {
+/** Reading a pipe or a device could block a server indefinitely. */
+export function regularFile(file: string): string {
+  if (!statSync(file).isFile()) throw new MalformedInput('it is not a regular file');
+  return file;
+}
+
+export function decompress(bytes: Buffer, bytesMax: number): Buffer {
+  try {
+    return isGzip(bytes) ? gunzipSync(bytes, { maxOutputLength: bytesMax }) : bytes;
+  } catch (failure) {
+    throw failure instanceof RangeError ? new InputTooLarge(bytesMax) : gzipFailure(failure);
+  }
+}
+
+/** Streams a file's content. `unpackedBytesMax` limits only a gzipped file, whose size says little about its cost. */
+export async function* readChunks(
+  file: string,
+  unpackedBytesMax = Number.POSITIVE_INFINITY,
+): AsyncGenerator<Buffer, void> {
+  const [magic = Buffer.of()] = await createReadStream(regularFile(file), { end: 1 }).toArray();
+  const stored = createReadStream(file);
+  if (!isGzip(magic)) return yield* stored;
+  const unpacked = createGunzip({ chunkSize: 64 * 1024 });
+  let total = 0;
+  try {
+    for await (const chunk of stored.on('error', (failure) => unpacked.destroy(failure)).pipe(unpacked)) {
+      total += chunk.length;
+      if (total > unpackedBytesMax) throw new InputTooLarge(unpackedBytesMax);
+      yield chunk;
+    }
+  } catch (failure) {
+    throw gzipFailure(failure);
+  } finally {
+    stored.destroy();
+  }
+}
+
+/** Calls `take` for each line that is not blank, with its number. Returns the number of the last such line. */
+export async function readLines(
+  file: string,
+  limits: { readonly lineLengthMax: number; readonly unpackedBytesMax: number },
+  take: (line: string, number: number) => void,
+): Promise<number> {
+  const decoder = new TextFileDecoder();
+  let [partial, number, lastTaken] = ['', 0, 0];
+  const push = (text: string): void => {
+    const lines = text.split('\n');
+    lines[0] = partial + lines[0];
+    partial = lines.pop() ?? '';
+    for (const line of lines) {
+      number += 1;
+      if (line.trim() === '') continue;
+      lastTaken = number;
+      take(line, number);
+    }
+    if (partial.length > limits.lineLengthMax)
+      throw new MalformedInput(`line ${number + 1} is longer than ${limits.lineLengthMax} characters`);
+  };
+  for await (const chunk of readChunks(file, limits.unpackedBytesMax)) push(decoder.decode(chunk, false));
+  push(`${decoder.decode(Buffer.of(), true)}\n`);
+  return lastTaken;
+}
+
+function gzipFailure(failure: unknown): unknown {
+  const { code, message } = failure as NodeJS.ErrnoException;
+  return code?.startsWith('Z_') ? new MalformedInput(`it cannot be unpacked: ${message}`) : failure;
+}
+
+export function readBytes(file: string | 0, bytesMax: number): Buffer {
   const descriptor = file === 0 ? 0 : openSync(file, 'r');
   try {
     const { size } = fstatSync(descriptor);
@@ -34,7 +90,7 @@ function readBytes(file: string | 0, bytesMax: number): Buffer {
       chunks.push(Buffer.from(buffer.subarray(0, length)));
       total += length;
     }
-    throw new Error(`it is larger than ${bytesMax} bytes`);
+    throw new InputTooLarge(bytesMax);
   } finally {
     if (file !== 0) closeSync(descriptor);
   }

@@ -98,11 +98,11 @@ export class Supervisor {
   readonly work: OfflineWork;
   readonly #surroundings: ChangeEnvironment;
   readonly #timeline = new Timeline({ nowMs: Date.now });
-  readonly #unattended = new Unattended((event) => this.#timeline.add(event));
+  readonly unattended = new Unattended((event) => this.#timeline.add(event));
   readonly #watch = new EnsembleWatch();
   readonly #lookout: Lookout;
   readonly #onlookers = new Onlookers();
-  readonly #checks = new CheckScheduler(() => void this.#unattended.run(() => this.#look()));
+  readonly #checks = new CheckScheduler(() => void this.unattended.run(() => this.#look()));
   #closing: Promise<void> | null = null;
 
   constructor(
@@ -271,7 +271,7 @@ export class Supervisor {
     await Promise.all(desks.map((desk) => desk.close()));
     await this.faults.close();
     this.#checks.close();
-    await this.#unattended.run(() => this.#look());
+    await this.unattended.run(() => this.#look());
     this.#timeline.add({ kind: 'ensembleStopped', level: 'info', member: null, facts: {} });
     this.#onlookers.clear();
     this.#lock.release();

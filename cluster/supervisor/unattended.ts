@@ -20,11 +20,12 @@ export class Unattended {
     try {
       await act();
     } catch (failure) {
-      this.#tell(failure instanceof Error ? failure.message : String(failure));
+      this.report(failure);
     }
   }
 
-  #tell(problem: string): void {
+  report(failure: unknown): void {
+    const problem = failure instanceof Error ? failure.message : String(failure);
     const atMs = performance.now();
     if (problem === this.#last.problem && atMs - this.#last.atMs < repeatAfterMs) return;
     this.#last = { problem, atMs };

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { app, dialog, utilityProcess } from 'electron';
+import { areFailuresContained } from '../../cluster/bin/commands/contain-failures.ts';
 import {
   type CliFailure,
   endWith,
@@ -125,5 +126,8 @@ function exitOnError(failure: unknown): void {
 }
 
 // Electron's default is a dialog, which nobody would see for a command.
-if (launch.kind === 'cli') process.on('uncaughtException', exitOnError).on('unhandledRejection', exitOnError);
+if (launch.kind === 'cli') {
+  const onUncaught = (failure: unknown) => areFailuresContained() || exitOnError(failure);
+  process.on('uncaughtException', onUncaught).on('unhandledRejection', onUncaught);
+}
 main().catch(exitOnError);

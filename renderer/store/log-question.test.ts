@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { noQuestion, readId } from './log-question.ts';
+import { parseId } from '../../cluster/base/ids.ts';
+import { noQuestion } from './log-question.ts';
 import { parseRoute, type Route, routeHash } from './route.ts';
 
 it('is part of the address, and comes back from it', () => {
@@ -24,5 +25,5 @@ it.each([
   ['', null],
   ['-1', null],
 ])('reads the id %j as %j', (text, id) => {
-  expect(readId(text)).toBe(id);
+  expect(parseId(text)).toBe(id);
 });

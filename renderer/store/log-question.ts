@@ -1,5 +1,6 @@
 /** What is looked for in the log: part of the address, so that a search can be linked to and gone back to. */
 import { type LogFilter, type LogOperation, logOperation } from '../../cluster/api/log.ts';
+import { parseId } from '../../cluster/base/ids.ts';
 
 export interface LogQuestion {
   /** A znode, with all below it. */
@@ -27,7 +28,7 @@ export function readLogQuestion(search: URLSearchParams): LogQuestion | null {
   const operation = logOperation.safeParse(search.get('operation'));
   const question: LogQuestion = {
     path: path?.startsWith('/') === true ? path : null,
-    session: readId(search.get('session') ?? ''),
+    session: parseId(search.get('session') ?? ''),
     term: /^[1-9][0-9]{0,6}$/.test(term) ? Number(term) : null,
     operation: operation.success ? operation.data : null,
     refused: search.get('refused') === '1',
@@ -48,11 +49,4 @@ export function logQuestionParts(question: LogQuestion): Readonly<Record<string,
 
 export function filterOf({ path, session, term, operation, refused }: LogQuestion): LogFilter {
   return { path, below: true, session, term, operations: operation === null ? [] : [operation], refused };
-}
-
-/** An id as it is written, decimal or with 0x, in decimal; null: it is none. */
-export function readId(text: string): string | null {
-  const id = text.trim().toLowerCase();
-  if (!/^(0x[0-9a-f]{1,16}|[0-9]{1,19})$/.test(id)) return null;
-  return BigInt(id).toString();
 }

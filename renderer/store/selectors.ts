@@ -1,5 +1,6 @@
 /** Derived reads. Each returns a stored reference or a primitive, so that an unchanged part redraws nothing. */
 import type { EnsembleView, MemberView } from '../../cluster/api/ensemble.ts';
+import { formatConnectString, parseConnectString } from '../../cluster/base/connect-string.ts';
 import { pathOf } from './selection.ts';
 import type { AppState } from './state.ts';
 
@@ -21,8 +22,11 @@ export const selectName = (state: AppState): string | null =>
   state.ensemble.view?.name ?? state.foreign?.connection.name ?? null;
 
 /** ZooKeeper's connection string; empty before anything was seen. */
-export const selectConnectString = (state: AppState): string =>
-  state.ensemble.view?.connect ?? state.foreign?.connection.servers ?? '';
+export function selectConnectString({ ensemble, foreign }: AppState): string {
+  if (ensemble.view !== null) return ensemble.view.connect;
+  const parsed = parseConnectString(foreign?.connection.servers ?? '');
+  return parsed.ok ? formatConnectString(parsed.value) : '';
+}
 
 /** Whether what is shown is current: connected, and something was seen since. */
 export const selectIsLive = (state: AppState): boolean => state.connection.kind === 'connected';

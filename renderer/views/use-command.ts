@@ -14,6 +14,8 @@ export type CommandState<Value> =
 export interface GivenCommand<Name extends CommandName> {
   readonly state: CommandState<CommandOutput<Name>>;
   readonly give: (input: CommandInput<Name>) => Promise<Result<CommandOutput<Name>, Failure>>;
+  /** Shows a failure that was found before the command could be sent. */
+  readonly reject: (failure: Failure) => void;
   /** Forgets what came of it. */
   readonly clear: () => void;
 }
@@ -41,5 +43,5 @@ export function useCommand<Name extends CommandName>(name: Name): GivenCommand<N
     latest.current += 1;
     setState({ kind: 'idle' });
   }, []);
-  return { state, give, clear };
+  return { state, give, clear, reject: (failure) => setState({ kind: 'failed', failure }) };
 }

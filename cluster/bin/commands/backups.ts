@@ -1,10 +1,11 @@
 /** `backup take list verify compare delete schedule import`: what is kept of the ensemble, and whether it is worth anything. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import type { ServerImport, TreeSource } from '../../api/backups.ts';
+import { parseId } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { parseDuration, parseWhole } from './option-values.ts';
+import { parseDuration, parseWhole, parseZxid } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { backupTable, backupText, differenceText, scheduleText } from './tree-words.ts';
@@ -228,15 +229,9 @@ export function placeOf(text: string): string {
 
 function sourceOf(text: string): TreeSource {
   if (text === 'now') return { backup: null, upTo: null };
-  return text.startsWith('0x')
+  return /^0x/i.test(text) || (parseId(text) !== null && !existsSync(text))
     ? { backup: null, upTo: parseZxid(text) }
     : { backup: placeOf(text), upTo: null };
-}
-
-/** Hexadecimal with 0x, as everything here prints it, or decimal. To decimal text. */
-export function parseZxid(text: string): string {
-  if (/^(0x[0-9a-f]{1,14}|[0-9]{1,16})$/i.test(text)) return BigInt(text).toString();
-  throw new InvalidArgumentError('It is a transaction such as 0x1000002a.');
 }
 
 function parseEvery(text: string): number {

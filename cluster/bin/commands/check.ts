@@ -1,8 +1,10 @@
 /** `check`: judges a recorded history by itself; no instance is asked. */
 import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { getHeapStatistics } from 'node:v8';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { InputTooLarge } from '../../base/text-format.ts';
 import { parseExactJson } from '../../check/exact-numbers.ts';
 import type { HistoryEvent, Value } from '../../check/history.ts';
 import { readHistory } from '../../check/history-read.ts';
@@ -17,19 +19,21 @@ import type { ModelName } from '../../check/models/model.ts';
 import { modelsByName } from '../../check/models/named.ts';
 import { transactionOrder } from '../../check/transaction-order.ts';
 import { readTextFile } from '../../node/text-file.ts';
+import { parseDuration, parseWhole } from './option-values.ts';
 import { type CliFailure, endWith, type FormatOptions, formatOf, printLine } from './outcome.ts';
 
 /** Of this command alone; documented in its help. */
 export const checkExitCodes = { ok: 0, illegal: 1, unknown: 2, badInput: 3 } as const;
 
-/** Text longer than this does not fit a string of Node (about 2²⁹ characters). */
-const historyBytesMax = 400 * 1024 * 1024;
+/** Reading stopped at a limit of size, time or memory; the verdict is UNKNOWN. */
+class LimitReached extends Error {}
 
 const operationsListed = 12;
 
 interface CheckOptions extends FormatOptions {
   readonly model: ModelName;
   readonly budget: number;
+  readonly maxSize: number;
   readonly initial: Value;
   readonly html?: string;
 }
@@ -67,7 +71,19 @@ export function addCheckCommand(program: Command): void {
         .choices(Object.keys(modelsByName))
         .makeOptionMandatory(),
     )
-    .option('--budget <seconds>', 'time for an answer', parseSeconds, budgetMsDefault / 1_000)
+    .option(
+      '--budget <seconds>',
+      'time for reading and checking, such as 30 or 2min',
+      parseSeconds,
+      budgetMsDefault / 1_000,
+    )
+    // 400 MiB is close to the longest string that Node can hold.
+    .option(
+      '--max-size <MiB>',
+      'largest history to read; needs about 8 times as much memory',
+      parseWhole({ min: 1, max: 400 }),
+      100,
+    )
     .option('--initial <json>', 'what every object holds at first (default: nothing)', parseValue, null)
     .option('--html <file>', 'on ILLEGAL, write a picture of the failure')
     .option('--json', 'print JSON')
@@ -96,29 +112,64 @@ function check(file: string, options: CheckOptions): void {
 }
 
 function judgeFile(file: string, options: CheckOptions): Result<Judgement, CliFailure> {
-  const text = readText(file);
-  if (!text.ok) return text;
-  const read = readHistory(text.value, file === '-' ? 'standard input' : file);
-  if (!read.ok) return fail(malformed(`${read.error.place}: ${read.error.message}`));
-  const judged = judgeEvents(read.value.events, options);
-  return judged.ok ? judged : fail(malformed(judged.error));
-}
-
-function judgeEvents(events: readonly HistoryEvent[], options: CheckOptions): Result<Judgement, string> {
-  const judged = judgeHistory(events, {
-    model: options.model,
-    monotonicMs: () => performance.now(),
-    budgetMs: options.budget * 1_000,
-    initial: options.initial,
-    ...(options.model === 'znode' ? { placeOf: transactionOrder(events) } : {}),
-  });
-  return judged.ok ? judged : fail(`${judged.error.place}: ${judged.error.message}`);
-}
-
-function readText(file: string): Result<string, CliFailure> {
+  const { model, initial } = options;
+  let startedMs = performance.now();
   try {
-    return ok(readTextFile(file === '-' ? 0 : file, historyBytesMax));
+    const text = readText(file, options.maxSize * 2 ** 20);
+    if (!text.ok) return text;
+    // Waiting for a program that writes to standard input does not count.
+    startedMs = performance.now();
+    const events = readEvents(text.value, file, options);
+    if (!events.ok) return events;
+    const judged = judgeHistory(events.value, {
+      model,
+      initial,
+      startedMs,
+      monotonicMs: () => performance.now(),
+      budgetMs: options.budget * 1_000,
+      ...(model === 'znode' ? { placeOf: transactionOrder(events.value) } : {}),
+    });
+    return judged.ok ? judged : fail(malformed(`${judged.error.place}: ${judged.error.message}`));
   } catch (failure) {
+    if (!(failure instanceof LimitReached)) throw failure;
+    const counts = { operations: 0, unknownOutcomes: 0, failed: 0, keys: 0, cost: 0 };
+    const summary = `The history was not checked: ${failure.message}, or split it by key.`;
+    const findings = { illegalKeys: [], undecidedKeys: [], failure: null };
+    return ok({
+      verdict: 'unknown',
+      summary,
+      model,
+      ...counts,
+      ...findings,
+      tookMs: performance.now() - startedMs,
+    });
+  }
+}
+
+/** Preparing the search cannot be interrupted and costs about as much as reading, so reading gets only a share. */
+function readEvents(
+  text: string,
+  file: string,
+  { budget }: CheckOptions,
+): Result<readonly HistoryEvent[], CliFailure> {
+  const deadlineMs = performance.now() + (budget * 1_000) / 2;
+  const checkLimits = (): void => {
+    const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+    if (Math.max(used * 3, text.length * 8) > limit)
+      throw new LimitReached('it does not fit in memory. Raise --max-old-space-size in NODE_OPTIONS');
+    if (performance.now() > deadlineMs)
+      throw new LimitReached(`it is too long for ${budget} s. Raise --budget`);
+  };
+  if (text.length > 2 ** 20) checkLimits();
+  const read = readHistory(text, file === '-' ? 'standard input' : file, checkLimits);
+  return read.ok ? ok(read.value.events) : fail(malformed(`${read.error.place}: ${read.error.message}`));
+}
+
+function readText(file: string, bytesMax: number): Result<string, CliFailure> {
+  try {
+    return ok(readTextFile(file === '-' ? 0 : file, bytesMax));
+  } catch (failure) {
+    if (failure instanceof InputTooLarge) throw new LimitReached(`${failure.message}. Raise --max-size`);
     return fail(unreadable(`${file} cannot be read: ${messageOf(failure)}.`));
   }
 }
@@ -182,7 +233,7 @@ function asText(judgement: Judgement, html: string | null): string {
 }
 
 function parseSeconds(text: string): number {
-  const seconds = Number(text);
+  const seconds = Number.isNaN(Number(text)) ? parseDuration(text) / 1_000 : Number(text);
   if (text.trim() !== '' && seconds > 0 && Number.isFinite(seconds)) return seconds;
   throw new InvalidArgumentError('It is a number of seconds above 0.');
 }

@@ -9,7 +9,7 @@ import {
   identityLimits,
 } from '../../api/client-settings.ts';
 import { describeProblem } from '../../api/problem.ts';
-import { type OnOff, parseOnOff, withoutUndefined } from './option-values.ts';
+import { type OnOff, parseMilliseconds, parseOnOff, withoutUndefined } from './option-values.ts';
 import { parseSaslUsers } from './sasl-users.ts';
 
 /** As commander collects them. */
@@ -54,7 +54,9 @@ export function withClientOptions(command: Command): Command {
     command.option(
       flags,
       `${help} (default: ${clientDefaults[name]})`,
-      parseNumber(clientLimits.shape[name]),
+      name.endsWith('Ms')
+        ? (text) => parseWith(clientLimits.shape[name], parseMilliseconds(text))
+        : parseNumber(clientLimits.shape[name]),
     );
   }
   return command

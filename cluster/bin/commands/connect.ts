@@ -11,8 +11,10 @@ import {
 } from '../../api/connections.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { describeProblem } from '../../api/problem.ts';
+import { escapeControls } from '../../base/command-text.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { openInBrowser } from './browser.ts';
+import { containFailures } from './contain-failures.ts';
 import {
   type CliFailure,
   endWith,
@@ -94,6 +96,7 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
     signals.release();
     return endWith(failureOf(opened.error), formatOf(options));
   }
+  containFailures();
   await announce(connection, opened.value.address, options);
   // Open in another program of Muster already: it stays there.
   await Promise.race([signals.requested, connections.untilClosed(connection.id)]);
@@ -120,7 +123,7 @@ function wishOf(servers: string, options: ConnectOptions): Result<ConnectionWish
         ? { scheme: 'sasl', user: sasl }
         : null;
   const wish = connectionWish.safeParse({
-    name: name.split(/[,/]/)[0],
+    name: name.replace(/^\w+:\/\//, '').split(/[,/]/)[0],
     servers,
     environment: chosen.data,
     protection: usual[chosen.data],
@@ -161,7 +164,7 @@ async function announce(
 function passwordOf(user: string): Promise<string> {
   const { MUSTER_PASSWORD: given } = process.env;
   if (given !== undefined) return Promise.resolve(given);
-  process.stderr.write(`Password of ${user}: `);
+  process.stderr.write(`Password of ${escapeControls(user)}: `);
   const unseen = new Writable({ write: (_text, _encoding, done) => done() });
   const terminal = createInterface({
     input: runtime.stdin(),

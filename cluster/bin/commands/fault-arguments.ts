@@ -3,6 +3,7 @@ import { InvalidArgumentError } from 'commander';
 import { z } from 'zod';
 import { type Fault, type FaultKind, fault } from '../../api/faults.ts';
 import { describeProblem } from '../../api/problem.ts';
+import { parseDurationMs } from '../../base/duration.ts';
 
 export const faultKinds: readonly FaultKind[] = fault.options.map(({ shape }) => shape.kind.value);
 
@@ -20,7 +21,9 @@ export function parseFault(name: string, settings: readonly string[]): Fault {
     if (schema === undefined || value.length === 0) {
       throw new InvalidArgumentError(`${kind} knows no "${setting}". ${possible}`);
     }
-    return [key, readSetting(schema, value.join('='))] as const;
+    const text = value.join('=');
+    const durationMs = key.endsWith('Ms') ? parseDurationMs(text) : null;
+    return [key, durationMs ?? readSetting(schema, text)] as const;
   });
   const parsed = fault.safeParse({ kind, ...Object.fromEntries(given) });
   if (parsed.success) return parsed.data;

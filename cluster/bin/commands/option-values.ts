@@ -1,6 +1,7 @@
 /** How options of the command line read their values. */
 import { InvalidArgumentError } from 'commander';
 import { parseDurationMs } from '../../base/duration.ts';
+import { hex, parseId } from '../../base/ids.ts';
 
 export type OnOff = 'on' | 'off';
 
@@ -36,4 +37,22 @@ type Defined<T> = { [Key in keyof T]?: Exclude<T[Key], undefined> };
 /** What was given of a set of options: a key with nothing behind it would overwrite what is kept. */
 export function withoutUndefined<T extends object>(options: T): Defined<T> {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as Defined<T>;
+}
+
+/** For options in milliseconds, where the unit may be left out. */
+export function parseMilliseconds(text: string): number {
+  return /^[0-9]{1,13}$/.test(text) ? Number(text) : parseDuration(text);
+}
+
+/** Returns decimal text. Refuses digits that are much more plausible as a hexadecimal zxid than as a decimal one. */
+export function parseZxid(text: string): string {
+  const id = parseId(text.replace(/^(snapshot|log)\./, '0x'));
+  if (id === null || !Number.isSafeInteger(Number(id)))
+    throw new InvalidArgumentError('Expected a zxid such as 0x10000002a.');
+  const hasSmallHexCounter = /^[1-9][0-9]*000[0-9]{5}$/.test(text);
+  if (hasSmallHexCounter && Number(id) % 2 ** 32 >= 2 ** 22)
+    throw new InvalidArgumentError(
+      `The zxid is ambiguous. Write 0x${text} if it is hexadecimal, or ${hex(Number(id))} if it is decimal.`,
+    );
+  return id;
 }

@@ -1,6 +1,6 @@
 /** How every command of the CLI ends: what goes to standard output and error, and the exit code. */
 import type { ApiErrorCode } from '../../api/errors.ts';
-import { withCommand } from '../../base/command-text.ts';
+import { escapeControls, withCommand } from '../../base/command-text.ts';
 import { musterCommand } from '../../console/invocation.ts';
 import { fitTerminal } from './wrap.ts';
 
@@ -58,7 +58,7 @@ export function endWith(failure: CliFailure, format: Format): void {
   const { exit, ...error } = failure;
   if (format === 'json') printLine(JSON.stringify({ ok: false, error }));
   const text = `muster: ${failureLines(error).join('\n')}`;
-  process.stderr.write(`${withOwnCommand(fitTerminal(text, process.stderr))}\n`);
+  printError(withOwnCommand(fitTerminal(text, process.stderr)));
   process.exitCode = exit;
 }
 
@@ -77,7 +77,11 @@ export function withOwnCommand(text: string): string {
 }
 
 export function printLine(line: string): void {
-  process.stdout.write(`${line}\n`);
+  process.stdout.write(`${escapeControls(line)}\n`);
+}
+
+export function printError(line: string): void {
+  process.stderr.write(`${escapeControls(line)}\n`);
 }
 
 /** Bad usage found after parsing the command line. */

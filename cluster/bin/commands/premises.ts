@@ -14,6 +14,7 @@ import {
   ownSurroundings,
   preferencesFile,
 } from '../../console/state-folder.ts';
+import { printDefect } from './contain-failures.ts';
 import { runtime } from './runtime.ts';
 
 export function premises(): Premises & { readonly connections: ConnectionDesk } {
@@ -21,11 +22,7 @@ export function premises(): Premises & { readonly connections: ConnectionDesk } 
     assetsFolder: besideThisProgram('../renderer'),
     instancesFolder: instancesFolder(ownSurroundings()),
     preferencesFile: preferencesFile(ownSurroundings()),
-    onDefect: (defect: unknown) => {
-      process.stderr.write(
-        `muster: ${defect instanceof Error ? (defect.stack ?? defect.message) : String(defect)}\n`,
-      );
-    },
+    onDefect: printDefect,
   };
   return {
     ...place,

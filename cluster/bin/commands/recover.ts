@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import type { RecoveryOutcome, RecoveryPreview, RecoveryRefusal } from '../../api/recovery.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { quoteArgument } from '../../console/invocation.ts';
 import { memberFolders, saveRecord } from '../../supervisor/data-folder.ts';
 import { forgetLife } from '../../supervisor/life-record.ts';
 import { endOrphanJobs } from '../../supervisor/offline/offline-work.ts';
@@ -143,8 +144,7 @@ function show(preview: RecoveryPreview, options: RecoverOptions): void {
 
 /** As it must be repeated in the commands that come next. */
 function dataOption({ data }: RecoverOptions): string {
-  if (data === undefined) return '';
-  return /^[\w@%+=:,./-]+$/.test(data) ? ` --data ${data}` : ` --data '${data.replaceAll("'", `'\\''`)}'`;
+  return data === undefined ? '' : ` --data ${quoteArgument(data)}`;
 }
 
 const noSurvivor = usageFailure(

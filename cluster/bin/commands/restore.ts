@@ -9,7 +9,8 @@ import {
   type RestoreRequest,
 } from '../../api/backups.ts';
 import { fail, ok } from '../../base/result.ts';
-import { parseZxid, placeOf, withTrees } from './backups.ts';
+import { placeOf, withTrees } from './backups.ts';
+import { parseZxid } from './option-values.ts';
 import { formatOf, printResult, usageFailure } from './outcome.ts';
 import { type ReachOptions, withReachOptions } from './reach.ts';
 import { differenceText, hexOf, sizeText } from './tree-words.ts';

@@ -32,8 +32,8 @@ it.each([
   [/Line 2 .* repeats/, 'app:a\napp:b'],
   [/Line 1 .* spaces/, 'app: a'],
   [/line 2 is not UTF-8/, Buffer.from(`\n${clean}`, 'latin1')],
-  [/it is larger than 1048576/, ' '.repeat(2e6)],
-  [/larger than 1048576/, gzipSync(' '.repeat(2e6))],
+  [/exceeds the limit of 1 MiB/, ' '.repeat(2e6)],
+  [/exceeds the limit of 1 MiB/, gzipSync(' '.repeat(2e6))],
 ])('refuses a file with %s', (message, content) => {
   expect(() => parse(content)).toThrow(message);
 });

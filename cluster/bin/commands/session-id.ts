@@ -1,5 +1,6 @@
 /** Ids of sessions on the command line: written as ZooKeeper does, read in either form. */
 import { InvalidArgumentError } from 'commander';
+import { parseId } from '../../base/ids.ts';
 
 /** `session`: decimal, as the API has it. */
 export function hexSession(session: string): string {
@@ -7,6 +8,7 @@ export function hexSession(session: string): string {
 }
 
 export function parseSession(text: string): string {
-  if (/^(?:0x[0-9a-f]{1,16}|[0-9]{1,19})$/i.test(text)) return String(BigInt(text));
+  const id = parseId(text);
+  if (id !== null) return id;
   throw new InvalidArgumentError('It is a session id such as 0x100000004.');
 }

@@ -1,6 +1,7 @@
 /** The options of `up` that say how the ensemble behaves; what is left out stays as the data folder has it. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { SettingsWish } from '../../api/settings.ts';
+import { parseDurationMs } from '../../base/duration.ts';
 import { type ClientOptions, clientsWish, identitiesWish, withClientOptions } from './client-options.ts';
 import { type OnOff, parseOnOff, parseWhole, withoutUndefined } from './option-values.ts';
 
@@ -64,7 +65,7 @@ function parseElections(text: string): 'automatic' | 'manual' {
 
 function parseMillisecondsOrOff(text: string): number | null {
   if (text === 'off') return null;
-  const value = Number(text);
-  if (/^[0-9]+(\.[0-9]+)?$/.test(text) && value > 0) return value;
+  const value = /^[0-9]+(\.[0-9]+)?$/.test(text) ? Number(text) : parseDurationMs(text);
+  if (value !== null && value > 0) return value;
   throw new InvalidArgumentError('It is a number of milliseconds, or "off".');
 }

@@ -41,7 +41,7 @@ function verifiedText({ verified }: BackupView): string {
   return verified.problem ?? new Date(verified.atMs).toISOString().slice(0, 19).replace('T', ' ');
 }
 
-export function differenceText({ listed, ...counts }: TreeDifference): string {
+export function differenceText({ listed, lostCounters, ...counts }: TreeDifference): string {
   const { added, changed, removed, unchanged, kept, skipped } = counts;
   const words = [
     `${added} added, ${changed} changed, ${removed} removed, ${unchanged} the same`,
@@ -53,6 +53,11 @@ export function differenceText({ listed, ...counts }: TreeDifference): string {
     `${words.join('; ')}.`,
     ...listed.slice(0, pathsShown).map(({ path, what }) => `  ${what.padEnd(8)} ${path}`),
     ...(more > 0 ? [`  … and ${more} more`] : []),
+    ...(lostCounters === undefined
+      ? []
+      : [
+          `Warning: sequence counters too high to restore: ${lostCounters.count} (${lostCounters.paths.join(', ')}). New sequential children may reuse numbers. A restore of the whole tree keeps all counters.`,
+        ]),
   ].join('\n');
 }
 

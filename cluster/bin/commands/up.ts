@@ -8,6 +8,7 @@ import { type Instance, readInstances } from '../../console/instance-file.ts';
 import { defaultDataFolder, ownSurroundings } from '../../console/state-folder.ts';
 import { nextLook } from '../../supervisor/change/environment.ts';
 import { openInBrowser } from './browser.ts';
+import { containFailures } from './contain-failures.ts';
 import {
   type CliFailure,
   endWith,
@@ -113,7 +114,10 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
     drills: drillDesk(common),
     consolePort: options.consolePort,
   });
-  if (started.ok) return started;
+  if (started.ok) {
+    containFailures((failure) => started.value.supervisor.unattended.report(failure));
+    return started;
+  }
   const running = readInstances(common.instancesFolder).find((one) => one.dataFolder === dataFolder) ?? null;
   return fail(startFailure(started.error, running));
 }

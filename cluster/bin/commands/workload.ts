@@ -8,7 +8,7 @@ import {
   workloadRequest,
 } from '../../api/workload.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { parseWhole } from './option-values.ts';
+import { parseMilliseconds, parseWhole } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printLine, printResult } from './outcome.ts';
 import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { stopSignals } from './stop-signals.ts';
@@ -62,8 +62,8 @@ function addStart(workload: Command): void {
     .addOption(profile.default(usual.profile))
     .option('--clients <count>', 'sessions', count, usual.clients)
     .option('--rate <count>', 'operations a second, answered or not', count, usual.operationsPerSecond)
-    .option('--deadline <ms>', 'for each operation', count, usual.deadlineMs)
-    .option('--session-timeout <ms>', 'of each session', count, usual.sessionTimeoutMs)
+    .option('--deadline <ms>', 'for each operation', parseMilliseconds, usual.deadlineMs)
+    .option('--session-timeout <ms>', 'of each session', parseMilliseconds, usual.sessionTimeoutMs)
     .option('--seed <seed>', 'decides what is written; drawn when left out')
     .option('--stale-servers', 'clients keep the list of servers they begin with, until `workload refresh`')
     .option('--follow', 'print a line each second until Ctrl-C; the workload goes on')

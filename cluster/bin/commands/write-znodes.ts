@@ -1,9 +1,10 @@
 /** `create set rm`: changing znodes. */
-import { readFileSync } from 'node:fs';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { EncodedBytes } from '../../api/bytes.ts';
 import type { ZnodeCreateMode } from '../../api/znode.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { readBytes } from '../../node/text-file.ts';
+import { parseMilliseconds } from './option-values.ts';
 import { type CliFailure, endWith, formatOf, printResult, usageFailure } from './outcome.ts';
 import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 
@@ -120,10 +121,12 @@ function dataOf(text: string | undefined, { file }: DataOptions): Result<Encoded
   }
   if (file === undefined) return ok(encode(Buffer.from(text ?? '')));
   try {
-    return ok(encode(readFileSync(file === '-' ? standardInput : file)));
+    return ok(encode(readBytes(file === '-' ? standardInput : file, 64 * 1024 * 1024)));
   } catch (failure) {
     const problem = failure instanceof Error ? failure.message : String(failure);
-    return fail(usageFailure(`The value cannot be read: ${problem}.`, 'Check the name of the file.'));
+    return fail(
+      usageFailure(`The value cannot be read: ${problem}.`, 'Check the name and size of the file.'),
+    );
   }
 }
 
@@ -148,9 +151,9 @@ function modeOf(options: CreateOptions): ZnodeCreateMode | null {
 }
 
 function parseTtl(text: string): number {
-  const ttlMs = Number(text);
-  if (/^[0-9]{1,13}$/.test(text) && ttlMs >= 1 && ttlMs < 2 ** 40) return ttlMs;
-  throw new InvalidArgumentError('It is a number of milliseconds, from 1 to 34 years.');
+  const ttlMs = parseMilliseconds(text);
+  if (ttlMs >= 1 && ttlMs < 2 ** 40) return ttlMs;
+  throw new InvalidArgumentError('A TTL is between 1 ms and 34 years.');
 }
 
 function parseVersion(text: string): number {

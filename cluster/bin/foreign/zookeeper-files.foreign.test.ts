@@ -113,7 +113,7 @@ describe.skipIf(!apache.ok)(title, () => {
     await done(leaving.create({ path: '/app/gone', mode: 'ephemeral' }));
     await leaving.close();
     await churn(writer);
-    const tree = readServerTree({ place: take('whole'), logs: null, upTo: null });
+    const tree = await readServerTree({ place: take('whole'), logs: null, upTo: null });
     expect(tree.digest).toBe('matches');
     expect(inFiles(tree)).toEqual(await seenBy(writer));
   });
@@ -128,8 +128,8 @@ describe.skipIf(!apache.ok)(title, () => {
     await done(writer.delete({ path: '/config' }));
     await churn(writer);
     const place = take('earlier');
-    expect(inFiles(readServerTree({ place, logs: null, upTo: mzxid }))).toEqual(before);
-    expect(inFiles(readServerTree({ place, logs: null, upTo: null }))).toEqual(await seenBy(writer));
+    expect(inFiles(await readServerTree({ place, logs: null, upTo: mzxid }))).toEqual(before);
+    expect(inFiles(await readServerTree({ place, logs: null, upTo: null }))).toEqual(await seenBy(writer));
   });
 
   it('become the tree of our ensemble, every zxid included', async () => {
@@ -192,7 +192,7 @@ describe.skipIf(!apache.ok)(title, () => {
     }
   });
 
-  it('are refused by name and place when they are damaged', () => {
+  it('are refused by name and place when they are damaged', async () => {
     const place = take('damaged');
     const logs = readdirSync(place).filter((name) => name.startsWith('log.'));
     const log = join(place, logs.sort((one, other) => zxidOf(one) - zxidOf(other)).at(-1) ?? '');
@@ -201,11 +201,11 @@ describe.skipIf(!apache.ok)(title, () => {
     const flipped = Buffer.from(whole);
     flipped[60] = (flipped[60] ?? 0) ^ 1;
     writeFileSync(log, flipped);
-    expect(read).toThrow(
+    await expect(read).rejects.toThrow(
       expect.objectContaining({ file: log, message: expect.stringMatching(/^at byte 16: .*checksum/) }),
     );
     writeFileSync(log, 'something else altogether');
-    expect(read).toThrow(
+    await expect(read).rejects.toThrow(
       expect.objectContaining({ file: log, message: expect.stringContaining('no transaction log') }),
     );
   });

@@ -14,7 +14,7 @@ export interface Failure {
   readonly window: readonly ShownOperation[];
   /** The longest order of them that explains every answer, as indices of `window`. */
   readonly order: readonly number[];
-  /** The states the object may have had where the window begins, and where no order goes on. */
+  /** The states the object may have had where the window begins, and where no order goes on (empty: too many). */
   readonly statesBefore: readonly string[];
   readonly statesAtFailure: readonly string[];
 }
@@ -60,7 +60,7 @@ export function describeFailure({ key, operations, problem, finding, isOver }: F
   const culprit = window.find(({ isCulprit }) => isCulprit);
   return {
     key,
-    summary: `no order explains ${culprit?.text} by process ${culprit?.process} (${culprit?.place})${key === null ? '' : ` on ${key}`}: before its return the only possible states are ${namesOf(statesAtFailure)}.`,
+    summary: `no order explains ${culprit?.text} by process ${culprit?.process} (${culprit?.place})${key === null ? '' : ` on ${key}`}: ${describeStates(statesAtFailure)}.`,
     window,
     order: order.flatMap((at) => positionOf.get(at) ?? []),
     statesBefore: statesOf(automaton, initials),
@@ -99,7 +99,7 @@ function statesOf(automaton: Automaton, states: readonly number[]): readonly str
   return [...new Set(states)].slice(0, statesListed).map((state) => automaton.describeState(state));
 }
 
-function namesOf(states: readonly string[]): string {
-  const more = states.length > statesNamed ? ` and ${states.length - statesNamed} more` : '';
-  return `${states.slice(0, statesNamed).join(', ')}${more}`;
+function describeStates(states: readonly string[]): string {
+  if (states.length === 0) return 'there are too many possible states to list';
+  return `possible states before its return include ${states.slice(0, statesNamed).join(', ')}`;
 }

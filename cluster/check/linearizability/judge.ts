@@ -18,6 +18,8 @@ export interface JudgeOptions {
   readonly model: ModelName;
   readonly monotonicMs: () => number;
   readonly budgetMs?: number;
+  /** When the budget began; by default, when the search begins. */
+  readonly startedMs?: number;
   /** What every object holds before the first operation; nothing by default. */
   readonly initial?: Value;
   /** Configurations kept at once, at most: a bound on memory. */
@@ -78,7 +80,7 @@ function partByKey(operations: readonly Operation[], model: Model): Result<Parts
 }
 
 function judgeKeys(parts: Parts, failed: number, model: Model, options: JudgeOptions): Judgement {
-  const startedMs = options.monotonicMs();
+  const startedMs = options.startedMs ?? options.monotonicMs();
   const elapsedMs = (): number => options.monotonicMs() - startedMs;
   const budgetMs = options.budgetMs ?? budgetMsDefault;
   const bounds = {

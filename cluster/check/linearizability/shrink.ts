@@ -71,7 +71,9 @@ function firstThat(low: number, high: number, does: (at: number) => boolean): nu
 /** The same failure followed without looking ahead, to show every state it could have been in. */
 function withReason(small: SmallFailure, isOver: () => boolean): SmallFailure {
   const finding = search(small.window.problem, { isOver, widthMax, partsToo: false, lookAhead: false });
-  return finding.kind === 'stuck' ? { ...small, finding } : small;
+  if (finding.kind === 'stuck') return { ...small, finding };
+  // A search that looks ahead stops early, so its states belong to an earlier moment.
+  return { ...small, finding: { ...small.finding, before: [] } };
 }
 
 /** The operation of the last return. */

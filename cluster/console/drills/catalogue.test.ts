@@ -50,7 +50,7 @@ it('lists all others beside a file that cannot be read', () => {
   const { drills, broken } = catalogue.read();
   expect([drills.length, broken.length]).toEqual([1, 3]);
   expect(broken.map(problemText)).toContainEqual(
-    expect.stringMatching(/wide\.yaml:1:1: It is no text in UTF-8/),
+    expect.stringMatching(/wide\.yaml:1:2: id: .* has this id already/),
   );
 });
 

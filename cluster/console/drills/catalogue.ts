@@ -1,11 +1,13 @@
 /** The drills there are: those that come with Muster, and the user's own files beside them. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { drillLengthMax } from '../../api/drill-authoring.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Drill } from '../../drill/drill-file.ts';
 import type { DrillProblem } from '../../drill/read/problem.ts';
 import { readDrill } from '../../drill/read/read-drill.ts';
+import { readTextFile, regularFile } from '../../node/text-file.ts';
 
 export interface ListedDrill {
   readonly drill: Drill;
@@ -99,7 +101,7 @@ export function readDrillFile(
   file: string,
   others: readonly ListedDrill[] = [],
 ): Result<Drill, readonly DrillProblem[]> {
-  const read = textOf(file);
+  const read = readDrillText(file);
   if (read.ok)
     return readDrill(
       read.value,
@@ -109,11 +111,10 @@ export function readDrillFile(
   return fail([{ origin: file, line: 1, column: 1, path: '', reason: read.error, possible: [] }]);
 }
 
-function textOf(file: string): Result<string, string> {
+export function readDrillText(file: string): Result<string, string> {
   try {
-    return ok(new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(file)));
+    return ok(readTextFile(regularFile(file), 4 * drillLengthMax));
   } catch (failure) {
-    if (failure instanceof TypeError) return fail('It is no text in UTF-8: save it as such.');
     return fail(`It cannot be read: ${failure instanceof Error ? failure.message : String(failure)}.`);
   }
 }

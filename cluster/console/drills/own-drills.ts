@@ -1,8 +1,8 @@
 /** The drill files that the user writes, in a folder of their own: read, checked, kept and deleted by name alone. */
-import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
-import { drillFileName, drillLengthMax, type OwnDrill } from '../../api/drill-authoring.ts';
+import { drillFileName, type OwnDrill } from '../../api/drill-authoring.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { DrillProblem } from '../../drill/read/problem.ts';
@@ -10,7 +10,7 @@ import { readDrill } from '../../drill/read/read-drill.ts';
 import { reasonInChinese } from '../../drill/read/reasons-in-chinese.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import type { Outcome } from '../ports.ts';
-import type { Catalogue } from './catalogue.ts';
+import { type Catalogue, readDrillText } from './catalogue.ts';
 import { refused } from './refused.ts';
 
 /** Files that are listed and kept (own choice): each is read whenever the catalogue is. */
@@ -32,7 +32,7 @@ export class OwnDrills {
     const path = this.#catalogue.fileOf(wanted.drill);
     return path === null
       ? fail(refused(`There is no drill ${wanted.drill}.`, 'Choose one of the list.'))
-      : ok({ text: readFileSync(path, 'utf8') });
+      : sourceOf(path);
   }
 
   async check({ file, text }: CommandInput<'drill.check'>): Outcome<CommandOutput<'drill.check'>> {
@@ -78,15 +78,14 @@ export class OwnDrills {
   #read(file: string): Result<{ readonly text: string }, ApiError> {
     const path = join(this.#folder, file);
     if (!this.#names().includes(file)) return fail(noFile(file));
-    if (statSync(path).size > 4 * drillLengthMax)
-      return fail(refused(`${file} is too long to be a drill.`, 'Look at it with another program.'));
-    return ok({ text: readFileSync(path, 'utf8') });
+    return sourceOf(path);
   }
 
   #view(file: string): OwnDrill | null {
     const changed = statSync(join(this.#folder, file), { throwIfNoEntry: false });
     const read = this.#read(file);
-    if (changed === undefined || !read.ok) return null;
+    if (changed === undefined) return null;
+    if (!read.ok) return { file, changedAtMs: changed.mtimeMs, drill: null, problems: 1 };
     const drill = readDrill(read.value.text, file, this.#others(file));
     return {
       file,
@@ -114,6 +113,11 @@ export class OwnDrills {
 function shown({ line, column, path, reason, possible }: DrillProblem) {
   const inBoth = { en: reason, zh: reasonInChinese(reason) };
   return { line, column, path, reason: inBoth, possible: [...possible] };
+}
+
+function sourceOf(path: string): Result<{ readonly text: string }, ApiError> {
+  const read = readDrillText(path);
+  return read.ok ? ok({ text: read.value }) : fail(refused(read.error, 'Look at it with another program.'));
 }
 
 function noFile(file: string): ApiError {

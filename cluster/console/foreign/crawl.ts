@@ -42,7 +42,7 @@ export async function crawl(ask: Ask, wish: Crawl): Promise<Result<null, ApiErro
       wish.meet(znode, { looked, left: left.length + below.length });
       for (const name of names) below.push(childPathOf(znode.path, name));
     }
-    left.push(...below.reverse());
+    for (const path of below.reverse()) left.push(path);
   }
   return ok(null);
 }

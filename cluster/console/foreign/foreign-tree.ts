@@ -4,7 +4,7 @@ import type { ApiError } from '../../api/errors.ts';
 import { type Deletion, hitsListedMax, type SearchHit, type TreeWork } from '../../api/tree-work.ts';
 import { isSpecialPath } from '../../base/path.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { matcherOf, type Subject } from '../../supervisor/tree/matcher.ts';
+import { matcherOf, type Subject, withTimeout } from '../../supervisor/tree/matcher.ts';
 import { notAPattern } from '../../supervisor/tree/refusals.ts';
 import { type Reporter, Works } from '../../supervisor/tree/works.ts';
 import type { Ask } from '../ask-znodes.ts';
@@ -29,7 +29,7 @@ export class ForeignTree {
     const wantsData = query.text !== '' && query.where !== 'path';
     let match: ReturnType<typeof matcherOf>;
     try {
-      match = matcherOf(query);
+      match = query.syntax === 'pattern' ? withTimeout(matcherOf(query)) : matcherOf(query);
     } catch (failure) {
       return fail(notAPattern(query.text, String(failure)));
     }
@@ -48,7 +48,12 @@ export class ForeignTree {
         found += 1;
         reporter.found(found, found <= hitsListedMax ? [hit] : []);
       };
-      const crawled = await crawl(this.#ask, { from: path, wantsData, signal: reporter.signal, meet });
+      const crawled = await crawl(this.#ask, { from: path, wantsData, signal: reporter.signal, meet }).catch(
+        (failure) => {
+          if (failure?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw failure;
+          return fail(notAPattern(query.text, 'matching takes too long; avoid nested repetition'));
+        },
+      );
       return crawled.ok ? ok({ kind: 'search' as const, zxid: String(zxid) }) : crawled;
     };
     return ok(this.works.begin(run, { endsUnread: true }));

@@ -1,6 +1,8 @@
 /** What is wrong with a drill file, and where. */
 import type { Path } from '../every-check.ts';
 
+export const problemsMax = 50;
+
 export interface DrillProblem {
   /** The file. */
   readonly origin: string;
@@ -37,7 +39,7 @@ export function pathText(path: Path): string {
 export function nearestFirst(written: string, choices: readonly string[]): readonly string[] {
   const distances = choices.map((choice) => ({
     choice,
-    away: distance(written.toLowerCase(), choice.toLowerCase()),
+    away: distance(written.slice(0, 100).toLowerCase(), choice.toLowerCase()),
   }));
   const nearMax = Math.ceil(written.length / 3);
   const near = distances.filter(({ away }) => away <= nearMax).sort((one, other) => one.away - other.away);

@@ -5,13 +5,12 @@ import { type Drill, drillFile } from '../drill-file.ts';
 import type { Path } from '../every-check.ts';
 import { acrossFields } from './across-fields.ts';
 import { fieldsOf } from './fields.ts';
-import { type DrillProblem, type PathProblem, pathText } from './problem.ts';
+import { type DrillProblem, type PathProblem, pathText, problemsMax } from './problem.ts';
 import { schemaProblems, unknownField } from './schema-problems.ts';
 import { readSource } from './source.ts';
 
 /** Longest text that is read, in characters (own choice). */
 const drillLengthMax = 256 * 1024;
-const problemsMax = 50;
 
 /** `origin` names the file in the problems. `others` are drills there are already: each id is for one. */
 export function readDrill(
@@ -43,7 +42,9 @@ function checkDrill(value: unknown, others: readonly Drill[]): Result<Drill, rea
   const parsed = drillFile.safeParse(value);
   if (!parsed.success) return fail(schemaProblems(parsed.error, { value, fields }));
   const problems = [
-    ...ignoredFields(value, parsed.data, []).map((path) => unknownField(path, fields)),
+    ...ignoredFields(value, parsed.data, [])
+      .slice(0, problemsMax)
+      .map((path) => unknownField(path, fields)),
     ...acrossFields(parsed.data),
     ...idProblems(parsed.data, others),
   ];

@@ -51,6 +51,7 @@ const rows: readonly (readonly [pattern: RegExp, chinese: (...parts: readonly st
     (name) => `${name} 不是 cast 中的成员，也不是前面步骤保存的内容。`,
   ],
   [/^Lists and fields lie more than (\d+) levels/, (levels) => `此处列表和字段的嵌套超过 ${levels} 层。`],
+  [/^A mapping has more than (\d+) fields/, (most) => `此处的映射超过 ${most} 个字段。`],
   [/^Not YAML(?: that can be read)?: (.+)$/s, (why) => `不是有效的 YAML：${why}`],
   [/^It is longer than the (\d+) characters/, (most) => `长度超过演练允许的 ${most} 个字符。`],
   [

@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import type { Path } from '../every-check.ts';
 import type { Fields } from './fields.ts';
-import { nearestFirst, type PathProblem } from './problem.ts';
+import { nearestFirst, type PathProblem, problemsMax } from './problem.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -38,7 +38,7 @@ function problemsOf(issue: Issue, base: Path, context: Context): readonly PathPr
     case 'invalid_value':
       return [notPossible(path, found, issue.values.map(String))];
     case 'unrecognized_keys':
-      return issue.keys.map((name) => unknownField([...path, name], context.fields));
+      return issue.keys.slice(0, problemsMax).map((name) => unknownField([...path, name], context.fields));
     case 'invalid_type':
       if (found === undefined) return [{ path, reason: missing }];
       return [

@@ -29,16 +29,19 @@ export interface Source {
 const aliasesMax = 100;
 /** Levels of lists and fields within each other (own choice; a drill needs ten). Whatever reads a drill recurses. */
 const levelsMax = 50;
+/** The YAML library compares each key of a mapping with all earlier ones. */
+const keysMax = 2_000;
+const tooWide = `A mapping has more than ${keysMax} fields here.`;
 const tooDeep = `Lists and fields lie more than ${levelsMax} levels deep in each other here.`;
 
 export function readSource(text: string): Result<Source, readonly (Place & { readonly reason: string })[]> {
   const lines = new LineCounter();
-  const deepAt = tooDeepAt(text, lines);
+  const excess = firstExcess(text, lines);
   const placeAt = (offset: number): Place => {
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  if (deepAt !== null) return fail([{ ...placeAt(deepAt), reason: tooDeep }]);
+  if (excess !== null) return fail([{ ...placeAt(excess.offset), reason: excess.reason }]);
   const document = parseDocument(text, { prettyErrors: false });
   const faults = [...document.errors, ...document.warnings];
   if (faults.length > 0)
@@ -55,13 +58,21 @@ export function readSource(text: string): Result<Source, readonly (Place & { rea
   }
 }
 
-/** Where the text goes too deep; null: nowhere. The parser builds no tree for it, which would recurse. */
-function tooDeepAt(text: string, lines: LineCounter): number | null {
+/** Checks the limits on the token stream, before the recursive construction of the document. */
+function firstExcess(
+  text: string,
+  lines: LineCounter,
+): { readonly offset: number; readonly reason: string } | null {
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
   for (const lexeme of new Lexer().lex(text)) {
     Array.from(parser.next(lexeme));
-    if (parser.stack.length > levelsMax) return parser.offset;
+    const { stack, offset } = parser;
+    if (stack.length > levelsMax) return { offset, reason: tooDeep };
+    const top = stack.at(-1);
+    const isMapping =
+      top?.type === 'block-map' || (top?.type === 'flow-collection' && top.start.source === '{');
+    if (isMapping && top.items.length > keysMax) return { offset, reason: tooWide };
   }
   return null;
 }

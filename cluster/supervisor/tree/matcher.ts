@@ -1,4 +1,6 @@
 /** Finds what a search asks for in a path or a value. */
+
+import { createContext, Script } from 'node:vm';
 import { gunzipSync } from 'node:zlib';
 import type { SearchHit, SearchRequest } from '../../api/tree-work.ts';
 
@@ -68,4 +70,13 @@ function textOf(data: Uint8Array): string {
     // It only began like one, or is too large: searched as it is.
     return bytes.toString('utf8');
   }
+}
+
+const matchTimeoutMs = 500;
+
+/** For searches in the supervisor's process, which a regular expression that backtracks could block for hours. */
+export function withTimeout(match: Match): Match {
+  const script = new Script('match(znode)');
+  const context = createContext({ match });
+  return (znode) => script.runInContext(Object.assign(context, { znode }), { timeout: matchTimeoutMs });
 }

@@ -126,6 +126,20 @@ describe('a queue', () => {
     expect(bring(past(), logOf(create('/queue')), '/queue/job-0000000005')).toBe(2);
   });
 
+  it('keeps its counter when only unnumbered children are left', () => {
+    const live = logOf();
+    bring(
+      logOf(
+        create('/queue'),
+        create('/queue/job-', sequential),
+        remove('/queue/job-0000000000'),
+        create('/queue/meta'),
+      ),
+      live,
+    );
+    expect(live.state.tree.get('/queue')?.childNames()).toEqual(['meta', 'job-0000000002']);
+  });
+
   it('counts on whatever names there are in it', () => {
     expect(bring(past(), logOf(create('/queue'), create('/queue/muster-restore')))).toBe(6);
   });

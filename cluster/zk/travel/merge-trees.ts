@@ -29,18 +29,20 @@ export interface Merge {
   /** The tree as it is now, and where in it. */
   readonly into: Part;
   readonly existing: ExistingRule;
+  /** Called for each znode whose sequence counter will stay below the source's. */
+  readonly onCounterLost?: (path: string) => void;
 }
 
 const nothing: readonly TreeWrite[] = [];
 
 /** The znodes told are good until either tree changes. */
-export function* mergeTrees({ source, into, existing }: Merge): Generator<MergeStep, void> {
+export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): Generator<MergeStep, void> {
   const surplus: (readonly [string, Znode | undefined])[] = [];
   /** Paths of znodes that cannot go: something below them stays. */
   const staying = new Set<string>();
   /** An ephemeral znode that is there: it can have nothing below it. */
   let held = ephemeralAbove(into);
-  const numbers = new QueueNumbers({ source, into });
+  const numbers = new QueueNumbers(source, into, (path) => onCounterLost?.(path));
   if (held === null) yield* parentsOf({ source, into });
   for (const compared of compareTrees(into, source)) {
     const path = placeOf(into, compared.below);
@@ -58,7 +60,7 @@ export function* mergeTrees({ source, into, existing }: Merge): Generator<MergeS
     const isNew = step.what === 'added';
     const isRestored = isNew || (existing !== 'keep' && step.what !== 'skipped' && held !== path);
     const counting = [
-      ...(isRestored ? numbers.ofEmpty(compared.below) : []),
+      ...(isRestored ? numbers.ofParent(compared.below) : []),
       ...(isNew ? numbers.after(compared.below) : []),
     ];
     yield counting.length === 0 ? step : { ...step, writes: [...step.writes, ...counting] };

@@ -23,10 +23,14 @@ export class QueueNumbers {
   readonly #source: Part;
   readonly #into: Part;
   readonly #counted = new Set<string>();
-  /** Shared by all empty znodes: a tree may have thousands of locks. */
-  #emptyBudget = countedMax;
+  /** Writes that wait for a first child, by parent: an empty container would be deleted. */
+  readonly #deferred = new Map<string, Iterable<TreeWrite>>();
+  /** Shared by all znodes without numbered children: a tree may have thousands of locks. */
+  #sharedBudget = countedMax;
+  readonly #onCounterLost: (path: string) => void;
 
-  constructor({ source, into }: { readonly source: Part; readonly into: Part }) {
+  constructor(source: Part, into: Part, onCounterLost: (path: string) => void) {
+    this.#onCounterLost = onCounterLost;
     this.#source = source;
     this.#into = into;
   }
@@ -38,26 +42,41 @@ export class QueueNumbers {
   *after(below: string): Generator<TreeWrite, void> {
     const path = placeOf(this.#into, below);
     const parent = parentPath(path);
+    yield* this.#deferred.get(parent) ?? [];
+    this.#deferred.delete(parent);
     if (!numbered.test(path) || this.#counted.has(parent)) return;
     this.#counted.add(parent);
     const model = this.#source.tree.get(parentPath(placeOf(this.#source, below)));
     if (model === undefined) return;
     const created = this.#into.tree.get(parent)?.childrenCreated ?? 0;
-    yield* this.#advance(parent, model, nextNumber(model, created) - created);
+    const next = nextNumber(model, created);
+    if (next < (model.childrenCreated || counterByNames(model))) this.#onCounterLost(parent);
+    yield* this.#advance(parent, model, next - created);
   }
 
-  /** The same for a drained queue or a lock: it has no persistent child whose creation would advance the counter. */
-  *ofEmpty(below: string): Generator<TreeWrite, void> {
+  /** The same for a znode that gets no numbered child, such as a drained queue or a lock. */
+  *ofParent(below: string): Generator<TreeWrite, void> {
     const { tree } = this.#source;
     const [from, path] = [placeOf(this.#source, below), placeOf(this.#into, below)];
     const model = tree.get(from);
     if (model === undefined || isSpecialPath(path) || path === rootPath) return;
     const missing = model.childrenCreated - (this.#into.tree.get(path)?.childrenCreated ?? 0);
-    if (missing <= 0 || missing > this.#emptyBudget) return;
-    const children = model.childNames().map((name) => tree.get(childPathOf(from, name)));
-    if (children.some((child) => child !== undefined && !isSession(child.owner))) return;
-    this.#emptyBudget -= missing;
-    yield* this.#advance(path, model, missing);
+    if (missing <= 0) return;
+    const added = model.childNames().filter((name) => {
+      const child = tree.get(childPathOf(from, name));
+      return (
+        child !== undefined &&
+        !isSession(child.owner) &&
+        this.#into.tree.get(childPathOf(path, name)) === undefined
+      );
+    });
+    const count = missing - added.length;
+    if (count <= 0 || added.some((name) => numbered.test(name))) return;
+    if (count > this.#sharedBudget) return this.#onCounterLost(path);
+    this.#sharedBudget -= count;
+    const writes = this.#advance(path, model, count);
+    if (added.length === 0) yield* writes;
+    else this.#deferred.set(path, writes);
   }
 
   *#advance(parent: string, model: Znode, count: number): Generator<TreeWrite, void> {
@@ -87,4 +106,10 @@ function nextNumber(queue: Znode, created: number): number {
     if (number - created <= countedByNamesMax) next = Math.max(next, number);
   }
   return next;
+}
+
+/** For sources without counters. A suffix without a leading zero is more likely a timestamp. */
+function counterByNames(queue: Znode): number {
+  const names = queue.childNames().filter((name) => /(?<![0-9])0[0-9]{9}$/.test(name));
+  return names.reduce((next, name) => Math.max(next, Number(name.slice(-10)) + 1), 0);
 }

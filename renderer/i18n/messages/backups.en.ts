@@ -126,4 +126,6 @@ export const en = {
   'work.actOnDirectory': 'Changing a directory',
   'work.prepareRefounding': 'Preparing new directories',
   'work.recover': 'Writing the recovery',
+  'backups.lostCounters':
+    'Sequence counters too high to restore: {total} ({paths}). New sequential children may reuse numbers. A restore of the whole tree keeps all counters.',
 } as const;

@@ -125,4 +125,6 @@ export const zh = {
   'work.actOnDirectory': '正在修改目录',
   'work.prepareRefounding': '正在准备新目录',
   'work.recover': '正在写入恢复',
+  'backups.lostCounters':
+    '{total} 个顺序计数器过大，无法恢复（{paths}）。新建的顺序子节点可能重复使用序号。恢复整棵树可保留所有计数器。',
 } as const satisfies Translation<typeof en>;

@@ -106,7 +106,7 @@ export const en = {
   'foreign.encrypted': 'yes',
   'foreign.noSession': 'No server takes this console in.',
   'foreign.noRoot':
-    'The path behind the servers does not exist there. Correct the connection, or create it first.',
+    'The chroot {path} does not exist. Correct the connection, or connect without the chroot and create it.',
   'foreign.disconnect': 'Disconnect',
   'foreign.disconnectHelp': 'Ends the session, and with it ephemeral znodes that were created here.',
   'foreign.closed': 'Disconnected. What is shown is {age} old.',

@@ -105,7 +105,7 @@ export const zh = {
   'foreign.session': '已连接到',
   'foreign.encrypted': '是',
   'foreign.noSession': '没有服务器接受此控制台的连接。',
-  'foreign.noRoot': '连接串末尾的路径在该集群中不存在。请修改连接，或先创建该路径。',
+  'foreign.noRoot': 'chroot 路径 {path} 不存在。请修改连接，或先不带 chroot 连接并创建该路径。',
   'foreign.disconnect': '断开连接',
   'foreign.disconnectHelp': '结束会话，在此创建的临时节点也会随之删除。',
   'foreign.closed': '已断开连接。当前显示的是 {age} 前的内容。',

@@ -1,8 +1,10 @@
 /** Small programs that connect and list the root, one for each client library. */
-import type { Snippet } from './snippet.ts';
+import type { Snippet, SnippetTarget } from './snippet.ts';
 
-export function programs(connect: string): readonly Snippet[] {
-  return [java(connect), curator(connect), kazoo(connect), node(connect), go(connect), c(connect)];
+export function programs(target: SnippetTarget): readonly Snippet[] {
+  // A JSON string is a valid literal in each of these languages.
+  const connect = JSON.stringify(target.connect);
+  return [java(connect), curator(connect), kazoo(connect), node(connect), go(target), c(connect)];
 }
 
 const java = (connect: string): Snippet => ({
@@ -20,7 +22,7 @@ import org.apache.zookeeper.ZooKeeper;
 public class Hello {
   public static void main(String[] args) throws Exception {
     CountDownLatch connected = new CountDownLatch(1);
-    ZooKeeper zk = new ZooKeeper("${connect}", 10_000, event -> {
+    ZooKeeper zk = new ZooKeeper(${connect}, 10_000, event -> {
       if (event.getState() == KeeperState.SyncConnected) connected.countDown();
     });
     connected.await();
@@ -47,7 +49,7 @@ import org.apache.curator.retry.ExponentialBackoffRetry;
 public class Hello {
   public static void main(String[] args) throws Exception {
     ExponentialBackoffRetry retry = new ExponentialBackoffRetry(100, 5);
-    CuratorFramework client = CuratorFrameworkFactory.newClient("${connect}", retry);
+    CuratorFramework client = CuratorFrameworkFactory.newClient(${connect}, retry);
     client.start();
     System.out.println(client.getChildren().forPath("/"));
     client.close();
@@ -68,7 +70,7 @@ const kazoo = (connect: string): Snippet => ({
       language: 'python',
       text: `from kazoo.client import KazooClient
 
-zk = KazooClient(hosts="${connect}")
+zk = KazooClient(hosts=${connect})
 zk.start()
 print(zk.get_children("/"))
 zk.stop()`,
@@ -87,7 +89,7 @@ const node = (connect: string): Snippet => ({
       language: 'javascript',
       text: `const { createClient } = require('node-zookeeper-client');
 
-const client = createClient('${connect}');
+const client = createClient(${connect});
 client.once('connected', () => {
   client.getChildren('/', (error, children) => {
     console.log(error ?? children);
@@ -99,7 +101,8 @@ client.connect();`,
   ],
 });
 
-const go = (connect: string): Snippet => ({
+/** The Go client has no chroot support. */
+const go = ({ hosts, chroot }: SnippetTarget): Snippet => ({
   id: 'go',
   name: 'Go',
   note: 'connect.note.go',
@@ -123,13 +126,13 @@ import (
 )
 
 func main() {
-	servers := strings.Split("${connect}", ",")
+	servers := strings.Split("${hosts}", ",")
 	conn, _, err := zk.Connect(servers, 10*time.Second)
 	if err != nil {
 		panic(err)
 	}
 	defer conn.Close()
-	children, _, err := conn.Children("/")
+	children, _, err := conn.Children(${JSON.stringify(chroot || '/')})
 	fmt.Println(children, err)
 }`,
     },
@@ -149,7 +152,7 @@ const c = (connect: string): Snippet => ({
 #include <zookeeper/zookeeper.h>
 
 int main(void) {
-  zhandle_t *zh = zookeeper_init("${connect}", NULL, 10000, NULL, NULL, 0);
+  zhandle_t *zh = zookeeper_init(${connect}, NULL, 10000, NULL, NULL, 0);
   struct String_vector children;
   while (zoo_state(zh) != ZOO_CONNECTED_STATE) usleep(10000);
   if (zoo_get_children(zh, "/", 0, &children) == ZOK) {

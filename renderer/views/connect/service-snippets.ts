@@ -1,11 +1,19 @@
-/** Settings of the systems that keep their state in ZooKeeper. Each gets a path of its own, so that they can share. */
-import type { Snippet } from './snippet.ts';
+/** Settings of the systems that keep their state in ZooKeeper. Each uses the chroot, or without one a path of its own. */
 
-export function services(connect: string): readonly Snippet[] {
-  return [kafka(connect), hbase(connect), hdfs(connect), solr(connect), clickhouse(connect)];
+import { shellQuote } from '../../../cluster/base/command-text.ts';
+import type { Snippet, SnippetTarget } from './snippet.ts';
+
+export function services(target: SnippetTarget): readonly Snippet[] {
+  return [kafka(target), hbase(target), hdfs(target), solr(target), clickhouse(target)];
 }
 
-const kafka = (connect: string): Snippet => ({
+const xmlText = (text: string) =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+/** Java reads a properties file as ISO 8859-1, with backslash escapes. */
+const propertiesText = (text: string) =>
+  text.replace(/[^ -~]|\\/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+const kafka = ({ hosts, chroot }: SnippetTarget): Snippet => ({
   id: 'kafka',
   name: 'Kafka',
   note: 'connect.note.kafka',
@@ -16,7 +24,7 @@ const kafka = (connect: string): Snippet => ({
       text: `broker.id=0
 listeners=PLAINTEXT://127.0.0.1:9092
 log.dirs=/tmp/kafka-logs
-zookeeper.connect=${connect}/kafka
+zookeeper.connect=${hosts}${propertiesText(chroot || '/kafka')}
 zookeeper.session.timeout.ms=18000
 offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
@@ -28,12 +36,12 @@ transaction.state.log.min.isr=1`,
 
 const property = (name: string, value: string) => `  <property>
     <name>${name}</name>
-    <value>${value}</value>
+    <value>${xmlText(value)}</value>
   </property>`;
 const configuration = (...properties: readonly string[]) =>
   `<configuration>\n${properties.join('\n')}\n</configuration>`;
 
-const hbase = (connect: string): Snippet => ({
+const hbase = ({ hosts, chroot }: SnippetTarget): Snippet => ({
   id: 'hbase',
   name: 'HBase',
   note: 'connect.note.hbase',
@@ -43,15 +51,15 @@ const hbase = (connect: string): Snippet => ({
       language: 'xml',
       text: configuration(
         property('hbase.cluster.distributed', 'true'),
-        property('hbase.zookeeper.quorum', connect),
-        property('zookeeper.znode.parent', '/hbase'),
+        property('hbase.zookeeper.quorum', hosts),
+        property('zookeeper.znode.parent', chroot || '/hbase'),
       ),
     },
     { name: 'conf/hbase-env.sh', language: 'shell', text: 'export HBASE_MANAGES_ZK=false' },
   ],
 });
 
-const hdfs = (connect: string): Snippet => ({
+const hdfs = ({ hosts, chroot }: SnippetTarget): Snippet => ({
   id: 'hdfs',
   name: 'HDFS HA',
   note: 'connect.note.hdfs',
@@ -59,7 +67,10 @@ const hdfs = (connect: string): Snippet => ({
     {
       name: 'etc/hadoop/core-site.xml',
       language: 'xml',
-      text: configuration(property('ha.zookeeper.quorum', connect)),
+      text: configuration(
+        property('ha.zookeeper.quorum', hosts),
+        property('ha.zookeeper.parent-znode', chroot || '/hadoop-ha'),
+      ),
     },
     {
       name: 'etc/hadoop/hdfs-site.xml',
@@ -70,7 +81,7 @@ const hdfs = (connect: string): Snippet => ({
   ],
 });
 
-const solr = (connect: string): Snippet => ({
+const solr = ({ hosts, chroot }: SnippetTarget): Snippet => ({
   id: 'solr',
   name: 'Solr',
   note: 'connect.note.solr',
@@ -78,12 +89,12 @@ const solr = (connect: string): Snippet => ({
     {
       name: null,
       language: 'shell',
-      text: `bin/solr zk mkroot /solr -z ${connect}\nbin/solr start -c -z ${connect}/solr`,
+      text: `bin/solr zk mkroot ${shellQuote(chroot || '/solr')} -z ${shellQuote(hosts)}\nbin/solr start -c -z ${shellQuote(hosts + (chroot || '/solr'))}`,
     },
   ],
 });
 
-const clickhouse = (connect: string): Snippet => ({
+const clickhouse = ({ servers, chroot }: SnippetTarget): Snippet => ({
   id: 'clickhouse',
   name: 'ClickHouse',
   note: 'connect.note.clickhouse',
@@ -93,12 +104,12 @@ const clickhouse = (connect: string): Snippet => ({
       language: 'xml',
       text: `<clickhouse>
   <zookeeper>
-${connect
-  .split(',')
-  .map((server) => {
-    const [host, port] = server.split(':');
-    return `    <node>\n      <host>${host}</host>\n      <port>${port}</port>\n    </node>`;
+${servers
+  .map(({ host, port }) => {
+    const name = host.includes(':') ? `[${host}]` : host;
+    return `    <node>\n      <host>${name}</host>\n      <port>${port}</port>\n    </node>`;
   })
+  .concat(chroot === '' ? [] : `    <root>${xmlText(chroot)}</root>`)
   .join('\n')}
   </zookeeper>
 </clickhouse>`,

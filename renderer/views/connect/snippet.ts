@@ -1,4 +1,6 @@
 /** How one client connects: what to install, to write and to type. */
+
+import type { ConnectString } from '../../../cluster/base/connect-string.ts';
 import type { CodeLanguage } from '../../format/code-tokens.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
@@ -16,4 +18,10 @@ export interface Snippet {
   /** What it needs, or what to know about it. */
   readonly note: LabelKey;
   readonly files: readonly SnippetFile[];
+}
+
+export interface SnippetTarget extends ConnectString {
+  /** The normalized connection string, with and without the chroot. */
+  readonly connect: string;
+  readonly hosts: string;
 }

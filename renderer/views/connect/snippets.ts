@@ -1,15 +1,22 @@
 /** How each client connects to this ensemble: what to type, what to install, what to write. All of it runs as it stands. */
+
+import { shellQuote } from '../../../cluster/base/command-text.ts';
+import { formatConnectString, parseConnectString } from '../../../cluster/base/connect-string.ts';
 import { programs } from './program-snippets.ts';
 import { services } from './service-snippets.ts';
 import type { Snippet } from './snippet.ts';
 
-/** In the order of the list; `connect` is the connection string of all members. */
-export function snippetsFor(connect: string): readonly Snippet[] {
+/** In the order of the list; empty until the connection string is known. */
+export function snippetsFor(typed: string): readonly Snippet[] {
+  const parsed = parseConnectString(typed);
+  if (!parsed.ok) return [];
+  const connect = formatConnectString(parsed.value);
+  const target = { ...parsed.value, connect, hosts: formatConnectString({ ...parsed.value, chroot: '' }) };
   const zkCli: Snippet = {
     id: 'zkcli',
     name: 'zkCli.sh',
     note: 'connect.note.zkcli',
-    files: [{ name: null, language: 'shell', text: `zkCli.sh -server ${connect}` }],
+    files: [{ name: null, language: 'shell', text: `zkCli.sh -server ${shellQuote(connect)}` }],
   };
-  return [zkCli, ...programs(connect), ...services(connect)];
+  return [zkCli, ...programs(target), ...services(target)];
 }

@@ -1,6 +1,7 @@
 /** What came of trying a connection: whether one gets in, and what each server says. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { ForeignView } from '../../../cluster/api/connections.ts';
+import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
@@ -30,7 +31,7 @@ function Found({ view }: { readonly view: ForeignView }) {
         <Icon size="1rem" className={isIn ? 'text-ok' : 'text-bad'} aria-hidden />
         {session.kind === 'connected'
           ? hasRoot === false
-            ? t('foreign.noRoot')
+            ? t('foreign.noRoot', { path: chrootOf(view.connection.servers) })
             : t('connections.works', { server: session.server })
           : t('foreign.noSession')}
       </p>

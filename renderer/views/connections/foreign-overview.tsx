@@ -1,6 +1,7 @@
 /** An ensemble that somebody else runs: what its servers say of themselves, and how one is connected. */
 import { Pencil, Unplug } from 'lucide-react';
 import type { ForeignView } from '../../../cluster/api/connections.ts';
+import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
@@ -59,7 +60,9 @@ function Trouble({ foreign }: { readonly foreign: ForeignView }) {
         {t('foreign.noSession')} <ServerText text={session.words} />
       </Banner>
     );
-  return hasRoot === false ? <Banner tone="warn">{t('foreign.noRoot')}</Banner> : null;
+  return hasRoot === false ? (
+    <Banner tone="warn">{t('foreign.noRoot', { path: chrootOf(connection.servers) })}</Banner>
+  ) : null;
 }
 
 function Connection({ foreign }: { readonly foreign: ForeignView }) {

@@ -1,7 +1,8 @@
 /** Drills that the operator writes: a list of files, and the editor of one. */
 import { FileUp, Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { drillFileName, type OwnDrill } from '../../../cluster/api/drill-authoring.ts';
+import { drillFileName, drillLengthMax, type OwnDrill } from '../../../cluster/api/drill-authoring.ts';
+import { readTextFile } from '../../format/text-file.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -23,7 +24,7 @@ export function FilesPage({ file }: { readonly file: string | null }) {
   const t = useTranslate();
   const { go } = useOperations();
   const { reading, again } = useReading('drill.files', {});
-  const { state, give } = useCommand('drill.save');
+  const { state, give, reject } = useCommand('drill.save');
   const isBlocked = useBlocked() !== null;
   const [isMaking, setIsMaking] = useState(false);
   const picker = useRef<HTMLInputElement>(null);
@@ -34,7 +35,10 @@ export function FilesPage({ file }: { readonly file: string | null }) {
     if (isBlocked) return;
     for (const one of arrived) {
       const name = drillFileName.safeParse(one.name).data ?? `${one.name.replaceAll(/[^\w-]+/g, '-')}.yaml`;
-      const kept = await give({ file: name, text: await one.text(), replace: false });
+      const text = await readTextFile(one, 4 * drillLengthMax);
+      if (!text.ok)
+        return reject({ code: 'invalidInput', what: `${one.name} cannot be used: ${text.error}.` });
+      const kept = await give({ file: name, text: text.value, replace: false });
       if (!kept.ok) return;
       again();
       go({ screen: 'drills', part: 'files', file: name });

@@ -2,8 +2,9 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { logOperation } from '../../../cluster/api/log.ts';
+import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { asksNothing, type LogQuestion, noQuestion, readId } from '../../store/log-question.ts';
+import { asksNothing, type LogQuestion, noQuestion } from '../../store/log-question.ts';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -32,7 +33,7 @@ export function LogFilterBar(props: {
       <Word
         label={t('log.filterSession')}
         value={question.session === null ? '' : `0x${BigInt(question.session).toString(16)}`}
-        read={readId}
+        read={parseId}
         onSay={(session) => ask({ session })}
         className="w-40"
       />

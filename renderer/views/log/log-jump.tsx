@@ -1,6 +1,7 @@
 /** Jumps to an index, a zxid or a time. */
 import { useState } from 'react';
 import type { LogPlace } from '../../../cluster/api/log.ts';
+import { parseId } from '../../../cluster/base/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { selectNow } from '../../store/selectors.ts';
@@ -63,7 +64,8 @@ export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
 export function readTarget(text: string, nowMs: number): Target | null {
   const word = text.trim().replaceAll(',', '');
   if (/^[1-9][0-9]{0,14}$/.test(word)) return { kind: 'index', index: Number(word) };
-  if (/^0x[0-9a-f]{1,16}$/i.test(word)) return { kind: 'zxid', zxid: BigInt(word).toString() };
+  const zxid = /[a-fx]/i.test(word) ? parseId(word) : null;
+  if (zxid !== null) return { kind: 'zxid', zxid };
   const time = /^(?:(\d{4}-\d{2}-\d{2})[ T])?(\d{1,2}:\d{2}(?::\d{2}(?:\.\d{1,3})?)?)$/.exec(word);
   if (time === null) return null;
   const [, date, clock = ''] = time;

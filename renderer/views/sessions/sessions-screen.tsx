@@ -1,9 +1,9 @@
 /** Who is connected, what ends with each session, and who waits for what. */
 import { RefreshCw } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { parseId } from '../../../cluster/base/ids.ts';
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { readId } from '../../store/log-question.ts';
 import { selectIsLive, selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
@@ -50,7 +50,7 @@ function Sessions({ session }: { readonly session: string | null }): ReactNode {
   const { go } = useOperations();
   const { known, again } = useSessions();
   const [text, setText] = useState('');
-  const id = session === null ? null : readId(session);
+  const id = session === null ? null : parseId(session);
   const show = (shown: string | null): void =>
     go({ screen: 'sessions', session: shown === null ? null : hexId(shown) });
   return (

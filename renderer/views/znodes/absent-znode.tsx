@@ -1,5 +1,6 @@
 /** There is no znode here: what it was, if anybody knows, and the way to make one. */
 import { useState } from 'react';
+import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { baseName, parentPath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Draft } from '../../store/draft.ts';
@@ -9,6 +10,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { isArriving } from '../../store/tree-works.ts';
 import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
+import { useCan } from '../use-can.ts';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';
 import { HistoryPanel } from './past/history-panel.tsx';
@@ -23,6 +25,10 @@ export function AbsentZnode(props: {
   const { path, last } = props.znode;
   const arrives = useSelect(({ treeWorks }) => isArriving(treeWorks, path));
   const parent = parentPath(path);
+  const hasHistory = useCan('past');
+  const missingChroot = useSelect(({ foreign }) =>
+    foreign?.hasRoot === false ? chrootOf(foreign.connection.servers) : null,
+  );
   if (props.draft !== null) {
     return (
       <div className="flex h-full p-2.5">
@@ -32,6 +38,8 @@ export function AbsentZnode(props: {
       </div>
     );
   }
+  if (missingChroot !== null)
+    return <Message kind="empty" title={t('foreign.noRoot', { path: missingChroot })} />;
   if (arrives) return <Message kind="waiting" title={t('znode.arrives', { path })} />;
   return (
     <div className="flex h-full flex-col">
@@ -51,7 +59,9 @@ export function AbsentZnode(props: {
           <Button changes tone="primary" onClick={() => setCreating(true)}>
             {t('znode.createHere')}
           </Button>
-          {!wantsHistory && <Button onClick={() => setWantsHistory(true)}>{t('znode.wasHere')}</Button>}
+          {hasHistory && !wantsHistory && (
+            <Button onClick={() => setWantsHistory(true)}>{t('znode.wasHere')}</Button>
+          )}
           <a
             href={routeHash({ screen: 'znodes', path: parent })}
             className="px-2 underline underline-offset-2"

@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import type { ListedDrill } from '../../../console/drills/catalogue.ts';
 import type { DrillProblem } from '../../../drill/read/problem.ts';
 import { problemText } from '../../../drill/read/problem.ts';
-import { type CliFailure, exitCodes } from '../outcome.ts';
+import { type CliFailure, exitCodes, printError } from '../outcome.ts';
 import { drillCatalogue } from '../premises.ts';
 
 /** What has a dot or a slash is a file. */
@@ -15,7 +15,7 @@ export function findDrill(name: string): Result<ListedDrill, CliFailure> {
   }
   const { drills, broken } = catalogue.read();
   // Whoever copied a drill and changed the copy would get the other one without a word.
-  for (const problem of broken) if (problem.path === 'id') process.stderr.write(`${problemText(problem)}\n`);
+  for (const problem of broken) if (problem.path === 'id') printError(problemText(problem));
   const listed = drills.find(({ drill }) => drill.id.toLowerCase() === name.toLowerCase());
   if (listed !== undefined) return ok(listed);
   const known = drills.map(({ drill }) => drill.id);

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { PastRun } from '../../../api/drill-report.ts';
+import { escapeControls } from '../../../base/command-text.ts';
 import { dateText } from '../../../drill/report/spans.ts';
 import { openInBrowser } from '../browser.ts';
 import { endWith, exitCodes, type FormatOptions, formatOf, printLine, printResult } from '../outcome.ts';
@@ -87,7 +88,7 @@ async function report(
     );
     return;
   }
-  if (format !== undefined) process.stdout.write(readFileSync(file));
+  if (format !== undefined) process.stdout.write(escapeControls(readFileSync(file, 'utf8')));
   else if (!open || !(await openInBrowser(pathToFileURL(file).href))) printLine(file);
 }
 

@@ -5,6 +5,7 @@
 import { createInterface, type Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import type { ReadStream, WriteStream } from 'node:tty';
+import { escapeControls } from '../../../base/command-text.ts';
 
 export interface LiveTerminalOptions {
   readonly input: Readable | ReadStream;
@@ -42,13 +43,13 @@ export class LiveTerminal {
 
   print(text: string): void {
     if (!this.isLive || !this.#asking) {
-      this.#output.write(`${text}\n`);
+      this.#output.write(`${escapeControls(text)}\n`);
       return;
     }
     const { rows } = this.#lines.getCursorPos();
     const up = rows === 0 ? '' : `\x1b[${rows}A`;
     // readline draws its line again from as many rows above as the cursor was below its beginning.
-    this.#output.write(`${up}\r\x1b[J${text}\n${'\n'.repeat(rows)}`);
+    this.#output.write(`${up}\r\x1b[J${escapeControls(text)}\n${'\n'.repeat(rows)}`);
     this.#lines.prompt(true);
   }
 

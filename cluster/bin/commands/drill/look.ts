@@ -4,9 +4,10 @@ import type { DrillBriefing } from '../../../api/drill-commands.ts';
 import { type DrillSummary, textIn } from '../../../api/drills.ts';
 import { briefingOf, summaryOf } from '../../../console/drills/briefing.ts';
 import { readDrillFile } from '../../../console/drills/catalogue.ts';
+import { quoteArgument } from '../../../console/invocation.ts';
 import { schemaText } from '../../../drill/guide/drill-schema.ts';
 import { problemText } from '../../../drill/read/problem.ts';
-import { endWith, type FormatOptions, formatOf, printLine, printResult } from '../outcome.ts';
+import { endWith, type FormatOptions, formatOf, printError, printLine, printResult } from '../outcome.ts';
 import { drillCatalogue, drillHistory } from '../premises.ts';
 import { table } from '../table.ts';
 import { textWidth, wrap } from '../wrap.ts';
@@ -51,7 +52,7 @@ function list(options: FormatOptions): void {
   const { drills, broken } = drillCatalogue().read();
   const runs = drillHistory().runs();
   const summaries = drills.map((listed) => summaryOf(listed, runs));
-  for (const problem of broken) process.stderr.write(`${problemText(problem)}\n`);
+  for (const problem of broken) printError(problemText(problem));
   printResult(formatOf(options), { human: listText(summaries), json: { drills: summaries } });
 }
 
@@ -99,7 +100,7 @@ function briefingText({ summary, briefing, question, members, hints, spoilers }:
     ...summary.grounding.map((line) => wrap(`- ${textIn(line, 'en')}`, { width, hang: 2 })),
     ...(spoilers === null ? [] : ['', ...spoilerLines(spoilers)]),
     '',
-    `Begin with \`muster drill run ${summary.origin === 'built-in' ? summary.id : summary.origin}\`.`,
+    `Begin with \`muster drill run ${summary.origin === 'built-in' ? summary.id : quoteArgument(summary.origin)}\`.`,
   ].join('\n');
 }
 

@@ -11,6 +11,7 @@ import { campaignScore } from '../../../drill/history/campaign.ts';
 import { pastRunOf } from '../../../drill/history/past-run.ts';
 import { undoneLines } from '../../../drill/report/undone.ts';
 import { reportWords } from '../../../drill/report/words.ts';
+import { containFailures } from '../contain-failures.ts';
 import { parseDuration } from '../option-values.ts';
 import {
   type CliFailure,
@@ -90,6 +91,7 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
     found.push(drill.value);
   }
   const signals = stopSignals();
+  containFailures();
   const common = premises();
   const desk = drillDesk(common);
   void signals.requested.then(() => desk.close());

@@ -19,6 +19,11 @@ const toTheDrill: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function readTyped(line: string): TypedLine {
+  if (/["']/.test(line.replace(/"[^"]*"|'[^']*'/g, '')))
+    return {
+      kind: 'refused',
+      why: 'A quote is not closed. Put the whole value in the other kind of quotes.',
+    };
   const words = wordsOf(line);
   const [first, ...rest] = words[0] === 'muster' ? words.slice(1) : words;
   if (first === undefined) return { kind: 'nothing' };
@@ -32,12 +37,9 @@ export function readTyped(line: string): TypedLine {
   return { kind: 'command', args: [first, ...rest] };
 }
 
-/** Words as a shell would have them, quotes included. */
+/** Quotes are removed only around a whole word or the value of `name=value`, so that JSON stays intact. */
 function wordsOf(line: string): readonly string[] {
   return [...line.matchAll(/(?:[^\s"']+|"[^"]*"|'[^']*')+/g)].map(([word]) =>
-    word.replace(
-      /"([^"]*)"|'([^']*)'/g,
-      (_, double: string | undefined, single: string | undefined) => double ?? single ?? '',
-    ),
+    word.replace(/^([\w-]+=)?(["'])(.*)\2$/, '$1$3'),
   );
 }

@@ -36,7 +36,12 @@ function tree(): ForeignTree {
   ) => {
     const { owner = nobody, acl = openAcl, version = 0 } = more;
     const times = { czxid: zxid(1), mzxid: zxid(2), pzxid: zxid(3), ctimeMs: 4, mtimeMs: 5 };
-    foreign.znode({ path, data, acl, fields: { owner, ...times, version, aversion: 0, childrenCreated: 9 } });
+    foreign.znode({
+      path,
+      data,
+      acl,
+      fields: { owner, ...times, version, aversion: 0, childrenCreated: path === '/config' ? 9 : 0 },
+    });
   };
   add('/', new Uint8Array(0));
   add('/config', Buffer.from('größer\n"群"'), { version: 7 });
@@ -89,7 +94,7 @@ describe('a bundle', () => {
   it('can be read by people', async () => {
     await write();
     const lines = readFileSync(file, 'utf8').split('\n');
-    expect(lines[1]).toBe('{"path":"/","text":"größer\\n\\"群\\"","versions":[7,0]}');
+    expect(lines[1]).toBe('{"path":"/","text":"größer\\n\\"群\\"","versions":[7,0],"sequence":9}');
     expect(lines).toContain(
       `{"path":"/secret","text":"s","acl":["digest:ann:${'a'.repeat(27)}=:cdrwa","world:anyone:r"]}`,
     );
@@ -117,7 +122,7 @@ describe('a bundle', () => {
 
 it('bytes that are no text do not become other data', async () => {
   writeFileSync(file, Buffer.from('/app=name=Zürich', 'latin1'));
-  await expect(readBundle(file)).rejects.toThrow('it is no text in UTF-8');
+  await expect(readBundle(file)).rejects.toThrow('is not UTF-8 text');
 });
 
 it('a file without a line that says anything is refused', async () => {

@@ -11,7 +11,6 @@ import { describeProblem } from '../../../api/problem.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { zxid } from '../../../base/ids.ts';
 import { isValidPath } from '../../../base/path.ts';
-import { encodingOf } from '../../../base/text-format.ts';
 import { isResolvedAcl, openAcl } from '../../../zk/acl.ts';
 import { ForeignTree } from '../../../zk/foreign/foreign-tree.ts';
 import { containerOwner, nobody, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
@@ -48,26 +47,29 @@ const line = z
       .optional(),
     /** Of data and ACL; absent: both 0. */
     versions: z.tuple([version, version]).optional(),
+    /** The next sequence number; absent: the number of its children in this file. */
+    sequence: version.min(0).optional(),
   })
   .refine(({ text, base64 }) => text === undefined || base64 === undefined, 'both text and base64');
 const end = z.strictObject({ end: z.literal(true), znodes: z.number() });
-
-export function beginsAsBundle(start: Uint8Array): boolean {
-  return /^\s*(?:$|[{/#-])/.test(new TextDecoder(encodingOf(start)).decode(start));
-}
 
 export function bundleHead(content: Pick<Head, 'path' | 'ensemble' | 'zxid'>): string {
   return JSON.stringify({ format: 'muster-tree', version: 1, ...content } satisfies Head);
 }
 
 /** `path`: from the top on. */
-export function bundleLine(path: string, { data, acl, owner, version: ofData, aversion }: Znode): string {
+export function bundleLine(
+  path: string,
+  { data, acl, owner, version: ofData, aversion, childrenCreated }: Znode,
+  childrenExported: number,
+): string {
   return JSON.stringify({
     path,
     ...dataFields(data),
     ...(acl.acl === openAcl || acl.key === openKey ? {} : { acl: acl.acl.map(aclText) }),
     ...kindFields(owner),
     ...(ofData === 0 && aversion === 0 ? {} : { versions: [ofData, aversion] }),
+    ...(childrenCreated > childrenExported ? { sequence: childrenCreated } : {}),
   } satisfies z.infer<typeof line>);
 }
 
@@ -106,7 +108,14 @@ export class BundleReader {
   }
 
   #znode(text: string, at: number): void {
-    const { path, kind, versions: [ofData, ofAcl] = [0, 0], acl, ...rest } = parse(line, text, at);
+    const {
+      path,
+      kind,
+      versions: [ofData, ofAcl] = [0, 0],
+      acl,
+      sequence = 0,
+      ...rest
+    } = parse(line, text, at);
     const owner = kind === undefined ? nobody : kind === 'container' ? containerOwner : ttlOwner(kind.ttlMs);
     add(this.#foreign, at, {
       path,
@@ -114,6 +123,7 @@ export class BundleReader {
       acl: acl?.map(parseAcl) ?? openAcl,
       owner,
       versions: [ofData, ofAcl],
+      sequence,
     });
   }
 }
@@ -124,12 +134,13 @@ interface Told {
   readonly acl: readonly Acl[];
   readonly owner: Owner;
   readonly versions: readonly [number, number];
+  readonly sequence: number;
 }
 
-function add(foreign: ForeignTree, at: number, { path, data, acl, owner, versions }: Told): void {
+function add(foreign: ForeignTree, at: number, { path, data, acl, owner, versions, sequence }: Told): void {
   if (!isResolvedAcl(acl)) throw wrong(at, 'an ACL that cannot be kept here');
   const times = { czxid: zxid(0), mzxid: zxid(0), pzxid: zxid(0), ctimeMs: 0, mtimeMs: 0 };
-  const fields = { owner, ...times, version: versions[0], aversion: versions[1], childrenCreated: 0 };
+  const fields = { owner, ...times, version: versions[0], aversion: versions[1], childrenCreated: sequence };
   try {
     foreign.znode({ path, data, acl, fields });
   } catch (failure) {
@@ -165,7 +176,9 @@ function parse<Value>(schema: z.ZodType<Value>, text: string, at: number): Value
     if (parsed.success) return parsed.data;
     throw wrong(at, describeProblem(parsed.error));
   } catch (failure) {
-    throw failure instanceof SyntaxError ? wrong(at, 'not JSON') : failure;
+    throw failure instanceof SyntaxError
+      ? wrong(at, 'not JSON; an export has one complete object per line')
+      : failure;
   }
 }
 

@@ -13,7 +13,7 @@ export function importServerJob({
   occasion,
 }: JobInput<'importServer'>): JobOutcome<'importServer'> {
   return answering(async () => {
-    const found = readServerTree({ place, logs, upTo: upTo === null ? null : Number(upTo) });
+    const found = await readServerTree({ place, logs, upTo: upTo === null ? null : Number(upTo) });
     const { foreign, zxid, snapshot, transactions, digest, passedOver } = found;
     const name = backupFileName({ ...occasion, zxid: String(zxid) });
     const { tree, beginImage, nameOf } = foreign;

@@ -27,8 +27,15 @@ export function mergeJob(input: JobInput<'mergeTree'>, tell: TellProgress): JobO
     const part = { tree, path: from.value };
     const into = { tree: live.value.tree, path: to };
     if (told !== null) keepUntold(told, { tree, into });
-    const steps = mergeTrees({ source: part, into, existing: input.existing });
+    const lost: string[] = [];
+    const steps = mergeTrees({
+      source: part,
+      into,
+      existing: input.existing,
+      onCounterLost: (path) => lost.push(path),
+    });
     const { plan, writes } = planOf(steps, `${identityOf(source.value)} ${to}`);
+    if (lost.length > 0) plan.difference.lostCounters = { count: lost.length, paths: lost.slice(0, 10) };
     const unsendable = writes.find((znode) => znode.writes.some(fitsNoPacket));
     if (unsendable !== undefined) return fail(valueTooLarge(unsendable.path));
     const mayWrite = input.write !== null && (!plan.destroys || input.write.confirm === plan.id);

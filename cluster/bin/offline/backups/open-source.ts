@@ -11,7 +11,7 @@ import type { ForeignTree } from '../../../zk/foreign/foreign-tree.ts';
 import type { SessionName } from '../../../zk/snapshot-file/file-format.ts';
 import { beginStoreImage, type StoreImage } from '../../../zk/store-image.ts';
 import type { Tree } from '../../../zk/tree.ts';
-import { beginsAsBundle } from './bundle.ts';
+import { fileTypeOf } from './file-type.ts';
 import { momentOf, notFound } from './moments.ts';
 import { readBundle } from './read-bundle.ts';
 import { readServerTree } from './server-tree.ts';
@@ -58,11 +58,11 @@ export async function openFile(file: string): Promise<OpenTree> {
     const { title, foreign } = await loadBackup(file);
     return opened(foreign, zxid(Number(title.zxid)));
   }
-  if (start !== null && beginsAsBundle(start)) {
+  if (start !== null && (await reading(file, () => fileTypeOf(file))) === 'text') {
     const { foreign, path, told } = await reading(file, () => readBundle(file));
     return { ...opened(foreign, foreign.latest), partOf: path, told };
   }
-  const served = readServerTree({ place: file, logs: null, upTo: null });
+  const served = await readServerTree({ place: file, logs: null, upTo: null });
   return opened(served.foreign, served.zxid);
 }
 

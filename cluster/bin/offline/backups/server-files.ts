@@ -1,9 +1,8 @@
 /** Finds the snapshots and the transaction logs of a ZooKeeper server, by their names (`FileSnap`, `Util`). */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-import { MalformedInput } from '../../../base/bytes.ts';
-import { unpackSnappy } from './snappy.ts';
+import { decompress, readChunks, regularFile } from '../../../node/text-file.ts';
+import { snappyBlocks, unpackSnappy } from './snappy.ts';
 
 export interface DataFile {
   readonly path: string;
@@ -11,6 +10,7 @@ export interface DataFile {
   readonly zxid: number;
 }
 
+const unpackedLogBytesMax = 200 * 1024 * 1024;
 const folderOfData = 'version-2';
 const name = /^(snapshot|log)\.([0-9a-f]{1,14})(\.gz|\.snappy)?$/;
 
@@ -26,18 +26,15 @@ export function dataFiles(folder: string, kind: 'snapshot' | 'log'): readonly Da
     .sort((one, other) => one.zxid - other.zxid);
 }
 
-/** A whole file, unpacked. Throws `MalformedInput` when it cannot be. */
-export function readDataFile(path: string): Uint8Array {
-  const bytes = readFileSync(path);
-  if (path.endsWith('.snappy')) return unpackSnappy(bytes);
-  if (!path.endsWith('.gz')) return bytes;
-  try {
-    return gunzipSync(bytes);
-  } catch (failure) {
-    throw new MalformedInput(
-      `it cannot be unpacked: ${failure instanceof Error ? failure.message : failure}`,
-    );
-  }
+/** Decompressed while it is read, so that a damaged file is refused early. Throws `MalformedInput`. */
+export function snapshotChunks(path: string): Iterable<Uint8Array> | AsyncIterable<Uint8Array> {
+  return path.endsWith('.snappy') ? snappyBlocks(readFileSync(regularFile(path))) : readChunks(path);
+}
+
+/** ZooKeeper does not compress logs, but operators do. Throws `MalformedInput`. */
+export function readLogFile(path: string): Uint8Array {
+  const bytes = readFileSync(regularFile(path));
+  return path.endsWith('.snappy') ? unpackSnappy(bytes) : decompress(bytes, unpackedLogBytesMax);
 }
 
 /** The zxid that a snapshot's name tells, or null: files are renamed. */

@@ -64,46 +64,48 @@ const log = txnLog(
   txn(2, opcodes.create, created('/a', { data: 'first', childrenCreated: 1 })),
   txn(3, opcodes.setData, dataSet('/a', { data: 'second', version: 1 })),
 );
-const dataOf = ({ foreign }: ReturnType<typeof read>, path: string): string =>
+const dataOf = ({ foreign }: Awaited<ReturnType<typeof read>>, path: string): string =>
   Buffer.from(foreign.tree.get(path)?.data ?? []).toString();
 
 describe("a server's snapshot", () => {
-  it('is taken alone when it shows one moment, and refused when the server went on meanwhile', () => {
-    expect(read(put('snapshot.1', snapshot({ path: '/a', zxid: 1 }))).zxid).toBe(1);
+  it('is taken alone when it shows one moment, and refused when the server went on meanwhile', async () => {
+    expect((await read(put('snapshot.1', snapshot({ path: '/a', zxid: 1 })))).zxid).toBe(1);
     const fuzzy = put('snapshot.1', snapshot({ path: '/a', zxid: 2 }));
-    expect(() => read(fuzzy)).toThrow('it was written while the server worked');
+    await expect(() => read(fuzzy)).rejects.toThrow('it was written while the server worked');
   });
 
-  it('is not taken from a folder without the logs that follow it, unless it is named itself', () => {
+  it('is not taken from a folder without the logs that follow it, unless it is named itself', async () => {
     const file = put('snapshot.1', snapshot({ path: '/a', zxid: 1 }));
-    expect(() => read()).toThrow('there are no transaction logs in it');
-    expect(read(file).transactions).toBe(0);
+    await expect(() => read()).rejects.toThrow('there are no transaction logs in it');
+    expect((await read(file)).transactions).toBe(0);
     mkdirSync(join(folder, 'logs'));
     put('logs/log.2', log);
-    expect(readServerTree({ place: folder, logs: join(folder, 'logs'), upTo: null }).transactions).toBe(2);
+    expect(
+      (await readServerTree({ place: folder, logs: join(folder, 'logs'), upTo: null })).transactions,
+    ).toBe(2);
   });
 
-  it('may name an ACL that only the log behind it tells', () => {
+  it('may name an ACL that only the log behind it tells', async () => {
     const file = put('snapshot.1', snapshot({ path: '/a', zxid: 2, acl: 7 }));
     put('log.2', log);
-    expect(read().foreign.tree.get('/a')?.acl.acl).toEqual(openAcl);
+    expect((await read()).foreign.tree.get('/a')?.acl.acl).toEqual(openAcl);
     put('snapshot.1', snapshot({ path: '/b', zxid: 1, acl: 7 }));
-    expect(() => read()).toThrow('/b has an ACL that no file tells');
-    expect(() => read(file)).toThrow();
+    await expect(() => read()).rejects.toThrow('/b has an ACL that no file tells');
+    await expect(() => read(file)).rejects.toThrow();
   });
 });
 
-it('a crash may have left the newest log empty, or its last write unfinished', () => {
+it('a crash may have left the newest log empty, or its last write unfinished', async () => {
   put('snapshot.1', snapshot());
   put('log.2', log);
   const empty = put('log.4', new Uint8Array(0));
-  const whole = read();
+  const whole = await read();
   expect([dataOf(whole, '/a'), whole.passedOver]).toEqual([
     'second',
     [`${empty}: its last write, at byte 0, was cut short`],
   ]);
   rmSync(empty);
   put('log.2', log.subarray(0, log.findLastIndex((byte) => byte !== 0) - 5));
-  const torn = read();
+  const torn = await read();
   expect([dataOf(torn, '/a'), torn.zxid, torn.passedOver.length]).toEqual(['first', 2, 1]);
 });

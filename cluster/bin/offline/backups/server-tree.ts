@@ -12,8 +12,9 @@ import type { Txn } from '../../../zk/foreign/txn.ts';
 import { readTxnLog } from '../../../zk/foreign/txn-log.ts';
 import { replayTxn, settle } from '../../../zk/foreign/txn-replay.ts';
 import { type SnapshotDigest, SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
-import { type DataFile, dataFiles, readDataFile, zxidInName } from './server-files.ts';
-import { UnusableFile } from './unusable-file.ts';
+import { fileTypeOf, notASnapshot } from './file-type.ts';
+import { type DataFile, dataFiles, readLogFile, snapshotChunks, zxidInName } from './server-files.ts';
+import { reading, UnusableFile } from './unusable-file.ts';
 
 export interface ServerTree {
   readonly foreign: ForeignTree;
@@ -47,10 +48,10 @@ interface Base {
 }
 
 /** Throws `UnusableFile` when there is nothing to go on from, or something is missing on the way. */
-export function readServerTree({ place, logs, upTo }: ServerFiles): ServerTree {
+export async function readServerTree({ place, logs, upTo }: ServerFiles): Promise<ServerTree> {
   if (statSync(place).isFile()) return readLoneSnapshot(place);
   const passedOver: string[] = [];
-  const base = newestBase(place, { upTo: upTo ?? Number.MAX_SAFE_INTEGER, passedOver });
+  const base = await newestBase(place, { upTo: upTo ?? Number.MAX_SAFE_INTEGER, passedOver });
   const { foreign } = base;
   let last: Pick<Txn, 'zxid' | 'digest'> = { zxid: zxid(base.zxid), digest: null };
   let transactions = 0;
@@ -72,8 +73,10 @@ export function readServerTree({ place, logs, upTo }: ServerFiles): ServerTree {
 }
 
 /** Without logs: it must hold the tree of one moment, as the digest in it shows, or that the server stood still. */
-function readLoneSnapshot(file: string): ServerTree {
-  const base = attempt(file, () => readBase(file));
+async function readLoneSnapshot(file: string): Promise<ServerTree> {
+  const type = await reading(file, () => fileTypeOf(file));
+  if (type !== 'snapshot') throw new UnusableFile(file, notASnapshot[type]);
+  const base = await reading(file, () => readBase(file));
   const { foreign, settledAt } = base;
   const digest = compareDigest(foreign, base.digest);
   const isOneMoment = digest === 'matches' || (digest === 'absent' && settledAt <= base.zxid);
@@ -84,14 +87,14 @@ function readLoneSnapshot(file: string): ServerTree {
 }
 
 /** The newest snapshot that is whole and shows nothing later than wanted. */
-function newestBase(
+async function newestBase(
   place: string,
   { upTo, passedOver }: { readonly upTo: number; readonly passedOver: string[] },
-): Base {
+): Promise<Base> {
   const files = dataFiles(place, 'snapshot').filter((file) => file.zxid <= upTo);
   for (const { path } of files.toReversed()) {
     try {
-      const base = readBase(path);
+      const base = await readBase(path);
       if (base.settledAt <= upTo) return base;
       passedOver.push(`${path}: it was written until ${hex(base.settledAt)}`);
     } catch (failure) {
@@ -104,11 +107,11 @@ function newestBase(
 }
 
 /** Throws `MalformedInput` that names the offset. */
-function readBase(file: string): Base {
+async function readBase(file: string): Promise<Base> {
   const foreign = new ForeignTree();
   const reader = new SnapshotFileReader(foreign, foreign.missingAcls);
   try {
-    reader.push(readDataFile(file));
+    for await (const chunk of snapshotChunks(file)) reader.push(chunk);
     reader.finish();
   } catch (failure) {
     if (!(failure instanceof MalformedInput)) throw failure;
@@ -127,7 +130,7 @@ function* transactionsBehind(
   let last = after;
   const first = files.findLastIndex((file) => file.zxid <= after + 1);
   for (const { path } of files.slice(Math.max(0, first))) {
-    const logged = attempt(path, () => readTxnLog(readDataFile(path)));
+    const logged = attempt(path, () => readTxnLog(readLogFile(path)));
     for (;;) {
       const next = attempt(path, () => logged.next());
       if (next.done === true) {

@@ -12,17 +12,19 @@ const growthMax = 22;
 
 /** Throws `MalformedInput`. */
 export function unpackSnappy(packed: Buffer): Uint8Array {
+  return Buffer.concat([...snappyBlocks(packed)]);
+}
+
+export function* snappyBlocks(packed: Buffer): Generator<Uint8Array, void> {
   const isHeaded = packed.length >= headerBytes && packed.subarray(0, magic.length).equals(magic);
   if (!isHeaded) throw new MalformedInput('it is no file of snappy');
-  const blocks: Uint8Array[] = [];
   for (let at = headerBytes; at < packed.length; ) {
     const length = at + 4 > packed.length ? -1 : packed.readInt32BE(at);
     const end = at + 4 + length;
     if (length < 0 || end > packed.length) throw new MalformedInput('the snappy file is cut short');
-    blocks.push(unpackBlock(packed.subarray(at + 4, end)));
+    yield unpackBlock(packed.subarray(at + 4, end));
     at = end;
   }
-  return Buffer.concat(blocks);
 }
 
 function unpackBlock(packed: Buffer): Uint8Array {

@@ -40,8 +40,8 @@ function unusable({ file, message }: UnusableFile): ApiError {
   return {
     code: 'refused',
     what: `${file} cannot be used: ${message}.`,
-    meaning: 'What it would bring is not certain, so nothing was done.',
-    todo: 'Take another file or another copy of it; for an earlier moment, an earlier backup.',
+    meaning: 'The ensemble was not changed.',
+    todo: 'Correct the file, or use another copy or an earlier backup.',
     facts: { file, problem: message },
   };
 }

@@ -3,8 +3,10 @@ import { open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { ExportOutcome } from '../../../api/backups.ts';
 import type { Zxid } from '../../../base/ids.ts';
+import { childPathOf } from '../../../base/path.ts';
 import { syncFolder } from '../../../supervisor/sync-folder.ts';
-import { compareTrees, type Part } from '../../../zk/travel/compare-trees.ts';
+import { isSession } from '../../../zk/owner.ts';
+import { compareTrees, type Part, placeOf } from '../../../zk/travel/compare-trees.ts';
 import { Tree } from '../../../zk/tree.ts';
 import { bundleEnd, bundleHead, bundleLine } from './bundle.ts';
 
@@ -53,7 +55,11 @@ function* linesOf(
   for (const { below, what, after } of compareTrees({ tree: new Tree(), path }, { tree, path })) {
     if (what === 'added' && after !== undefined) {
       count.znodes += 1;
-      yield bundleLine(below === '' ? '/' : below, after);
+      const children = after
+        .childNames()
+        .map((name) => tree.get(childPathOf(placeOf({ path }, below), name)));
+      const exported = children.filter((child) => child !== undefined && !isSession(child.owner)).length;
+      yield bundleLine(below === '' ? '/' : below, after, exported);
     } else {
       count.skipped += 1;
     }

@@ -17,26 +17,34 @@ import { wrong } from './bundle.ts';
 /** What is told of each znode: its data, or only that there is something below it. */
 export type ToldParts = ReadonlyMap<string, 'data' | 'place'>;
 
+const depthMax = 1_000;
+/** Total length of the paths that a file implies as parents; it grows with the square of a path's depth. */
+const parentCharactersMax = 32_000_000;
+
 const never = { zxid: zxid(0), timeMs: 0 };
 
 /** Takes the lines, from 1 on. Throws `MalformedInput` that names the line. */
 export class ZkuiReader {
   readonly #foreign = new ForeignTree();
   readonly #told = new Map<string, 'data' | 'place'>();
+  #parentCharacters = 0;
 
   constructor() {
-    this.#place(rootPath);
+    this.#place(rootPath, 0);
   }
 
-  take(line: string, at: number): void {
-    if (line.trim() === '' || line.startsWith('#')) return;
-    const [, path = '', name = '', value = ''] = /^(\/[^=]*)=([^=]+)=(.*?)\r?$/.exec(line) ?? [];
+  take(indented: string, at: number): void {
+    const line = indented.trimStart();
+    if (line.startsWith('#')) return;
+    const [, path = '', name = '', value = ''] = /^(\/[^=]*)=([^=]+)=(.*)$/s.exec(line) ?? [];
     if (path === '') throw wrong(at, 'not `/path=name=value`; znodes are not removed by an import');
     const place = path === rootPath ? `/${name}` : `${path}/${name}`;
-    if (!isValidPath(place)) throw wrong(at, `not a path: ${JSON.stringify(place)}`);
+    if (place.split('/', depthMax + 2).length > depthMax + 1)
+      throw wrong(at, `the path has more than ${depthMax} levels`);
+    if (!isValidPath(place)) throw wrong(at, `not a path: ${JSON.stringify(place.slice(0, 200))}`);
     if (this.#told.get(place) === 'data') throw wrong(at, `${place} is there twice`);
     const { tree } = this.#foreign;
-    const znode = tree.get(place) ?? this.#place(place);
+    const znode = tree.get(place) ?? this.#place(place, at);
     tree.setData(znode, { data: Buffer.from(zkuiValue(value)), version: 0 }, never);
     this.#told.set(place, 'data');
   }
@@ -46,9 +54,12 @@ export class ZkuiReader {
   }
 
   /** With whatever is missing above it. */
-  #place(path: string): Znode {
+  #place(path: string, at: number): Znode {
     const missing: string[] = [];
     for (let above = path; !this.#told.has(above); above = parentPath(above)) {
+      if (above !== path) this.#parentCharacters += above.length;
+      if (this.#parentCharacters > parentCharactersMax)
+        throw wrong(at, 'the paths imply too many parent znodes; split the file');
       missing.push(above);
       this.#told.set(above, 'place');
     }

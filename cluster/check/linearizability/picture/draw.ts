@@ -23,7 +23,7 @@ export function drawFailure(failure: Failure, title: string): string {
  <span class="key none"></span> has none <span class="key culprit"></span> fits no order
  <span class="key open"></span> outcome unknown, or still open: it may take effect at any later time, or never</p>
 <h2>Possible states</h2>
-<p>Before the first of these operations: ${list(failure.statesBefore)}. When nothing went on: ${list(failure.statesAtFailure)}.</p>
+<p>Before the first of these operations: ${list(failure.statesBefore)}. When nothing went on: ${failure.statesAtFailure.length === 0 ? 'too many to list' : list(failure.statesAtFailure)}.</p>
 <h2>The longest order found</h2>
 ${orderInWords(failure)}
 <h2>All operations shown</h2>

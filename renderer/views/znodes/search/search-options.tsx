@@ -1,6 +1,7 @@
 /** What narrows a search: case, regular expression, below a path, kinds, an owner, an earlier moment. */
 import { useState } from 'react';
 import { type SearchRequest, searchRequest } from '../../../../cluster/api/tree-work.ts';
+import { parseId } from '../../../../cluster/base/ids.ts';
 import { hexId } from '../../../format/ids.ts';
 import { tidyPath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -144,5 +145,5 @@ function Moment({ request, onChange }: Props) {
 function sessionOf(typed: string): string | null | undefined {
   const text = typed.trim();
   if (text === '') return null;
-  return /^(0x[0-9a-f]{1,16}|[0-9]{1,19})$/i.test(text) ? BigInt(text).toString() : undefined;
+  return parseId(text) ?? undefined;
 }

@@ -1,5 +1,6 @@
 /** Looks into a file of a tree for what it says of one znode, as its formats are told in cluster/README.md. */
-import { encodingOf, zkuiValue } from '../../../../cluster/base/text-format.ts';
+import { zkuiValue } from '../../../../cluster/base/text-format.ts';
+import { readTextFile } from '../../../format/text-file.ts';
 
 /** More is not looked through in the browser. */
 const looked = 64 * 1024 * 1024;
@@ -12,17 +13,21 @@ export interface TreeFile {
 }
 
 export async function readTreeFile(file: File): Promise<TreeFile> {
-  const bytes = new Uint8Array(file.size > looked ? [] : await file.arrayBuffer());
-  const text = new TextDecoder(encodingOf(bytes)).decode(bytes).trimStart();
-  const lines = text.split('\n');
+  // The server reads the file too, and its plan reports what is wrong with it.
+  const text = await readTextFile(file, looked);
+  const lines = text.ok
+    ? text.value
+        .trimStart()
+        .split('\n')
+        .map((line) => line.trimStart())
+    : [];
   return { name: file.name, top: topOf(lines[0] ?? ''), lines };
 }
 
 /** The text at a path that counts from the top of the file; null: it says nothing of it, or no text. */
 export function textIn({ top, lines }: TreeFile, path: string): string | null {
   if (top === null) return propertyIn(lines, path);
-  const start = `{"path":${JSON.stringify(path)}`;
-  const line = lines.find((one) => one.startsWith(start));
+  const line = lines.find((one, at) => at > 0 && one !== '' && JSON.parse(one).path === path);
   if (line === undefined) return null;
   const { text, base64 } = JSON.parse(line) as Readonly<Record<string, unknown>>;
   if (base64 !== undefined) return null;
@@ -44,5 +49,5 @@ function propertyIn(lines: readonly string[], path: string): string | null {
   const at = path.lastIndexOf('/');
   const start = `${path.slice(0, at) || '/'}=${path.slice(at + 1)}=`;
   const line = lines.find((one) => one.startsWith(start));
-  return line === undefined ? null : zkuiValue(line.slice(start.length).replace(/\r$/, ''));
+  return line === undefined ? null : zkuiValue(line.slice(start.length));
 }

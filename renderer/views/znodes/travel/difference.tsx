@@ -7,6 +7,7 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { DataTable } from '../../../ui/data-table.tsx';
 import { DiffView } from '../../../ui/diff-view.tsx';
 import { Tag, type Tone } from '../../../ui/tag.tsx';
+import { LostCounters } from '../../lost-counters.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
 
@@ -45,6 +46,7 @@ export function Difference(props: {
           ),
         )}
         <span className="text-ink-3">{t('travel.unchanged', { count: difference.unchanged })}</span>
+        <LostCounters difference={difference} />
       </p>
       {difference.listed.length > 0 && (
         <div

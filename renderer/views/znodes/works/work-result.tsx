@@ -4,6 +4,7 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
 import { FailureText } from '../../failure-text.tsx';
+import { LostCounters } from '../../lost-counters.tsx';
 import { useCommand } from '../../use-command.ts';
 
 export function WorkResult({ work, view }: { readonly work: TreeWork; readonly view: WorkView }) {
@@ -36,6 +37,7 @@ export function WorkResult({ work, view }: { readonly work: TreeWork; readonly v
           <p className={outcome.differing === 0 ? 'text-ok' : 'text-warn'}>
             {outcome.differing === 0 ? t('work.same') : t('work.differing', { count: outcome.differing })}
           </p>
+          <LostCounters difference={outcome.plan.difference} />
           {outcome.before !== null && <BackupLink name={outcome.before} />}
           {work.kind === 'copy' && work.move && <SourceFate source={outcome.source} />}
         </>

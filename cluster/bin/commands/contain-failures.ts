@@ -1,0 +1,23 @@
+/** Keeps a process that hosts ensembles running when a callback or a promise that nobody awaits fails. */
+import { printError } from './outcome.ts';
+
+let isContaining = false;
+
+export const areFailuresContained = (): boolean => isContaining;
+
+export function printDefect(defect: unknown): void {
+  printError(`muster: ${defect instanceof Error ? (defect.stack ?? defect.message) : String(defect)}`);
+}
+
+/**
+ * Members exit with their supervisor, so an uncaught error in one connection or job would be an outage. Continuing
+ * is safe for the data: it is held by the members, which still exit on any error of their own.
+ */
+export function containFailures(report?: (failure: unknown) => void): void {
+  const contain = (failure: unknown): void => {
+    printDefect(failure);
+    report?.(failure);
+  };
+  isContaining = true;
+  process.on('uncaughtException', contain).on('unhandledRejection', contain);
+}

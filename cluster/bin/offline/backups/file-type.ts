@@ -1,0 +1,32 @@
+/** Identifies a file by its first bytes, so that a wrong file is refused at once and with the next step. */
+import { encodingOf } from '../../../base/text-format.ts';
+import { readChunks } from '../../../node/text-file.ts';
+
+export const notASnapshot = {
+  archive: 'it is an archive; extract it, then name the extracted file or folder',
+  log: 'it is a ZooKeeper transaction log; name the folder that holds it and the snapshots',
+  jsonArray: "it is a JSON array, but an export has one object per line; convert it with `jq -c '.[]'`",
+  text: 'it is a text file, not a ZooKeeper snapshot; use `muster import` for exports and zkui files',
+  empty: 'it is empty',
+  unknown: 'it is not a ZooKeeper snapshot, a Muster backup or a text export',
+} as const;
+
+/** zip, bzip2, xz, Zstandard and 7-Zip. */
+const archiveMagic = ['PK\x03\x04', 'BZh', '\xfd7zXZ', '\x28\xb5\x2f\xfd', '7z\xbc\xaf'];
+const tarMagicOffset = 257;
+
+/** A gzipped file has the type of its content. */
+export async function fileTypeOf(file: string): Promise<'snapshot' | keyof typeof notASnapshot> {
+  for await (const start of readChunks(file)) {
+    const has = (magic: string, at = 0): boolean => start.toString('latin1', at, at + magic.length) === magic;
+    if (has('ZKSN') || has('\x82SNAPPY')) return 'snapshot';
+    if (has('ZKLG')) return 'log';
+    const text = new TextDecoder(encodingOf(start)).decode(start.subarray(0, 512));
+    const isBinary = text.includes('\0');
+    if (archiveMagic.some((magic) => has(magic)) || (isBinary && has('ustar', tarMagicOffset)))
+      return 'archive';
+    if (isBinary) return 'unknown';
+    return /^\s*\[\s*[{"\]]/.test(text) ? 'jsonArray' : 'text';
+  }
+  return 'empty';
+}
