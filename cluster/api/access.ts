@@ -18,7 +18,7 @@ const reading: ReadonlySet<CommandName> = new Set<CommandName>([
   'workload.read',
   ...(['recovery.survey', 'recovery.plan', 'recovery.planRefounding', 'recovery.read'] as const),
   ...(['backup.list', 'backup.verify', 'backup.compare', 'backup.plan'] as const),
-  ...(['moment.list', 'moment.get', 'work.list'] as const),
+  ...(['moment.list', 'moment.get', 'work.list', 'archive.list'] as const),
   ...(['znode.get', 'znode.stat', 'znode.acl', 'znode.acls', 'znode.children'] as const),
   ...(['znode.sync', 'znode.history', 'znode.past'] as const),
   ...(['tree.children', 'tree.natures', 'tree.plan', 'tree.survey', 'tree.planCopy'] as const),

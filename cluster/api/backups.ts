@@ -37,6 +37,8 @@ export const backupTitle = z.object({
    */
   follows: z.object({ index: z.number(), term: z.number() }).nullable(),
   why: z.enum(['asked', 'scheduled', 'beforeRestore', 'beforeRecovery', 'imported']),
+  /** A scheduled backup that was taken ahead of time, because the log was about to be compacted. */
+  early: z.literal(true).optional(),
 });
 export type BackupTitle = z.infer<typeof backupTitle>;
 

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { fail, ok, type Result } from '../base/result.ts';
+import { archiveCommands } from './archive.ts';
 import { autopilotPolicy, autopilotView } from './autopilot.ts';
 import { encodedBytes } from './bytes.ts';
 import {
@@ -234,6 +235,7 @@ export const commands = {
   ...recordingCommands,
   ...drillCommands,
   ...instanceCommands,
+  ...archiveCommands,
   ...connectionCommands,
 } as const;
 

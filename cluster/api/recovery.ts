@@ -73,6 +73,8 @@ export const surveyedDirectory = z.discriminatedUnion('kind', [
     state: z
       .object({ zxid: decimalId, digest: z.string(), znodes: z.number(), sessions: z.number() })
       .nullable(),
+    /** The last zxid of each of the latest terms in its log, oldest first. */
+    termEnds: z.array(decimalId).optional(),
     problem: z.string().nullable(),
   }),
 ]);
@@ -107,7 +109,7 @@ export type RecoverySurvey = z.infer<typeof recoverySurvey>;
 /** Entries of a range that are shown; the range counts all. */
 export const recoveryEntriesMax = 1_000;
 
-/** Entries, both ends included, with the first of them. */
+/** Entries, both ends included, with the last of them in log order. */
 const entryRange = z.object({ from: z.number(), to: z.number(), entries: z.array(logEntryView) });
 
 /** What has to be so before data may be given up (DRILLS.md, the common skeleton). */
@@ -128,6 +130,8 @@ export const recoveryPlan = z.object({
   kept: z.object({ first: z.number(), last: logPoint, committedAtLeast: z.number() }),
   /** Entries that no majority is seen to hold, and that count as committed afterwards. */
   committed: entryRange.nullable(),
+  /** Committed entries that the survivor lacks, by the members' last reports. */
+  lostAtLeast: z.number().default(0),
   /** Entries that only others hold. */
   lost: z.array(entryRange.extend({ holder: z.string() })),
   /** Members whose directories cannot be read: what only they held is gone. */

@@ -5,6 +5,8 @@ export const workUnderWay = z.object({
   id: z.string(),
   /** Such as `takeBackup`. */
   kind: z.string(),
+  /** It only prepares a plan. */
+  isPreview: z.boolean().optional(),
   startedAtMs: z.number(),
   /** In a unit of its own, such as znodes; null: nothing is counted. */
   progress: z.object({ done: z.number(), total: z.number() }).nullable(),

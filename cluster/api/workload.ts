@@ -72,6 +72,8 @@ export const workloadView = z.object({
     acknowledged: z.number(),
     unknown: z.number(),
     refused: z.number(),
+    /** Of the refused writes, those that were not served; the rest are conflicts. Absent in older recordings. */
+    failed: z.number().optional(),
     reads: z.number(),
   }),
   /** What its clients take for the ensemble: a connection string. */
@@ -87,6 +89,8 @@ export type WorkloadView = z.infer<typeof workloadView>;
  */
 export const permittedCut = z.object({
   zxid: z.string().regex(/^\d{1,16}$/),
+  /** The last kept zxid of each of the latest terms: a diverged log also lacks transactions below `zxid`. */
+  termEnds: z.array(z.string()).optional(),
   fromMs: z.number(),
   toMs: z.number(),
 });
@@ -110,6 +114,8 @@ export const workloadVerdict = z.object({
   acknowledged: z.number(),
   unknown: z.number(),
   refused: z.number(),
+  /** As in the totals of a running workload. */
+  failed: z.number().optional(),
   /** Acknowledged, and neither there nor validly overwritten or deleted. The lowest zxids first. */
   lost: z.array(lostWrite).max(lostWritesListedMax),
   lostCount: z.number(),

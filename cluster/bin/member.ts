@@ -28,6 +28,8 @@ import { watchTrace } from './member/timeline-trace.ts';
 
 /** Reports come five times a second, and at once when the role changes. */
 const reportPeriodMs = 200;
+/** The leader reports just after its followers, so that the supervisor can publish a consistent sample. */
+const leaderReportDelayMs = 15;
 /** Below one second, so that every sample of the metrics has a new report. */
 const idleReportPeriodMs = 840;
 /** Handing over and closing take at most this long; what was acknowledged is on disk already. */
@@ -49,6 +51,7 @@ class MemberProgram {
   #running: RunningMember | null = null;
   #proceed: (() => void) | null = null;
   #reportSlot = 0;
+  #isLeader = false;
   #reportSoon = false;
   #probing: Promise<Probed> | null = null;
   #toldLoadingMs = 0;
@@ -241,7 +244,8 @@ class MemberProgram {
 
   /** Periods are aligned to the wall clock, so that the supervisor receives all members' reports together. */
   #reportIfDue(isIdle: boolean): void {
-    const slot = Math.floor(Date.now() / (isIdle ? idleReportPeriodMs : reportPeriodMs));
+    const delayMs = this.#isLeader && !isIdle ? leaderReportDelayMs : 0;
+    const slot = Math.floor((Date.now() - delayMs) / (isIdle ? idleReportPeriodMs : reportPeriodMs));
     if (slot === this.#reportSlot) return;
     this.#reportSlot = slot;
     this.#report(isIdle);
@@ -249,7 +253,9 @@ class MemberProgram {
 
   #report(isIdle = false): void {
     if (this.#running === null || this.#ending) return;
-    void this.#parent.send({ kind: 'report', report: this.#running.report(), isIdle });
+    const report = this.#running.report();
+    this.#isLeader = report.role === 'leader';
+    void this.#parent.send({ kind: 'report', report, isIdle });
   }
 
   async #stop(why: string): Promise<void> {

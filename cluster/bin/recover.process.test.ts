@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { repositoryRoot } from '../../build/make.js';
+import { ensembleView } from '../api/ensemble.ts';
 import { MusterHome, type Up } from './testing/muster-process.ts';
 
 let home: MusterHome;
@@ -184,6 +185,21 @@ describe('with two of three data directories lost', () => {
 });
 
 describe('an instance that runs', () => {
+  it('counts committed entries that only the lost members held, also after it has stopped', async () => {
+    const up = await home.up();
+    await home.json('stop', '1');
+    for (const path of ['/a', '/b', '/c']) await home.json('create', path);
+    const commits = async () =>
+      ensembleView
+        .parse((await home.json('status'))['ensemble'])
+        .members.map(({ report }) => report?.commit ?? 0);
+    const lag = async () => commits().then(([own = 0, ...others]) => Math.max(...others) - own);
+    await expect.poll(lag, { timeout: 30_000 }).toBeGreaterThanOrEqual(4);
+    await stop(up);
+    for (const lost of [2, 3]) rmSync(dataOf(lost), { recursive: true });
+    expect(await run('recover', '--survivor', '1')).toMatch(/lose +at least [3-9] committed entries/);
+  });
+
   it('recovers itself from the survivor, and its clients come back', async () => {
     await home.up();
     await home.json('create', '/kept', 'x');

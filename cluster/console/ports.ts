@@ -181,6 +181,10 @@ export interface ConsoleRecovery {
   refound(request: RefoundRequest): Outcome<Refounding>;
   readonly words: readonly GivenWord[];
   vouch(word: CommandInput<'recovery.vouch'>): null;
+  readonly archive: {
+    list(): Answer<'archive.list'>;
+    prune(names: readonly string[]): Answer<'archive.prune'>;
+  };
   actOnDirectory(act: DirectoryAct): Outcome<{ readonly what: string }>;
 }
 

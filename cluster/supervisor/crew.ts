@@ -11,6 +11,7 @@ import { Member } from './member.ts';
 import { configurationOf, viewOf } from './member-facts.ts';
 import type { MemberConfiguration } from './member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from './member-operations.ts';
+import { ReportOrder } from './report-order.ts';
 import type { Roster } from './roster.ts';
 import type { SpawnPort } from './spawn-port.ts';
 import { filesInUse, startRefusal } from './start-refusal.ts';
@@ -33,6 +34,7 @@ export interface CrewOptions {
 
 export class Crew {
   readonly #options: CrewOptions;
+  readonly #reportOrder = new ReportOrder();
   readonly #members = new Map<number, Member>();
   /** What is wrong in and around a member, also one that is enlisted from now on. */
   #feltBy: (id: number) => MemberFaults = () => noMemberFaults;
@@ -79,6 +81,7 @@ export class Crew {
   enlist(id: number): Member {
     const folders = memberFolders(this.#options.roster.path, id);
     const member = new Member(id, folders, {
+      reportOrder: this.#reportOrder,
       spawn: this.#options.spawn,
       memberModule: this.#options.memberModule,
       configuration: () => {

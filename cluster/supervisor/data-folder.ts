@@ -9,7 +9,7 @@
  *   members/<id>/life.json     how often its directory was started (life-record.ts)
  *   faults/                  what was broken on purpose, and what undoing it takes (faults/fault-book.ts)
  *   backups/                 backups, and when the next one is due (backups/shelf.ts)
- *   archive/                 data directories that were given up: moved aside, never deleted
+ *   archive/                 data directories that were given up: kept until the operator prunes them
  *
  * A folder is new when it is absent or empty. Anything else without a readable `ensemble.json` is
  * somebody else's and stays untouched.

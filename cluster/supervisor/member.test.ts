@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../base/result.ts';
 import { memberFolders } from './data-folder.ts';
 import { Member } from './member.ts';
+import { ReportOrder } from './report-order.ts';
 import type { NewEvent } from './timeline.ts';
 
 let folder = '';
@@ -34,6 +35,7 @@ describe('a member whose process cannot be put on record', () => {
               },
             }),
         },
+        reportOrder: new ReportOrder(),
         memberModule: 'member.js',
         configuration: () => Object.create(null),
         refusal: () => null,

@@ -16,9 +16,9 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { MemberFolders } from './data-folder.ts';
 import { closing, noAnswer, notSignalled, operationFailed, wrongState } from './failures.ts';
 import { recordLife } from './life-record.ts';
+import type { MemberHost } from './member-host.ts';
 import { type LifeListener, launchLife, type MemberLife } from './member-life.ts';
-import type { FatalReason, MemberConfiguration, SupervisorMessage } from './member-messages.ts';
-import type { ReconfigOutcome, ReconfigPlan } from './member-operations.ts';
+import type { FatalReason, SupervisorMessage } from './member-messages.ts';
 import type { MemberAnswer } from './member-requests.ts';
 import {
   crashed,
@@ -31,25 +31,10 @@ import {
   systemRefused,
 } from './member-words.ts';
 import { forgetProcess, recordProcess } from './process-record.ts';
-import type { ProcessExit, SpawnPort } from './spawn-port.ts';
+import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
 
 const requestTimeoutMs = 2_000;
-
-export interface MemberHost {
-  readonly spawn: SpawnPort;
-  /** The script of a member, an absolute path. */
-  readonly memberModule: string;
-  /** What the process is to be told, as of now. */
-  configuration(): MemberConfiguration;
-  /** Why the member must not be started, or null. */
-  refusal(): FatalReason | null;
-  /** The process initialised its directory and waits. */
-  created(incarnation: number): void;
-  changed(isIdleReport?: boolean): void;
-  event(event: NewEvent): void;
-  reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
-}
 
 export class Member {
   readonly id: number;
@@ -243,8 +228,11 @@ export class Member {
       },
       report: (report, isIdle) => {
         if (this.#report === null) recordLife(this.folders.lifeFile, report);
-        this.#report = { report, atMs: Date.now() };
-        this.#host.changed(isIdle);
+        const atMs = Date.now();
+        this.#host.reportOrder.received(this.id, report, () => {
+          this.#report = { report, atMs };
+          this.#host.changed(isIdle);
+        });
       },
       event: (event) => this.#announce(event),
       reconfigure: (plan) => this.#host.reconfigure(plan),
@@ -262,6 +250,8 @@ export class Member {
 
   #ended(life: MemberLife, exit: ProcessExit): void {
     forgetProcess(this.folders.processFile);
+    this.#host.reportOrder.flush(this.id);
+    if (this.#report !== null) recordLife(this.folders.lifeFile, this.#report.report);
     this.#life = null;
     this.#frozen = false;
     this.fellAtMs = life.isKilled || life.asked === 'stop' ? null : Date.now();

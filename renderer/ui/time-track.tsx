@@ -15,7 +15,7 @@ export interface TrackMark {
 }
 
 /** Closer marks, in pixels, would lie on each other: they are one. */
-const markWidth = 24;
+const markWidth = 36;
 
 const tones: Readonly<Record<Tone, string>> = {
   bad: 'text-bad',
@@ -134,8 +134,8 @@ function Mark({ group: { left, marks } }: { readonly group: MarkGroup }) {
     >
       <Icon size="0.875rem" strokeWidth={2.5} aria-hidden />
       {marks.length > 1 && (
-        <span className="absolute -top-0.5 left-full text-2xs leading-none font-semibold">
-          {marks.length}
+        <span className="absolute -top-0.5 left-full rounded-full bg-sunken px-0.5 text-2xs leading-none text-ink-2">
+          +{marks.length - 1}
         </span>
       )}
       <span className="w-px grow bg-current" />

@@ -56,7 +56,7 @@ function WorkLine({ work, nowMs }: { readonly work: Work; readonly nowMs: number
   const { span } = useFormats();
   const { state, give } = useCommand('work.end');
   const { progress } = work;
-  const label = t(labels.get(work.kind) ?? 'work.other');
+  const label = t(work.isPreview === true ? 'work.preview' : (labels.get(work.kind) ?? 'work.other'));
   return (
     <li className="flex h-9 items-center gap-3 px-3">
       <span className="whitespace-nowrap">{label}</span>

@@ -2,6 +2,7 @@
 import { Command } from 'commander';
 import { musterVersion } from '../../base/version.ts';
 import { addActionCommands } from './actions.ts';
+import { addArchiveCommands } from './archive.ts';
 import { addAutopilotCommand } from './autopilot.ts';
 import { addBackupCommands } from './backups.ts';
 import { addCertificatesCommand } from './certificates.ts';
@@ -69,6 +70,7 @@ export function createProgram(run: RunLine): Command {
   addSessionCommands(program);
   addWorkloadCommands(program);
   addRestoreCommands(program, addBackupCommands(program));
+  addArchiveCommands(program);
   addCheckCommand(program);
   addWalCommands(program);
   addCertificatesCommand(program);

@@ -122,7 +122,7 @@ function planLines(plan: RecoveryPlan): readonly string[] {
   const { id, survivor, kept, committed, lost, unseen, appended, givenUp, seatsGivenUp } = plan;
   const indented = (lines: readonly string[]) => lines.map((line) => `             ${line}`);
   const entries = (range: NonNullable<RecoveryPlan['committed']>) =>
-    indented(entryLines(range.entries, range.to - range.from + 1));
+    indented(entryLines(range.entries.toReversed(), range.to - range.from + 1));
   return [
     `Plan ${id}: going on from member ${survivor} would`,
     `  keep       entries up to ${kept.last.index} of term ${kept.last.term}; ${committedText(kept.committedAtLeast)}`,
@@ -132,7 +132,12 @@ function planLines(plan: RecoveryPlan): readonly string[] {
           `  commit     ${rangeText(committed)}, which no majority is seen to hold: their clients may not have been told`,
           ...entries(committed),
         ]),
-    ...(lost.length === 0
+    ...(plan.lostAtLeast === 0
+      ? []
+      : [
+          `  lose       at least ${plan.lostAtLeast} committed ${plan.lostAtLeast === 1 ? 'entry' : 'entries'}, by the members' last reports`,
+        ]),
+    ...(lost.length === 0 && plan.lostAtLeast === 0
       ? ['  lose       nothing that any other directory can be seen to hold']
       : lost.flatMap((range) => [
           `  lose       ${rangeText(range)} of ${range.holder}, which may have been acknowledged`,

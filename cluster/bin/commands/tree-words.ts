@@ -17,7 +17,7 @@ export function backupTable({ backups, unreadable }: BackupList): string {
     hexOf(backup.zxid),
     String(backup.znodes),
     sizeText(backup.sizeBytes),
-    backup.why,
+    backup.early ? 'early' : backup.why,
     reachText(backup, backups),
     verifiedText(backup),
   ]);

@@ -35,13 +35,13 @@ export function statusText(view: WorkloadView): string {
   const { state, problem, request, totals, seconds, servers, historyFile } = view;
   if (request === null)
     return 'No workload has run since this instance began. Start one: muster workload start';
-  const { acknowledged, unknown, refused, reads } = totals;
+  const { acknowledged, unknown, refused, failed = 0, reads } = totals;
   const { profile, clients, operationsPerSecond } = request;
   const title = state === 'off' ? 'Stopped' : `${state[0]?.toUpperCase()}${state.slice(1)}`;
   return [
     `${title}: profile ${profile}, ${clients} clients, ${operationsPerSecond} operations a second.`,
     ...(problem === null ? [] : [`  ${problem}`]),
-    `${acknowledged} writes acknowledged, ${unknown} of unknown outcome, ${refused} refused; ${reads} reads.`,
+    `${acknowledged} writes acknowledged, ${unknown} of unknown outcome, ${failed} failed, ${refused - failed} expected conflicts; ${reads} reads.`,
     '',
     secondsHeading,
     ...seconds.slice(-secondsListed).map(secondLine),

@@ -65,6 +65,7 @@ function surveyOf(
       folder: '',
       record: { id, clientPort: id, peerPort: id, adminPort: 0, incarnation: id, standing },
       files: null,
+      reported: null,
       livesSeen: 0,
       finding:
         inspected?.ok === true

@@ -6,6 +6,8 @@ import { viewOfEntry } from '../../replica/log-reader.ts';
 import type { Inspection } from '../../wal/offline/inspect.ts';
 import type { EntryRange } from '../../wal/offline/recovery-plan.ts';
 import { type PlannedRecovery, planForced } from './force.ts';
+import { compareWithCommit } from './known-loss.ts';
+import { termAt } from './replay.ts';
 import { directoryName, type Survey } from './survey.ts';
 import { surveyView } from './survey-view.ts';
 
@@ -24,14 +26,17 @@ function planView(planned: PlannedRecovery, survey: Survey): RecoveryPlan {
   const unseen = survey.members.filter(
     ({ member, finding }) => member !== survivor && finding.kind !== 'readable',
   );
-  const { mayCommit } = plan;
+  const inspection = inspectionOf(survey, directoryName(survivor));
+  const known = inspection === null ? [] : compareWithReports(inspection, survey);
+  const committedAtLeast = Math.max(plan.committedAtLeast, ...known.map(({ committed }) => committed));
+  const from = logIndex(Math.max(plan.mayCommit?.from ?? plan.last.index + 1, committedAtLeast + 1));
   return {
     id,
     survivor,
     preconditions: preconditionsOf(planned, survey),
-    kept: { first: 1, last: plan.last, committedAtLeast: plan.committedAtLeast },
-    committed:
-      mayCommit === null ? null : rangeView(inspectionOf(survey, directoryName(survivor)), mayCommit),
+    kept: { first: 1, last: plan.last, committedAtLeast },
+    lostAtLeast: Math.max(0, ...known.map((bounds) => bounds.lost)),
+    committed: from > plan.last.index ? null : rangeView(inspection, { from, to: plan.last.index }),
     lost: plan.lost.map((range) => ({
       holder: range.holder,
       ...rangeView(inspectionOf(survey, range.holder), range),
@@ -50,6 +55,19 @@ function planView(planned: PlannedRecovery, survey: Survey): RecoveryPlan {
         index,
       })),
   };
+}
+
+/** Members that an earlier recovery gave up reported on another history. */
+function compareWithReports(inspection: Inspection, { members }: Survey) {
+  const { base, last } = inspection;
+  const log = {
+    base: base.index,
+    last: last.index,
+    termAt: (index: number) => termAt(inspection, logIndex(index)),
+  };
+  return members.flatMap(({ record, reported }) =>
+    reported === null || record.standing === 'lost' ? [] : compareWithCommit(log, reported),
+  );
 }
 
 function preconditionsOf(
@@ -83,7 +101,8 @@ function preconditionsOf(
 }
 
 function rangeView(inspection: Inspection | null, { from, to }: EntryRange) {
-  const held = inspection?.entries(logIndex(from), Math.min(recoveryEntriesMax, to - from + 1)) ?? [];
+  const first = Math.max(from, to - recoveryEntriesMax + 1);
+  const held = inspection?.entries(logIndex(first), to - first + 1) ?? [];
   return { from, to, entries: held.map((entry) => viewOfEntry(entry, null)) };
 }
 

@@ -5,7 +5,7 @@ import type { Result } from '../../base/result.ts';
 import { createDisk } from '../../node/disk.ts';
 import { dataDirectoryState, memberFolders } from '../../supervisor/data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from '../../supervisor/ensemble-file.ts';
-import { livesSeen } from '../../supervisor/life-record.ts';
+import { livesSeen, type ReportedCommit, readLife } from '../../supervisor/life-record.ts';
 import { runningProcess } from '../../supervisor/process-record.ts';
 import type { WalError } from '../../wal/error.ts';
 import { type Comparison, compareSurveys } from '../../wal/offline/compare.ts';
@@ -32,6 +32,7 @@ export interface Surveyed {
   readonly record: MemberRecord;
   /** How often its directory was started when it was last at work; 0 when nobody knows. */
   readonly livesSeen: number;
+  readonly reported: ReportedCommit | null;
   /** What lies in its place; null: nothing. */
   readonly files: { readonly sizeBytes: number; readonly changedAtMs: number } | null;
   readonly finding: Finding;
@@ -70,6 +71,7 @@ export function surveyFolder(
       folder: data,
       record: member,
       livesSeen: livesSeen(lifeFile, member.incarnation),
+      reported: readLife(lifeFile, member.incarnation.toString(16))?.committed ?? null,
       files: filesIn(data),
       finding: look(path, { member, record, attempts: running.includes(member.id) ? attemptsMax : 1 }),
     };

@@ -35,7 +35,7 @@ class Tally {
 export class Meter {
   readonly #nowMs: () => number;
   readonly #deadlineMs: number;
-  readonly #totals = { acknowledged: 0, unknown: 0, refused: 0, reads: 0 };
+  readonly #totals = { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 };
   #writes: Tally;
   #reads: Tally;
   #expired = 0;
@@ -66,6 +66,7 @@ export class Meter {
 
   wrote(ending: Ending, tookMs: number): void {
     this.#writes.add(ending, tookMs);
+    if (ending === 'failed') this.#totals.failed += 1;
     if (ending === 'unknown') this.#totals.unknown += 1;
     else if (ending !== 'done') this.#totals.refused += 1;
     else {

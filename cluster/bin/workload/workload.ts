@@ -219,7 +219,12 @@ export class Workload {
   }
 }
 
-const cutOf = ({ zxid, fromMs, toMs }: PermittedCut) => ({ zxid: Number(zxid), fromMs, toMs });
+const cutOf = ({ zxid, termEnds = [], fromMs, toMs }: PermittedCut) => ({
+  zxid: Number(zxid),
+  termEnds: termEnds.map(Number),
+  fromMs,
+  toMs,
+});
 
 function isGood(verdict: WorkloadVerdict): boolean {
   const { lostCount, phantom, duplicate, broken, unread, linearizability } = verdict;

@@ -9,6 +9,8 @@ import type { Operation } from '../history-operations.ts';
 /** Between these wall times the ensemble went back to `zxid`. */
 export interface Cut {
   readonly zxid: number;
+  /** The last kept zxid of each of the latest terms, oldest first. */
+  readonly termEnds?: readonly number[];
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -20,12 +22,18 @@ interface Acknowledged {
   readonly returnedMs: number;
 }
 
+/** A survivor's tail may have a higher term than committed entries that it lacks (Raft paper, figure 8). */
+function isKept(zxid: number, { zxid: last, termEnds = [] }: Cut): boolean {
+  const end = termEnds.find((candidate) => zxid <= candidate);
+  return zxid <= last && (end === undefined || end === termEnds[0] || termOf(end) === termOf(zxid));
+}
+
 /** Whether a cut would have taken back a write that was acknowledged then. */
 export function takesBack(
-  { zxid, toMs }: Cut,
+  cut: Cut,
   write: { readonly zxid: number; readonly acknowledgedAtMs: number },
 ): boolean {
-  return write.zxid > zxid && write.acknowledgedAtMs <= toMs;
+  return !isKept(write.zxid, cut) && write.acknowledgedAtMs <= cut.toMs;
 }
 
 /**
@@ -51,7 +59,7 @@ const termOf = (zxid: number): number => Math.floor(zxid / 2 ** 32);
 /** The cut that took a write back; `perhaps`: it was under way just then; null: none did. */
 export function cutOf(write: Acknowledged, cuts: readonly Cut[]): Cut | 'perhaps' | null {
   for (const cut of cuts) {
-    if (write.zxid <= cut.zxid || write.calledMs > cut.toMs) continue;
+    if (isKept(write.zxid, cut) || write.calledMs > cut.toMs) continue;
     return write.returnedMs < cut.fromMs ? cut : 'perhaps';
   }
   return null;

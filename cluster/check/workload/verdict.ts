@@ -50,7 +50,12 @@ export function judgeWorkload(
     const writes = writesByPath(operations, cuts);
     return together(found.map((znodes) => judgeDurability(writes, znodes)));
   };
-  const mayBeLost = (write: Lost): boolean => permitted.some((cut) => takesBack(cut, write));
+  // A drill permits a loss by zxid alone; the recovery to that zxid knows which terms the survivor held.
+  const allowed = permitted.map((cut) => ({
+    ...cut,
+    termEnds: (forgotten.find(({ zxid }) => zxid === cut.zxid) ?? cut).termEnds ?? [],
+  }));
+  const mayBeLost = (write: Lost): boolean => allowed.some((cut) => takesBack(cut, write));
   // Power that failed on disks that lie takes an ensemble back as well, and nobody says so.
   const cuts =
     forgotten.length > 0 || permitted.length === 0
@@ -73,6 +78,7 @@ export function judgeWorkload(
     acknowledged: totals.acknowledged,
     unknown: totals.unknown,
     refused: totals.refused,
+    failed: totals.failed,
     lost: durability.lost.slice(0, lostWritesListedMax).map(({ path, serial, zxid, acknowledgedAtMs }) => ({
       ...{ path, serial, zxid: String(zxid), acknowledgedAtMs },
     })),

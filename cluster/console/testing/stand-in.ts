@@ -154,6 +154,7 @@ export class StandInSupervisor implements ConsoleSupervisor {
     actOnDirectory: withoutFiles,
     words: [],
     vouch: () => null,
+    archive: { list: refusingBackups.list, prune: refusingBackups.remove },
   };
 
   readonly work = { list: () => [], callOff: () => ok(null) };

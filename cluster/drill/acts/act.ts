@@ -77,6 +77,7 @@ const words: ReadonlyMap<string, (input: unknown) => Said | null> = new Map([
   ['znode.create', about(onZnode, ({ path }) => znodeWords('create', '创建', path))],
   ['znode.set', about(onZnode, ({ path }) => znodeWords('set', '写入', path))],
   ['znode.delete', about(onZnode, ({ path }) => znodeWords('delete', '删除', path))],
+  ['archive.prune', () => onlyWords('prune the archive', '清理归档')],
   ['work.end', () => onlyWords('call off work on files', '取消文件任务')],
   ['znode.setAcl', about(onZnode, ({ path }) => znodeWords('set the ACL of', '更改 ACL：', path))],
   ['identity.add', () => onlyWords('log the console in', '让控制台登录')],

@@ -38,11 +38,17 @@ steadyState:
 method:
   - name: { en: The room of member $away loses its power., zh: 成员 $away 所在的机房断电。 }
     after: 2s
-    fault: { kind: stop }
+    fault: { kind: kill }
     target: $away
   - name:
-      en: Water gets into the other two rooms. The disks of members $first and $second are destroyed.
-      zh: 另外两个机房进水，成员 $first 和 $second 的磁盘损毁。
+      en: Water gets into the other two rooms.
+      zh: 另外两个机房进水。
+    after: 3s
+    fault: { kind: kill }
+    target: $first,$second
+  - name:
+      en: The disks of members $first and $second are destroyed.
+      zh: 成员 $first 和 $second 的磁盘损毁。
     after: 3s
     fault: { kind: deleteFiles, what: directory, leave: down }
     target: $first,$second

@@ -37,9 +37,13 @@ method:
     after: 1s
     fault: { kind: stop }
     target: $behind
+  - name: { en: A storage cabinet burns out., zh: 一个存储柜烧毁。 }
+    after: 5s
+    fault: { kind: kill }
+    target: $one,$two,$three
   - name:
-      en: A storage cabinet burns out, and with it the disks of members $one, $two and $three.
-      zh: 一个存储柜烧毁，成员 $one、$two 和 $three 的磁盘随之损毁。
+      en: The disks of members $one, $two and $three are destroyed.
+      zh: 成员 $one、$two 和 $three 的磁盘损毁。
     after: 5s
     fault: { kind: deleteFiles, what: directory, leave: down }
     target: $one,$two,$three

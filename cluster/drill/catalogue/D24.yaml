@@ -33,8 +33,8 @@ steadyState:
 
 method:
   - name:
-      en: The power fails, and the newest snapshot of every member is damaged.
-      zh: 断电，且每个成员的最新快照都已损坏。
+      en: The power fails and the UPS shuts the members down. The newest snapshot of every member is damaged.
+      zh: 断电，UPS 关闭了所有成员。每个成员的最新快照都已损坏。
     after: 2s
     fault: { kind: flipBits, part: newestSnapshot, bytes: 3, leave: down }
     target: $torn,$second,$third

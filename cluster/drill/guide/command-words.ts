@@ -52,6 +52,8 @@ const words: Readonly<Record<string, string>> = {
   'moment.list': 'what was done to a part of the tree',
   'moment.get': 'one znode at two moments',
   'work.list': 'heavy work on files that is under way',
+  'archive.list': 'lists the archived data directories',
+  'archive.prune': 'deletes archived data directories',
   'work.end': 'calls such work off',
   'tree.export': 'writes a subtree into a file',
   'tree.plan': 'what an import would do',

@@ -114,6 +114,8 @@ const commands = {
   probability: 'Chance that each target is struck, 0 to 1.',
   'site.repair.what': 'What is mended.',
   'site.repair.member': 'Where; null: everywhere.',
+  'cuts.termEnds': 'The last kept zxid of each of the latest terms.',
+  names: 'Names of entries in the archive.',
   cuts: 'What the ensemble was allowed to forget.',
   zxid: 'The last transaction that was kept.',
   fromMs: 'When it was given up, wall time.',

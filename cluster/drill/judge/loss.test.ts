@@ -8,7 +8,10 @@ it('excuses the loss of what was written before everything was broken, and of no
   const [cut] = permittedCuts(observationWith(), broken);
   const isExcused = (zxid: number, atMs: number) =>
     cut !== undefined &&
-    takesBack({ ...cut, zxid: Number(cut.zxid) }, { zxid, acknowledgedAtMs: startedWallMs + atMs });
+    takesBack(
+      { ...cut, termEnds: [], zxid: Number(cut.zxid) },
+      { zxid, acknowledgedAtMs: startedWallMs + atMs },
+    );
   expect(isExcused(101, injectedAtMs - 1_000)).toBe(true);
   expect(isExcused(100, injectedAtMs - 1_000)).toBe(false);
   // After a first restore, and before a second one.

@@ -71,9 +71,21 @@ export class BackupDesk {
     this.#schedule = new Schedule({
       shelf,
       hasLeader: () => options.view().leader !== null,
-      take: () => this.take({ why: 'scheduled' }),
+      take: (isEarly) => this.take({ why: 'scheduled', isEarly }),
       failed: (reason) => this.#tell('backupFailed', { reason, why: 'scheduled' }),
     });
+    options.onChange(() => this.#precedeCompaction());
+  }
+
+  /** The next snapshot compacts the log up to the current one, except for the entries that are always kept. */
+  #precedeCompaction(): void {
+    const { leader, members, settings } = this.#options.view();
+    const snapshot = members.find(({ id }) => id === leader)?.report?.snapshots[0]?.index;
+    if (snapshot === undefined) return;
+    // Half of the kept entries are the margin for the time that a backup takes.
+    const { logEntriesKept, everyEntries } = settings.snapshots;
+    const index = snapshot - Math.max(0, logEntriesKept / 2 - everyEntries);
+    if (index > 0) void this.#schedule.cover(index, clusterOf(this.#options.roster.record));
   }
 
   list(): Outcome<BackupList> {
@@ -93,10 +105,12 @@ export class BackupDesk {
     why,
     to = null,
     upTo = null,
+    isEarly = false,
   }: {
     readonly why: BackupTitle['why'];
     readonly to?: string | null;
     readonly upTo?: string | null;
+    readonly isEarly?: boolean;
   }): Outcome<BackupView> {
     if (this.#options.isClosing()) return fail(closing());
     const folder = await onFiles(() => this.#shelf.open());
@@ -105,7 +119,7 @@ export class BackupDesk {
     const taken = await this.#sources.run('takeBackup', {
       moment: { ...moment, upTo },
       folder: folder.value,
-      occasion: this.#occasion(why),
+      occasion: { ...this.#occasion(why), ...(isEarly ? { early: true } : {}) },
     });
     if (!taken.ok) {
       this.#tell('backupFailed', { reason: taken.error.what, why });

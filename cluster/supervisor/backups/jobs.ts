@@ -14,7 +14,7 @@ import { decimalId } from '../../api/bytes.ts';
 import { pastActs, pastActsRequest, znodeThen } from '../../api/moments.ts';
 import { znodeCommands, znodeHistory } from '../../api/znode-commands.ts';
 
-const occasion = backupTitle.pick({ takenAtMs: true, ensemble: true, cluster: true, why: true });
+const occasion = backupTitle.pick({ takenAtMs: true, ensemble: true, cluster: true, why: true, early: true });
 /** A backup that was written. */
 const stored = z.object({ name: backupName, title: backupTitle });
 

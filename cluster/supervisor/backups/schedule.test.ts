@@ -30,7 +30,7 @@ beforeEach(() => {
   taken = 0;
   shelf = new Shelf(mkdtempSync(join(tmpdir(), 'muster-schedule-')));
   failures.length = 0;
-  schedule = new Schedule({ shelf, hasLeader: () => true, take, failed });
+  schedule = new Schedule({ shelf, hasLeader: () => true, take: () => take(), failed });
 });
 afterEach(() => {
   schedule.close();
@@ -59,7 +59,7 @@ it('is remembered by the next supervisor', () => {
   const next = new Schedule({
     shelf: new Shelf(join(shelf.folder, '..')),
     hasLeader: () => false,
-    take,
+    take: () => take(),
     failed,
   });
   expect(next.current).toEqual({ everyMs: 3_600_000, kept: 7 });
@@ -110,7 +110,7 @@ it('does not forget the schedule when its notes cannot be read, nor write over t
   const next = new Schedule({
     shelf: new Shelf(join(shelf.folder, '..')),
     hasLeader: () => false,
-    take,
+    take: () => take(),
     failed,
   });
   next.close();

@@ -13,7 +13,7 @@ export interface ScheduleOptions {
   readonly shelf: Shelf;
   readonly hasLeader: () => boolean;
   /** Tells by itself what goes wrong with it. */
-  readonly take: () => Promise<Result<BackupView, ApiError>>;
+  readonly take: (isEarly: boolean) => Promise<Result<BackupView, ApiError>>;
   /** Something else went wrong: older backups could not be looked through, or let go. */
   readonly failed: (reason: string) => void;
 }
@@ -24,6 +24,9 @@ export class Schedule {
   #closed = false;
   /** In a row. */
   #failures = 0;
+  #isTakingEarly = false;
+  /** A backup reaches this log index, or an attempt at one has failed and was reported. */
+  #covered = { cluster: '', index: 0 };
 
   constructor(options: ScheduleOptions) {
     this.#options = options;
@@ -41,6 +44,28 @@ export class Schedule {
     this.#options.shelf.schedule = schedule;
     this.#failures = 0;
     this.#wait();
+  }
+
+  /**
+   * Takes an extra backup if none of this cluster reaches `index`, up to which the log may soon be compacted. The
+   * regular interval is not affected. Never rejects.
+   */
+  async cover(index: number, cluster: string): Promise<void> {
+    const { shelf, take, failed } = this.#options;
+    if (this.#timer === null || this.#closed || this.#isTakingEarly) return;
+    if (cluster === this.#covered.cluster && index <= this.#covered.index) return;
+    this.#covered = { cluster, index };
+    this.#isTakingEarly = true;
+    try {
+      const { backups } = await shelf.list();
+      if (backups.some((backup) => backup.cluster === cluster && (backup.index ?? 0) >= index)) return;
+      const taken = await take(true);
+      if (taken.ok) await this.#retain(taken.value);
+    } catch (failure) {
+      failed(failure instanceof Error ? failure.message : String(failure));
+    } finally {
+      this.#isTakingEarly = false;
+    }
   }
 
   close(): void {
@@ -71,7 +96,7 @@ export class Schedule {
     }
     this.#failures += 1;
     try {
-      const taken = await take();
+      const taken = await take(false);
       if (taken.ok) {
         this.#failures = 0;
         await this.#retain(taken.value);
@@ -86,13 +111,13 @@ export class Schedule {
 
   /**
    * By transaction, not by the time in a name: a clock that was wrong would have every new one go at once. One
-   * that is damaged keeps no good one away.
+   * that is damaged keeps no good one away. Early backups are counted apart, so a burst of writes evicts no regular one.
    */
   async #retain(taken: BackupView): Promise<void> {
     const { shelf } = this.#options;
     const { backups } = await shelf.list();
     const newestFirst = backups
-      .filter(({ why, name }) => why === 'scheduled' && name !== taken.name)
+      .filter(({ why, early, name }) => why === 'scheduled' && early === taken.early && name !== taken.name)
       .sort((one, other) => Number(other.zxid) - Number(one.zxid) || other.takenAtMs - one.takenAtMs);
     let sound = 1;
     for (const { name, verified } of newestFirst) {

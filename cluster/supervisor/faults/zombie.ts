@@ -10,6 +10,7 @@ import { operationFailed } from '../failures.ts';
 import { Member } from '../member.ts';
 import { configurationOf } from '../member-facts.ts';
 import { planPorts } from '../ports.ts';
+import { ReportOrder } from '../report-order.ts';
 import type { Roster } from '../roster.ts';
 import type { SpawnPort } from '../spawn-port.ts';
 import type { DrillOptions } from '../supervisor-options.ts';
@@ -61,6 +62,7 @@ export class Zombies {
     }
     const record = asItWas(roster.record, grave, { clientPort, peerPort });
     const member = new Member(id, folders, {
+      reportOrder: new ReportOrder(),
       spawn,
       memberModule,
       configuration: () =>

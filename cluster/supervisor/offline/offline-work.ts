@@ -39,6 +39,7 @@ const decisive: ReadonlySet<JobName> = new Set([
 interface RunningJob {
   readonly id: string;
   readonly kind: JobName;
+  readonly isPreview: boolean;
   readonly startedAtMs: number;
   progress: WorkUnderWay['progress'];
   /** Null: it is being made. */
@@ -75,8 +76,8 @@ export class OfflineWork {
   /** What is under way, the oldest first. */
   list(): WorkUnderWay[] {
     return [...this.#running.values()]
-      .map(({ id, kind, startedAtMs, progress }) => ({
-        ...{ id, kind, startedAtMs, progress },
+      .map(({ id, kind, isPreview, startedAtMs, progress }) => ({
+        ...{ id, kind, isPreview, startedAtMs, progress },
         mayEnd: !decisive.has(kind),
       }))
       .sort((one, other) => one.startedAtMs - other.startedAtMs);
@@ -100,7 +101,9 @@ export class OfflineWork {
     if (number === undefined) return fail(tooMany());
     const startedAtMs = Date.now();
     const id = `${startedAtMs.toString(36)}-${number}`;
-    const job = { id, kind: name, startedAtMs, progress: null, process: null, isCalledOff: false };
+    // Merges and rebuilds run the same job for the plan, without a target to write to or a confirmed plan.
+    const isPreview = ('write' in input && input.write === null) || ('plan' in input && input.plan === null);
+    const job = { id, kind: name, isPreview, startedAtMs, progress: null, process: null, isCalledOff: false };
     this.#running.set(number, job);
     try {
       const answer = await this.#carryOut({ number, job, input }, options);

@@ -5,6 +5,7 @@
  */
 import type { ApiError } from '../../api/errors.ts';
 import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../api/recovery.ts';
+import type { PermittedCut } from '../../api/workload.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { memberFolders } from '../data-folder.ts';
 import { notRecorded } from '../failures.ts';
@@ -38,17 +39,19 @@ export async function recoverByForce(
   const fromMs = Date.now();
   const outcome = await carryOut(environment, plan);
   if (outcome.ok) {
-    environment.forgot({ zxid: zxidOf(looked.value, member), fromMs, toMs: Date.now() });
+    environment.forgot({ ...keptBy(looked.value, member), fromMs, toMs: Date.now() });
     const { archive, lost } = outcome.value;
     event({ kind: 'recoveryFinished', level: 'info', member, facts: { archive, givenUp: lost.join(',') } });
   } else event({ kind: 'recoveryFailed', level: 'error', member, facts: { reason: outcome.error.what } });
   return outcome;
 }
 
-/** The last transaction in a member's log. */
-function zxidOf({ survey }: RecoveryPreview, member: number): string {
+/** The transactions in a member's log. */
+function keptBy({ survey }: RecoveryPreview, member: number): Pick<PermittedCut, 'zxid' | 'termEnds'> {
   const directory = survey.members.find((one) => one.member === member)?.directory;
-  return directory?.kind === 'readable' ? (directory.state?.zxid ?? '0') : '0';
+  return directory?.kind === 'readable'
+    ? { zxid: directory.state?.zxid ?? '0', termEnds: directory.termEnds }
+    : { zxid: '0' };
 }
 
 async function carryOut(environment: RecoveryEnvironment, { id, survivor }: RecoveryPlan): Outcome {

@@ -17,6 +17,7 @@ import { Shelf } from '../backups/shelf.ts';
 import { changeRunning } from '../change/refusals.ts';
 import { closing, unknownMember } from '../failures.ts';
 import type { JobInput } from '../offline/jobs.ts';
+import { listArchive, pruneArchive } from './archive.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { recoverByForce } from './forced-recovery.ts';
 import { type FoundingSource, prepareRefounding, refound } from './refound.ts';
@@ -67,6 +68,13 @@ export class RecoveryDesk {
     if (!source.ok) return source;
     return this.#alone(() => refound(this.#environment, { ...source.value, plan }));
   }
+
+  readonly archive = {
+    list: () => listArchive(this.#environment.roster.path),
+    // Recoveries and membership changes write to the archive.
+    prune: (names: readonly string[]) =>
+      this.#alone(() => pruneArchive(this.#environment.roster.path, names)),
+  };
 
   get words(): readonly GivenWord[] {
     return this.#words;

@@ -39,7 +39,7 @@ const off: WorkloadView = {
   problem: null,
   request: null,
   seconds: [],
-  totals: { acknowledged: 0, unknown: 0, refused: 0, reads: 0 },
+  totals: { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 },
   servers: null,
   historyFile: null,
 };
@@ -133,9 +133,9 @@ export class WorkloadDesk {
       return fail(notJudged(problemOf(said)));
     }
     const { verdict } = said.value;
-    const { acknowledged, unknown, refused, lostCount } = verdict;
+    const { acknowledged, unknown, refused, failed, lostCount } = verdict;
     // Some answers came after the last second that was told.
-    const totals = { ...this.#view.totals, acknowledged, unknown, refused };
+    const totals = { ...this.#view.totals, acknowledged, unknown, refused, failed };
     this.#enter({ ...this.#view, state: 'off', totals });
     this.#tell('workloadStopped', { acknowledged, lost: lostCount });
     return ok(verdict);

@@ -128,4 +128,11 @@ export const en = {
   'work.recover': 'Writing the recovery',
   'backups.lostCounters':
     'Sequence counters too high to restore: {total} ({paths}). New sequential children may reuse numbers. A restore of the whole tree keeps all counters.',
+  'work.preview': 'Preparing preview',
+  'archive.title': 'Archive',
+  'archive.help':
+    'Data directories from replacements, removals and recoveries stay here until you delete them.',
+  'archive.preview':
+    'Deleting the selected entries frees {size} and cannot be undone. They may hold the only copy of writes that a recovery gave up.',
+  'archive.delete': 'Delete selected entries',
 } as const;

@@ -127,4 +127,9 @@ export const zh = {
   'work.recover': '正在写入恢复',
   'backups.lostCounters':
     '{total} 个顺序计数器过大，无法恢复（{paths}）。新建的顺序子节点可能重复使用序号。恢复整棵树可保留所有计数器。',
+  'work.preview': '正在准备预览',
+  'archive.title': '归档',
+  'archive.help': '替换、移除和恢复操作留下的数据目录会保留在此，直到您将其删除。',
+  'archive.preview': '删除所选条目可释放 {size}，且无法撤销。其中可能保存着恢复时放弃的写入的唯一副本。',
+  'archive.delete': '删除所选条目',
 } as const satisfies Translation<typeof en>;

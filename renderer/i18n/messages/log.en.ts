@@ -17,13 +17,13 @@ export const en = {
   'log.commitAt': 'commit {index}',
   'log.appliedAt': 'applied {index}',
   'log.behind': '{count} behind',
-  'log.readAt': 'read {age}',
+  'log.readAt': 'reported {age}',
   'log.empty': 'No entries yet. The first election writes the first one.',
   'log.waiting': 'Reading the ends of the logs…',
   'log.notThere': 'not in its log',
   'log.compacted': 'in a snapshot',
   'log.reading': 'reading…',
-  'log.readFailed': 'cannot be read',
+  'log.readFailed': 'unknown',
   'log.key': 'Key',
   'log.applied': 'applied',
   'log.committed': 'committed',
@@ -73,7 +73,7 @@ export const en = {
   'log.isCommitted':
     'Committed. {holders} of {voters} voters are known to hold it, and every later leader will.',
   'log.isNotCommitted':
-    'Not committed: {holders} of {voters} voters hold it on disk, {majority} are needed. It may still be lost.',
+    'Not known to be committed: {holders} of {voters} voters are known to hold it on disk, {majority} are needed. It may still be lost.',
   'log.entryUnknown': 'No member whose log was read holds this index.',
   'log.resultDone': 'Done',
   'log.resultDoneLong': 'Applied as asked.',
@@ -147,4 +147,6 @@ export const en = {
   'log.help.signCommit': 'C: everything up to here is committed, as far as it knows',
   'log.help.signApply': 'A: everything up to here is applied',
   'log.help.signSnapshot': 'S: a snapshot holds everything up to here',
+  'log.inspectFiles': 'unknown; `muster wal inspect {member}` reads its files',
+  'log.rangeAtLeast': '{first}–{last} or more',
 } as const;

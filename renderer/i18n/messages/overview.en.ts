@@ -56,7 +56,8 @@ export const en = {
   'table.applied': 'Applied',
   'table.appliedHelp': 'Index up to which its store has applied',
   'table.lag': 'Lag',
-  'table.lagHelp': 'Entries behind the highest commit index',
+  'table.lagHelp':
+    'Highest commit index minus its applied index. For a member that is down: entries it has not acknowledged',
   'table.fsync': 'fsync p99',
   'table.fsyncHelp': '99 of 100 log writes reached the disk within this time',
   'table.clients': 'Clients',
@@ -65,7 +66,7 @@ export const en = {
   'table.memory': 'Memory',
   'table.uptime': 'Uptime',
   'table.report': 'Report',
-  'table.reportHelp': 'Age of its last report',
+  'table.reportHelp': 'Age of its last report. The leader is sampled just after the followers',
   'table.actions': 'Actions',
   'table.actionsOf': 'Actions for member {member}',
 
@@ -232,9 +233,10 @@ export const en = {
   'workload.readsP99': 'reads p99',
   'workload.writesP50': 'writes p50',
   'workload.readsP50': 'reads p50',
-  'workload.totals': '{acknowledged} writes acknowledged, {unknown} unknown, {refused} refused',
+  'workload.totals':
+    '{acknowledged} writes acknowledged, {failed} failed, {unknown} unknown, {conflicts} expected conflicts',
   'workload.totalsHelp':
-    'Refused: answered with no, such as a lock that somebody holds or a version that has changed. That is part of this load. Unknown: no answer came, so it may have happened or not.',
+    'Failed: not served and not applied. Unknown: no response, so it may have been applied. Conflicts: errors such as NodeExists and BadVersion, which this workload causes on purpose.',
 
   'verdict.title': 'Verdict',
   'verdict.kept': 'Every promise was kept',
@@ -258,10 +260,13 @@ export const en = {
   'verdict.fact.lostSpan': 'Written within',
   'verdict.fact.unknown': 'Outcome unknown to the client',
   'verdict.fact.resurrected': 'Of these, written all the same',
-  'verdict.fact.refused': 'Refused',
+  'verdict.fact.refused': 'Expected conflicts',
   'verdict.fact.phantom': 'There, and never written',
   'verdict.fact.duplicate': 'There twice',
   'verdict.fact.unjudged': 'Not judged',
   'verdict.fact.read': 'Members read at the end',
   'verdict.fact.linearizable': 'Linearizable',
+  'workload.combinedTotals':
+    '{acknowledged} writes acknowledged, {unknown} unknown, {refused} conflicts or failures',
+  'verdict.fact.failed': 'Failed',
 } as const;

@@ -59,7 +59,7 @@ export const zh = {
   'table.applied': '已应用',
   'table.appliedHelp': '其存储已应用到的索引',
   'table.lag': '落后',
-  'table.lagHelp': '比最高提交索引落后的条目数',
+  'table.lagHelp': '最高提交索引减去其已应用索引。对于已停止的成员：其尚未确认的条目数',
   'table.fsync': 'fsync p99',
   'table.fsyncHelp': '99% 的日志写入在此时间内落盘',
   'table.clients': '客户端',
@@ -68,7 +68,7 @@ export const zh = {
   'table.memory': '内存',
   'table.uptime': '运行时长',
   'table.report': '报告',
-  'table.reportHelp': '最近一次报告距今的时间',
+  'table.reportHelp': '最近一次报告距今的时间。领导者的采样紧随跟随者之后',
   'table.actions': '操作',
   'table.actionsOf': '成员 {member} 的操作',
 
@@ -227,9 +227,10 @@ export const zh = {
   'workload.readsP99': '读取 p99',
   'workload.writesP50': '写入 p50',
   'workload.readsP50': '读取 p50',
-  'workload.totals': '{acknowledged} 次写入已确认，{unknown} 次结果未知，{refused} 次被拒绝',
+  'workload.totals':
+    '{acknowledged} 次写入已确认，{failed} 次失败，{unknown} 次未知，{conflicts} 次预期内冲突',
   'workload.totalsHelp':
-    '被拒绝：得到了否定的答复，例如锁已被占用、版本已变化，这是该负载的正常部分。结果未知：没有收到答复，写入可能已生效，也可能没有。',
+    '失败：未被处理，也未生效。未知：没有响应，可能已生效。冲突：NodeExists、BadVersion 等错误，由此负载有意触发。',
 
   'verdict.title': '判定',
   'verdict.kept': '所有承诺均已兑现',
@@ -253,10 +254,12 @@ export const zh = {
   'verdict.fact.lostSpan': '写入跨度',
   'verdict.fact.unknown': '客户端不知结果',
   'verdict.fact.resurrected': '其中实际已写入',
-  'verdict.fact.refused': '被拒绝',
+  'verdict.fact.refused': '预期内冲突',
   'verdict.fact.phantom': '从未写入却存在',
   'verdict.fact.duplicate': '重复出现',
   'verdict.fact.unjudged': '未判定',
   'verdict.fact.read': '结束时读取的成员',
   'verdict.fact.linearizable': '线性一致',
+  'workload.combinedTotals': '{acknowledged} 次写入已确认，{unknown} 次未知，{refused} 次冲突或失败',
+  'verdict.fact.failed': '失败',
 } as const satisfies Translation<typeof en>;

@@ -148,4 +148,6 @@ export const en = {
   'delete.submit': 'Delete',
   'delete.submitMany': { one: 'Delete {count} znode', other: 'Delete {count} znodes' },
   'delete.reserved': 'The root and /zookeeper belong to the store and cannot be deleted.',
+  'delete.leafRestorable':
+    'Deletes this znode if it is still version {version}. You can restore it on the Backups screen while the log or a backup holds it.',
 } as const;

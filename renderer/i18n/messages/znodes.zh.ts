@@ -137,4 +137,6 @@ export const zh = {
   'delete.submit': '删除',
   'delete.submitMany': { one: '删除 {count} 个 Znode', other: '删除 {count} 个 Znode' },
   'delete.reserved': '根节点和 /zookeeper 属于存储系统，不能删除。',
+  'delete.leafRestorable':
+    '若此节点仍为版本 {version}，则将其删除。只要日志或备份中仍有它，就可以在“备份”页面恢复。',
 } as const satisfies Translation<typeof en>;

@@ -13,6 +13,7 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 import { WorkUnderWay } from '../work-under-way.tsx';
+import { ArchivePanel } from './archive-panel.tsx';
 import { BackupsTable } from './backups-table.tsx';
 import { BackupPanel } from './chosen-panel.tsx';
 import { ImportPanel } from './import-panel.tsx';
@@ -88,10 +89,14 @@ function Overview(props: {
           </Panel>
           <SchedulePanel
             schedule={list.schedule}
-            newest={list.backups.findLast(({ cluster }) => cluster === list.cluster) ?? null}
+            newest={
+              list.backups.findLast(({ cluster, early }) => cluster === list.cluster && early !== true) ??
+              null
+            }
             onChanged={onChanged}
           />
           <ImportPanel onDone={onChanged} />
+          <ArchivePanel />
         </div>
         {selected !== null && (
           <BackupPanel key={selected.name} backup={selected} reach={reach} onChanged={onChanged} />

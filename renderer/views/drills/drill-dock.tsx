@@ -30,11 +30,11 @@ function Dock({ run }: { readonly run: DrillRunView }) {
 
   if (!drillOpen && !isOver) return null;
   return (
-    // On a small screen it lies over the edge of what is beside it, which keeps its width.
-    <div className="relative w-0 shrink-0 min-[80rem]:w-[21rem]">
+    // The screen reflows beside the panel; only in a very narrow window does the panel overlap it.
+    <div className="relative w-0 shrink-0 min-[56rem]:w-[18rem] min-[80rem]:w-[21rem]">
       <aside
         aria-label={t('cockpit.title', { drill: run.drill })}
-        className="absolute inset-y-0 right-0 z-30 flex w-[21rem] flex-col border-l border-line bg-surface max-[80rem]:shadow-overlay"
+        className="absolute inset-y-0 right-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-l border-line bg-surface max-[56rem]:shadow-overlay"
       >
         <Suspense fallback={null}>
           <Cockpit run={run} onHide={() => prefer({ drillOpen: false })} />

@@ -5,5 +5,5 @@ export const healthLooks = {
   healthy: { icon: CircleCheck, colors: 'bg-ok-soft text-ok', ink: 'text-ok' },
   degraded: { icon: TriangleAlert, colors: 'bg-warn-soft text-warn', ink: 'text-warn' },
   noQuorum: { icon: OctagonX, colors: 'bg-bad-soft text-bad', ink: 'text-bad' },
-  stopped: { icon: CircleOff, colors: 'bg-sunken text-ink-2', ink: 'text-ink-3' },
+  stopped: { icon: CircleOff, colors: 'bg-bad-soft text-bad', ink: 'text-bad' },
 } as const;

@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { chunkSize } from '../../store/log.ts';
-import { selectMembers } from '../../store/selectors.ts';
+import { selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
@@ -24,7 +24,7 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
   useEffect(() => {
     for (const member of log.members.keys()) loadLog(member, Math.floor(index / chunkSize));
   }, [log, index, loadLog]);
-  const cells = cellsAt(index, { members, log });
+  const cells = cellsAt(index, { members, log, nowMs: useSelect(selectNow) });
   const variants = distinctEntries(cells);
   const title = t('log.entry', { index: count(index) });
   return (

@@ -2,6 +2,8 @@
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogState } from '../../store/log.ts';
+import { CodeText } from '../code-text.tsx';
+import { conditionOf, isCurrent } from '../member-state.ts';
 import { LogMarkDot } from './log-mark.tsx';
 import { cellOf, type LogCell } from './log-rows.ts';
 import { TermTag } from './term-tag.tsx';
@@ -10,9 +12,19 @@ export type MemberCell = readonly [member: MemberView, cell: LogCell];
 
 export function cellsAt(
   index: number,
-  { members, log }: { readonly members: readonly MemberView[]; readonly log: LogState },
+  {
+    members,
+    log,
+    nowMs,
+  }: { readonly nowMs: number; readonly members: readonly MemberView[]; readonly log: LogState },
 ): readonly MemberCell[] {
-  return members.map((member) => [member, cellOf(member, log.members.get(member.id), index)] as const);
+  return members.map(
+    (member) =>
+      [
+        member,
+        cellOf(member, log.members.get(member.id), index, isCurrent(conditionOf(member, nowMs))),
+      ] as const,
+  );
 }
 
 /** One sentence: committed, by how many, or what is missing. */
@@ -57,7 +69,7 @@ export function Holders({ cells }: { readonly cells: readonly MemberCell[] }) {
         {cells.map(([{ id }, cell]) => (
           <li key={id} className="flex items-center gap-2">
             <span className="w-6 font-semibold">{id}</span>
-            <CellWords cell={cell} />
+            <CellWords cell={cell} member={id} />
           </li>
         ))}
       </ul>
@@ -65,7 +77,7 @@ export function Holders({ cells }: { readonly cells: readonly MemberCell[] }) {
   );
 }
 
-function CellWords({ cell }: { readonly cell: LogCell }) {
+function CellWords({ cell, member }: { readonly member: number; readonly cell: LogCell }) {
   const t = useTranslate();
   switch (cell.kind) {
     case 'entry':
@@ -77,7 +89,11 @@ function CellWords({ cell }: { readonly cell: LogCell }) {
         </>
       );
     case 'unread':
-      return <span className="text-ink-3">{cell.failed ? t('log.readFailed') : t('log.reading')}</span>;
+      return (
+        <span className="text-ink-3">
+          {cell.failed ? <CodeText text={t('log.inspectFiles', { member })} /> : t('log.reading')}
+        </span>
+      );
     case 'compacted':
       return <span className="text-ink-3">{t('log.compacted')}</span>;
     case 'absent':

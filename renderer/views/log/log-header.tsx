@@ -44,7 +44,7 @@ function MemberHeader({ member }: { readonly member: MemberView }) {
   const ageOf = useAge();
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
-  const log = useSelect((state) => state.log.members.get(member.id));
+  const read = useSelect((state) => state.log.members.get(member.id));
   const isAsked = useSelect((state) => {
     const route = selectRoute(state);
     return route.screen === 'log' && route.member === member.id;
@@ -55,6 +55,8 @@ function MemberHeader({ member }: { readonly member: MemberView }) {
   const behind = lag > lagShownMin ? lag : 0;
   const condition = conditionOf(member, live ? nowMs : null);
   const current = live && isCurrent(condition);
+  // Logs are read only while this screen is open, so the last report may be much newer.
+  const log = current ? read : (member.report ?? read);
   return (
     <div
       role="columnheader"
@@ -72,7 +74,7 @@ function MemberHeader({ member }: { readonly member: MemberView }) {
       </span>
       {log !== undefined && (
         <span className="truncate text-xs text-ink-3">
-          {t('log.range', { first: count(log.first), last: count(log.last) })}
+          {t(current ? 'log.range' : 'log.rangeAtLeast', { first: count(log.first), last: count(log.last) })}
           {' · '}
           {behind > 0 && (
             <strong className="font-medium text-warn">{t('log.behind', { count: count(behind) })} · </strong>
@@ -81,7 +83,7 @@ function MemberHeader({ member }: { readonly member: MemberView }) {
           {' · '}
           {current
             ? t('log.appliedAt', { index: count(log.applied) })
-            : t('log.readAt', { age: ageOf(log.readAtMs) })}
+            : t('log.readAt', { age: ageOf(member.reportedAtMs ?? read?.readAtMs ?? null) })}
         </span>
       )}
     </div>

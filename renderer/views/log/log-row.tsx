@@ -71,12 +71,13 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       </div>
       {members.map((member) => {
         const held = log.members.get(member.id);
+        const current = live && isCurrent(conditionOf(member, nowMs));
         return (
           <Cell
             key={member.id}
-            cell={cellOf(member, held, index)}
+            cell={cellOf(member, held, index, current)}
             plain={props.plain}
-            current={live && isCurrent(conditionOf(member, nowMs))}
+            current={current}
             loose={index >= (props.tails.get(member.id)?.from ?? Number.POSITIVE_INFINITY)}
             places={placesAt(index, { member, log: held })}
           />

@@ -31,22 +31,26 @@ export type LogMark = 'applied' | 'committed' | 'uncommitted';
 
 export type LogCell =
   | { readonly kind: 'entry'; readonly entry: LogEntryView; readonly mark: LogMark }
-  /** The member holds it, the console has not read it. */
+  /** The console has not read it; `failed`: and cannot. */
   | { readonly kind: 'unread'; readonly failed: boolean }
   | { readonly kind: 'compacted' }
   | { readonly kind: 'absent' };
 
-/** What a member holds at an index. One that does not run, and was never read, cannot be asked. */
-export function cellOf(member: MemberView, log: MemberLog | undefined, index: number): LogCell {
-  if (log !== undefined) return cellAt(log, index);
-  const { kind } = member.process;
-  return { kind: 'unread', failed: kind !== 'up' && kind !== 'starting' };
+/** Only a member that responds can show that it lacks an entry: any other may have appended since it was last read. */
+export function cellOf(
+  member: MemberView,
+  log: MemberLog | undefined,
+  index: number,
+  responds: boolean,
+): LogCell {
+  if (log !== undefined && index <= log.last) return cellAt(log, index);
+  const isAbsent = responds && log !== undefined && index > (member.report?.last ?? 0);
+  return isAbsent ? { kind: 'absent' } : { kind: 'unread', failed: !responds };
 }
 
 /** What a member holds at an index, as far as it was read. */
 function cellAt(log: MemberLog, index: number): LogCell {
   if (index < log.first) return { kind: 'compacted' };
-  if (index > log.last) return { kind: 'absent' };
   const entry = entryAt(log, index);
   if (entry === undefined) return { kind: 'unread', failed: log.failures.has(Math.floor(index / chunkSize)) };
   const mark = index <= log.applied ? 'applied' : index <= log.commit ? 'committed' : 'uncommitted';

@@ -36,12 +36,12 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   return (
     <div
       className={classNames(
-        'flex grow flex-col gap-2.5 p-2.5',
+        '@container flex grow flex-col gap-2.5 p-2.5',
         !live && 'grayscale',
         isPast && 'bg-warn-soft bg-hatched',
       )}
     >
-      <div className="grid min-h-[21rem] grow [@media(max-height:47rem)]:min-h-[18.5rem] grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5 md:grid-cols-[minmax(0,1fr)_19rem] md:grid-rows-[auto] 2xl:grid-cols-[minmax(0,1fr)_25rem]">
+      <div className="grid min-h-[21rem] grow [@media(max-height:47rem)]:min-h-[18.5rem] grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5 @[38rem]:grid-cols-[minmax(0,1fr)_15rem] @[38rem]:grid-rows-[auto] @3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]">
         <Panel
           title={t('overview.picture')}
           aside={isPast ? undefined : <PictureTools connect={ensemble.connect} />}
@@ -53,8 +53,8 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
           </div>
           <LinkKey />
         </Panel>
-        <div className="md:relative">
-          <div className="flex flex-col gap-2.5 md:absolute md:inset-0">
+        <div className="@[38rem]:relative">
+          <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
             {aside}
             <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
               <WorkloadPanel />
@@ -75,8 +75,8 @@ function PictureTools({ connect }: { readonly connect: string }) {
   const [adding, setAdding] = useState(false);
   return (
     <div className="flex min-w-0 items-center gap-1.5 text-xs">
-      <span className="whitespace-nowrap text-ink-3 max-xl:sr-only">{t('overview.connect')}</span>
-      <code className="truncate font-mono max-lg:hidden">{connect}</code>
+      <span className="whitespace-nowrap text-ink-3 @max-6xl:sr-only">{t('overview.connect')}</span>
+      <code className="truncate font-mono @max-4xl:hidden">{connect}</code>
       <IconButton label={t('common.copy')} onClick={() => void copyText(connect)}>
         <Copy size="0.875rem" aria-hidden />
       </IconButton>

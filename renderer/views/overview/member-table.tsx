@@ -4,12 +4,24 @@ import type { ReactNode } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '../../store/selectors.ts';
+import {
+  selectEnsemble,
+  selectIsLive,
+  selectMembers,
+  selectNow,
+  selectRoute,
+} from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
-import { conditionOf, isCurrent, judgedMoment, type MemberCondition } from '../member-state.ts';
+import {
+  conditionOf,
+  highestCommit,
+  isCurrent,
+  judgedMoment,
+  type MemberCondition,
+} from '../member-state.ts';
 import { useIsPast } from '../past-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
@@ -36,7 +48,9 @@ const numbers: readonly Column[] = [
   { label: 'table.report', help: 'table.reportHelp' },
 ];
 
-const cell = 'h-8 px-2 whitespace-nowrap first:pl-3 last:pr-2';
+const cell = 'h-8 [@media(max-height:47rem)]:h-6 px-2 whitespace-nowrap first:pl-3 last:pr-2';
+/** The actions stay in view when the table scrolls sideways. */
+const pinned = 'sticky right-0 bg-inherit';
 
 export function MemberTable() {
   const t = useTranslate();
@@ -54,7 +68,7 @@ export function MemberTable() {
       <table className="w-full border-collapse">
         <caption className="sr-only">{t('table.caption')}</caption>
         <thead className="text-xs text-ink-3">
-          <tr>
+          <tr className="bg-surface">
             <th className={classNames(cell, 'text-left font-medium')}>{t('table.member')}</th>
             <th className={classNames(cell, 'text-left font-medium')}>{t('table.role')}</th>
             <th className={classNames(cell, 'text-left font-medium')}>{t('table.process')}</th>
@@ -64,7 +78,7 @@ export function MemberTable() {
               </th>
             ))}
             {!isPast && (
-              <th className={cell}>
+              <th className={classNames(cell, pinned)}>
                 <span className="sr-only">{t('table.actions')}</span>
               </th>
             )}
@@ -110,7 +124,12 @@ function MemberRow(props: {
   });
   const current = live && isCurrent(condition);
   return (
-    <tr className={classNames('border-t border-line', isSelected ? 'bg-accent-soft' : 'hover:bg-hover')}>
+    <tr
+      className={classNames(
+        'border-t border-line',
+        isSelected ? 'bg-accent-soft' : 'bg-surface hover:bg-hover',
+      )}
+    >
       <th scope="row" className={classNames(cell, 'text-left font-semibold')}>
         <span className="flex items-center gap-1.5">
           {member.id}
@@ -136,14 +155,14 @@ function MemberRow(props: {
 function ActionsCell({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   return (
-    <td className={classNames(cell, 'text-right')}>
+    <td className={classNames(cell, pinned, 'text-right')}>
       <MemberMenu
         member={member}
         trigger={
           <button
             type="button"
             aria-label={t('table.actionsOf', { member: member.id })}
-            className="inline-flex size-7 items-center justify-center rounded-md text-ink-2 hover:bg-sunken hover:text-ink"
+            className="ml-auto flex size-6 items-center justify-center rounded-md text-ink-2 hover:bg-sunken hover:text-ink"
           >
             <Ellipsis size="1rem" aria-hidden />
           </button>
@@ -161,7 +180,8 @@ function ReportCells(props: {
   const t = useTranslate();
   const { count, bytes, duration, span } = useFormats();
   const ageOf = useAge();
-  const { report, reportedAtMs } = props.member;
+  const commit = useSelect((state) => highestCommit(selectMembers(state)));
+  const { report, reportedAtMs, process } = props.member;
   if (report === null || reportedAtMs === null) {
     return (
       <>
@@ -176,6 +196,13 @@ function ReportCells(props: {
   }
   const stale = !props.current;
   const { lag } = props;
+  const gauges = [
+    report.fsyncP99Ms === null ? t('common.unknown') : duration(report.fsyncP99Ms),
+    count(report.connections),
+    count(report.sessions),
+    bytes(report.memoryBytes),
+    span(report.uptimeMs),
+  ];
   const age = ageOf(reportedAtMs);
   return (
     <>
@@ -184,15 +211,15 @@ function ReportCells(props: {
       <NumberCell stale={stale}>{count(report.commit)}</NumberCell>
       <NumberCell stale={stale}>{count(report.applied)}</NumberCell>
       <NumberCell stale={stale}>
-        <span className={lag > worthTelling ? 'font-semibold text-warn' : ''}>{count(lag)}</span>
+        <span className={lag > worthTelling ? 'font-semibold text-warn' : ''}>
+          {count(stale ? lag : commit - report.applied)}
+        </span>
       </NumberCell>
-      <NumberCell stale={stale}>
-        {report.fsyncP99Ms === null ? t('common.unknown') : duration(report.fsyncP99Ms)}
-      </NumberCell>
-      <NumberCell stale={stale}>{count(report.connections)}</NumberCell>
-      <NumberCell stale={stale}>{count(report.sessions)}</NumberCell>
-      <NumberCell stale={stale}>{bytes(report.memoryBytes)}</NumberCell>
-      <NumberCell stale={stale}>{span(report.uptimeMs)}</NumberCell>
+      {Object.entries(gauges).map(([column, value]) => (
+        <NumberCell key={column} stale={stale}>
+          {'pid' in process ? value : t('common.unknown')}
+        </NumberCell>
+      ))}
       <td className={classNames(cell, 'text-right', stale ? 'font-medium text-warn' : 'text-ink-3')}>
         {age}
       </td>

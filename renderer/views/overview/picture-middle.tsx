@@ -52,7 +52,7 @@ function troubleOf(
   { judgedAt, votes }: { readonly judgedAt: number | null; readonly votes: readonly Vote[] },
 ) {
   if (leader !== null) return null;
-  if (health.level === 'stopped') return { text: t('overview.stopped'), color: 'text-ink-3' };
+  if (health.level === 'stopped') return { text: t('overview.stopped'), color: 'text-bad' };
   const conditions = members.map((member) => conditionOf(member, judgedAt));
   if (!conditions.includes('candidate') && !conditions.includes('preCandidate'))
     return { text: t('overview.noLeader'), color: 'text-bad' };

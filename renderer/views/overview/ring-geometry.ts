@@ -45,8 +45,8 @@ export const labelSize = {
 } as const;
 /** Half of the box that the term takes in the middle, in rem. */
 export const middleBox = { width: 4, height: 2.1 } as const;
-/** From here on, in rem, there is room for words beside the discs; a crowd needs more. */
-const besideFrom = { few: 39, many: 46 } as const;
+/** From here on, in rem, there is room for words beside the discs; a crowd has no room for them below. */
+const besideFrom = { few: 39, many: 36 } as const;
 /** With more members than this they are a crowd. */
 const fewMembers = 5;
 /** Above the topmost disc for a crown, and around everything, in rem. */

@@ -86,15 +86,7 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
           },
         ]}
       />
-      <p className="text-xs text-ink-3">
-        <Hint text={t('workload.totalsHelp')} className="rounded">
-          {t('workload.totals', {
-            acknowledged: view.totals.acknowledged,
-            unknown: view.totals.unknown,
-            refused: view.totals.refused,
-          })}
-        </Hint>
-      </p>
+      <Totals totals={view.totals} />
     </>
   );
 }
@@ -154,4 +146,17 @@ function badSpans(seconds: readonly WorkloadSecond[], label: string): readonly C
     else spans.push({ label, token: '--bad-soft', fromMs: atMs, toMs: atMs + 1_000 });
   }
   return spans;
+}
+
+function Totals({ totals: { acknowledged, unknown, refused, failed } }: Pick<WorkloadView, 'totals'>) {
+  const t = useTranslate();
+  return (
+    <p className="text-xs text-ink-3">
+      <Hint text={t('workload.totalsHelp')} className="rounded">
+        {failed === undefined
+          ? t('workload.combinedTotals', { acknowledged, unknown, refused })
+          : t('workload.totals', { acknowledged, unknown, failed, conflicts: refused - failed })}
+      </Hint>
+    </p>
+  );
 }

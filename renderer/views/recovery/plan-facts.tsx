@@ -34,6 +34,9 @@ export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly survey:
   ];
   return (
     <div className="flex flex-col gap-3">
+      {plan.lostAtLeast > 0 && (
+        <p className="font-medium text-bad">{t('recovery.plan.lostAtLeast', { count: plan.lostAtLeast })}</p>
+      )}
       <FactList facts={facts} />
       <PlanWarnings plan={plan} survey={survey} />
       {committed !== null && (
@@ -110,17 +113,20 @@ function Entries(props: {
       </header>
       <ScrollRegion label={props.title} className="max-h-48 overflow-y-auto border-t border-line">
         <ul className="text-xs">
-          {props.entries.slice(0, entriesShown).map((entry) => (
-            <li
-              key={entry.index}
-              className="grid grid-cols-[5rem_7rem_minmax(0,1fr)_auto] items-center gap-2 px-2.5"
-            >
-              <IndexLink index={entry.index} member={props.member} />
-              <span>{t(operationLabels[entry.operation])}</span>
-              <span className="truncate font-mono">{entry.path}</span>
-              <span className="text-ink-3">{entry.timeMs === null ? '' : clock(entry.timeMs)}</span>
-            </li>
-          ))}
+          {props.entries
+            .slice(-entriesShown)
+            .reverse()
+            .map((entry) => (
+              <li
+                key={entry.index}
+                className="grid grid-cols-[5rem_7rem_minmax(0,1fr)_auto] items-center gap-2 px-2.5"
+              >
+                <IndexLink index={entry.index} member={props.member} />
+                <span>{t(operationLabels[entry.operation])}</span>
+                <span className="truncate font-mono">{entry.path}</span>
+                <span className="text-ink-3">{entry.timeMs === null ? '' : clock(entry.timeMs)}</span>
+              </li>
+            ))}
         </ul>
         {more > 0 && (
           <p className="px-2.5 py-1 text-ink-3">{t('recovery.plan.more', { count: count(more) })}</p>

@@ -56,6 +56,7 @@ export function samplePreview(): RecoveryPreview {
       kept: { first: 1, last: { term: 3, index: 129 }, committedAtLeast: 0 },
       committed: null,
       lost: [],
+      lostAtLeast: 0,
       unseen: [2, 3],
       appended: { term: 1_003, index: 130 },
       givenUp: [2, 3],

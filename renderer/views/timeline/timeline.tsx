@@ -78,7 +78,7 @@ export function Timeline() {
  */
 function wholeLines(height: number, lineHeight: number): string {
   const lines = Math.max(1, Math.floor(height / lineHeight));
-  const left = `max(${3 * lineHeight}px, round(down, 100dvh - 24rem, ${lineHeight}px))`;
+  const left = `max(${3 * lineHeight}px, round(down, 100dvh - 40rem, ${lineHeight}px))`;
   return `calc(min(${lines * lineHeight}px, ${left}) + ${lineHeight / 6}px)`;
 }
 

@@ -4,6 +4,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { useOperations } from '../operations-context.tsx';
+import { useCan } from '../use-can.ts';
 import { DeleteSubtrees } from './works/delete-subtrees.tsx';
 
 export function DeleteDialog(props: { readonly value: ZnodeValue; readonly onClose: () => void }) {
@@ -39,10 +40,15 @@ export function DeleteManyDialog(props: { readonly paths: readonly string[]; rea
 
 function DeleteLeaf({ value, onClose }: { readonly value: ZnodeValue; readonly onClose: () => void }) {
   const t = useTranslate();
+  const canRestore = useCan('copies');
   const { deleteZnode } = useOperations();
   return (
     <>
-      <p className="text-ink-2">{t('delete.leafDoes', { version: value.stat.version })}</p>
+      <p className="text-ink-2">
+        {t(canRestore && value.stat.ephemeralOwner === '0' ? 'delete.leafRestorable' : 'delete.leafDoes', {
+          version: value.stat.version,
+        })}
+      </p>
       <DialogButtons>
         <Button autoFocus onClick={onClose}>
           {t('common.cancel')}

@@ -26,7 +26,7 @@ import type { Tree } from '../../../zk/tree.ts';
 import { reading } from './unusable-file.ts';
 
 /** What nobody but the caller knows. */
-export type BackupOccasion = Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why'>;
+export type BackupOccasion = Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why' | 'early'>;
 
 /** Entries that lead from the backup before it to this one. */
 export interface Journal {

@@ -1,0 +1,46 @@
+/** The size of the archive, and deletion of selected entries after a preview. */
+import { useState } from 'react';
+import { listingOf } from '../../../cluster/api/archive.ts';
+import { useTranslate } from '../../i18n/language-context.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import { Panel } from '../../ui/panel.tsx';
+import { CommandButton } from '../command-button.tsx';
+import { FailureText } from '../failure-text.tsx';
+import { useFormats } from '../use-formats.ts';
+import { useReading } from '../use-reading.ts';
+
+export function ArchivePanel() {
+  const t = useTranslate();
+  const { bytes } = useFormats();
+  const { reading, again } = useReading('archive.list', {}, { everyMs: 10_000 });
+  const [checked, setChecked] = useState<readonly string[]>([]);
+  const archive = reading.last?.value;
+  const selected = listingOf(archive?.entries.filter(({ name }) => checked.includes(name)) ?? []);
+  const names = selected.entries.map(({ name }) => name);
+  return (
+    <Panel title={t('archive.title')} aside={archive !== undefined && bytes(archive.sizeBytes)}>
+      <div className="flex flex-col gap-2 px-3 pb-3">
+        <p className="text-ink-2">{t('archive.help')}</p>
+        {reading.kind === 'failed' && <FailureText failure={reading.failure} />}
+        {archive?.entries.map(({ name, sizeBytes }) => (
+          <Checkbox
+            key={name}
+            label={`${name} (${bytes(sizeBytes)})`}
+            checked={names.includes(name)}
+            onChange={(isChecked) =>
+              setChecked(isChecked ? [...names, name] : names.filter((other) => other !== name))
+            }
+          />
+        ))}
+        {names.length > 0 && (
+          <>
+            <p className="text-warn">{t('archive.preview', { size: bytes(selected.sizeBytes) })}</p>
+            <CommandButton name="archive.prune" input={{ names }} tone="danger" onDone={again}>
+              {t('archive.delete')}
+            </CommandButton>
+          </>
+        )}
+      </div>
+    </Panel>
+  );
+}
