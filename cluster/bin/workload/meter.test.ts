@@ -27,7 +27,7 @@ it('tells of each second what ended in it, and the longest time without an ackno
     skipped: 4,
     gap: { fromMs: 1_100, toMs: 1_700 },
   });
-  expect(meter.totals).toEqual({ acknowledged: 3, refused: 1, unknown: 1, reads: 1 });
+  expect(meter.totals).toEqual({ acknowledged: 3, failed: 0, refused: 1, unknown: 1, reads: 1 });
   nowMs = 3_000;
   // It goes on: the last write was acknowledged in the second before.
   expect(meter.nextSecond('bad')).toMatchObject({ atMs: 2_000, gap: { fromMs: 1_800, toMs: 3_000 } });

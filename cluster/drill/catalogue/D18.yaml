@@ -49,7 +49,6 @@ method:
   - name:
       en: The disks of members $first and $second are destroyed.
       zh: 成员 $first 和 $second 的磁盘损毁。
-    after: 3s
     fault: { kind: deleteFiles, what: directory, leave: down }
     target: $first,$second
 symptoms:

@@ -44,7 +44,6 @@ method:
   - name:
       en: The disks of members $one, $two and $three are destroyed.
       zh: 成员 $one、$two 和 $three 的磁盘损毁。
-    after: 5s
     fault: { kind: deleteFiles, what: directory, leave: down }
     target: $one,$two,$three
   - name: { en: The fire alarm switches off member $ahead., zh: 火警触发，成员 $ahead 被关闭。 }

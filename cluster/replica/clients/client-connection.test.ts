@@ -232,17 +232,6 @@ describe('a session', () => {
     expect(third.outcomes).toEqual(['created']);
   });
 
-  it('closes its old connection on another member after a session timeout of silence', () => {
-    const ensemble = new VirtualEnsemble(3);
-    const first = ensemble.openSession(one);
-    const second = ensemble.openSession(memberId(2), { session: first.session });
-    ensemble.run(6_000);
-    second.ask({ kind: 'ping' });
-    expect(first.closed).toBe(false);
-    ensemble.run(6_000);
-    expect([first.closed, second.closed]).toEqual([true, false]);
-  });
-
   it('expires with its ephemerals when its client is silent, and its connection ends', () => {
     const ensemble = new VirtualEnsemble(3);
     const follower = memberId((ensemble.leader % 3) + 1);

@@ -21,6 +21,7 @@ const rem = 16;
 /** Windows of 480 px, panels of a laptop, a desktop and a wall. */
 const rooms = [
   { width: 440, height: 320 },
+  { width: 600, height: 230 },
   { width: 600, height: 300 },
   { width: 640, height: 420 },
   { width: 1_000, height: 460 },

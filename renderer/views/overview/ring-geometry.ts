@@ -5,7 +5,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** `tag`: under the disc, and one line only. */
+/** `tag`: one line, beside the disc. */
 export type Labels = 'beside' | 'below' | 'tag';
 
 export interface Stage {
@@ -45,8 +45,8 @@ export const labelSize = {
 } as const;
 /** Half of the box that the term takes in the middle, in rem. */
 export const middleBox = { width: 4, height: 2.1 } as const;
-/** From here on, in rem, there is room for words beside the discs; a crowd has no room for them below. */
-const besideFrom = { few: 39, many: 36 } as const;
+/** From here on, in rem, there is room for words beside the discs; a crowd needs more. */
+const besideFrom = { few: 39, many: 46 } as const;
 /** With more members than this they are a crowd. */
 const fewMembers = 5;
 /** Above the topmost disc for a crown, and around everything, in rem. */
@@ -64,8 +64,8 @@ export function stageFor({ width, height, rem, members }: Room): Stage {
     discRadius.most * rem,
     Math.max(discRadius.least * rem, Math.min(height * crowd, width * 0.075)),
   );
-  const side = labels === 'beside' ? labelSize.beside.width + 1 : 1.2;
-  const foot = labels === 'beside' ? margin : labelSize[labels].height + margin;
+  const side = labels === 'below' ? 1.2 : labelSize[labels].width + 1;
+  const foot = labels === 'below' ? labelSize.below.height + margin : margin;
   const { lowest, widest } = extent(members);
   const usable = Math.max(rem, height - (crownRoom + foot) * rem - 2 * radius);
   const vertical = usable / (1 + lowest);
@@ -108,7 +108,7 @@ function fitsMiddle(
 ): boolean {
   const free = members % 2 === 0 || members < 3 ? 0 : Math.cos((Math.PI * (members - 1)) / 2 / members);
   // The topmost member has its words where the term would be.
-  const hanging = labels === 'beside' ? 0 : labelSize[labels].height * rem;
+  const hanging = labels === 'below' ? labelSize.below.height * rem : 0;
   if (free === 0 || ring.y - radius - hanging < middleBox.height * rem) return false;
   const across = (middleBox.width * rem) / (free * ring.x);
   const down = (middleBox.height * rem) / (free * ring.y);
@@ -129,7 +129,7 @@ export interface LabelPlace extends Point {
 /** Where a member's words begin, relative to its disc: the base line of the first of them. */
 export function labelPlace(stage: Stage, position: Point): LabelPlace {
   const { rem, radius } = stage;
-  if (stage.labels !== 'beside') return { x: 0, y: radius + 1.45 * rem, anchor: 'middle' };
+  if (stage.labels === 'below') return { x: 0, y: radius + 1.45 * rem, anchor: 'middle' };
   const left = position.x < stage.centre.x - rem;
   return { x: (radius + 0.9 * rem) * (left ? -1 : 1), y: -0.75 * rem, anchor: left ? 'end' : 'start' };
 }
