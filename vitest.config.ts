@@ -19,8 +19,8 @@ const special = ['**/*.{process,foreign,browser,bench}.test.ts', 'renderer/**/*.
 /** The process tests in `npm test`: real ensembles through failover, faults, backup, restore and a drill. */
 const smoke = [
   'build/{electron-download,first-load}.process.test.ts',
-  'cluster/bin/{backups,doctor,drill,faults,member,monitoring,znodes}.process.test.ts',
-  'cluster/supervisor/supervisor.process.test.ts',
+  'cluster/e2e/{backups,doctor,drill,faults,member,monitoring,znodes}.process.test.ts',
+  'cluster/app/supervisor.process.test.ts',
 ];
 const withProcesses = {
   expect: patience,

@@ -26,7 +26,7 @@ async function output(file: string, args: readonly string[], cwd = repositoryRoo
 describe('the type check', () => {
   it.each([
     ['pure', 'cluster/raft/uses-timer.ts', "Cannot find name 'setTimeout'"],
-    ['node', 'cluster/console/uses-document.ts', "Cannot find name 'document'"],
+    ['node', 'cluster/server/uses-document.ts', "Cannot find name 'document'"],
     ['renderer', 'renderer/ui/uses-buffer.ts', "Cannot find name 'Buffer'"],
   ])('of %s code refuses %s', async (project, file, message) => {
     const printed = await output(tool('tsc'), ['-p', `build/canary/tsconfig.${project}.json`]);
@@ -40,8 +40,8 @@ describe('the layer check', () => {
 
   it('finds every forbidden import, and nothing else', () => {
     expect(forbiddenImports(graph)).toEqual([
-      'cluster/console/imports-bin.ts imports cluster/bin/program.ts, but nobody imports a composition root',
-      'cluster/console/imports-missing.ts imports cluster/console/missing.ts, which does not exist',
+      'cluster/server/imports-bin.ts imports cluster/bin/program.ts, but nobody imports a composition root',
+      'cluster/server/imports-missing.ts imports cluster/server/missing.ts, which does not exist',
       'cluster/misc/homeless.ts belongs to no layer of build/layers.js',
       'cluster/raft/imports-node.ts imports node:fs, but cluster/raft knows no Node API',
       'cluster/raft/imports-package.ts imports the package zod, but cluster/raft may not',
@@ -86,9 +86,9 @@ describe('the lint', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it.each([
-    ['a floating promise', 'cluster/console/floats.ts lint/nursery/noFloatingPromises'],
-    ['any', 'cluster/console/uses-any.ts lint/suspicious/noExplicitAny'],
-    ['a barrel', 'cluster/console/imports-missing.ts lint/performance/noReExportAll'],
+    ['a floating promise', 'cluster/server/floats.ts lint/nursery/noFloatingPromises'],
+    ['any', 'cluster/server/uses-any.ts lint/suspicious/noExplicitAny'],
+    ['a barrel', 'cluster/server/imports-missing.ts lint/performance/noReExportAll'],
     ['Node in a pure folder', 'cluster/raft/imports-node.ts lint/correctness/noNodejsModules'],
     ['the console in a pure folder', 'cluster/raft/logs.ts lint/suspicious/noConsole'],
     ['the clock in a pure folder', 'cluster/raft/uses-clock.ts lint/style/noRestrictedGlobals'],

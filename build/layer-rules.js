@@ -28,11 +28,13 @@ function extraForTest(file) {
 function judgeFile(importer, layer, imported) {
   if (testPart.test(imported) && !isTestCode(importer)) return `imports ${imported}, which is for tests only`;
   if (layerOf(imported) === layer) return null;
-  const isListed = layer.may.some((folder) => isBelow(folder, composition) && isBelow(imported, folder));
-  if (isBelow(imported, composition) && !isListed)
-    return `imports ${imported}, but nobody imports a composition root`;
+  if (isBelow(imported, composition)) return `imports ${imported}, but nobody imports a composition root`;
   const allowed = [...layer.may, ...extraForTest(importer)];
-  return allowed.some((folder) => isBelow(imported, folder))
+  // Permission for a layer does not extend to the layers nested in it.
+  const isWholeTree = (/** @type {string} */ folder) => !folder.includes('/');
+  return allowed.some(
+    (folder) => isBelow(imported, folder) && (isWholeTree(folder) || layerOf(folder) === layerOf(imported)),
+  )
     ? null
     : `imports ${imported}, but ${layer.folder} may not import ${layerOf(imported)?.folder ?? 'it'}`;
 }

@@ -1,4 +1,4 @@
-// The layer table (DESIGN.md section 4): which folder may import which, on which runtime. Kept here and nowhere else;
+// The layer table: which folder may import which, on which runtime. Kept here and nowhere else;
 // the import check, Biome's overrides and the TypeScript projects are derived from it or compared with it.
 
 /**
@@ -15,8 +15,23 @@
  * @property {readonly string[]} packages npm packages it may import; '*' for any
  */
 
-const zkVocabulary = ['errors', 'records', 'requests'].map((name) => `cluster/zk/${name}.ts`);
+const zkVocabulary = ['errors', 'records', 'requests'].map((name) => `zk/${name}.ts`);
 const consoleTypes = ['cluster/api', 'cluster/base'];
+
+const engine = ['ports', 'raft', 'zk', 'wal', 'replica', 'fault', 'node', 'member/protocol'];
+const services = ['fault', 'client', 'member/protocol', 'supervisor', 'server', ...zkVocabulary];
+const workers = ['backup', 'faults', 'jobs', 'recovery', 'workload', 'znodes'].map(
+  (name) => `ops/${name}/worker`,
+);
+
+/**
+ * A folder of `cluster/` that runs on Node and may import `base` and `api`. Paths are relative to `cluster/`.
+ * @param {string} folder @param {readonly string[]} may @param {readonly string[]} packages @returns {Layer}
+ */
+function nodeLayer(folder, may, packages = []) {
+  const paths = ['base', 'api', ...may].map((path) => `cluster/${path}`);
+  return { folder: `cluster/${folder}`, runtime: 'node', may: paths, packages };
+}
 
 /** @param {string} part */
 const codeMirror = (part) => `@codemirror/${part}`;
@@ -73,44 +88,30 @@ export const layers = [
     may: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/check', 'cluster/fault'],
     packages: ['yaml', 'zod'],
   },
-  {
-    folder: 'cluster/client',
-    runtime: 'node',
-    may: ['cluster/base', 'cluster/ports', 'cluster/zk/wire', ...zkVocabulary],
-    packages: [],
-  },
-  {
-    folder: 'cluster/node',
-    runtime: 'node',
-    may: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/fault', 'cluster/replica'],
-    packages: [],
-  },
-  {
-    folder: 'cluster/supervisor',
-    runtime: 'node',
-    may: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/fault', 'cluster/client'],
-    packages: ['@peculiar/x509', 'reflect-metadata', 'zod'],
-  },
-  {
-    folder: 'cluster/console',
-    runtime: 'node',
-    may: [
-      'cluster/base',
-      'cluster/api',
-      'cluster/supervisor',
-      'cluster/drill',
-      'cluster/client',
-      'cluster/node/text-file.ts',
-      ...zkVocabulary,
-    ],
-    packages: ['ws', 'zod'],
-  },
-  {
-    folder: 'cluster/bin',
-    runtime: 'node',
+  nodeLayer('client', ['ports', 'zk/wire', ...zkVocabulary]),
+  nodeLayer('node', ['ports', 'fault', 'replica']),
+  nodeLayer('member/protocol', ['ports', 'fault'], ['zod']),
+  nodeLayer('supervisor', ['fault', 'member/protocol'], ['@peculiar/x509', 'reflect-metadata', 'zod']),
+  nodeLayer('member', [...engine, 'supervisor']),
+  nodeLayer('server', ['supervisor'], ['ws', 'zod']),
+  nodeLayer('ops', services, ['zod']),
+  // Workers run in processes of their own. They are the only part of a feature that may read storage internals.
+  ...workers.map((folder) =>
+    nodeLayer(folder, [...engine, ...workers, 'check', 'client', 'supervisor', 'ops'], ['zod']),
+  ),
+  nodeLayer('remote', [...services, 'ops'], ['zod']),
+  nodeLayer('app', ['supervisor', 'server', 'ops']),
+  // A drill starts a whole instance, so this feature is above `app`.
+  nodeLayer('ops/drills', [...services, 'drill', 'node/text-file.ts', 'ops', 'app'], ['zod']),
+  nodeLayer(
+    'cli',
+    [...engine, ...services, ...workers, 'check', 'drill', 'ops', 'ops/drills', 'remote', 'app'],
+    ['commander', 'open', 'zod'],
+  ),
+  ...['tools', 'e2e', 'bin'].map((folder) => ({
+    ...nodeLayer(folder, [], ['commander', 'ws', 'zod']),
     may: ['cluster'],
-    packages: ['commander', 'open', 'ws', 'zod'],
-  },
+  })),
   {
     folder: 'electron/main',
     runtime: 'electron',
@@ -118,8 +119,9 @@ export const layers = [
       'cluster/base',
       'cluster/api',
       // The app takes the options of `muster up` and provides the `muster` command.
-      'cluster/bin/commands',
-      'cluster/console',
+      'cluster/cli',
+      'cluster/app',
+      'cluster/server',
       'cluster/supervisor',
       'electron/preload/contract.ts',
     ],
@@ -191,6 +193,7 @@ export const layers = [
     may: ['renderer', 'cluster', 'build/make.js'],
     packages: [],
   },
+  { folder: 'renderer/e2e', runtime: 'renderer', may: [], packages: [] },
   {
     folder: 'renderer/gallery',
     runtime: 'renderer',
@@ -221,7 +224,7 @@ export const layers = [
 
 /**
  * A test may import whatever its own folder may, and beyond that these folders, Node and the test libraries:
- * it builds its subject from real parts. No test imports `cluster/bin` but its own: programs are started, not imported.
+ * it builds its subject from real parts. No test imports `cluster/bin`: programs are started, not imported.
  */
 export const testsMay = {
   cluster: ['cluster', 'build/make.js'],
@@ -284,7 +287,7 @@ export const entries = [
 export const sourceFile = /\.(ts|tsx|js)$/;
 export const testFile = /\.test\.tsx?$/;
 /** Parts that only tests and benchmarks use; they may import what tests may, and nothing else may import them. */
-export const testPart = /(^|\/)testing\/|^cluster\/bin\/bench([-/]|\.ts$)/;
+export const testPart = /(^|\/)testing\/|^cluster\/(bin|tools)\/bench([-/]|\.ts$)/;
 
 /** @param {string} file @param {string} folder */
 export const isBelow = (file, folder) => file === folder || file.startsWith(`${folder}/`);

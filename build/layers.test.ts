@@ -8,7 +8,9 @@ import { repositoryRoot } from './make.js';
 
 const read = (path: string) => JSON.parse(readFileSync(join(repositoryRoot, path), 'utf8'));
 const foldersOf = (runtime: Runtime) =>
-  layers.filter((layer) => layer.runtime === runtime).map(({ folder }) => `../${folder}`);
+  layers
+    .filter((layer) => layer.runtime === runtime && layer.folder.split('/').length === 2)
+    .map(({ folder }) => `../${folder}`);
 
 describe('the layer table', () => {
   it('claims each folder once', () => {
@@ -28,9 +30,14 @@ describe('the layer table', () => {
   it('has no circle of folders', () => {
     const clusterLayers = layers.filter(({ folder }) => folder.startsWith('cluster/'));
     const order = clusterLayers.map(({ folder }) => folder);
-    const upward = clusterLayers.flatMap(({ folder, may }) =>
-      may.filter((target) => order.indexOf(target) > order.indexOf(folder)).map((target) => [folder, target]),
-    );
+    // The workers are one program, and import each other.
+    const upward = clusterLayers
+      .filter(({ folder }) => !folder.endsWith('/worker'))
+      .flatMap(({ folder, may }) =>
+        may
+          .filter((target) => order.indexOf(target) > order.indexOf(folder))
+          .map((target) => [folder, target]),
+      );
     expect(upward).toEqual([]);
   });
 

@@ -8,22 +8,23 @@ import { sourceFiles } from './module-graph.js';
 
 /** Where sentences come from that a screen of the console can show. */
 const spoken = [
-  /^cluster\/(supervisor|console|client|wal)\//,
+  /^cluster\/(app|client|member|ops|remote|server|supervisor|wal)\//,
   /^cluster\/api\/(health-words|faults|backups|bytes|settings|znode)\.ts$/,
   /^cluster\/(base\/(span-text|text-format|connect-string)|node\/text-file)\.ts$/,
-  /^cluster\/bin\/(offline|member)\//,
   /^cluster\/check\/(workload\/|linearizability\/(failure|judge)\.ts$)/,
   /^cluster\/fault\/(targets|disk-faults)\.ts$/,
   /^cluster\/replica\/(fatal\.ts$|fence\.ts$|snapshots\/)/,
-  /^cluster\/zk\/(foreign|snapshot-file|restore)\//,
+  /^cluster\/zk\/(apache-files|snapshot-file|restore)\//,
   /^renderer\/bridge\/(acl-subtree|channel|console|draft-writer|pending-commands)\.ts$/,
 ];
 
 /** Files among these whose sentences no screen shows. */
 const unspoken = [
   // Said before there is a console, or to who cannot open it.
-  /^cluster\/console\/(instance|invocation|console-client|static-files|server|connection|state-folder)\.ts$/,
-  /^cluster\/supervisor\/(data-folder|plan|pause-watchdog|process-identity|certificates\/.*)\.ts$/,
+  /^cluster\/(app|server)\/(instance|invocation|console-client|static-files|server|connection|state-folder)\.ts$/,
+  /^cluster\/supervisor\/(data-folder|parent|plan|pause-watchdog|process-identity|certificates\/.*)\.ts$/,
+  // Test data and the history of the workload's clients.
+  /^cluster\/ops\/workload\/worker\//,
   // The console has its own.
   /^cluster\/client\/failure\.ts$/,
 ];

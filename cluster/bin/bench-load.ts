@@ -1,6 +1,6 @@
 /** The load generator of the bench: a process of its own that carries out one plan at a time (load-plan.ts). */
-import type { LoadAnswer, LoadPlan } from './bench/load/load-plan.ts';
-import { runLoad } from './bench/load/run-load.ts';
+import type { LoadAnswer, LoadPlan } from '../tools/bench/load/load-plan.ts';
+import { runLoad } from '../tools/bench/load/run-load.ts';
 
 if (process.send === undefined) {
   process.stderr.write('The load generator is started by the bench: run `npm run bench`.\n');

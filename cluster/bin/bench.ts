@@ -6,21 +6,21 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { printLine } from '../cli/outcome.ts';
+import { stopSignals } from '../cli/stop-signals.ts';
+import { table } from '../cli/table.ts';
 import { findApache } from '../client/testing/apache.ts';
-import { measureNames, measuresNamed, usualMeasures } from './bench/catalogue.ts';
-import { Contest, type ContestResult } from './bench/contest.ts';
-import type { Engine } from './bench/engine.ts';
-import { cClientLoads, startCGenerator } from './bench/load/c-generator.ts';
-import { instantRate, type LoadGenerator, startGenerator } from './bench/load/generator.ts';
-import type { Measure } from './bench/measure.ts';
-import { musterEngine } from './bench/muster-engine.ts';
-import { writeReport } from './bench/report.ts';
-import { resultRows } from './bench/results.ts';
-import { cellsOf, headings, obstacles, profileLine, trust } from './bench/words.ts';
-import { zookeeperEngine } from './bench/zookeeper-engine.ts';
-import { printLine } from './commands/outcome.ts';
-import { stopSignals } from './commands/stop-signals.ts';
-import { table } from './commands/table.ts';
+import { measureNames, measuresNamed, usualMeasures } from '../tools/bench/catalogue.ts';
+import { Contest, type ContestResult } from '../tools/bench/contest.ts';
+import type { Engine } from '../tools/bench/engine.ts';
+import { cClientLoads, startCGenerator } from '../tools/bench/load/c-generator.ts';
+import { instantRate, type LoadGenerator, startGenerator } from '../tools/bench/load/generator.ts';
+import type { Measure } from '../tools/bench/measure.ts';
+import { musterEngine } from '../tools/bench/muster-engine.ts';
+import { writeReport } from '../tools/bench/report.ts';
+import { resultRows } from '../tools/bench/results.ts';
+import { cellsOf, headings, obstacles, profileLine, trust } from '../tools/bench/words.ts';
+import { zookeeperEngine } from '../tools/bench/zookeeper-engine.ts';
 
 interface Arguments {
   readonly runs?: number;
@@ -120,7 +120,7 @@ function publish(
 function cGeneratorFor(measures: readonly Measure[]): LoadGenerator {
   if (measures.some(({ name }) => !cClientLoads.includes(name)))
     command.error(`With --client c, choose from --only ${cClientLoads.join(',')}.`);
-  const generator = startCGenerator(join(import.meta.dirname, '../../cluster/bin/bench/load/c_load.c'));
+  const generator = startCGenerator(join(import.meta.dirname, '../tools/bench/load/c_load.c'));
   return generator.ok ? generator.value : command.error(generator.error);
 }
 

@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { type WorkloadProfile, workloadProfile } from '../api/workload.ts';
-import type { Supervisor } from '../supervisor/supervisor.ts';
-import { type FaultKind, faultKinds } from './chaos/faults.ts';
-import { type ChaosReport, runChaos } from './chaos/run.ts';
-import { reportTable } from './chaos/table.ts';
-import { stopSignals } from './commands/stop-signals.ts';
+import type { Supervisor } from '../app/supervisor.ts';
+import { stopSignals } from '../cli/stop-signals.ts';
+import { type FaultKind, faultKinds } from '../tools/chaos/faults.ts';
+import { type ChaosReport, runChaos } from '../tools/chaos/run.ts';
+import { reportTable } from '../tools/chaos/table.ts';
 
 interface Arguments {
   readonly minutes: number;

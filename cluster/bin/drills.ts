@@ -3,18 +3,18 @@
  * once, since most of a drill is waiting. The exit code is 1 when anything is not as the drill says.
  */
 import { Command, InvalidArgumentError } from 'commander';
-import { DrillDesk } from '../console/drills/desk.ts';
-import { drillFolders } from '../console/drills/folders.ts';
-import { DrillHistory } from '../console/drills/history.ts';
-import { makeRunFolder } from '../console/drills/run-folder.ts';
-import { ownSurroundings } from '../console/state-folder.ts';
+import { drillCatalogue, premises, sweepDrills } from '../cli/instance-context.ts';
+import { parseWhole } from '../cli/option-values.ts';
+import { stopSignals } from '../cli/stop-signals.ts';
 import { problemText } from '../drill/read/problem.ts';
-import { parseWhole } from './commands/option-values.ts';
-import { drillCatalogue, premises, sweepDrills } from './commands/premises.ts';
-import { stopSignals } from './commands/stop-signals.ts';
-import { type JobKind, jobKinds, jobsOf } from './drills/jobs.ts';
-import { heading, rowOf } from './drills/row.ts';
-import { runJobs } from './drills/run-jobs.ts';
+import { DrillDesk } from '../ops/drills/drill-service.ts';
+import { drillFolders } from '../ops/drills/folders.ts';
+import { DrillHistory } from '../ops/drills/history.ts';
+import { makeRunFolder } from '../ops/drills/run-folder.ts';
+import { ownSurroundings } from '../server/state-folder.ts';
+import { type JobKind, jobKinds, jobsOf } from '../tools/drills/jobs.ts';
+import { heading, rowOf } from '../tools/drills/row.ts';
+import { runJobs } from '../tools/drills/run-jobs.ts';
 
 interface Arguments {
   readonly only?: readonly string[];

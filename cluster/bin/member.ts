@@ -7,24 +7,24 @@ import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { unreachable } from '../base/assert.ts';
 import { memberId } from '../base/ids.ts';
-import { createFileTrace } from '../node/trace.ts';
-import type { Trace } from '../ports/trace.ts';
-import type { LoadProgress } from '../replica/snapshots/loading.ts';
+import { openDirectory } from '../member/directory.ts';
+import { memberExitCodes } from '../member/exit-codes.ts';
+import { type Probed, probePorts } from '../member/probe-ports.ts';
 import {
   type MemberConfiguration,
   type MemberMessage,
   parseSupervisorMessage,
   type SupervisorMessage,
-} from '../supervisor/member-messages.ts';
-import { connectParent, type Parent } from './child/parent.ts';
-import { openDirectory } from './member/directory.ts';
-import { memberExitCodes } from './member/exit-codes.ts';
-import { type Probed, probePorts } from './member/probe-ports.ts';
-import { Questions } from './member/questions.ts';
-import { defect, misused, type Refusal } from './member/refusal.ts';
-import { type RunningMember, runMember } from './member/running-member.ts';
-import { Surroundings } from './member/surroundings.ts';
-import { watchTrace } from './member/timeline-trace.ts';
+} from '../member/protocol/member-messages.ts';
+import { Questions } from '../member/questions.ts';
+import { defect, misused, type Refusal } from '../member/refusal.ts';
+import { type RunningMember, runMember } from '../member/running-member.ts';
+import { Surroundings } from '../member/surroundings.ts';
+import { watchTrace } from '../member/timeline-trace.ts';
+import { createFileTrace } from '../node/trace.ts';
+import type { Trace } from '../ports/trace.ts';
+import type { LoadProgress } from '../replica/snapshots/loading.ts';
+import { connectParent, type Parent } from '../supervisor/parent.ts';
 
 /** Reports come five times a second, and at once when the role changes. */
 const reportPeriodMs = 200;

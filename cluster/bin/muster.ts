@@ -1,7 +1,7 @@
 /** The `muster` command line: starts an ensemble, or acts on the one that is running. */
 
-import { printDefect } from './commands/contain-failures.ts';
-import { ignoreClosedOutput, runCli } from './commands/run-cli.ts';
+import { printDefect } from '../cli/contain-failures.ts';
+import { ignoreClosedOutput, runCli } from '../cli/run-cli.ts';
 
 ignoreClosedOutput();
 await runCli(process.argv.slice(2)).catch((failure) => {

@@ -2,15 +2,11 @@
  * One job on files, in a process of its own: the supervisor says which, is told how far it is and what came of
  * it, and the process ends. It also ends when its supervisor is gone.
  */
-import {
-  type JobMessage,
-  type JobRequest,
-  parseJobRequest,
-  stopRequest,
-} from '../supervisor/offline/jobs.ts';
-import { connectParent } from './child/parent.ts';
-import { memberExitCodes } from './member/exit-codes.ts';
-import { carryOutJob, misunderstood } from './offline/jobs.ts';
+
+import { memberExitCodes } from '../member/exit-codes.ts';
+import { type JobMessage, type JobRequest, parseJobRequest, stopRequest } from '../ops/jobs/jobs.ts';
+import { carryOutJob, misunderstood } from '../ops/jobs/worker/jobs.ts';
+import { connectParent } from '../supervisor/parent.ts';
 
 let isCalledOff = false;
 const parent = connectParent<JobRequest, JobMessage>({

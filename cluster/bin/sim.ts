@@ -13,8 +13,8 @@ import { type RunRequest, wholeRun } from '../sim/request.ts';
 import { parseFaultKinds, shrink } from '../sim/shrink.ts';
 import { tryRun } from '../sim/world.ts';
 
-import { hang, runAll, type WorkerTask } from './sim/pool.ts';
-import { describeFailure, describeReport, Summary } from './sim/summary.ts';
+import { hang, runAll, type WorkerTask } from '../tools/sim/pool.ts';
+import { describeFailure, describeReport, Summary } from '../tools/sim/summary.ts';
 
 interface Arguments {
   readonly seeds: number;

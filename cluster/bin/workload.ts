@@ -3,10 +3,10 @@
  * at once when the supervisor is gone.
  */
 import { unreachable } from '../base/assert.ts';
-import { type ClientsOrder, type ClientsWord, parseClientsOrder } from '../supervisor/workload/messages.ts';
-import { connectParent, type Parent } from './child/parent.ts';
-import { beginLoad, type Load } from './workload/loads/load.ts';
-import { beginWorkload, type Workload } from './workload/workload.ts';
+import { type ClientsOrder, type ClientsWord, parseClientsOrder } from '../ops/workload/messages.ts';
+import { beginLoad, type Load } from '../ops/workload/worker/loads/load.ts';
+import { beginWorkload, type Workload } from '../ops/workload/worker/workload.ts';
+import { connectParent, type Parent } from '../supervisor/parent.ts';
 
 /** A load takes away what it made. */
 const endTimeoutMs = 10_000;

@@ -9,7 +9,7 @@ import type { Store } from '../zk/store.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
 import type { Intake } from './forwarding/intake.ts';
 import type { Links } from './peers/links.ts';
-import type { Roster } from './peers/roster.ts';
+import type { Roster } from './peers/peer-registry.ts';
 import type { SessionClock } from './upkeep/session-clock.ts';
 import type { Vitals } from './vitals.ts';
 

@@ -17,7 +17,7 @@ import { Scope } from '../base/scope.ts';
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { WalError } from '../wal/error.ts';
-import { AdminDesk } from './admin/admin-desk.ts';
+import { AdminDesk } from './admin/admin-service.ts';
 import type { ConnectionHost } from './clients/connection-host.ts';
 import { createConnectionHost } from './clients/create-host.ts';
 import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';

@@ -7,7 +7,7 @@ import { member } from '../api/member-id.ts';
 import { standing } from '../api/membership.ts';
 import { ensembleSettings } from '../api/settings.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { memberTiming } from './member-messages.ts';
+import { memberTiming } from '../member/protocol/member-messages.ts';
 
 const id48 = z
   .number()

@@ -1,11 +1,11 @@
 /** New data directories: all of them when an ensemble is founded, one when a member joins. */
 import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { Crew } from './crew.ts';
 import { clearUnfinishedMember } from './data-folder.ts';
 import { deferred } from './deferred.ts';
+import type { Roster } from './ensemble-store.ts';
 import { creationFailed, type StartError } from './failures.ts';
-import type { Roster } from './roster.ts';
+import type { Crew } from './member-processes.ts';
 
 export class Founding {
   readonly #crew: Crew;

@@ -2,9 +2,9 @@
 import type { ApiError } from '../api/errors.ts';
 import type { LogPage } from '../api/log.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import type { MemberOperationRequest, OperationRefusal } from '../member/protocol/member-operations.ts';
 import { wrongAnswer } from './failures.ts';
 import type { Member } from './member.ts';
-import type { MemberOperationRequest, OperationRefusal } from './member-operations.ts';
 
 /** Entries from `from` on; null: the last `count`. */
 export async function readLog(

@@ -3,13 +3,13 @@ import type { MemberView } from '../api/ensemble.ts';
 import { allSafeguards } from '../api/faults.ts';
 import { assert } from '../base/assert.ts';
 import { cutsAmong, type MemberFaults, outlivingProcess } from '../fault/member-faults.ts';
+import type { MemberConfiguration } from '../member/protocol/member-messages.ts';
+import type { Peer, SeatRecord } from '../member/protocol/member-operations.ts';
 import { tlsFiles } from './certificates/tls-folder.ts';
 import { isDirectoryLost, memberFolders } from './data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from './ensemble-file.ts';
 import { livesSeen } from './life-record.ts';
 import type { Member } from './member.ts';
-import type { MemberConfiguration } from './member-messages.ts';
-import type { Peer, SeatRecord } from './member-operations.ts';
 import type { DrillOptions } from './supervisor-options.ts';
 import { tlsPortOf } from './tls-ports.ts';
 

@@ -1,6 +1,6 @@
 /** What a member's process needs from its supervisor. */
-import type { FatalReason, MemberConfiguration } from './member-messages.ts';
-import type { ReconfigOutcome, ReconfigPlan } from './member-operations.ts';
+import type { FatalReason, MemberConfiguration } from '../member/protocol/member-messages.ts';
+import type { ReconfigOutcome, ReconfigPlan } from '../member/protocol/member-operations.ts';
 import type { ReportOrder } from './report-order.ts';
 import type { SpawnPort } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';

@@ -3,15 +3,15 @@ import type { MemberReport } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import { unreachable } from '../base/assert.ts';
 import { ok, type Result } from '../base/result.ts';
-import { deferred } from './deferred.ts';
 import {
   type FatalReason,
   type MemberEvent,
   type MemberMessage,
   parseMemberMessage,
   type SupervisorMessage,
-} from './member-messages.ts';
-import type { ReconfigOutcome, ReconfigPlan } from './member-operations.ts';
+} from '../member/protocol/member-messages.ts';
+import type { ReconfigOutcome, ReconfigPlan } from '../member/protocol/member-operations.ts';
+import { deferred } from './deferred.ts';
 import { type MemberAnswer, MemberRequests } from './member-requests.ts';
 import type { ProcessExit, ProcessSignal, SpawnedProcess, SpawnPort, SpawnRequest } from './spawn-port.ts';
 

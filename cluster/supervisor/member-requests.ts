@@ -1,7 +1,7 @@
 /** Requests to a member that await an answer: numbered, each with a deadline. */
 import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import type { MemberMessage } from './member-messages.ts';
+import type { MemberMessage } from '../member/protocol/member-messages.ts';
 
 export type MemberAnswer = Extract<MemberMessage, { readonly request: number }>;
 

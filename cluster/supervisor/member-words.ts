@@ -1,7 +1,7 @@
 /** What is said about a member's process that did not start, or that ended. */
 import type { ProcessState } from '../api/ensemble.ts';
 import { unreachable } from '../base/assert.ts';
-import type { FatalReason } from './member-messages.ts';
+import type { FatalReason } from '../member/protocol/member-messages.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
 

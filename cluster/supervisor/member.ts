@@ -13,12 +13,12 @@ import { mkdirSync } from 'node:fs';
 import type { MemberReport, ProcessState } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import type { FatalReason, SupervisorMessage } from '../member/protocol/member-messages.ts';
 import type { MemberFolders } from './data-folder.ts';
 import { closing, noAnswer, notSignalled, operationFailed, wrongState } from './failures.ts';
 import { recordLife } from './life-record.ts';
 import type { MemberHost } from './member-host.ts';
 import { type LifeListener, launchLife, type MemberLife } from './member-life.ts';
-import type { FatalReason, SupervisorMessage } from './member-messages.ts';
 import type { MemberAnswer } from './member-requests.ts';
 import {
   crashed,

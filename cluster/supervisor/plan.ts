@@ -8,11 +8,11 @@ import {
   settingsProblem,
 } from '../api/settings.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import { defaultTiming, type MemberTiming } from '../member/protocol/member-messages.ts';
 import { prepareTls } from './certificates/tls-folder.ts';
 import { type DataFolder, saveRecord } from './data-folder.ts';
 import type { EnsembleRecord } from './ensemble-file.ts';
 import type { StartError } from './failures.ts';
-import { defaultTiming, type MemberTiming } from './member-messages.ts';
 import { defaultClientPort, planPorts } from './ports.ts';
 import { tlsPortProblem } from './tls-ports.ts';
 

@@ -1,8 +1,8 @@
 /** Why a member must not be started: "nothing on disk" is never taken for "new" (DESIGN.md 5.2). */
 import { unreachable } from '../base/assert.ts';
+import type { FatalReason } from '../member/protocol/member-messages.ts';
 import { dataDirectoryState, memberFolders } from './data-folder.ts';
-import type { FatalReason } from './member-messages.ts';
-import type { Roster } from './roster.ts';
+import type { Roster } from './ensemble-store.ts';
 import type { DrillOptions } from './supervisor-options.ts';
 
 /** Null: it may be started. `making`: its data directory is being made right now. */

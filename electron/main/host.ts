@@ -1,10 +1,11 @@
 /** The ensemble behind the window: started by this process, or already running on the same data folder. */
+
+import type { RunningInstance } from '../../cluster/app/instance.ts';
 import { ok, type Result } from '../../cluster/base/result.ts';
-import type { CliFailure } from '../../cluster/bin/commands/outcome.ts';
-import { dataFolderOf, startEnsemble, type UpOptions } from '../../cluster/bin/commands/up.ts';
-import type { RunningInstance } from '../../cluster/console/instance.ts';
-import { readInstances } from '../../cluster/console/instance-file.ts';
-import { instancesFolder, ownSurroundings } from '../../cluster/console/state-folder.ts';
+import type { CliFailure } from '../../cluster/cli/outcome.ts';
+import { dataFolderOf, startEnsemble, type UpOptions } from '../../cluster/cli/up.ts';
+import { readInstances } from '../../cluster/server/instance-file.ts';
+import { instancesFolder, ownSurroundings } from '../../cluster/server/state-folder.ts';
 import type { ShownConsole } from './addresses.ts';
 
 export interface Host {

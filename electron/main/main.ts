@@ -2,19 +2,13 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { app, dialog, utilityProcess } from 'electron';
-import { areFailuresContained } from '../../cluster/bin/commands/contain-failures.ts';
-import {
-  type CliFailure,
-  endWith,
-  exitCodes,
-  formatOf,
-  printLine,
-} from '../../cluster/bin/commands/outcome.ts';
-import { ignoreClosedOutput, runCli } from '../../cluster/bin/commands/run-cli.ts';
-import { runtime } from '../../cluster/bin/commands/runtime.ts';
-import { stopSignals } from '../../cluster/bin/commands/stop-signals.ts';
-import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/bin/commands/up.ts';
-import { ownSurroundings, stateFolder } from '../../cluster/console/state-folder.ts';
+import { areFailuresContained } from '../../cluster/cli/contain-failures.ts';
+import { type CliFailure, endWith, exitCodes, formatOf, printLine } from '../../cluster/cli/outcome.ts';
+import { ignoreClosedOutput, runCli } from '../../cluster/cli/run-cli.ts';
+import { runtime } from '../../cluster/cli/runtime.ts';
+import { stopSignals } from '../../cluster/cli/stop-signals.ts';
+import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/cli/up.ts';
+import { ownSurroundings, stateFolder } from '../../cluster/server/state-folder.ts';
 import { makeFolder } from '../../cluster/supervisor/make-folder.ts';
 import { installedCommand, windowsStdin } from './command-line.ts';
 import { DesktopApp } from './desktop-app.ts';

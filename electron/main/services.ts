@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { app, type BrowserWindow, dialog, Notification, safeStorage, shell } from 'electron';
 import { fail, ok } from '../../cluster/base/result.ts';
-import { connectionBook } from '../../cluster/bin/commands/premises.ts';
+import { connectionBook } from '../../cluster/cli/instance-context.ts';
 import type { PathRequest } from '../preload/contract.ts';
 import type { Messages } from './messages.ts';
 import { PasswordStore } from './passwords.ts';

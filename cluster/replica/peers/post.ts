@@ -3,7 +3,7 @@ import { assert } from '../../base/assert.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Network } from '../../ports/network.ts';
 import { encodePeerMessage, type PeerMessage } from './peer-message.ts';
-import type { Roster } from './roster.ts';
+import type { Roster } from './peer-registry.ts';
 
 export class Post {
   readonly #self: MemberId;

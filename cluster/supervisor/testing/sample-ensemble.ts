@@ -1,7 +1,7 @@
 /** Ensembles made up for tests of what is judged from views: voters that are up and follow member 1, with changes. */
 import type { MemberReport, MemberView, ProcessState } from '../../api/ensemble.ts';
 import type { Standing } from '../../api/membership.ts';
-import type { Seen } from '../health/scene.ts';
+import type { Seen } from '../../ops/health/scene.ts';
 import { sampleReport } from './sample-report.ts';
 
 /** The moment at which they are looked at: wall milliseconds. */

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { EnsembleView, ProcessState } from '../../api/ensemble.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
+import { createSupervisor, type Supervisor } from '../../app/supervisor.ts';
 import type { Result } from '../../base/result.ts';
+import type { MemberTiming } from '../../member/protocol/member-messages.ts';
 import { childProcessSpawn } from '../child-process-spawn.ts';
 import type { StartError } from '../failures.ts';
-import type { MemberTiming } from '../member-messages.ts';
 import type { SpawnPort } from '../spawn-port.ts';
-import { createSupervisor, type Supervisor } from '../supervisor.ts';
 import type { SupervisorOptions } from '../supervisor-options.ts';
 
 /** Long enough for a busy machine: what never happens fails all the same. */

@@ -1,7 +1,7 @@
 /** A judge's words after an ensemble was looked at five times a second for a while, as members report. */
 import type { HealthReason } from '../../api/health.ts';
-import { type Judge, seated } from '../health/judge.ts';
-import { type Seen, sceneOf } from '../health/scene.ts';
+import { type Judge, seated } from '../../ops/health/judge.ts';
+import { type Seen, sceneOf } from '../../ops/health/scene.ts';
 import { type SampleMember, sampleMembers, sampleSeen } from './sample-ensemble.ts';
 
 const reportPeriodMs = 200;

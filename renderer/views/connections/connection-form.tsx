@@ -13,12 +13,12 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { AttemptResult } from './attempt-result.tsx';
+import type { WishFields } from './connection-fields.ts';
 import { environmentLooks, protectionLevels } from './connection-words.ts';
 import { LoginFields } from './login-fields.tsx';
 import { usePassword } from './password-field.tsx';
 import { TlsFields } from './tls-fields.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
-import type { WishFields } from './wish-fields.ts';
 
 /** The careful choice comes first: nobody harms a production because he did not read. */
 const blank: ConnectionWish = {

@@ -1,8 +1,8 @@
 /** Who logs in at the servers of a connection, if anybody. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
+import type { WishFields } from './connection-fields.ts';
 import { PasswordField, type PasswordState } from './password-field.tsx';
-import type { WishFields } from './wish-fields.ts';
 
 const helps = { digest: 'connections.digestHelp', sasl: 'connections.saslHelp' } as const;
 

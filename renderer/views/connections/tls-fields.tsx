@@ -4,7 +4,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { PathField } from '../path-field.tsx';
-import type { WishFields } from './wish-fields.ts';
+import type { WishFields } from './connection-fields.ts';
 
 type Tls = NonNullable<ConnectionWish['tls']>;
 const plain: Tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true };

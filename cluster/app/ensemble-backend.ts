@@ -1,0 +1,12 @@
+/** An ensemble that Muster runs, with everything that can be done with it. */
+import type { Backend } from '../server/backend.ts';
+import { execute } from './execute.ts';
+import { openFeed, type Sources } from './feeds.ts';
+
+export function ensembleBackend(sources: Sources): Backend {
+  return {
+    purpose: sources.overseer === null ? 'ensemble' : 'drill',
+    execute: (command) => execute(command, sources),
+    openFeed: (view, sink) => openFeed(view, { sources, sink }),
+  };
+}

@@ -1,0 +1,18 @@
+/** What a supervisor that was killed left running on its data folder: it is ended before anybody else works there. */
+import { ok, type Result } from '../base/result.ts';
+import { endOrphanJobs } from '../ops/jobs/offline-work.ts';
+import { endLeftClients } from '../ops/workload/clients-process.ts';
+import { memberFolders } from '../supervisor/data-folder.ts';
+import type { MemberRecord } from '../supervisor/ensemble-file.ts';
+import type { StartError } from '../supervisor/failures.ts';
+import { endAllOrphans } from '../supervisor/process-record.ts';
+
+/** Fails when a process is left that may be Muster's. */
+export async function endOrphans(
+  path: string,
+  members: readonly Pick<MemberRecord, 'id'>[],
+): Promise<Result<null, StartError>> {
+  const ofMembers = members.map(({ id }) => memberFolders(path, id).processFile);
+  const ended = await Promise.all([endAllOrphans(ofMembers), endOrphanJobs(path), endLeftClients(path)]);
+  return ended.find((outcome) => !outcome.ok) ?? ok(null);
+}

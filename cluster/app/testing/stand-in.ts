@@ -1,0 +1,242 @@
+/** Small real objects in place of the supervisor and the znodes, driven by the tests of the server. */
+import type {
+  ActionPlan,
+  ActionRequest,
+  ChangePlan,
+  ChangeRequest,
+  EnsembleChange,
+} from '../../api/changes.ts';
+import type { EnsembleView } from '../../api/ensemble.ts';
+import type { LogEntryView } from '../../api/log.ts';
+import type { TimelineEvent } from '../../api/timeline.ts';
+import type { WorkloadView } from '../../api/workload.ts';
+import { fail, ok } from '../../base/result.ts';
+import type { Stop } from '../../base/scope.ts';
+import { apiFailure } from '../../server/failures.ts';
+import type {
+  ConnectionSource,
+  ConsoleConnections,
+  ConsoleDrills,
+  ConsoleFaults,
+  ConsoleLooks,
+  ConsoleNeighbours,
+  ConsoleSupervisor,
+} from '../../server/ports.ts';
+import { emptyChange, emptyEntry, emptyMember, emptyReport, emptyView } from './idle-ensemble.ts';
+import { refusingBackups } from './refusing-parts.ts';
+
+const withoutLooks = async () => fail(apiFailure('refused', 'The stand-in holds nothing to look at.'));
+const withoutFiles = async () => fail(apiFailure('refused', 'The stand-in has no files.'));
+
+/** An ensemble of one member that does what the test says. */
+export class StandInSupervisor implements ConsoleSupervisor {
+  readonly operations: string[] = [];
+  readonly #changeListeners = new Set<() => void>();
+  readonly #eventListeners = new Set<(event: TimelineEvent) => void>();
+  #events: TimelineEvent[] = [];
+  #view: EnsembleView = emptyView;
+  #log: LogEntryView[] = [];
+  /** How many events are kept. */
+  kept = 10_000;
+
+  view(): EnsembleView {
+    return this.#view;
+  }
+
+  change(view: Partial<EnsembleView>): void {
+    this.#view = { ...this.#view, ...view };
+    for (const listener of this.#changeListeners) listener();
+  }
+
+  happen(count: number, text = ''): void {
+    for (let made = 0; made < count; made += 1) {
+      const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
+      const event = {
+        sequence,
+        atMs: sequence,
+        level: 'info',
+        kind: 'healed',
+        member: null,
+        facts: { text },
+      } as const;
+      this.#events.push(event);
+      this.#events = this.#events.slice(-this.kept);
+      for (const listener of this.#eventListeners) listener(event);
+    }
+  }
+
+  /** Member 1's log becomes these terms, entry by entry. */
+  log(terms: readonly number[], commit: number): void {
+    this.#log = terms.map((term, at) => ({ ...emptyEntry, index: at + 1, term }));
+    const report = { ...emptyReport, last: terms.length, commit, applied: commit, term: terms.at(-1) ?? 0 };
+    this.change({ members: [{ ...emptyMember, report }] });
+  }
+
+  onChange(listener: () => void): Stop {
+    this.#changeListeners.add(listener);
+    return () => this.#changeListeners.delete(listener);
+  }
+
+  events(after: number): readonly TimelineEvent[] {
+    return this.#events.filter(({ sequence }) => sequence > after);
+  }
+
+  onEvent(listener: (event: TimelineEvent) => void): Stop {
+    this.#eventListeners.add(listener);
+    return () => this.#eventListeners.delete(listener);
+  }
+
+  get listeners(): number {
+    return this.#changeListeners.size + this.#eventListeners.size;
+  }
+
+  async operate(member: number, operation: string) {
+    if (member !== 1) return fail(apiFailure('unknownMember', `There is no member ${member}.`));
+    this.operations.push(`${operation} ${member}`);
+    return ok(null);
+  }
+
+  readonly looks: ConsoleLooks = {
+    readAcls: withoutLooks,
+    searchLog: withoutLooks,
+    findInLog: withoutLooks,
+    listSessions: withoutLooks,
+    showSession: withoutLooks,
+    expireSession: withoutLooks,
+    listWatches: withoutLooks,
+    describeZnodes: withoutLooks,
+  };
+  readonly drill = null;
+  readonly faults: ConsoleFaults = {
+    list: () => [],
+    inject: async () => fail(apiFailure('refused', 'The stand-in breaks nothing.')),
+    heal: async () => ok({ healed: [], stuck: [], probes: [] }),
+    healAll: () => {
+      throw new Error('a defect on purpose');
+    },
+    partition: async (groups) => {
+      this.operations.push(`partition ${groups.join('/')}`);
+      return ok(null);
+    },
+    repair: async () => ok({ mended: [] }),
+    plan: (request) => ({ request, members: [1], links: [], refusal: null }),
+    cutLinks: async (links) => {
+      this.operations.push(`cut ${links.map(({ from, to }) => `${from}>${to}`).join()}`);
+      return ok(null);
+    },
+    schedule: {
+      view: () => null,
+      start: () => fail(apiFailure('refused', 'The stand-in breaks nothing.')),
+      stop: async () => null,
+    },
+  };
+
+  readonly autopilot = { set: () => ok(emptyView.autopilot) };
+
+  readonly changes = {
+    plan: () => ok<ChangePlan>({ kind: 'replace', member: 1, steps: [], refusals: [] }),
+    beginSoon: async (request: ChangeRequest) => {
+      this.operations.push(`${request.kind} ${request.kind === 'add' ? 'one' : request.member}`);
+      return ok<EnsembleChange>(emptyChange);
+    },
+    resume: () => fail(apiFailure('refused', 'The stand-in has no unfinished change.')),
+    abandon: () => fail(apiFailure('refused', 'The stand-in has no unfinished change.')),
+  };
+
+  readonly backups = refusingBackups;
+
+  readonly recovery = {
+    survey: withoutFiles,
+    plan: withoutFiles,
+    run: withoutFiles,
+    planRefounding: withoutFiles,
+    refound: withoutFiles,
+    actOnDirectory: withoutFiles,
+    words: [],
+    vouch: () => null,
+    archive: { list: refusingBackups.list, prune: refusingBackups.remove },
+  };
+
+  readonly work = { list: () => [], callOff: () => ok(null) };
+
+  readonly settings = { change: async () => ok(null) };
+
+  readonly workload = {
+    view: () => noWorkload,
+    onChange: () => () => undefined,
+    start: async () => ok(null),
+    refresh: () => ok(null),
+    stop: async () => fail(apiFailure('wrongState', 'The stand-in has no workload.')),
+  };
+
+  planAction({ kind }: ActionRequest): ActionPlan {
+    return { kind, members: [1], leader: 1, refusals: [] };
+  }
+
+  async act({ kind }: ActionRequest) {
+    this.operations.push(kind);
+    return ok({ kind: 'leads', member: 1, term: 1, tookMs: 1 } as const);
+  }
+
+  async readLog({ member, from, count }: { member: number; from: number | null; count: number }) {
+    const { commit, applied } = this.#view.members[0]?.report ?? emptyReport;
+    const start = from ?? Math.max(1, this.#log.length - count + 1);
+    const entries = this.#log.slice(Math.max(0, start - 1), Math.max(0, start - 1) + count);
+    return ok({ member, first: 1, last: this.#log.length, commit, applied, entries });
+  }
+}
+
+/** Nothing else runs here. */
+export const noNeighbours: ConsoleNeighbours = { list: async () => ok([]) };
+
+export const noConnections: ConsoleConnections = {
+  list: async () => ok([]),
+  save: noConnection,
+  forget: noConnection,
+  attempt: noConnection,
+  open: noConnection,
+  close: noConnection,
+};
+
+export const noConnectionSource: ConnectionSource = {
+  seenFrom: () => noConnections,
+  close: async () => undefined,
+};
+
+async function noConnection() {
+  return fail(apiFailure('refused', 'The stand-in reaches nothing else.'));
+}
+
+/** An instance at which nobody practises. */
+export const noDrills: ConsoleDrills = {
+  list: async () => ok([]),
+  show: noDrill,
+  start: noDrill,
+  read: () => null,
+  onChange: () => () => undefined,
+  declare: noDrill,
+  diagnose: noDrill,
+  hint: noDrill,
+  abort: noDrill,
+  history: async () => ok([]),
+  report: noDrill,
+  document: noDrill,
+  recordings: { show: noDrill, read: noDrill },
+  files: { list: noDrill, source: noDrill, check: noDrill, save: noDrill, remove: noDrill },
+  campaigns: { list: noDrill, begin: noDrill, remove: noDrill },
+  close: async () => undefined,
+};
+
+async function noDrill() {
+  return fail(apiFailure('refused', 'The stand-in has no drills.'));
+}
+
+const noWorkload: WorkloadView = {
+  state: 'off',
+  problem: null,
+  request: null,
+  seconds: [],
+  totals: { acknowledged: 0, unknown: 0, refused: 0, reads: 0 },
+  servers: null,
+  historyFile: null,
+};

@@ -1,0 +1,239 @@
+/** `backup take list verify compare delete schedule import`: what is kept of the ensemble, and whether it is worth anything. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import type { ServerImport, TreeSource } from '../api/backups.ts';
+import { parseId } from '../base/ids.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { parseDuration, parseWhole, parseZxid } from './option-values.ts';
+import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
+import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { backupTable, backupText, differenceText, scheduleText } from './tree-words.ts';
+
+interface CompareOptions extends ReachOptions {
+  readonly path: string;
+}
+
+interface ScheduleOptions extends ReachOptions {
+  /** Milliseconds; 0: never. */
+  readonly every?: number;
+  readonly keep?: number;
+}
+
+interface ImportOptions extends ReachOptions {
+  readonly logs?: string;
+  readonly upTo?: string;
+}
+
+/** Adds `backup` with its commands, and gives it back for more of them. */
+export function addBackupCommands(program: Command): Command {
+  const backup = program
+    .command('backup')
+    .description('take backups while clients work, check them, and bring trees back');
+  withReachOptions(backup.command('take'))
+    .description('save the whole tree with everything acknowledged so far, and read it again')
+    .option('--to <file>', 'write a copy there as well', (file) => resolve(file))
+    .addHelpText('after', takeHelp)
+    .action(take);
+  withReachOptions(backup.command('list'))
+    .description('show the backups, what is in them, and how far back they reach')
+    .addHelpText('after', '\nExample:\n  $ muster backup list')
+    .action(list);
+  withReachOptions(backup.command('verify'))
+    .description('read every byte of a backup, and bring its tree back into a store of its own')
+    .argument('[backup]', 'its name, or a file (default: all)')
+    .addHelpText(
+      'after',
+      '\nThe exit code is 1 when one cannot be relied on.\n\nExample:\n  $ muster backup verify',
+    )
+    .action(verify);
+  withReachOptions(backup.command('compare'))
+    .description('how to get from one tree to another')
+    .argument('<from>', 'a backup, a file, a transaction (0x…), or "now"')
+    .argument('[to]', 'the same', 'now')
+    .option('--path <path>', 'this znode, and all below it', '/')
+    .addHelpText('after', '\nExample:\n  $ muster backup compare 0x1000002a --path /config')
+    .action(compare);
+  withReachOptions(backup.command('delete'))
+    .description('delete a backup')
+    .argument('<backup>', 'its name')
+    .addHelpText(
+      'after',
+      '\nThe one after it no longer reaches back to it.\n\nExample:\n  $ muster backup delete NAME',
+    )
+    .action(remove);
+  withReachOptions(backup.command('schedule'))
+    .description('take backups by themselves; without options, show the schedule')
+    .option('--every <time>', 'such as 90s, 10m, 6h; "off" ends it', parseEvery)
+    .option('--keep <count>', 'scheduled backups that are kept', parseWhole({ min: 1, max: 10_000 }))
+    .addHelpText('after', '\nExample:\n  $ muster backup schedule --every 10m --keep 48')
+    .action(schedule);
+  withReachOptions(backup.command('import'))
+    .description('make a backup of what a real ZooKeeper server has on disk')
+    .argument('<place>', 'its dataDir, the folder version-2, or one snapshot file', (place) => resolve(place))
+    .option('--logs <folder>', 'its dataLogDir, when that is another folder', (folder) => resolve(folder))
+    .option('--up-to <zxid>', 'the tree right after this transaction', parseZxid)
+    .addHelpText('after', importHelp)
+    .action(importServer);
+  return backup;
+}
+
+const takeHelp = `
+It is in the folder "backups" of the data folder. \`gunzip\` turns it into a snapshot of ZooKeeper's own, and
+a real server starts on the file itself under the name snapshot.ZXID.gz.
+
+Example:
+  $ muster backup take --to /mnt/usb/today.gz`;
+
+const importHelp = `
+Reads the newest snapshot that is whole, and the transaction logs behind it; the server may run meanwhile.
+A snapshot's file alone is enough when the server stood still while it wrote it; otherwise it is refused.
+Then: \`muster backup restore NAME\`.
+
+Example:
+  $ muster backup import /var/lib/zookeeper`;
+
+async function take(options: ReachOptions & { readonly to?: string }): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const taken = await ask('backup.take', { to: options.to ?? null });
+    if (!taken.ok) return taken;
+    printResult(formatOf(options), { human: backupText(taken.value), json: { backup: taken.value } });
+    return ok(null);
+  });
+}
+
+async function list(options: ReachOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const listed = await ask('backup.list', {});
+    if (!listed.ok) return listed;
+    printResult(formatOf(options), { human: backupTable(listed.value), json: listed.value });
+    return ok(null);
+  });
+}
+
+const wordsOfParts = 'whole, but too large to come back at once: restore parts of it, with --path';
+
+async function verify(place: string | undefined, options: ReachOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const listed = place === undefined ? await ask('backup.list', {}) : null;
+    if (listed?.ok === false) return listed;
+    const places = listed?.value.backups.map(({ name }) => name) ?? [placeOf(place ?? '')];
+    const unreadable = listed?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
+    const checked: {
+      readonly backup: string;
+      readonly problem: string | null;
+      readonly partsOnly?: boolean;
+    }[] = [...unreadable];
+    for (const backup of places) {
+      const answer = await ask('backup.verify', { backup });
+      if (!answer.ok) return answer;
+      const { problem, partsOnly } = answer.value;
+      checked.push({ backup, problem, partsOnly });
+    }
+    const lines = checked.map(({ backup, problem, partsOnly }) => {
+      const whole = partsOnly === true ? wordsOfParts : 'whole, and it comes back';
+      return `${backup}: ${problem ?? whole}`;
+    });
+    printResult(formatOf(options), { human: lines.join('\n') || 'There are no backups.', json: { checked } });
+    if (checked.some(({ problem }) => problem !== null)) process.exitCode = exitCodes.refused;
+    return ok(null);
+  });
+}
+
+async function compare(from: string, to: string, options: CompareOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const answer = await ask('backup.compare', {
+      from: sourceOf(from),
+      to: sourceOf(to),
+      path: options.path,
+    });
+    if (!answer.ok) return answer;
+    printResult(formatOf(options), { human: differenceText(answer.value), json: answer.value });
+    return ok(null);
+  });
+}
+
+async function remove(backup: string, options: ReachOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const removed = await ask('backup.delete', { backup });
+    if (!removed.ok) return removed;
+    printResult(formatOf(options), { human: `${backup} is deleted.`, json: { backup } });
+    return ok(null);
+  });
+}
+
+async function schedule(options: ScheduleOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const present = await ask('backup.schedule', { schedule: null });
+    if (!present.ok) return present;
+    const { everyMs, kept } = present.value;
+    const wish = {
+      everyMs: options.every === 0 ? null : (options.every ?? everyMs),
+      kept: options.keep ?? kept,
+    };
+    const isWish = options.every !== undefined || options.keep !== undefined;
+    const answer = isWish ? await ask('backup.schedule', { schedule: wish }) : present;
+    if (!answer.ok) return answer;
+    printResult(formatOf(options), { human: scheduleText(answer.value), json: { schedule: answer.value } });
+    return ok(null);
+  });
+}
+
+async function importServer(place: string, options: ImportOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const found = await ask('backup.import', {
+      place,
+      logs: options.logs ?? null,
+      upTo: options.upTo ?? null,
+    });
+    if (!found.ok) return found;
+    printResult(formatOf(options), { human: importText(found.value), json: found.value });
+    return found.value.digest === 'differs' ? fail(digestDiffers(found.value)) : ok(null);
+  });
+}
+
+function importText({ backup, snapshot, transactions, digest, passedOver }: ServerImport): string {
+  return [
+    backupText(backup),
+    `  from ${snapshot} and ${transactions} transactions behind it`,
+    ...passedOver.map((line) => `  passed over ${line}`),
+    ...(digest === 'matches' ? ['  its digest is the one that the server itself had added up'] : []),
+    '',
+    `To put it in the place of the ensemble's tree: muster backup restore ${backup.name} --dry-run`,
+  ].join('\n');
+}
+
+function digestDiffers({ backup }: ServerImport): CliFailure {
+  return {
+    exit: exitCodes.refused,
+    code: 'digestDiffers',
+    what: 'The tree is not the one that the server had added up when it wrote its last transaction.',
+    meaning: 'Its files contradict each other: something is missing in them, or was damaged unnoticed.',
+    todo: 'Compare with the files of another server of that ensemble before relying on this one.',
+    facts: { backup: backup.name },
+  };
+}
+
+/** Work on whole trees takes as long as they are large, and ends by a deadline of its own. */
+export function withTrees(
+  options: ReachOptions,
+  act: (reached: Reached) => Promise<Result<null, CliFailure>>,
+): Promise<void> {
+  return withInstance(options, act, { patienceMs: 20 * 60_000 });
+}
+
+/** A file that is there is meant before a backup of that name. */
+export function placeOf(text: string): string {
+  return existsSync(text) || /[\\/]/.test(text) ? resolve(text) : text;
+}
+
+function sourceOf(text: string): TreeSource {
+  if (text === 'now') return { backup: null, upTo: null };
+  return /^0x/i.test(text) || (parseId(text) !== null && !existsSync(text))
+    ? { backup: null, upTo: parseZxid(text) }
+    : { backup: placeOf(text), upTo: null };
+}
+
+function parseEvery(text: string): number {
+  return text === 'off' ? 0 : parseDuration(text);
+}

@@ -1,0 +1,247 @@
+/** `check`: judges a recorded history by itself; no instance is asked. */
+import { writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { getHeapStatistics } from 'node:v8';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { fail, ok, type Result } from '../base/result.ts';
+import { InputTooLarge } from '../base/text-format.ts';
+import { parseExactJson } from '../check/exact-numbers.ts';
+import type { HistoryEvent, Value } from '../check/history.ts';
+import { readHistory } from '../check/history-read.ts';
+import {
+  budgetMsDefault,
+  type Judgement,
+  judgeHistory,
+  type Verdict,
+} from '../check/linearizability/judge.ts';
+import { drawFailure } from '../check/linearizability/picture/draw.ts';
+import type { ModelName } from '../check/models/model.ts';
+import { modelsByName } from '../check/models/named.ts';
+import { transactionOrder } from '../check/transaction-order.ts';
+import { readTextFile } from '../node/text-file.ts';
+import { parseDuration, parseWhole } from './option-values.ts';
+import { type CliFailure, endWith, type FormatOptions, formatOf, printLine } from './outcome.ts';
+
+/** Of this command alone; documented in its help. */
+export const checkExitCodes = { ok: 0, illegal: 1, unknown: 2, badInput: 3 } as const;
+
+/** Reading stopped at a limit of size, time or memory; the verdict is UNKNOWN. */
+class LimitReached extends Error {}
+
+const operationsListed = 12;
+
+interface CheckOptions extends FormatOptions {
+  readonly model: ModelName;
+  readonly budget: number;
+  readonly maxSize: number;
+  readonly initial: Value;
+  readonly html?: string;
+}
+
+const help = `
+The file holds one event a line, in the order of time, as JSON:
+  {"process":0,"type":"invoke","f":"write","value":1,"key":"x"}
+  {"process":0,"type":"ok","f":"write","value":1,"key":"x"}
+"type" is invoke, ok (happened), fail (certainly did not happen) or info (unknown: may happen at any later time, or
+never). "key" is optional: each key is an object of its own. Read as well: a JSON list, Jepsen's history.edn and
+log, and its independent keys ("value":[key,value]). cluster/check/HISTORY.md defines format and models.
+
+Models:
+  register  read, write, cas [old,new]
+  kv        get, put, append, delete, cas [old,new]
+  znode     create, delete, setData, getData, exists, with versions and error codes
+
+Exit codes:
+  0  OK: linearizable
+  1  ILLEGAL: no order of the operations explains the answers
+  2  UNKNOWN: no answer within the time or memory allowed
+  3  the file or the command line is wrong
+
+Examples:
+  $ muster check history.jsonl --model register
+  $ muster check history.edn --model register --json --html failure.html`;
+
+export function addCheckCommand(program: Command): void {
+  program
+    .command('check')
+    .description('judge whether a recorded history is linearizable')
+    .argument('<file>', 'the history; - for standard input')
+    .addOption(
+      new Option('--model <model>', 'what the objects are')
+        .choices(Object.keys(modelsByName))
+        .makeOptionMandatory(),
+    )
+    .option(
+      '--budget <seconds>',
+      'time for reading and checking, such as 30 or 2min',
+      parseSeconds,
+      budgetMsDefault / 1_000,
+    )
+    // 400 MiB is close to the longest string that Node can hold.
+    .option(
+      '--max-size <MiB>',
+      'largest history to read; needs about 8 times as much memory',
+      parseWhole({ min: 1, max: 400 }),
+      100,
+    )
+    .option('--initial <json>', 'what every object holds at first (default: nothing)', parseValue, null)
+    .option('--html <file>', 'on ILLEGAL, write a picture of the failure')
+    .option('--json', 'print JSON')
+    .addHelpText('after', help)
+    .action((file: string, options: CheckOptions) => check(file, options));
+}
+
+function check(file: string, options: CheckOptions): void {
+  const judged = judgeFile(file, options);
+  if (!judged.ok) {
+    endWith(judged.error, formatOf(options));
+    return;
+  }
+  const judgement = judged.value;
+  if (options.html !== undefined && judgement.failure !== null) {
+    const written = writePicture(options.html, drawFailure(judgement.failure, basename(file)));
+    if (!written.ok) {
+      endWith(written.error, formatOf(options));
+      return;
+    }
+  }
+  const html = judgement.failure === null ? null : (options.html ?? null);
+  if (formatOf(options) === 'json') printLine(JSON.stringify(asJson(judgement, html)));
+  else printLine(asText(judgement, html));
+  process.exitCode = checkExitCodes[judgement.verdict];
+}
+
+function judgeFile(file: string, options: CheckOptions): Result<Judgement, CliFailure> {
+  const { model, initial } = options;
+  let startedMs = performance.now();
+  try {
+    const text = readText(file, options.maxSize * 2 ** 20);
+    if (!text.ok) return text;
+    // Waiting for a program that writes to standard input does not count.
+    startedMs = performance.now();
+    const events = readEvents(text.value, file, options);
+    if (!events.ok) return events;
+    const judged = judgeHistory(events.value, {
+      model,
+      initial,
+      startedMs,
+      monotonicMs: () => performance.now(),
+      budgetMs: options.budget * 1_000,
+      ...(model === 'znode' ? { placeOf: transactionOrder(events.value) } : {}),
+    });
+    return judged.ok ? judged : fail(malformed(`${judged.error.place}: ${judged.error.message}`));
+  } catch (failure) {
+    if (!(failure instanceof LimitReached)) throw failure;
+    const counts = { operations: 0, unknownOutcomes: 0, failed: 0, keys: 0, cost: 0 };
+    const summary = `The history was not checked: ${failure.message}, or split it by key.`;
+    const findings = { illegalKeys: [], undecidedKeys: [], failure: null };
+    return ok({
+      verdict: 'unknown',
+      summary,
+      model,
+      ...counts,
+      ...findings,
+      tookMs: performance.now() - startedMs,
+    });
+  }
+}
+
+/** Preparing the search cannot be interrupted and costs about as much as reading, so reading gets only a share. */
+function readEvents(
+  text: string,
+  file: string,
+  { budget }: CheckOptions,
+): Result<readonly HistoryEvent[], CliFailure> {
+  const deadlineMs = performance.now() + (budget * 1_000) / 2;
+  const checkLimits = (): void => {
+    const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+    if (Math.max(used * 3, text.length * 8) > limit)
+      throw new LimitReached('it does not fit in memory. Raise --max-old-space-size in NODE_OPTIONS');
+    if (performance.now() > deadlineMs)
+      throw new LimitReached(`it is too long for ${budget} s. Raise --budget`);
+  };
+  if (text.length > 2 ** 20) checkLimits();
+  const read = readHistory(text, file === '-' ? 'standard input' : file, checkLimits);
+  return read.ok ? ok(read.value.events) : fail(malformed(`${read.error.place}: ${read.error.message}`));
+}
+
+function readText(file: string, bytesMax: number): Result<string, CliFailure> {
+  try {
+    return ok(readTextFile(file === '-' ? 0 : file, bytesMax));
+  } catch (failure) {
+    if (failure instanceof InputTooLarge) throw new LimitReached(`${failure.message}. Raise --max-size`);
+    return fail(unreadable(`${file} cannot be read: ${messageOf(failure)}.`));
+  }
+}
+
+function writePicture(file: string, html: string): Result<null, CliFailure> {
+  try {
+    writeFileSync(file, html);
+    return ok(null);
+  } catch (failure) {
+    return fail(unreadable(`${file} cannot be written: ${messageOf(failure)}.`));
+  }
+}
+
+const messageOf = (failure: unknown): string =>
+  failure instanceof Error ? failure.message : String(failure);
+
+function malformed(what: string): CliFailure {
+  return {
+    exit: checkExitCodes.badInput,
+    code: 'malformedHistory',
+    what,
+    meaning: 'The history is not one; nothing was judged.',
+    todo: 'Correct the line, or see `muster check --help` for the format.',
+    facts: {},
+  };
+}
+
+function unreadable(what: string): CliFailure {
+  return {
+    exit: checkExitCodes.badInput,
+    code: 'file',
+    what,
+    meaning: 'Nothing was judged.',
+    todo: 'Name a file that can be used.',
+    facts: {},
+  };
+}
+
+const wordOf: Readonly<Record<Verdict, string>> = { ok: 'OK', illegal: 'ILLEGAL', unknown: 'UNKNOWN' };
+
+function asJson(judgement: Judgement, html: string | null): Readonly<Record<string, unknown>> {
+  const { verdict, failure, ...rest } = judgement;
+  return { ok: verdict === 'ok', verdict: wordOf[verdict], ...rest, failure, html };
+}
+
+function asText(judgement: Judgement, html: string | null): string {
+  const { verdict, summary, failure, unknownOutcomes, failed, tookMs } = judgement;
+  const lines = [
+    `${wordOf[verdict]}: ${summary}`,
+    `  ${unknownOutcomes} with unknown outcome; ${failed} that failed left out; ${(tookMs / 1_000).toFixed(2)} s.`,
+  ];
+  if (failure !== null) {
+    lines.push('', `The operations around it (${failure.window.length}):`);
+    for (const shown of failure.window.slice(-operationsListed))
+      lines.push(
+        `  ${shown.isCulprit ? '→' : ' '} process ${shown.process}: ${shown.text}  (${shown.place})`,
+      );
+  }
+  if (html !== null) lines.push('', `Picture: ${html}`);
+  return lines.join('\n');
+}
+
+function parseSeconds(text: string): number {
+  const seconds = Number.isNaN(Number(text)) ? parseDuration(text) / 1_000 : Number(text);
+  if (text.trim() !== '' && seconds > 0 && Number.isFinite(seconds)) return seconds;
+  throw new InvalidArgumentError('It is a number of seconds above 0.');
+}
+
+function parseValue(text: string): Value {
+  try {
+    return parseExactJson(text);
+  } catch {
+    throw new InvalidArgumentError('It is a value of JSON, such as 0 or "a".');
+  }
+}

@@ -1,0 +1,186 @@
+/** `connect`: the console for an ensemble that somebody else runs. Nothing is started but a server on this machine. */
+import { createInterface } from 'node:readline';
+import { Writable } from 'node:stream';
+import type { Command } from 'commander';
+import {
+  type ConnectionView,
+  type ConnectionWish,
+  connectionWish,
+  type Environment,
+  environment,
+} from '../api/connections.ts';
+import type { ApiError } from '../api/errors.ts';
+import { describeProblem } from '../api/problem.ts';
+import { escapeControls } from '../base/command-text.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { openInBrowser } from './browser.ts';
+import { containFailures } from './contain-failures.ts';
+import { connectionBook, premises } from './instance-context.ts';
+import {
+  type CliFailure,
+  endWith,
+  exitCodeOf,
+  type FormatOptions,
+  formatOf,
+  printLine,
+  printResult,
+  usageFailure,
+} from './outcome.ts';
+import { runtime } from './runtime.ts';
+import { stopSignals } from './stop-signals.ts';
+import { table } from './table.ts';
+
+interface ConnectOptions extends FormatOptions {
+  readonly name?: string;
+  readonly environment?: string;
+  readonly digest?: string;
+  readonly sasl?: string;
+  readonly tls?: boolean;
+  readonly ca?: string;
+  readonly certificate?: string;
+  readonly key?: string;
+  readonly open: boolean;
+}
+
+/** What is written down with a connection. */
+const written = ['name', 'environment', 'digest', 'sasl', 'tls', 'ca', 'certificate', 'key'] as const;
+
+export function addConnectCommand(program: Command): void {
+  program
+    .command('connect')
+    .argument('[servers]', 'a connection string, or the name of a saved connection; none: lists those')
+    .description('open the console for a ZooKeeper ensemble that Muster does not run; Ctrl-C disconnects')
+    .option('--name <name>', 'saves it under this name (default: its first server)')
+    .option('--environment <class>', 'development, staging or production (default: production)')
+    .option('--digest <user>', 'proves this user for ACLs')
+    .option('--sasl <user>', 'logs in with SASL DIGEST-MD5')
+    .option('--tls', 'speaks TLS')
+    .option('--ca <file>', 'PEM file of who signs the servers’ certificates')
+    .option('--certificate <file>', 'PEM file with a certificate of your own')
+    .option('--key <file>', 'PEM file with its key, when it is in another one')
+    .option('--no-open', 'print the address of the console instead of opening the browser')
+    .option('--json', 'print one JSON object on one line when ready')
+    .addHelpText(
+      'after',
+      [
+        '',
+        'A production is read-only until its protection is lowered in the console. Passwords are asked for, or taken',
+        'from MUSTER_PASSWORD, and kept in memory alone.',
+        '',
+        'Example:',
+        '  $ muster connect zk1:2181,zk2:2181,zk3:2181/kafka --name kafka --environment staging',
+      ].join('\n'),
+    )
+    .action(connect);
+}
+
+async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
+  const book = connectionBook();
+  if (servers === undefined) return list(book.all(), options);
+  const known = book.all().find((one) => one.name === servers);
+  const isNew = known === undefined || written.some((name) => options[name] !== undefined);
+  const wish = isNew
+    ? wishOf(known?.servers ?? servers, { name: known?.name ?? servers, ...options })
+    : ok(known);
+  if (!wish.ok) return endWith(wish.error, formatOf(options));
+  const same = book.all().find(({ name }) => name === wish.value.name);
+  const { connections } = premises();
+  const saved =
+    known ?? (await connections.seenFrom(null).save({ id: same?.id ?? null, connection: wish.value }));
+  if ('ok' in saved && !saved.ok) return endWith(failureOf(saved.error), formatOf(options));
+  const connection = 'ok' in saved ? saved.value : saved;
+  const password = connection.login === null ? null : await passwordOf(connection.login.user);
+  const signals = stopSignals();
+  const opened = await connections.open({ id: connection.id, password, anew: false });
+  if (!opened.ok) {
+    signals.release();
+    return endWith(failureOf(opened.error), formatOf(options));
+  }
+  containFailures();
+  await announce(connection, opened.value.address, options);
+  // Open in another program of Muster already: it stays there.
+  await Promise.race([signals.requested, connections.untilClosed(connection.id)]);
+  await connections.close();
+  signals.release();
+}
+
+function wishOf(servers: string, options: ConnectOptions): Result<ConnectionWish, CliFailure> {
+  const { name = servers, ca = null, certificate = null, key = null, digest, sasl } = options;
+  const chosen = environment.safeParse(options.environment ?? 'production');
+  if (!chosen.success)
+    return fail(
+      usageFailure('An environment is development, staging or production.', 'Choose one of these.'),
+    );
+  const usual = { development: 'off', staging: 'confirm', production: 'readOnly' } as const satisfies Record<
+    Environment,
+    ConnectionWish['protection']
+  >;
+  const wantsTls = options.tls === true || ca !== null || certificate !== null;
+  const login =
+    digest !== undefined
+      ? { scheme: 'digest', user: digest }
+      : sasl !== undefined
+        ? { scheme: 'sasl', user: sasl }
+        : null;
+  const wish = connectionWish.safeParse({
+    name: name.replace(/^\w+:\/\//, '').split(/[,/]/)[0],
+    servers,
+    environment: chosen.data,
+    protection: usual[chosen.data],
+    tls: wantsTls ? { caFile: ca, certificateFile: certificate, keyFile: key, verifiesHost: true } : null,
+    login,
+  });
+  return wish.success
+    ? ok(wish.data)
+    : fail(usageFailure(`${describeProblem(wish.error)}.`, 'See `muster connect --help`.'));
+}
+
+function list(saved: readonly ConnectionView[], options: ConnectOptions): void {
+  const rows = saved.map(({ name, environment, servers }) => [name, environment, servers]);
+  printResult(formatOf(options), {
+    human:
+      rows.length === 0
+        ? 'No connection is saved yet: `muster connect HOST:PORT,HOST:PORT --name NAME` makes one.'
+        : table([['name', 'environment', 'servers'], ...rows]),
+    json: { connections: saved },
+  });
+}
+
+async function announce(
+  { name, servers }: ConnectionView,
+  address: string,
+  options: ConnectOptions,
+): Promise<void> {
+  if (options.json === true) {
+    printLine(JSON.stringify({ ready: true, name, servers, console: address }));
+    return;
+  }
+  printLine(`Console of ${name}: ${address}`);
+  if (options.open && !(await openInBrowser(address)))
+    printLine('No browser could be opened here; open this address in one.');
+}
+
+/** Typed unseen, or from the environment for scripts; an argument would stand in the list of processes. */
+function passwordOf(user: string): Promise<string> {
+  const { MUSTER_PASSWORD: given } = process.env;
+  if (given !== undefined) return Promise.resolve(given);
+  process.stderr.write(`Password of ${escapeControls(user)}: `);
+  const unseen = new Writable({ write: (_text, _encoding, done) => done() });
+  const terminal = createInterface({
+    input: runtime.stdin(),
+    output: unseen,
+    terminal: runtime.stdin().isTTY,
+  });
+  return new Promise((settle) => {
+    terminal.once('line', (line) => {
+      settle(line);
+      terminal.close();
+      process.stderr.write('\n');
+    });
+    terminal.once('close', () => settle(''));
+  });
+}
+
+function failureOf(error: ApiError): CliFailure {
+  return { exit: exitCodeOf(error.code), ...error };
+}

@@ -1,0 +1,44 @@
+/** `directory`: what an operator with a shell could do to a member's files; in the ensemble of a drill only. */
+import { Argument, type Command } from 'commander';
+import { type DirectoryAct, directoryAct } from '../api/faults.ts';
+import { ok } from '../base/result.ts';
+import { parseMember } from './members.ts';
+import { formatOf, printResult } from './outcome.ts';
+import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+
+/** Copying a large directory. */
+const patienceMs = 600_000;
+
+const help = `
+  archive           move it aside, into the archive
+  delete            delete it
+  copyFrom          replace it by a copy of another member's (--from)
+  deleteNewestLog   delete the newest file of the log
+  truncateLog       cut the log where it is damaged
+  deleteSnapshots   delete every snapshot
+
+Some of this loses data. The member must be stopped.
+
+Example:
+  $ muster directory archive 3`;
+
+export function addDirectoryCommand(program: Command): void {
+  withReachOptions(program.command('directory'))
+    .description("in a drill: do to a member's files what one could do by hand, wise or not")
+    .addArgument(new Argument('<act>', 'what to do').choices(directoryAct.shape.act.options))
+    .argument('<member>', 'number of the member', parseMember)
+    .option('--from <member>', 'with copyFrom: whose directory', parseMember)
+    .addHelpText('after', help)
+    .action((act: DirectoryAct['act'], member: number, options: ReachOptions & { readonly from?: number }) =>
+      withInstance(
+        options,
+        async ({ ask }) => {
+          const done = await ask('directory.act', { member, act, from: options.from ?? null });
+          if (!done.ok) return done;
+          printResult(formatOf(options), { human: done.value.what, json: done.value });
+          return ok(null);
+        },
+        { patienceMs },
+      ),
+    );
+}

@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest';
+import type { TimelineEvent } from '../../api/timeline.ts';
+import { planRun } from '../../drill/run/plan.ts';
+import { factsOf } from '../../drill/run/record.ts';
+import { DrillRun } from '../../drill/run/run.ts';
+import { runView } from '../../drill/run/view.ts';
+import { sampleDrill } from '../../drill/testing/sample.ts';
+import { wrap } from '../wrap.ts';
+import { eventText } from './event-line.ts';
+import { statusText } from './status-text.ts';
+import { readTyped } from './typed-line.ts';
+import { ageText, clockText } from './words.ts';
+
+describe('what is typed at the prompt of a drill', () => {
+  it.each([
+    ['', { kind: 'nothing' }],
+    ['help', { kind: 'help' }],
+    ['help member replace', { kind: 'command', args: ['member', 'replace', '--help'] }],
+    ['status', { kind: 'command', args: ['status'] }],
+    ['muster start 2', { kind: 'command', args: ['start', '2'] }],
+    ['diagnose', { kind: 'question' }],
+    ['diagnose 2 diskSlow', { kind: 'command', args: ['drill', 'diagnose', '2', 'diskSlow'] }],
+    ['briefing', { kind: 'command', args: ['drill', 'status'] }],
+    ['set /a "two words" \'\'', { kind: 'command', args: ['set', '/a', 'two words', ''] }],
+    ['drill run D02', { kind: 'refused', why: expect.any(String) }],
+  ])('is read: %s', (line, typed) => {
+    expect(readTyped(line)).toEqual(typed);
+  });
+});
+
+describe('the briefing of a running drill', () => {
+  it('says when it is over', () => {
+    const request = { run: 'r1', seed: '1', operator: 'person', autopilot: false, holdMs: null };
+    const plan = planRun({ ...request, drill: sampleDrill });
+    if (!plan.ok) throw new Error(plan.error);
+    const run = new DrillRun(plan.value);
+    const facts = factsOf(run, { startedWallMs: 0, overAtMs: 0, actions: [], seconds: [] });
+    const view = runView(run, { facts, nowMs: 0 });
+    expect(statusText(view)).toContain(
+      'It is over when everything is as it should be and has stayed so for 30 s.',
+    );
+    expect(statusText({ ...view, holdLeftMs: 4_200 })).toContain('it has to stay so for 5 s more.');
+  });
+});
+
+describe('text for a terminal', () => {
+  it('breaks between words, and goes on below its beginning', () => {
+    expect(wrap('00:01  one two three four', { width: 15, hang: 7 })).toBe(
+      '00:01  one two\n       three\n       four',
+    );
+    expect(wrap('one\ntwo\n\nthree\n- four\n', { width: 80 })).toBe('one two\n\nthree\n- four');
+    expect(wrap('a-word-that-does-not-fit at all\n\nnext', { width: 10 })).toBe(
+      'a-word-that-does-not-fit\nat all\n\nnext',
+    );
+  });
+
+  it('tells times', () => {
+    expect([clockText(83_900), clockText(3_600_000)]).toEqual(['01:23', '60:00']);
+    const day = 86_400_000;
+    expect([null, 0.5, 1, 3].map((days) => ageText(days === null ? null : 0, (days ?? 0) * day))).toEqual([
+      'never',
+      'today',
+      'yesterday',
+      '3 days ago',
+    ]);
+  });
+
+  it('tells events in words, also those without words of their own', () => {
+    const event = (kind: TimelineEvent['kind'], facts: TimelineEvent['facts'] = {}): TimelineEvent => ({
+      ...{ sequence: 1, atMs: 0, level: 'info', member: 2 },
+      ...{ kind, facts },
+    });
+    expect(eventText(event('leaderElected', { term: 4 }))).toBe('member 2 leads, in term 4');
+    expect(eventText(event('snapshotInstalled', { index: 7, from: null }))).toBe(
+      'snapshot installed: member 2 (index 7)',
+    );
+    expect(eventText(event('memberBecameLeader'))).toBeNull();
+  });
+});

@@ -1,0 +1,98 @@
+/** `drill history|report`: runs that are over. */
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { PastRun } from '../../api/drill-report.ts';
+import { escapeControls } from '../../base/command-text.ts';
+import { dateText } from '../../drill/report/spans.ts';
+import { openInBrowser } from '../browser.ts';
+import { drillHistory } from '../instance-context.ts';
+import { endWith, exitCodes, type FormatOptions, formatOf, printLine, printResult } from '../outcome.ts';
+import { table } from '../table.ts';
+import { spanOrDash } from './words.ts';
+
+type ReportFormat = 'html' | 'md' | 'json';
+
+interface ReportOptions {
+  readonly language: 'en' | 'zh';
+  readonly format?: ReportFormat;
+  readonly open?: boolean;
+}
+
+/** Runs that are listed; the others are there by name. */
+const listedMax = 50;
+
+export function addHistoryCommands(drill: Command): void {
+  drill
+    .command('history')
+    .description('runs that are over, newest first')
+    .argument('[drill]', 'only of this drill')
+    .option('--json', 'print one JSON object instead of text')
+    .addHelpText('after', '\nExample:\n  $ muster drill history D05')
+    .action(history);
+  drill
+    .command('report')
+    .description('the report of a run: what happened, what it cost, and the score with its reasons')
+    .argument('[run]', 'as `drill history` names it (default: the last one)')
+    .option('--format <format>', 'html, md or json: print it instead of saying where it is', parseFormat)
+    .addOption(
+      new Option('--language <language>', 'of the page and the text').choices(['en', 'zh']).default('en'),
+    )
+    .option('--open', 'open it in the browser')
+    .addHelpText('after', '\nExample:\n  $ muster drill report --open')
+    .action(report);
+}
+
+function history(drill: string | undefined, options: FormatOptions): void {
+  const runs = drillHistory()
+    .runs()
+    .filter((run) => drill === undefined || run.drill.toLowerCase() === drill.toLowerCase());
+  printResult(formatOf(options), { human: historyText(runs.slice(0, listedMax), drill), json: { runs } });
+}
+
+function historyText(runs: readonly PastRun[], drill: string | undefined): string {
+  if (runs.length === 0 && drill !== undefined)
+    return `No runs of ${drill} are recorded. See \`muster drill list\`.`;
+  if (runs.length === 0) return 'No drill was run yet. Begin with `muster drill run D01`.';
+  const rows = runs.map(({ run, startedAtMs, operator, autopilot, result, total, recoverMs, lost }) => [
+    run,
+    dateText(startedAtMs),
+    `${operator}${autopilot ? ' + autopilot' : ''}`,
+    result,
+    result === 'aborted' ? '-' : String(total),
+    spanOrDash(recoverMs),
+    lost === null ? '?' : String(lost),
+  ]);
+  return table([['run', 'when', 'operator', 'result', 'score', 'recovered', 'lost'], ...rows]);
+}
+
+async function report(
+  asked: string | undefined,
+  { format, language, open = false }: ReportOptions,
+): Promise<void> {
+  const past = drillHistory();
+  const run = asked ?? past.runs()[0]?.run;
+  const name = `report.${language === 'en' || format === 'json' ? '' : `${language}.`}${format ?? 'html'}`;
+  const file = run === undefined ? null : past.fileOf(run, name);
+  if (file === null) {
+    endWith(
+      {
+        exit: exitCodes.refused,
+        code: 'noReport',
+        what: run === undefined ? 'No drill was run yet.' : `There is no report of a run ${run}.`,
+        meaning: 'Reports are kept for the newest runs.',
+        todo: 'See `muster drill history`.',
+        facts: { run: run ?? null },
+      },
+      format === 'json' ? 'json' : 'human',
+    );
+    return;
+  }
+  if (format !== undefined) process.stdout.write(escapeControls(readFileSync(file, 'utf8')));
+  else if (!open || !(await openInBrowser(pathToFileURL(file).href))) printLine(file);
+}
+
+function parseFormat(text: string): ReportFormat {
+  if (text === 'html' || text === 'md' || text === 'json') return text;
+  throw new InvalidArgumentError('It is html, md or json.');
+}

@@ -1,0 +1,134 @@
+/** `drill list|show|validate|schema`: what there is to practise, and whether a file is a drill. */
+import type { Command } from 'commander';
+import type { DrillBriefing } from '../../api/drill-commands.ts';
+import { type DrillSummary, textIn } from '../../api/drills.ts';
+import { schemaText } from '../../drill/guide/drill-schema.ts';
+import { problemText } from '../../drill/read/problem.ts';
+import { briefingOf, summaryOf } from '../../ops/drills/briefing.ts';
+import { readDrillFile } from '../../ops/drills/catalogue.ts';
+import { quoteArgument } from '../../server/invocation.ts';
+import { drillCatalogue, drillHistory } from '../instance-context.ts';
+import { endWith, type FormatOptions, formatOf, printError, printLine, printResult } from '../outcome.ts';
+import { table } from '../table.ts';
+import { textWidth, wrap } from '../wrap.ts';
+import { brokenFiles, findDrill } from './find.ts';
+import { ageText } from './words.ts';
+
+interface ShowOptions extends FormatOptions {
+  readonly spoilers?: boolean;
+}
+
+export function addLookCommands(drill: Command): void {
+  const json = ['--json', 'print one JSON object instead of text'] as const;
+  drill
+    .command('list')
+    .description('every drill, with your last score and when you last passed it')
+    .option(...json)
+    .addHelpText('after', '\nExample:\n  $ muster drill list')
+    .action(list);
+  drill
+    .command('show')
+    .description('what a drill is about, and where it comes from')
+    .argument('<drill>', 'its id, or a file')
+    .option('--spoilers', 'also what goes wrong, the answer and the ways out')
+    .option(...json)
+    .addHelpText('after', '\nExample:\n  $ muster drill show D05')
+    .action(show);
+  drill
+    .command('validate')
+    .description('check drill files: what is wrong is told by line and column')
+    .argument('<files...>', 'YAML files')
+    .option(...json)
+    .addHelpText('after', '\nExample:\n  $ muster drill validate mine.yaml')
+    .action(validate);
+  drill
+    .command('schema')
+    .description('print the JSON Schema of drill files, for editors')
+    .addHelpText('after', '\nExample:\n  $ muster drill schema > drill.schema.json')
+    .action(() => printLine(schemaText()));
+}
+
+function list(options: FormatOptions): void {
+  const { drills, broken } = drillCatalogue().read();
+  const runs = drillHistory().runs();
+  const summaries = drills.map((listed) => summaryOf(listed, runs));
+  for (const problem of broken) printError(problemText(problem));
+  printResult(formatOf(options), { human: listText(summaries), json: { drills: summaries } });
+}
+
+function listText(summaries: readonly DrillSummary[]): string {
+  const rows = summaries.map(({ id, title, level, mode, lastScore, bestScore, lastPassedAtMs }) => [
+    id,
+    '*'.repeat(level),
+    mode,
+    lastScore === null ? '-' : String(lastScore),
+    bestScore === null ? '-' : String(bestScore),
+    ageText(lastPassedAtMs, Date.now()),
+    textIn(title, 'en'),
+  ]);
+  return [
+    table([['drill', 'level', 'mode', 'last', 'best', 'passed', 'title'], ...rows]),
+    '',
+    ...summaries.flatMap(({ id, unavailable }) =>
+      unavailable === undefined ? [] : [`${id}: ${textIn(unavailable, 'en')}`],
+    ),
+    'active: the system recovers by itself, you watch and keep your hands still; passive: you bring it back.',
+    'Begin with `muster drill run D01`.',
+  ].join('\n');
+}
+
+function show(name: string, { spoilers = false, ...options }: ShowOptions): void {
+  const found = findDrill(name);
+  if (!found.ok) {
+    endWith(found.error, formatOf(options));
+    return;
+  }
+  const briefing = briefingOf(found.value, { runs: drillHistory().runs(), spoilers });
+  printResult(formatOf(options), { human: briefingText(briefing), json: { ...briefing } });
+}
+
+function briefingText({ summary, briefing, question, members, hints, spoilers }: DrillBriefing): string {
+  const width = textWidth();
+  const paragraph = (text: string) => wrap(text, { width });
+  return [
+    `${summary.id}  ${textIn(summary.title, 'en')}   (level ${summary.level}, ${summary.mode}, ${members} members)`,
+    '',
+    paragraph(textIn(briefing, 'en')),
+    '',
+    paragraph(`You are asked: ${textIn(question, 'en')}${hints === 0 ? '' : ` There are ${hints} hints.`}`),
+    ...(summary.grounding.length === 0 ? [] : ['', 'It happened for real:']),
+    ...summary.grounding.map((line) => wrap(`- ${textIn(line, 'en')}`, { width, hang: 2 })),
+    ...(spoilers === null ? [] : ['', ...spoilerLines(spoilers)]),
+    '',
+    `Begin with \`muster drill run ${summary.origin === 'built-in' ? summary.id : quoteArgument(summary.origin)}\`.`,
+  ].join('\n');
+}
+
+function spoilerLines(spoilers: NonNullable<DrillBriefing['spoilers']>): readonly string[] {
+  const { method, answer, accepted, unsafe } = spoilers;
+  const width = textWidth();
+  const lines = (texts: readonly string[]) => texts.map((text) => wrap(`- ${text}`, { width, hang: 2 }));
+  return [
+    'What goes wrong:',
+    ...lines(method.map((text) => textIn(text, 'en'))),
+    `The answer: ${answer.cause}${answer.members.length === 0 ? '' : ` at ${answer.members.join(', ')}`}`,
+    'Ways out:',
+    ...lines(accepted.map((text) => textIn(text, 'en'))),
+    ...(unsafe.length === 0
+      ? []
+      : ['What must not be done:', ...lines(unsafe.map((text) => textIn(text, 'en')))]),
+  ];
+}
+
+function validate(files: readonly string[], options: FormatOptions): void {
+  const problems = files.flatMap((file) => {
+    const drill = readDrillFile(file);
+    return drill.ok ? [] : drill.error;
+  });
+  if (problems.length > 0) endWith(brokenFiles(problems), formatOf(options));
+  else
+    printResult(formatOf(options), {
+      human: files.length === 1 ? `${files[0]} is a drill.` : `${files.length} files are drills.`,
+      json: { files },
+    });
+}

@@ -1,0 +1,115 @@
+/** `drill status|declare|diagnose|hint|abort`: what the operator of a running drill says to it, from any terminal. */
+import { type Command, InvalidArgumentError } from 'commander';
+import { causesByLayer, type IncidentCause, incidentCause, textIn } from '../../api/drills.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { parseMember } from '../members.ts';
+import { type CliFailure, exitCodes, formatOf, printResult } from '../outcome.ts';
+import { type Reached, type ReachOptions, withInstance, withReachOptions } from '../reach.ts';
+import { textWidth, wrap } from '../wrap.ts';
+import { statusText } from './status-text.ts';
+
+function withDrill(
+  options: ReachOptions,
+  act: (reached: Reached) => Promise<Result<null, CliFailure>>,
+): Promise<void> {
+  return withInstance(options, act, { ofDrill: true });
+}
+
+export function addOperatorCommands(drill: Command): void {
+  withReachOptions(drill.command('status'))
+    .description('the briefing of the running drill, the clock, and what you did')
+    .addHelpText('after', '\nExample:\n  $ muster drill status')
+    .action((options: ReachOptions) =>
+      withDrill(options, async ({ ask }) => {
+        const run = await ask('drill.read', {});
+        if (!run.ok) return run;
+        if (run.value === null) return fail(noDrill);
+        printResult(formatOf(options), { human: statusText(run.value), json: { run: run.value } });
+        return ok(null);
+      }),
+    );
+  withReachOptions(drill.command('declare'))
+    .description('say that there is an incident: the time until then counts')
+    .addHelpText('after', '\nExample:\n  $ muster drill declare')
+    .action((options: ReachOptions) =>
+      withDrill(options, async ({ ask }) => {
+        const declared = await ask('drill.declare', {});
+        if (!declared.ok) return declared;
+        printResult(formatOf(options), { human: 'Declared.', json: {} });
+        return ok(null);
+      }),
+    );
+  withReachOptions(drill.command('diagnose'))
+    .description('say what is wrong, and where')
+    .argument('<members>', 'the members it lies with, such as 2 or 1,3; none: with the clients', parseMembers)
+    .argument('<cause>', 'what is behind it', parseCause)
+    .addHelpText('after', `\nCauses:\n${causesText()}\n\nExample:\n  $ muster drill diagnose 2 diskSlow`)
+    .action((members: number[], cause: IncidentCause, options: ReachOptions) =>
+      withDrill(options, async ({ ask }) => {
+        const judged = await ask('drill.diagnose', { members, cause });
+        if (!judged.ok) return judged;
+        const { right, partly } = judged.value;
+        const human = right
+          ? 'Right: that is it.'
+          : partly
+            ? 'The cause is right. Which members it lies with is not, or no longer: look again.'
+            : 'That is not it. Look again; a wrong answer costs a little.';
+        printResult(formatOf(options), { human, json: { right, partly } });
+        return ok(null);
+      }),
+    );
+  withReachOptions(drill.command('hint'))
+    .description('take the next hint, for a point')
+    .addHelpText('after', '\nExample:\n  $ muster drill hint')
+    .action((options: ReachOptions) =>
+      withDrill(options, async ({ ask }) => {
+        const taken = await ask('drill.hint', {});
+        if (!taken.ok) return taken;
+        const { hint, left } = taken.value;
+        printResult(formatOf(options), {
+          human: `${textIn(hint, 'en')} (${left} more)`,
+          json: { hint, left },
+        });
+        return ok(null);
+      }),
+    );
+  withReachOptions(drill.command('abort'))
+    .description('call the running drill off; nothing of it stays')
+    .addHelpText('after', '\nExample:\n  $ muster drill abort')
+    .action((options: ReachOptions) =>
+      withDrill(options, async ({ ask }) => {
+        const aborted = await ask('drill.abort', {});
+        if (!aborted.ok) return aborted;
+        printResult(formatOf(options), { human: 'Called off.', json: {} });
+        return ok(null);
+      }),
+    );
+}
+
+/** Every cause, a line for each layer. */
+export function causesText(): string {
+  return Object.entries(causesByLayer)
+    .map(([layer, causes]) =>
+      wrap(`  ${layer.padEnd(8)} ${causes.join(' ')}`, { width: textWidth(), hang: 11 }),
+    )
+    .join('\n');
+}
+
+const noDrill = {
+  exit: exitCodes.refused,
+  code: 'noDrill',
+  what: 'No drill is running there.',
+  meaning: 'The ensemble that was reached is an ordinary one.',
+  todo: 'Start one with `muster drill run ID`.',
+  facts: {},
+} as const;
+
+function parseMembers(text: string): number[] {
+  return text === 'none' ? [] : text.split(',').map((member) => parseMember(member.trim()));
+}
+
+function parseCause(text: string): IncidentCause {
+  const cause = incidentCause.options.find((one) => one.toLowerCase() === text.toLowerCase());
+  if (cause !== undefined) return cause;
+  throw new InvalidArgumentError(`It is one of these:\n${causesText()}`);
+}

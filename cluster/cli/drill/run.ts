@@ -1,0 +1,257 @@
+/** `drill run`: begins drills, with a person at the prompt or a script, one after the other. */
+import { type Command, InvalidArgumentError } from 'commander';
+import type { DrillReport } from '../../api/drill-report.ts';
+import { drillOperator, textIn } from '../../api/drills.ts';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { campaignScore } from '../../drill/history/campaign.ts';
+import { pastRunOf } from '../../drill/history/past-run.ts';
+import { undoneLines } from '../../drill/report/undone.ts';
+import { reportWords } from '../../drill/report/words.ts';
+import { platformRefusal } from '../../ops/drills/briefing.ts';
+import type { ListedDrill } from '../../ops/drills/catalogue.ts';
+import type { BegunRun, DrillDesk } from '../../ops/drills/drill-service.ts';
+import { containFailures } from '../contain-failures.ts';
+import { drillDesk, drillHistory, premises } from '../instance-context.ts';
+import { parseDuration } from '../option-values.ts';
+import {
+  type CliFailure,
+  endWith,
+  exitCodeOf,
+  exitCodes,
+  type FormatOptions,
+  formatOf,
+  printLine,
+} from '../outcome.ts';
+import { runtime } from '../runtime.ts';
+import { type StopSignals, stopSignals } from '../stop-signals.ts';
+import { textWidth, wrap } from '../wrap.ts';
+import { findDrill } from './find.ts';
+import { LiveTerminal } from './live-terminal.ts';
+import { Narrator } from './narrator.ts';
+import type { RunLine } from './run-line.ts';
+import { attend } from './session.ts';
+import { scoreText } from './words.ts';
+
+interface RunOptions extends FormatOptions {
+  readonly operator: string;
+  readonly autopilot?: boolean;
+  readonly seed?: string;
+  readonly hold?: number;
+  readonly keep?: boolean;
+}
+
+export function addRunCommand(drill: Command, runLine: RunLine): void {
+  drill
+    .command('run')
+    .description('run a drill, or several: each in an ensemble of its own, which is gone afterwards')
+    .argument('<drills...>', 'their ids, or files')
+    .option(
+      '--operator <who>',
+      'person, none, or a script: reference, wrong, wrong:NAME',
+      parseOperator,
+      'person',
+    )
+    .option('--autopilot', "with the drill's autopilot policies on")
+    .option('--seed <seed>', 'decides who is struck, and when (default: drawn)')
+    .option(
+      '--hold <time>',
+      'how long success has to last, such as 5s (default: as the drill says)',
+      parseDuration,
+    )
+    .option('--keep', "keep the ensemble's data folder")
+    .option('--json', 'print one JSON object when everything is over')
+    .addHelpText(
+      'after',
+      [
+        '',
+        'Your own ensemble is not touched. The exit code is 1 unless every run passed.',
+        '',
+        'Examples:',
+        '  $ muster drill run D05',
+        '  $ muster drill run mine.yaml --operator reference --hold 5s',
+      ].join('\n'),
+    )
+    .action((names: string[], options: RunOptions) => runAll(names, { options, runLine }));
+}
+
+interface Context {
+  readonly options: RunOptions;
+  readonly runLine: RunLine;
+}
+
+async function runAll(names: readonly string[], context: Context): Promise<void> {
+  const format = formatOf(context.options);
+  const found: ListedDrill[] = [];
+  for (const name of names) {
+    const drill = findDrill(name);
+    if (!drill.ok) return endWith(drill.error, format);
+    const unsupported = platformRefusal(drill.value.drill);
+    if (unsupported !== null) return endWith(failureOf(unsupported), format);
+    found.push(drill.value);
+  }
+  const signals = stopSignals();
+  containFailures();
+  const common = premises();
+  const desk = drillDesk(common);
+  void signals.requested.then(() => desk.close());
+  signals.onForce(() => desk.kill());
+  const reports: DrillReport[] = [];
+  try {
+    for (const listed of found) {
+      const report = await runOne(listed, { ...context, desk, signals });
+      if (!report.ok) return endWith(report.error, format);
+      reports.push(report.value);
+      if (report.value.result === 'aborted') break;
+    }
+  } finally {
+    await common.connections.close();
+    signals.release();
+  }
+  if (reports.some(({ result }) => result !== 'passed')) process.exitCode = exitCodes.refused;
+  const together = campaignTotal(found, reports);
+  if (format === 'json') printLine(JSON.stringify({ ok: true, together, runs: reports.map(summary) }));
+  else if (together !== null) printLine(`\nAll together: ${together} of 100.`);
+}
+
+/** Harder drills weigh more; what was not finished counts 0. Null: no person took part. */
+function campaignTotal(drills: readonly ListedDrill[], reports: readonly DrillReport[]): number | null {
+  if (drills.length < 2 || reports.every(({ operator }) => operator !== 'person')) return null;
+  const weights = drills.map(({ drill }) => ({ drill: drill.id, weight: drill.level }));
+  return campaignScore({ title: '', drills: weights }, reports.map(pastRunOf), Date.now()).total;
+}
+
+interface Surroundings extends Context {
+  readonly desk: DrillDesk;
+  readonly signals: StopSignals;
+}
+
+async function runOne(
+  listed: ListedDrill,
+  surroundings: Surroundings,
+): Promise<Result<DrillReport, CliFailure>> {
+  const { options, desk, signals, runLine } = surroundings;
+  const isPerson = options.operator === 'person';
+  // There the report is all that is printed.
+  const output = options.json === true ? process.stderr : process.stdout;
+  const terminal = isPerson ? new LiveTerminal({ input: runtime.stdin(), output }) : null;
+  terminal?.onInterrupt(() => signals.interrupt());
+  // From then on the terminal sends a Ctrl-C as a signal again.
+  let isStopped = false;
+  void signals.requested.then(() => {
+    isStopped = true;
+    terminal?.close();
+  });
+  if (terminal !== null && !(await isWanted(listed, terminal))) return fail(notBegun);
+  const begun = await desk.begin({
+    drill: listed.drill,
+    operator: options.operator,
+    autopilot: options.autopilot === true,
+    seed: options.seed ?? null,
+    holdMs: options.hold ?? null,
+    keep: options.keep === true,
+  });
+  if (!begun.ok) {
+    terminal?.close();
+    return fail(isStopped ? stoppedEarly : failureOf(begun.error));
+  }
+  const report = await (terminal === null
+    ? watch(begun.value, options)
+    : attend(begun.value, { terminal, runLine }));
+  terminal?.close();
+  if (options.json !== true) printLine(`\n${resultText(report)}`);
+  if (options.json !== true && options.keep === true)
+    printLine(`kept    ${begun.value.instance.supervisor.dataFolder}`);
+  return ok(report);
+}
+
+const stoppedEarly: CliFailure = {
+  exit: exitCodes.refused,
+  code: 'stopped',
+  what: 'The drill was called off before it began.',
+  meaning: 'Nothing of it is left.',
+  todo: 'Run it again when you are ready.',
+  facts: {},
+};
+
+const notBegun: CliFailure = {
+  exit: exitCodes.refused,
+  code: 'notBegun',
+  what: 'The drill was not begun.',
+  meaning: 'Nobody pressed Enter alone, so nothing was started.',
+  todo: 'Run it again when you are ready, or let a script act: `--operator reference`.',
+  facts: {},
+};
+
+/** Says what it is about, and waits for somebody to begin. */
+async function isWanted({ drill }: ListedDrill, terminal: LiveTerminal): Promise<boolean> {
+  const paragraph = (text: string) => wrap(text, { width: textWidth() });
+  terminal.print(
+    [
+      `${drill.id}  ${textIn(drill.title, 'en')}   (level ${drill.level}, ${drill.mode}, ${drill.ensemble.size} members)`,
+      '',
+      paragraph(textIn(drill.briefing, 'en')),
+      '',
+      paragraph(`You are asked: ${textIn(drill.diagnosis.question, 'en')}`),
+      '',
+      paragraph(
+        'At the prompt, every command of muster means the ensemble of this drill. Type help for a list.',
+      ),
+    ].join('\n'),
+  );
+  terminal.setPrompt('Press Enter to begin, or type abort. ');
+  for (let line = await terminal.ask(); line !== null; line = await terminal.ask()) {
+    const word = line.trim();
+    if (word === '') return true;
+    if (['abort', 'exit', 'quit', 'q', 'no'].includes(word)) return false;
+    terminal.print('There is nothing to command yet.');
+  }
+  return false;
+}
+
+/** Tells what a script, or nobody, does about it. */
+async function watch(begun: BegunRun, { json, operator }: RunOptions): Promise<DrillReport> {
+  if (json === true) return begun.report;
+  printLine(`${begun.run.name}, operator ${operator}, data ${begun.instance.supervisor.dataFolder}`);
+  const narrator = new Narrator(begun, { print: printLine, tellsActions: true });
+  try {
+    return await begun.report;
+  } finally {
+    await narrator.stop();
+  }
+}
+
+function resultText(report: DrillReport): string {
+  if (report.result === 'aborted') {
+    const why = report.problems.slice(0, 1).map((problem) => `Not judged. ${textIn(problem, 'en')}`);
+    const undone = undoneLines(report).map((line) => `- ${textIn(line, 'en')}`);
+    return [...why, ...(undone.length === 0 ? [] : [`${reportWords.en.undone}:`, ...undone])].join('\n');
+  }
+  return [
+    scoreText(report, textWidth()),
+    '',
+    `report  ${drillHistory().folderOf(report.run)}/report.html`,
+  ].join('\n');
+}
+
+function summary({
+  run,
+  drill,
+  result,
+  problems,
+  score,
+  moments,
+  loss,
+}: DrillReport): Readonly<Record<string, unknown>> {
+  return { run, drill: drill.id, result, problems, score: score.total, moments, loss };
+}
+
+function failureOf(error: ApiError): CliFailure {
+  return { exit: exitCodeOf(error.code), ...error };
+}
+
+function parseOperator(text: string): string {
+  const parsed = drillOperator.safeParse(text);
+  if (parsed.success) return parsed.data;
+  throw new InvalidArgumentError('It is person, none, reference, wrong or wrong:NAME.');
+}

@@ -1,0 +1,86 @@
+/** A person at a drill: the story above, a prompt below at which everything of `muster` works. */
+import type { DrillReport } from '../../api/drill-report.ts';
+import type { BegunRun } from '../../ops/drills/drill-service.ts';
+import { askDiagnosis } from './diagnosis-questions.ts';
+import type { LiveTerminal } from './live-terminal.ts';
+import { Narrator } from './narrator.ts';
+import type { RunLine } from './run-line.ts';
+import { readTyped } from './typed-line.ts';
+
+const helpText = `Say to the drill:
+  declare               there is an incident: the time until then counts
+  diagnose [2 CAUSE]    what is wrong, and where; without more it asks
+  hint                  the next hint, for a point
+  briefing              what this is about, and what you did so far
+  abort                 call it off; nothing stays
+Look, as often as you like:
+  status   doctor   log 1   wal inspect   get PATH   ls PATH
+Act, as in an emergency:
+  start 2   stop 2   restart 2   resume 2   transfer 3   repair …
+  member replace 3      a new directory in place of a lost or damaged one
+  recover               when a majority is gone for good
+Every other command of muster works as well; COMMAND --help explains it.`;
+
+/** Settles with the report when the run is over. */
+export async function attend(
+  begun: BegunRun,
+  { terminal, runLine }: { readonly terminal: LiveTerminal; readonly runLine: RunLine },
+): Promise<DrillReport> {
+  const { run, instance, report } = begun;
+  const narrator = new Narrator(begun, { print: (line) => terminal.print(line), tellsActions: false });
+  const timer = setInterval(() => terminal.setPrompt(`${narrator.status} > `), 250);
+  const ended = report.finally(() => terminal.release());
+  // A defect is thrown where the report is awaited.
+  ended.catch(() => undefined);
+  // The commands typed here mean this ensemble, and need no installation-specific prefix.
+  const overrides = { MUSTER_DATA: instance.supervisor.dataFolder, MUSTER_COMMAND: 'muster' };
+  const before = Object.keys(overrides).map((name) => [name, process.env[name]] as const);
+  Object.assign(process.env, overrides);
+  try {
+    // Commands that arrive over a pipe would otherwise run before the first election.
+    await Promise.race([run.ready, ended]);
+    for (let line = await terminal.ask(); line !== null; line = await terminal.ask())
+      await obey(line, { terminal, runLine });
+    // Ctrl-D at a terminal means to leave; a pipe that has ended has said all it wanted.
+    if (terminal.isLive && !run.isOver) run.abort('The operator left.');
+    return await ended;
+  } finally {
+    clearInterval(timer);
+    for (const [name, value] of before) {
+      if (value === undefined) delete process.env[name];
+      else process.env[name] = value;
+    }
+    await narrator.stop();
+  }
+}
+
+async function obey(
+  line: string,
+  { terminal, runLine }: { readonly terminal: LiveTerminal; readonly runLine: RunLine },
+): Promise<void> {
+  const typed = readTyped(line);
+  switch (typed.kind) {
+    case 'nothing':
+      return;
+    case 'help':
+      terminal.print(helpText);
+      return;
+    case 'refused':
+      terminal.print(typed.why);
+      return;
+    case 'question': {
+      const answered = await askDiagnosis(terminal);
+      if ('instead' in answered) {
+        if (answered.instead !== '') terminal.print('That is no answer, so there is no diagnosis yet.');
+        return obey(answered.instead, { terminal, runLine });
+      }
+      await runLine(['drill', 'diagnose', ...answered.args]);
+      break;
+    }
+    case 'command':
+      await runLine(typed.args);
+      break;
+  }
+  // What a command could not do is no reason for this program to fail.
+  process.exitCode = undefined;
+}

@@ -1,0 +1,59 @@
+/** Times, scores and ages in words, for a terminal. */
+import type { DrillReport } from '../../api/drill-report.ts';
+import { textIn } from '../../api/drills.ts';
+import { spanText } from '../../base/span-text.ts';
+import { figuresOf } from '../../drill/report/head.ts';
+import { reportWords } from '../../drill/report/words.ts';
+import { wrap } from '../wrap.ts';
+
+/** `01:23`. */
+export function clockText(ms: number): string {
+  const seconds = Math.max(0, Math.floor(ms / 1_000));
+  const two = (value: number) => String(value).padStart(2, '0');
+  return `${two(Math.floor(seconds / 60))}:${two(seconds % 60)}`;
+}
+
+/** A dash: it never came so far. */
+export function spanOrDash(ms: number | null): string {
+  return ms === null ? '-' : spanText(ms);
+}
+
+/** `today`, `3 days ago`; null: never. */
+export function ageText(atMs: number | null, nowMs: number): string {
+  if (atMs === null) return 'never';
+  const days = Math.floor((nowMs - atMs) / 86_400_000);
+  return days <= 0 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`;
+}
+
+const parts: Readonly<Record<DrillReport['score']['parts'][number]['part'], string>> = {
+  safety: 'safety',
+  recovery: 'recovery',
+  detection: 'detection',
+  availability: 'availability',
+  economy: 'economy',
+};
+
+/** The score with the reason for every point. */
+export function scoreText(report: DrillReport, width: number): string {
+  const { result, score, problems } = report;
+  const lines = [`${score.total} of 100: ${result}.`, ''];
+  for (const { name, value, beside } of figuresOf(report, reportWords.en))
+    lines.push(wrap(`${name.toLowerCase().padEnd(13)}${value.padStart(8)}  ${beside}`, { width, hang: 23 }));
+  for (const { part, points, of, reasons } of score.parts) {
+    lines.push('', `${parts[part].padEnd(13)}${String(points).padStart(3)} of ${of}`);
+    for (const reason of reasons) {
+      const gained = `${reason.points}/${reason.of}`.padStart(7);
+      lines.push(wrap(`${gained}  ${textIn(reason.why, 'en')}`, { width, hang: 9 }));
+    }
+  }
+  if (score.unsafePoints > 0)
+    lines.push('', `${'unsafe acts'.padEnd(13)}${String(-score.unsafePoints).padStart(3)}`);
+  if (score.cappedBy !== null) lines.push('', wrap(`At most 40: ${textIn(score.cappedBy, 'en')}`, { width }));
+  if (problems.length > 0)
+    lines.push(
+      '',
+      'Why it did not pass:',
+      ...problems.map((problem) => wrap(`- ${textIn(problem, 'en')}`, { width, hang: 2 })),
+    );
+  return lines.join('\n');
+}

@@ -1,0 +1,222 @@
+/** `fault list inject heal`, `heal` and `repair`: breaking things on purpose, and bringing them back. */
+import { Argument, type Command, InvalidArgumentError } from 'commander';
+import {
+  type FaultRecord,
+  faultRequest,
+  faultTarget,
+  type HealReport,
+  type SiteRepair,
+  siteRepair,
+} from '../api/faults.ts';
+import { describeProblem } from '../api/problem.ts';
+import { ok } from '../base/result.ts';
+import { faultCatalogue } from '../fault/catalogue.ts';
+import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
+import { parseMember } from './members.ts';
+import { parseDuration } from './option-values.ts';
+import { exitCodes, formatOf, printResult } from './outcome.ts';
+import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { table } from './table.ts';
+
+/** Members load what they know when they are started again, and a change of members takes its time. */
+const patienceMs = 180_000;
+
+export function addFaultCommands(program: Command): void {
+  const command = program.command('fault').description('break things on purpose, and heal them exactly');
+  addList(command);
+  addInject(command);
+  withReachOptions(command.command('heal'))
+    .description('heal one fault; without an id everything, and prove it')
+    .argument('[id]', 'as `muster fault list` shows it')
+    .addHelpText('after', '\nExit code 1 when something resists.\n\nExample:\n  $ muster fault heal f2')
+    .action((id: string | undefined, options: ReachOptions) => heal(id ?? null, options));
+  withReachOptions(program.command('heal'))
+    .description('heal everything that was broken on purpose, and prove it')
+    .addHelpText('after', '\nExample:\n  $ muster heal')
+    .action((options: ReachOptions) => heal(null, options));
+  addRepair(program);
+}
+
+function addList(command: Command): void {
+  withReachOptions(command.command('list'))
+    .description('list what was broken on purpose since the instance was started')
+    .option('--kinds', 'list what can be broken instead, with its settings')
+    .addHelpText('after', '\nExample:\n  $ muster fault list --kinds')
+    .action(async (options: ReachOptions & { readonly kinds?: true }) => {
+      if (options.kinds) return listKinds(options);
+      await withInstance(options, async ({ ask }) => {
+        const faults = await ask('fault.list', {});
+        if (!faults.ok) return faults;
+        const human = faults.value.length === 0 ? 'Nothing was broken.' : table(rowsOf(faults.value));
+        printResult(formatOf(options), { human, json: { faults: faults.value } });
+        return ok(null);
+      });
+    });
+}
+
+function listKinds(options: ReachOptions): void {
+  const kinds = faultKinds.map((kind) => ({
+    kind,
+    ...faultCatalogue[kind],
+    what: faultCatalogue[kind].what.en,
+    settings: describeSettings(kind),
+  }));
+  // Settings below, or the lines would be wider than a terminal.
+  const rows = kinds.flatMap(({ code, kind, what, settings }) => [
+    [code, kind, what],
+    ...(settings === null ? [] : [['', '', `  ${settings}`]]),
+  ]);
+  const human = table([['', 'kind', 'what happens; settings, as they are unless set'], ...rows]);
+  printResult(formatOf(options), { human, json: { kinds } });
+}
+
+function rowsOf(faults: readonly FaultRecord[]): readonly (readonly string[])[] {
+  const time = (atMs: number | null): string =>
+    atMs === null ? '-' : new Date(atMs).toISOString().slice(11, 19);
+  return [
+    ['id', 'kind', 'members', 'state', 'injected', 'ends', 'healed'],
+    ...faults.map(({ id, request, members, state, injectedAtMs, endsAtMs, healedAtMs }) => [
+      ...[id, request.fault.kind, members.join(',') || '-', state],
+      ...[time(injectedAtMs), time(endsAtMs), time(healedAtMs)],
+    ]),
+  ];
+}
+
+interface InjectOptions extends ReachOptions {
+  readonly for?: number;
+  readonly probability?: number;
+  readonly seed?: string;
+}
+
+function addInject(command: Command): void {
+  withReachOptions(command.command('inject'))
+    .description('break something now')
+    .argument('<kind>', 'as `muster fault list --kinds` shows it')
+    .argument(
+      '<target>',
+      'members such as 1,3, or leader, follower, followers, minority, majority, all, random:2',
+      parseTarget,
+    )
+    .argument('[settings...]', 'name=value, as that list has them')
+    .option('--for <duration>', 'heal it after so long: 500ms, 30s, 2m', parseDuration)
+    .option('--probability <chance>', 'that each target is struck, 0 to 1; 1 when left out', parseChance)
+    .option('--seed <seed>', 'decides what is left to chance; drawn when left out')
+    .addHelpText('after', '\nExample:\n  $ muster fault inject delayLinks leader delayMs=200 --for 30s')
+    .action(async (kind: string, target: string, settings: readonly string[], options: InjectOptions) => {
+      const fault = parseFault(kind, settings);
+      const { for: durationMs = null, probability = 1, seed = null } = options;
+      await withInstance(
+        options,
+        async ({ ask }) => {
+          const struck = await ask('fault.inject', { fault, target, durationMs, probability, seed });
+          if (!struck.ok) return struck;
+          printResult(formatOf(options), {
+            human: injectedText(struck.value),
+            json: { fault: struck.value },
+          });
+          return ok(null);
+        },
+        { patienceMs },
+      );
+    });
+}
+
+function parseTarget(text: string): string {
+  const parsed = faultTarget.safeParse(text);
+  if (parsed.success) return parsed.data;
+  throw new InvalidArgumentError(`It is ${describeProblem(parsed.error)}.`);
+}
+
+function parseChance(text: string): number {
+  const parsed = faultRequest.shape.probability.safeParse(text.trim() === '' ? null : Number(text));
+  if (parsed.success) return parsed.data;
+  throw new InvalidArgumentError('It is a number from 0 to 1, such as 0.5.');
+}
+
+function injectedText({ id, request, members, state, done, undo }: FaultRecord): string {
+  const struck = members.length === 0 ? 'nobody' : `member ${members.join(', ')}`;
+  const lines = done.map(({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${what}`);
+  const end = state === 'healed' ? 'It is over already.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
+  return [`${id}: ${request.fault.kind} strikes ${struck}.`, ...lines, end].join('\n');
+}
+
+function heal(id: string | null, options: ReachOptions): Promise<void> {
+  return withInstance(
+    options,
+    async ({ ask }) => {
+      const healed = await ask('fault.heal', { id });
+      if (!healed.ok) return healed;
+      printResult(formatOf(options), { human: healedText(healed.value), json: { report: healed.value } });
+      const { stuck, probes } = healed.value;
+      if (stuck.length > 0 || probes.some((probe) => !probe.ok)) process.exitCode = exitCodes.refused;
+      return ok(null);
+    },
+    { patienceMs },
+  );
+}
+
+/** What ended a process was no fault; what depends on it could not be looked at. */
+function notRunning(probes: HealReport['probes']): readonly string[] {
+  return probes.flatMap(({ what, ok: isOk, found }) =>
+    isOk && (found === 'stopped' || found === 'crashed')
+      ? [`Not looked at, and no fault did it: ${what} is ${found}.`]
+      : [],
+  );
+}
+
+function healedText({ healed, stuck, probes }: HealReport): string {
+  const wrong = probes.filter((probe) => !probe.ok);
+  const proof =
+    probes.length === 0
+      ? []
+      : wrong.length === 0
+        ? [
+            `${probes.length} probes feel nothing of any fault in processes, stores, links, disks and clocks.`,
+            ...notRunning(probes),
+          ]
+        : ['Still felt:', ...wrong.map(({ what, found }) => `  ${what}: ${found}`)];
+  return [
+    ...(healed.length > 0 ? [`Healed: ${healed.join(', ')}.`] : []),
+    ...(healed.length === 0 && stuck.length === 0 ? ['There was nothing to heal.'] : []),
+    ...stuck.map(({ id, reason }) => `${id} cannot be healed yet: ${reason}`),
+    ...proof,
+  ].join('\n');
+}
+
+function addRepair(program: Command): void {
+  const things = siteRepair.shape.what.options;
+  withReachOptions(program.command('repair'))
+    .description('mend what somebody on site can mend, whether or not it is known to be broken')
+    .addArgument(new Argument('<what>', things.join(', ')).choices(things))
+    .argument('[member]', 'where; everywhere when left out', parseMember)
+    .addHelpText('after', '\nExample:\n  $ muster repair links 2')
+    .action(async (what: SiteRepair['what'], member: number | undefined, options: ReachOptions) => {
+      await withInstance(
+        options,
+        async ({ ask }) => {
+          const repaired = await ask('site.repair', { what, member: member ?? null });
+          if (!repaired.ok) return repaired;
+          const { mended } = repaired.value;
+          const human = mended.length === 0 ? nothingMended(what) : `Mended: ${mended.join(', ')}.`;
+          printResult(formatOf(options), { human, json: { mended } });
+          return ok(null);
+        },
+        { patienceMs },
+      );
+    });
+}
+
+/** What nobody injected is for whoever stands there. */
+const byHand: Readonly<Record<SiteRepair['what'], string>> = {
+  links: 'look for a firewall or a busy machine between the members',
+  clientLinks: 'look at the network between the clients and the members',
+  disk: 'free space on it, or see why it fails; files that are gone or damaged come back with `muster heal` if a fault did it, or with `muster member replace N`',
+  clock: "set the machine's clock",
+  configuration: 'restart the member, which is told everything anew',
+  load: 'end the clients that ask most; `muster doctor` names them',
+  strays: 'end the process that runs on an archived directory',
+};
+
+function nothingMended(what: SiteRepair['what']): string {
+  return `Nothing there can be mended on the spot. If there is trouble, mend it by hand: ${byHand[what]}.`;
+}

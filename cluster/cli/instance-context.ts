@@ -1,0 +1,73 @@
+/** What every instance that the command line starts is made of: the programs beside this one, and where it is listed. */
+import { fileURLToPath } from 'node:url';
+import { Catalogue } from '../ops/drills/catalogue.ts';
+import type { Premises } from '../ops/drills/drill-options.ts';
+import { DrillDesk } from '../ops/drills/drill-service.ts';
+import { drillFolders } from '../ops/drills/folders.ts';
+import { DrillHistory } from '../ops/drills/history.ts';
+import { sweepRuns } from '../ops/drills/run-folder.ts';
+import { ConnectionDesk } from '../remote/connection-service.ts';
+import { ConnectionBook } from '../remote/connection-store.ts';
+import {
+  connectionsFile,
+  instancesFolder,
+  ownSurroundings,
+  preferencesFile,
+} from '../server/state-folder.ts';
+import { printDefect } from './contain-failures.ts';
+import { runtime } from './runtime.ts';
+
+export function premises(): Premises & { readonly connections: ConnectionDesk } {
+  const place = {
+    assetsFolder: besideThisProgram('../renderer'),
+    instancesFolder: instancesFolder(ownSurroundings()),
+    preferencesFile: preferencesFile(ownSurroundings()),
+    onDefect: printDefect,
+  };
+  return {
+    ...place,
+    spawn: runtime.spawn,
+    memberModule: besideThisProgram('../node/member.js'),
+    connections: new ConnectionDesk({ ...place, book: connectionBook() }),
+  };
+}
+
+export function connectionBook(): ConnectionBook {
+  return new ConnectionBook(connectionsFile(ownSurroundings()));
+}
+
+export function drillCatalogue(): Catalogue {
+  const { own } = drillFolders(ownSurroundings());
+  return new Catalogue({ builtIn: besideThisProgram('../node/catalogue'), own });
+}
+
+export function drillHistory(): DrillHistory {
+  return new DrillHistory(drillFolders(ownSurroundings()).history);
+}
+
+export function drillDesk(common: Premises): DrillDesk {
+  const { runs: runsFolder, campaigns } = drillFolders(ownSurroundings());
+  return new DrillDesk({
+    premises: common,
+    catalogue: drillCatalogue(),
+    history: drillHistory(),
+    runsFolder,
+    campaigns,
+  });
+}
+
+/** Removes what killed programs left of their drills, and says so on standard error. */
+export async function sweepDrills(): Promise<void> {
+  const swept = await sweepRuns(drillFolders(ownSurroundings()).runs);
+  if (swept.length === 0) return;
+  const what =
+    swept.length === 1
+      ? 'a drill whose program was killed'
+      : `${swept.length} drills whose programs were killed`;
+  process.stderr.write(`Removed what was left of ${what}: ${swept.join(', ')}.\n`);
+}
+
+/** This code is bundled into both `dist/node` and `dist/electron`, so paths go through `dist`. */
+function besideThisProgram(path: string): string {
+  return fileURLToPath(new URL(path, import.meta.url));
+}

@@ -1,0 +1,109 @@
+/** How every command of the CLI ends: what goes to standard output and error, and the exit code. */
+import type { ApiErrorCode } from '../api/errors.ts';
+import { escapeControls, withCommand } from '../base/command-text.ts';
+import { musterCommand } from '../server/invocation.ts';
+import { fitTerminal } from './wrap.ts';
+
+/** Documented in `muster --help`. */
+export const exitCodes = {
+  ok: 0,
+  refused: 1,
+  usage: 2,
+  noInstance: 3,
+  cannotServe: 4,
+  alreadyRunning: 5,
+} as const;
+export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
+
+/** What happened, what it means, what to do; and the exit code that says it to a script. */
+export interface CliFailure {
+  readonly exit: ExitCode;
+  readonly code: string;
+  readonly what: string;
+  readonly meaning: string;
+  readonly todo: string;
+  readonly facts: Readonly<Record<string, string | number | boolean | null>>;
+}
+
+export type Format = 'human' | 'json';
+
+/** Options that every command has. */
+export interface FormatOptions {
+  readonly json?: boolean;
+}
+
+export function formatOf(options: FormatOptions): Format {
+  return options.json === true ? 'json' : 'human';
+}
+
+/** Prints a result: `human` in lines that fit the terminal, or `{"ok":true,…}` on one line. */
+export function printResult(
+  format: Format,
+  result: {
+    readonly human: string;
+    readonly json: Readonly<Record<string, unknown>>;
+    /** `human` contains znode names or values, in which nothing may be rewritten. */
+    readonly isUserData?: true;
+  },
+): void {
+  if (format === 'json') printLine(JSON.stringify({ ok: true, ...result.json }));
+  else if (result.human !== '') {
+    const text = fitTerminal(result.human, process.stdout);
+    printLine(result.isUserData ? text : withOwnCommand(text));
+  }
+}
+
+/** Prints a failure and sets the exit code: always on standard error, as JSON on standard output too. */
+export function endWith(failure: CliFailure, format: Format): void {
+  const { exit, ...error } = failure;
+  if (format === 'json') printLine(JSON.stringify({ ok: false, error }));
+  const text = `muster: ${failureLines(error).join('\n')}`;
+  printError(withOwnCommand(fitTerminal(text, process.stderr)));
+  process.exitCode = exit;
+}
+
+/** A failure for people, as lines: what happened, what it means, what to do. */
+export function failureLines({
+  what,
+  meaning,
+  todo,
+}: Pick<CliFailure, 'what' | 'meaning' | 'todo'>): readonly string[] {
+  return [what, `  ${meaning}`, `  ${todo}`];
+}
+
+/** Rewrites the `muster …` commands in a message so that they can be pasted into the user's shell. */
+export function withOwnCommand(text: string): string {
+  return withCommand(text, musterCommand());
+}
+
+export function printLine(line: string): void {
+  process.stdout.write(`${escapeControls(line)}\n`);
+}
+
+export function printError(line: string): void {
+  process.stderr.write(`${escapeControls(line)}\n`);
+}
+
+/** Bad usage found after parsing the command line. */
+export function usageFailure(what: string, todo: string): CliFailure {
+  const meaning = 'The command line asks for something that cannot be; nothing was done.';
+  return { exit: exitCodes.usage, code: 'usage', what, meaning, todo, facts: {} };
+}
+
+/** The exit code of an error that the running instance answered. */
+export function exitCodeOf(code: ApiErrorCode): ExitCode {
+  switch (code) {
+    case 'noQuorum':
+    case 'deadline':
+    case 'outcomeUnknown':
+      return exitCodes.cannotServe;
+    case 'invalidInput':
+    case 'badArguments':
+      return exitCodes.usage;
+    case 'notAuthenticated':
+    case 'closing':
+      return exitCodes.noInstance;
+    default:
+      return exitCodes.refused;
+  }
+}

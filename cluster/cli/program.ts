@@ -1,0 +1,83 @@
+/** The commands of `muster`, each with its help. */
+import { Command } from 'commander';
+import { musterVersion } from '../base/version.ts';
+import { addActionCommands } from './actions.ts';
+import { addArchiveCommands } from './archive.ts';
+import { addAutopilotCommand } from './autopilot.ts';
+import { addBackupCommands } from './backups.ts';
+import { addCertificatesCommand } from './certificates.ts';
+import { addSettingsCommand } from './change-settings.ts';
+import { addChangeCommands } from './changes.ts';
+import { addCheckCommand } from './check.ts';
+import { addConnectCommand } from './connect.ts';
+import { addDirectoryCommand } from './directory.ts';
+import { addDoctorCommand } from './doctor.ts';
+import { addDrillCommands } from './drill/group.ts';
+import type { RunLine } from './drill/run-line.ts';
+import { addFaultCommands } from './faults.ts';
+import { addLogCommand } from './log.ts';
+import { addMemberCommands, addPartitionCommand } from './members.ts';
+import { withOwnCommand } from './outcome.ts';
+import { addReadCommands } from './read-znodes.ts';
+import { addRecoverCommand } from './recover.ts';
+import { addRefoundCommand } from './refound.ts';
+import { addRestoreCommands } from './restore.ts';
+import { addSessionCommands } from './sessions.ts';
+import { addStatusCommand } from './status.ts';
+import { addUpCommand } from './up.ts';
+import { addWalCommands } from './wal.ts';
+import { addWorkloadCommands } from './workload.ts';
+import { addWriteCommands } from './write-znodes.ts';
+
+const exitCodeHelp = `
+Exit codes:
+  0  done
+  1  refused, or it failed (no such znode, wrong version, a member in the wrong state)
+  2  the command line is wrong
+  3  no instance is running
+  4  the ensemble cannot serve: no majority, or no answer in time
+  5  an instance is running on this data folder already
+check has its own (check --help).`;
+
+/** `run` carries out a further command line, to its end. */
+export function createProgram(run: RunLine): Command {
+  const program = new Command('muster')
+    .description('A local ZooKeeper-compatible ensemble over Raft, made to be broken and brought back.')
+    .addHelpText('after', exitCodeHelp)
+    .configureHelp({ showGlobalOptions: false })
+    .version(musterVersion, '--version', 'print the version')
+    // `set --version 3` means the znode's.
+    .enablePositionalOptions()
+    // Errors of usage are printed in the same form as all others.
+    .configureOutput({
+      outputError: () => undefined,
+      writeOut: (text) => process.stdout.write(withOwnCommand(text)),
+    })
+    .exitOverride();
+  addUpCommand(program);
+  addStatusCommand(program);
+  addDoctorCommand(program);
+  addAutopilotCommand(program);
+  addMemberCommands(program);
+  addPartitionCommand(program);
+  addFaultCommands(program);
+  addChangeCommands(program);
+  addActionCommands(program);
+  addSettingsCommand(program);
+  addReadCommands(program);
+  addWriteCommands(program);
+  addLogCommand(program);
+  addSessionCommands(program);
+  addWorkloadCommands(program);
+  addRestoreCommands(program, addBackupCommands(program));
+  addArchiveCommands(program);
+  addCheckCommand(program);
+  addWalCommands(program);
+  addCertificatesCommand(program);
+  addRecoverCommand(program);
+  addRefoundCommand(program);
+  addDirectoryCommand(program);
+  addDrillCommands(program, run);
+  addConnectCommand(program);
+  return program;
+}

@@ -1,0 +1,77 @@
+/** What `up` prints when the ensemble serves, or will not by itself. */
+import type { EnsembleView, MemberView } from '../api/ensemble.ts';
+import { table } from './table.ts';
+import { tlsLines } from './tls-line.ts';
+
+export interface ReadyPlaces {
+  readonly address: string;
+  readonly dataFolder: string;
+}
+
+/** For scripts: one line. `ready` false: it runs, and nobody leads. */
+export function readyLine(view: EnsembleView, address: string): string {
+  const members = view.members.map((member) => ({
+    id: member.id,
+    pid: pidOf(member),
+    clientPort: member.clientPort,
+    adminPort: member.adminPort,
+    role: member.report?.role ?? null,
+  }));
+  return JSON.stringify({
+    ready: view.leader !== null || isManual(view),
+    connect: view.connect,
+    console: address,
+    members,
+  });
+}
+
+/** For people. */
+export function readyBlock(view: EnsembleView, { address, dataFolder }: ReadyPlaces): string {
+  const rows = view.members.map((member) => [
+    String(member.id),
+    String(pidOf(member) ?? '-'),
+    String(member.clientPort),
+    String(member.peerPort),
+    String(member.adminPort),
+    member.report?.role ?? '-',
+  ]);
+  return [
+    ...titleLines(view),
+    '',
+    table([['member', 'pid', 'client port', 'peer port', 'admin port', 'role'], ...rows]),
+    '',
+    `connect  ${view.connect}`,
+    ...tlsLines(view),
+    `console  ${address}`,
+    `data     ${dataFolder}`,
+    '',
+    'Ctrl-C stops everything. In another terminal:',
+    '  muster status',
+    '  muster --help',
+  ].join('\n');
+}
+
+function titleLines(view: EnsembleView): readonly string[] {
+  const { leader, members, health } = view;
+  const working = `${health.working} of ${health.total} voters work`;
+  if (leader !== null) return [`Muster is ready: ${working}, member ${leader} leads.`];
+  if (isManual(view))
+    return [
+      `Muster is ready, and no member leads: elections are manual. Elect one: muster campaign ${members[0]?.id ?? 1}`,
+    ];
+  return [
+    `Muster runs, and nobody leads: ${working}.`,
+    ...members.flatMap(({ id, process }) =>
+      process.kind === 'crashed' && process.reason !== null ? [`  member ${id}: ${process.reason}`] : [],
+    ),
+    'See what the members hold, and whether something has to be recovered: muster recover',
+  ];
+}
+
+function isManual({ settings }: EnsembleView): boolean {
+  return settings.elections === 'manual';
+}
+
+function pidOf(member: MemberView): number | null {
+  return 'pid' in member.process ? member.process.pid : null;
+}

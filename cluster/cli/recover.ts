@@ -1,0 +1,157 @@
+/** `recover`: forced recovery from a chosen survivor, when a majority is lost for good. */
+import type { Command } from 'commander';
+import type { RecoveryOutcome, RecoveryPreview, RecoveryRefusal } from '../api/recovery.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { endOrphanJobs } from '../ops/jobs/offline-work.ts';
+import { afterForcedRecovery } from '../ops/recovery/after-recovery.ts';
+import { planChanged } from '../ops/recovery/refusals.ts';
+import { recoverFolder } from '../ops/recovery/worker/force.ts';
+import { previewOf } from '../ops/recovery/worker/preview.ts';
+import { surveyFolder } from '../ops/recovery/worker/survey.ts';
+import { quoteArgument } from '../server/invocation.ts';
+import { memberFolders, saveRecord } from '../supervisor/data-folder.ts';
+import { forgetLife } from '../supervisor/life-record.ts';
+import { parseMember } from './members.ts';
+import { type FolderOptions, lockOffline, type OfflineFolder, withFolderOptions } from './offline-folder.ts';
+import { type CliFailure, endWith, exitCodes, formatOf, printResult, usageFailure } from './outcome.ts';
+import { type Reached, withInstance } from './reach.ts';
+import { nextCommands, planText, recoveredText, surveyText } from './recover-words.ts';
+
+interface RecoverOptions extends FolderOptions {
+  readonly survivor?: number;
+  readonly dryRun?: boolean;
+  readonly confirm?: string;
+}
+
+export function addRecoverCommand(program: Command): void {
+  withFolderOptions(program.command('recover'))
+    .description('bring back an ensemble that lost its majority for good, from one survivor')
+    .option(
+      '--survivor <member>',
+      'the member to go on from; without it, only what everyone holds is shown',
+      parseMember,
+    )
+    .option('--confirm <plan>', 'do it, as planned under this id')
+    .option('--dry-run', 'show what would be done, also with --confirm; this is what happens without it')
+    .addHelpText('after', help)
+    .action(recover);
+}
+
+const help = `
+Works in the running instance, and on the data folder when none runs.
+
+First without --confirm: it shows what every data directory holds, recommends a survivor by the term
+and the index of its last entry, and says what would be kept, lost and committed. The plan has an id;
+in another situation it is another plan, and the id does not hold. Nothing is written before the
+survivor's directory was copied to the archive.
+
+Example:
+  $ muster recover
+  $ muster recover --survivor 1
+  $ muster recover --survivor 1 --confirm 3f9c0a12b7de`;
+
+/** Copying a large directory, and reading all of them twice. */
+const patienceMs = 900_000;
+
+/** Who looks and acts: the running instance, or this command on the files. */
+interface Recoverer {
+  readonly isUp: boolean;
+  preview(survivor: number | null): Promise<Result<RecoveryPreview, CliFailure>>;
+  run(plan: string): Promise<Result<RecoveryOutcome, CliFailure>>;
+  elections(): Promise<'automatic' | 'manual'>;
+}
+
+async function recover(options: RecoverOptions): Promise<void> {
+  if (options.confirm !== undefined && options.survivor === undefined) {
+    endWith(noSurvivor, formatOf(options));
+    return;
+  }
+  await withInstance(options, (reached) => recoverWith(inInstance(reached), options), {
+    patienceMs,
+    otherwise: async () => {
+      const folder = lockOffline(options);
+      if (!folder.ok) return folder;
+      try {
+        const ended = await endOrphanJobs(folder.value.path);
+        if (!ended.ok) return fail({ exit: exitCodes.refused, ...ended.error });
+        return await recoverWith(onFolder(folder.value), options);
+      } finally {
+        folder.value.release();
+      }
+    },
+  });
+}
+
+function inInstance({ ask }: Reached): Recoverer {
+  return {
+    isUp: true,
+    preview: (survivor) => ask('recovery.plan', { survivor }),
+    run: (plan) => ask('recovery.run', { plan }),
+    elections: async () => {
+      const read = await ask('ensemble.read', {});
+      return read.ok ? read.value.settings.elections : 'automatic';
+    },
+  };
+}
+
+function onFolder({ path, record }: OfflineFolder): Recoverer {
+  return {
+    isUp: false,
+    preview: async (survivor) => ok(previewOf(survivor, surveyFolder(path, { record, isSupervised: false }))),
+    run: async (plan) => {
+      const nowMs = Date.now();
+      const done = await recoverFolder(path, { plan, record, nowMs });
+      if (!done.ok) return fail(failureOf(done.error));
+      // The plan took the directory as it is, be it an older copy.
+      forgetLife(memberFolders(path, done.value.survivor).lifeFile);
+      const saved = saveRecord(path, afterForcedRecovery(record, { outcome: done.value, nowMs }));
+      return saved.ok ? done : fail({ exit: exitCodes.refused, ...saved.error });
+    },
+    elections: async () => record.settings.elections,
+  };
+}
+
+async function recoverWith(recoverer: Recoverer, options: RecoverOptions): Promise<Result<null, CliFailure>> {
+  const previewed = await recoverer.preview(options.survivor ?? null);
+  if (!previewed.ok) return previewed;
+  if (options.confirm === undefined || options.dryRun === true) {
+    show(previewed.value, options);
+    return ok(null);
+  }
+  const { plan, refusals } = previewed.value;
+  if (plan === null) return fail(failureOf(refusals[0] ?? planChanged(options.confirm)));
+  if (plan.id !== options.confirm) return fail(failureOf(planChanged(options.confirm)));
+  const done = await recoverer.run(plan.id);
+  if (!done.ok) return done;
+  const { isUp } = recoverer;
+  const elections = await recoverer.elections();
+  const next = nextCommands(done.value, { dataOption: dataOption(options), elections, isUp });
+  const human = recoveredText(done.value, { next, isUp });
+  printResult(formatOf(options), { human, json: { recovered: done.value, next } });
+  return ok(null);
+}
+
+function show(preview: RecoveryPreview, options: RecoverOptions): void {
+  const { survey, plan, refusals } = preview;
+  const command = (parts: string) => `muster recover${dataOption(options)} ${parts}`;
+  const asked = { survivor: options.survivor ?? null, command };
+  printResult(formatOf(options), {
+    human: [...surveyText(survey), ...planText(preview, asked)].join('\n'),
+    json: { dryRun: true, ...survey, plan, refusals },
+  });
+  if (refusals.length > 0) process.exitCode = exitCodes.refused;
+}
+
+/** As it must be repeated in the commands that come next. */
+function dataOption({ data }: RecoverOptions): string {
+  return data === undefined ? '' : ` --data ${quoteArgument(data)}`;
+}
+
+const noSurvivor = usageFailure(
+  'A plan is confirmed (--confirm), and no survivor is named.',
+  'Name the one that the plan is for: `muster recover --survivor N --confirm PLAN`.',
+);
+
+function failureOf({ code, what, meaning, todo }: RecoveryRefusal): CliFailure {
+  return { exit: exitCodes.refused, code, what, meaning, todo, facts: {} };
+}

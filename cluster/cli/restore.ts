@@ -1,0 +1,172 @@
+/** `backup restore`, `export`, `import`: trees and parts of them on their way in and out. */
+import { resolve } from 'node:path';
+import { type Command, Option } from 'commander';
+import {
+  type ExistingRule,
+  existingRule,
+  type RestoreOutcome,
+  type RestorePlan,
+  type RestoreRequest,
+} from '../api/backups.ts';
+import { fail, ok } from '../base/result.ts';
+import { placeOf, withTrees } from './backups.ts';
+import { parseZxid } from './option-values.ts';
+import { formatOf, printResult, usageFailure } from './outcome.ts';
+import { type ReachOptions, withReachOptions } from './reach.ts';
+import { differenceText, hexOf, sizeText } from './tree-words.ts';
+
+interface MergeOptions extends ReachOptions {
+  readonly existing: ExistingRule;
+  readonly dryRun?: true;
+  readonly confirm?: string;
+}
+
+interface MomentOptions {
+  readonly upTo?: string;
+  readonly before?: string;
+}
+
+interface RestoreOptions extends MergeOptions, MomentOptions {
+  readonly path: string;
+}
+
+interface ExportOptions extends ReachOptions, MomentOptions {
+  readonly backup?: string;
+}
+
+/** `backup`: the command that `restore` belongs to. */
+export function addRestoreCommands(program: Command, backup: Command): void {
+  withMergeOptions(withMomentOptions(withReachOptions(backup.command('restore'))), 'replace')
+    .description('bring back the whole tree, or a part of it, from a backup or as it was at a transaction')
+    .argument('[backup]', "its name, or a file; not needed to go back in the ensemble's own log")
+    .option('--path <path>', 'only this znode and all below it, by ordinary writes', '/')
+    .addHelpText('after', restoreHelp)
+    .action(restore);
+  withMomentOptions(withReachOptions(program.command('export')))
+    .description('write a znode and all below it to a file, as text: one JSON object a line')
+    .argument('<path>', 'absolute path')
+    .argument('<file>', 'where to')
+    .option('--backup <backup>', 'from this backup, not from the tree as it is')
+    .addHelpText('after', '\nExample:\n  $ muster export /config config.jsonl')
+    .action(exportTree);
+  withMergeOptions(withReachOptions(program.command('import')), 'overwrite')
+    .description('bring what `export` wrote into the tree, by ordinary writes; also lines /path=name=value')
+    .argument('<file>', 'where from')
+    .argument('[path]', 'where to (default: where it was)')
+    .addHelpText('after', '\nExample:\n  $ muster import config.jsonl /staging/config --dry-run')
+    .action(importTree);
+}
+
+const restoreHelp = `
+With --path everything else stays as it is. Without it the whole tree is put in place at one moment, on every
+member, and all sessions end. Ephemeral znodes do not come along. What would overwrite or delete something has
+to be confirmed with the id that --dry-run shows, and a backup is taken before.
+
+\`muster log\` and \`muster wal export\` tell which transaction did what.
+
+Example:
+  $ muster backup restore --path /config --before 0x1000002a
+  $ muster backup restore NAME --dry-run
+  $ muster backup restore NAME --confirm 3f9c0a12b7de-41`;
+
+function withMomentOptions(command: Command): Command {
+  return command
+    .option('--up-to <zxid>', 'as it was right after this transaction', parseZxid)
+    .option('--before <zxid>', 'as it was right before this transaction', parseZxid);
+}
+
+function withMergeOptions(command: Command, existing: ExistingRule): Command {
+  return command
+    .addOption(
+      new Option(
+        '--existing <rule>',
+        'znodes that are there; "replace" also deletes those that the source lacks',
+      )
+        .choices(existingRule.options)
+        .default(existing),
+    )
+    .option('--dry-run', 'show what would be done')
+    .option('--confirm <plan>', 'do it, as planned under this id');
+}
+
+async function restore(backup: string | undefined, options: RestoreOptions): Promise<void> {
+  const upTo = momentOf(options);
+  await withTrees(options, async ({ ask }) => {
+    if (backup === undefined && upTo === null)
+      return fail(
+        usageFailure(
+          'It is not said what is to come back.',
+          'Name a backup, or a transaction with --up-to or --before.',
+        ),
+      );
+    const request: RestoreRequest = {
+      backup: backup === undefined ? null : placeOf(backup),
+      upTo,
+      path: options.path,
+      existing: options.existing,
+      confirm: options.confirm ?? null,
+    };
+    const answer = await ask(options.dryRun === true ? 'backup.plan' : 'backup.restore', request);
+    if (answer.ok) show(answer.value, options);
+    return answer.ok ? ok(null) : answer;
+  });
+}
+
+async function importTree(file: string, path: string | undefined, options: MergeOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const { existing, confirm = null } = options;
+    const request = { file: resolve(file), path: path ?? null, existing, confirm };
+    const answer = await ask(options.dryRun === true ? 'tree.plan' : 'tree.import', request);
+    if (answer.ok) show(answer.value, options);
+    return answer.ok ? ok(null) : answer;
+  });
+}
+
+async function exportTree(path: string, file: string, options: ExportOptions): Promise<void> {
+  await withTrees(options, async ({ ask }) => {
+    const backup = options.backup === undefined ? null : placeOf(options.backup);
+    const target = resolve(file);
+    const written = await ask('tree.export', {
+      from: { backup, upTo: momentOf(options) },
+      path,
+      file: target,
+    });
+    if (!written.ok) return written;
+    const { znodes, skipped, sizeBytes, zxid } = written.value;
+    const left = skipped === 0 ? '' : `; ${skipped} belong to sessions and are not in it`;
+    const human = `${target}: ${znodes} znodes as of ${hexOf(zxid)}, ${sizeText(sizeBytes)}${left}.`;
+    printResult(formatOf(options), { human, json: { file: target, ...written.value } });
+    return ok(null);
+  });
+}
+
+function show(result: RestorePlan | RestoreOutcome, options: MergeOptions): void {
+  const differences = differenceText(result.difference);
+  const json = { dryRun: options.dryRun === true, ...result };
+  if (!('before' in result)) {
+    const next = result.destroys
+      ? `Plan ${result.id}. Nothing was changed. To do it, repeat with --confirm ${result.id}.`
+      : 'Nothing was changed, and nothing that is there would go: repeat without --dry-run.';
+    printResult(formatOf(options), { human: `${differences}\n${next}`, json });
+    return;
+  }
+  const place =
+    result.zxid === null ? [] : [`The tree is in place since ${hexOf(result.zxid)}; all sessions ended.`];
+  printResult(formatOf(options), { human: [differences, ...place, ...wayBackText(result)].join('\n'), json });
+}
+
+/** Clients went on until the tree was in place: a backup from before that lacks what they wrote. */
+function wayBackText({ before, beforeZxid, zxid }: RestoreOutcome): readonly string[] {
+  if (before === null) return [];
+  if (zxid === null || beforeZxid === null || BigInt(beforeZxid) + 1n === BigInt(zxid))
+    return [`As it was before: backup ${before}.`];
+  return [
+    `As it was at ${hexOf(beforeZxid)}: backup ${before}. What clients wrote after that is not in it.`,
+    `While the members' logs go back so far: muster backup restore --before ${hexOf(zxid)}`,
+  ];
+}
+
+/** The one before a transaction: there is none between two numbers. */
+function momentOf({ upTo, before }: MomentOptions): string | null {
+  return before === undefined ? (upTo ?? null) : (BigInt(before) - 1n).toString();
+}

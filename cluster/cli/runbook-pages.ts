@@ -1,0 +1,34 @@
+/** The pages of the runbook: short Markdown files that the build puts beside the programs. */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { type PageName, pageNames } from '../api/runbook.ts';
+import { textWidth, wrap } from './wrap.ts';
+
+export function isPage(name: string): name is PageName {
+  return pageNames.some((page) => page === name);
+}
+
+export function readPage(name: PageName): string {
+  // Electron reads from an asar archive only by path, not by URL.
+  return readFileSync(
+    fileURLToPath(new URL(`../node/runbook/${name}.md`, import.meta.url)),
+    'utf8',
+  ).trimEnd();
+}
+
+/** Lines that go on with the paragraph or the item before them. */
+const goesOn = /(?<=\S)\n *(?=[^\s#*\d])/g;
+
+/** A page for people: every paragraph and every item of a list in lines that fit. */
+export function pageInLines(text: string): string {
+  return text
+    .replace(goesOn, ' ')
+    .split('\n')
+    .map((line) => wrap(line, { width: textWidth(), hang: /^(?:\*|\d+\.) /.exec(line)?.[0].length ?? 0 }))
+    .join('\n');
+}
+
+/** The first line, without its mark. */
+export function titleOf(text: string): string {
+  return text.split('\n', 1)[0]?.replace(/^# /, '') ?? '';
+}

@@ -1,0 +1,53 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { type HealthReason, healthReason } from '../api/health.ts';
+import { pageNames, pageOf } from '../api/runbook.ts';
+import { pageInLines } from './runbook-pages.ts';
+
+const folder = fileURLToPath(new URL('../runbook/', import.meta.url));
+const pages = new Map(
+  readdirSync(folder).map((file) => [file.replace(/\.md$/, ''), readFileSync(folder + file, 'utf8')]),
+);
+
+/** Every kind, and of disks in trouble both. */
+const named = [
+  ...healthReason.options.map((option) => pageOf({ kind: option.shape.kind.value } as HealthReason)),
+  pageOf({ kind: 'diskTrouble', member: 1, disk: 'failing' }),
+];
+
+it('has a page for every trouble', () => {
+  expect(named.filter((page) => !pages.has(page))).toEqual([]);
+});
+
+it('has no page that nothing leads to, and no way to a page that is not there', () => {
+  // What the autopilot sends people to has no finding of its own.
+  const reached = new Set<string>([...named, 'lost-majority', 'no-backup']);
+  for (const page of reached) {
+    for (const [, next = ''] of (pages.get(page) ?? '').matchAll(/`muster doctor ([\w-]+)`/g))
+      reached.add(next);
+  }
+  expect([...reached].sort()).toEqual([...pages.keys()].sort());
+  expect([...pages.keys()].sort()).toEqual([...pageNames]);
+});
+
+it('breaks the lines of a page between words, and keeps its paragraphs and items', () => {
+  const marks = /^(?:#+|\*|\d+\.) |^$/gm;
+  for (const [name, text] of pages) {
+    const shown = pageInLines(text.trimEnd());
+    expect(Math.max(...shown.split('\n').map((line) => line.length)), name).toBeLessThanOrEqual(80);
+    expect(shown.split(/\s+/), name).toEqual(text.trimEnd().split(/\s+/));
+    expect(shown.match(marks), name).toEqual(text.trimEnd().match(marks));
+  }
+});
+
+it('says on every page how it looks, why, what to check, to do, and never to do', () => {
+  const headings = ['How it looks', 'Why', 'What to check', 'What to do', 'What never to do'];
+  for (const [name, text] of pages) {
+    expect(text, name).toMatch(/^# .+\n/);
+    expect(
+      [...text.matchAll(/^## (.+)$/gm)].map(([, heading]) => heading),
+      name,
+    ).toEqual(headings);
+  }
+});

@@ -1,0 +1,143 @@
+/** `session list show expire` and `watches`: who is connected, what ends with them, who waits for what. */
+import type { Command } from 'commander';
+import {
+  type SessionDetail,
+  type SessionList,
+  type SessionView,
+  sessionsListedMax,
+  type WatchList,
+} from '../api/sessions.ts';
+import { ok } from '../base/result.ts';
+import { spanText } from '../base/span-text.ts';
+import { formatOf, printResult } from './outcome.ts';
+import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { hexSession, parseSession } from './session-id.ts';
+import { table } from './table.ts';
+
+export function addSessionCommands(program: Command): void {
+  const command = program.command('session').description('who is connected, and what ends with them');
+  withReachOptions(command.command('list'))
+    .description('every session: its client, its timeout, its ephemeral znodes')
+    .addHelpText('after', '\nExample:\n  $ muster session list')
+    .action(list);
+  withReachOptions(command.command('show'))
+    .description('the ephemeral znodes and the watches of a session')
+    .argument('<session>', 'its id, as `muster session list` shows it', parseSession)
+    .addHelpText('after', '\nExample:\n  $ muster session show 0x100000004')
+    .action(show);
+  withReachOptions(command.command('expire'))
+    .description('end a session as if its client had been silent: its ephemeral znodes go')
+    .argument('<session>', 'its id, as `muster session list` shows it', parseSession)
+    .addHelpText('after', '\nExample:\n  $ muster session expire 0x100000004')
+    .action(expire);
+  withReachOptions(program.command('watches'))
+    .description('who waits for which znode to change')
+    .argument('[text]', 'only paths that hold this text', '')
+    .addHelpText('after', '\nExample:\n  $ muster watches /locks')
+    .action(listWatches);
+}
+
+async function list(options: ReachOptions): Promise<void> {
+  await withInstance(options, async ({ ask }) => {
+    const found = await ask('session.list', { after: null, count: sessionsListedMax });
+    if (!found.ok) return found;
+    printResult(formatOf(options), { human: describeList(found.value), json: { ...found.value } });
+    return ok(null);
+  });
+}
+
+async function show(session: string, options: ReachOptions): Promise<void> {
+  await withInstance(options, async ({ ask }) => {
+    const found = await ask('session.show', { session });
+    if (!found.ok) return found;
+    printResult(formatOf(options), {
+      human: describeOne(session, found.value),
+      isUserData: true,
+      json: { ...found.value },
+    });
+    return ok(null);
+  });
+}
+
+async function expire(session: string, options: ReachOptions): Promise<void> {
+  await withInstance(options, async ({ ask }) => {
+    const expired = await ask('session.expire', { session });
+    if (!expired.ok) return expired;
+    const human = `${hexSession(session)} is over, and with it ${counted(expired.value.ephemerals, 'ephemeral znode')}.`;
+    printResult(formatOf(options), { human, json: { session, ...expired.value } });
+    return ok(null);
+  });
+}
+
+async function listWatches(text: string, options: ReachOptions): Promise<void> {
+  await withInstance(options, async ({ ask }) => {
+    const found = await ask('watch.list', { text, member: null, count: 200 });
+    if (!found.ok) return found;
+    printResult(formatOf(options), {
+      human: describeWatches(found.value),
+      isUserData: true,
+      json: { ...found.value },
+    });
+    return ok(null);
+  });
+}
+
+function describeList({ sessions, total, member, leads }: SessionList): string {
+  if (total === 0) return 'Nobody is connected.';
+  const more = total - sessions.length;
+  return [
+    table([['session', 'client', 'member', 'timeout', 'expires in', 'ephemerals'], ...sessions.map(rowOf)]),
+    ...(more > 0 ? ['', `and ${more} more: the console's Sessions screen has them all`] : []),
+    ...(leads ? [] : ['', `Nobody leads, so none expires. As member ${member} knows them.`]),
+  ].join('\n');
+}
+
+function rowOf({ id, client, member, timeoutMs, expiresInMs, ephemerals, isOwn }: SessionView) {
+  const address = client.kind === 'connected' ? client.address : client.kind;
+  return [
+    hexSession(id),
+    isOwn ? `${address} (the console)` : address,
+    String(member),
+    spanText(timeoutMs),
+    expiresInMs === null ? '-' : spanText(expiresInMs),
+    String(ephemerals),
+  ];
+}
+
+function describeOne(id: string, { session, ephemerals, watches }: SessionDetail): string {
+  if (session === null) return `There is no session ${hexSession(id)}, or it is over.`;
+  const more = session.ephemerals - ephemerals.length;
+  return [
+    describeList({ sessions: [session], total: 1, next: null, atMs: 0, member: 0, applied: 0, leads: true }),
+    ...section('It ends with', [...ephemerals, ...(more > 0 ? [`and ${more} more`] : [])]),
+    ...section(
+      'It waits for',
+      watches.map(({ path, kinds }) => `${path} (${kinds.join(', ')})`),
+    ),
+  ].join('\n');
+}
+
+function section(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : ['', `${title}:`, ...lines.map((line) => `  ${line}`)];
+}
+
+function describeWatches({ paths, more, silent }: WatchList): string {
+  const rows = paths.flatMap(({ path, total, watchers }) =>
+    watchers.map(({ session, member, kinds }, at) => [
+      at === 0 ? path : '',
+      hexSession(session),
+      String(member),
+      kinds.join(', '),
+      at === 0 && total > watchers.length ? `and ${total - watchers.length} more` : '',
+    ]),
+  );
+  return [
+    rows.length === 0
+      ? 'Nobody waits for anything there.'
+      : table([['path', 'session', 'member', 'waits for', ''], ...rows]),
+    ...(more ? ['', 'There are more paths: name a part of the path.'] : []),
+    ...(silent.length > 0 ? ['', `Not known: clients of member ${silent.join(', ')}, silent now.`] : []),
+  ].join('\n');
+}
+
+const counted = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;

@@ -1,0 +1,131 @@
+/** `status`: the ensemble at a glance. */
+import type { Command } from 'commander';
+import type { EnsembleChange } from '../api/changes.ts';
+import type { EnsembleView, MemberView } from '../api/ensemble.ts';
+import { type Health, lacksLeader } from '../api/health.ts';
+import { reasonSentence } from '../api/health-words.ts';
+import { unreachable } from '../base/assert.ts';
+import { ok } from '../base/result.ts';
+import type { Instance } from '../server/instance-file.ts';
+import { changeTitle, progressText, stepText, unfinishedText } from './change-words.ts';
+import { formatOf, printResult } from './outcome.ts';
+import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { fittingTable } from './table.ts';
+import { tlsLines } from './tls-line.ts';
+
+export function addStatusCommand(program: Command): void {
+  withReachOptions(program.command('status'))
+    .description('show the members, their roles and the health of the ensemble')
+    .addHelpText('after', '\nExample:\n  $ muster status --json | jq .ensemble.leader')
+    .action(async (options: ReachOptions) => {
+      await withInstance(options, async ({ instance, ask }) => {
+        const ensemble = await ask('ensemble.read', {});
+        if (!ensemble.ok) return ensemble;
+        const { pid, dataFolder, startedAtMs } = instance;
+        const console = consoleAddress(instance);
+        printResult(formatOf(options), {
+          human: describe(instance, { ensemble: ensemble.value, nowMs: Date.now() }),
+          json: {
+            instance: { pid, dataFolder, connect: ensemble.value.connect, console, startedAtMs },
+            ensemble: ensemble.value,
+          },
+        });
+        return ok(null);
+      });
+    });
+}
+
+/** The address to open: the token is in its fragment. */
+export function consoleAddress({ url, token }: Pick<Instance, 'url' | 'token'>): string {
+  return `${url}#token=${token}`;
+}
+
+function describe(
+  instance: Instance,
+  { ensemble, nowMs }: { readonly ensemble: EnsembleView; readonly nowMs: number },
+): string {
+  return [
+    healthSentence(ensemble.health),
+    ...ensemble.health.reasons.map((reason) => `  ${reasonSentence(reason)}`),
+    ...ensemble.autopilot.needsPerson.map(({ what }) => `The autopilot needs a person: ${what}`),
+    '',
+    fittingTable(
+      [
+        [
+          'member',
+          'standing',
+          'process',
+          'pid',
+          'port',
+          'admin',
+          'role',
+          'term',
+          'commit',
+          'applied',
+          'probed',
+        ],
+        ...ensemble.members.map((member) => memberRow(member, nowMs)),
+      ],
+      ['admin', 'pid', 'probed', 'commit'],
+    ),
+    '',
+    ...changeLines(ensemble.change),
+    `connect  ${ensemble.connect}`,
+    ...tlsLines(ensemble),
+    `console  ${consoleAddress(instance)}`,
+    `data     ${instance.dataFolder}`,
+  ].join('\n');
+}
+
+export function healthSentence(health: Health): string {
+  const { level, working, total, tolerance } = health;
+  if (lacksLeader(health)) return 'No leader: writes wait until one is elected.';
+  const count = `${working} of ${total} voters work`;
+  switch (level) {
+    case 'healthy':
+    case 'degraded': {
+      const none = level === 'healthy' ? 'none' : 'no more';
+      const some = level === 'healthy' ? `${tolerance}` : `${tolerance} more`;
+      const spare = `${tolerance === 0 ? none : some} may be lost`;
+      return `${level === 'healthy' ? 'Healthy' : 'Degraded'}: ${count}, ${spare}.`;
+    }
+    case 'noQuorum':
+      return `No quorum: ${count}, writes wait or fail.`;
+    case 'stopped':
+      return 'Stopped: no member is running.';
+    default:
+      return unreachable(level);
+  }
+}
+
+/** The change of members that is under way or waits for the operator. */
+function changeLines(change: EnsembleChange | null): readonly string[] {
+  if (change?.state === 'running') {
+    const progress = change.progress === null ? '' : ` (${progressText(change.progress)})`;
+    return [`${changeTitle(change)}: ${stepText(change.step)}${progress}`, ''];
+  }
+  if (change?.state === 'failed' || change?.state === 'interrupted') return [unfinishedText(change), ''];
+  return [];
+}
+
+/** A fact that was not probed is a dash, and the age of the others is said. */
+function memberRow(member: MemberView, nowMs: number): string[] {
+  const { report, process: state } = member;
+  const isUp = state.kind === 'up' || state.kind === 'paused';
+  const known = isUp ? report : null;
+  return [
+    String(member.id),
+    member.standing,
+    state.kind,
+    'pid' in state ? String(state.pid) : '-',
+    String(member.clientPort),
+    String(member.adminPort),
+    known?.role ?? '-',
+    String(known?.term ?? '-'),
+    String(known?.commit ?? '-'),
+    String(known?.applied ?? '-'),
+    known === null || member.reportedAtMs === null
+      ? '-'
+      : `${Math.max(0, nowMs - member.reportedAtMs)} ms ago`,
+  ];
+}

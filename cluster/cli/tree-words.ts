@@ -1,0 +1,78 @@
+/** Backups and differences of trees in words. */
+import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../api/backups.ts';
+import { fittingTable } from './table.ts';
+
+/** Lines printed of a difference; JSON has more. */
+const pathsShown = 20;
+
+export function backupText({ name, znodes, zxid, sizeBytes }: BackupView): string {
+  return `${name}: ${znodes} znodes up to ${hexOf(zxid)}, ${sizeText(sizeBytes)}, read again and whole`;
+}
+
+export function backupTable({ backups, unreadable }: BackupList): string {
+  if (backups.length + unreadable.length === 0)
+    return 'There are no backups. `muster backup take` makes one.';
+  const rows = backups.map((backup) => [
+    backup.name,
+    hexOf(backup.zxid),
+    String(backup.znodes),
+    sizeText(backup.sizeBytes),
+    backup.early ? 'early' : backup.why,
+    reachText(backup, backups),
+    verifiedText(backup),
+  ]);
+  const head = ['backup', 'up to', 'znodes', 'size', 'why', 'any moment since', 'verified'];
+  return [
+    ...(rows.length === 0 ? [] : [fittingTable([head, ...rows], ['why', 'size', 'znodes'])]),
+    ...unreadable.map(({ name, problem }) => `${name}: ${problem}`),
+  ].join('\n');
+}
+
+/** The entries in it lead from another one's place in the log to its own. */
+function reachText({ follows }: BackupView, backups: readonly BackupView[]): string {
+  if (follows === null) return '-';
+  if (follows.index === 0) return 'the beginning';
+  const before = backups.find(({ index, term }) => index === follows.index && term === follows.term);
+  return before === undefined ? '-' : hexOf(before.zxid);
+}
+
+function verifiedText({ verified }: BackupView): string {
+  if (verified === null) return 'never';
+  return verified.problem ?? new Date(verified.atMs).toISOString().slice(0, 19).replace('T', ' ');
+}
+
+export function differenceText({ listed, lostCounters, ...counts }: TreeDifference): string {
+  const { added, changed, removed, unchanged, kept, skipped } = counts;
+  const words = [
+    `${added} added, ${changed} changed, ${removed} removed, ${unchanged} the same`,
+    ...(kept > 0 ? [`${kept} differ and stay`] : []),
+    ...(skipped > 0 ? [`${skipped} belong to sessions and are left alone`] : []),
+  ];
+  const more = added + changed + removed + kept + skipped - Math.min(pathsShown, listed.length);
+  return [
+    `${words.join('; ')}.`,
+    ...listed.slice(0, pathsShown).map(({ path, what }) => `  ${what.padEnd(8)} ${path}`),
+    ...(more > 0 ? [`  … and ${more} more`] : []),
+    ...(lostCounters === undefined
+      ? []
+      : [
+          `Warning: sequence counters too high to restore: ${lostCounters.count} (${lostCounters.paths.join(', ')}). New sequential children may reuse numbers. A restore of the whole tree keeps all counters.`,
+        ]),
+  ].join('\n');
+}
+
+export function scheduleText({ everyMs, kept }: BackupSchedule): string {
+  if (everyMs === null) return 'No backups are taken by themselves.';
+  const minutes = everyMs / 60_000;
+  const every = minutes >= 1 ? `${Number(minutes.toFixed(1))} min` : `${everyMs / 1_000} s`;
+  return `A backup is taken every ${every}; the newest ${kept} of these are kept.`;
+}
+
+export function hexOf(decimal: string): string {
+  return `0x${BigInt(decimal).toString(16)}`;
+}
+
+export function sizeText(bytes: number): string {
+  if (bytes < 1_000) return `${bytes} B`;
+  return bytes < 1_000_000 ? `${Math.round(bytes / 1_000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
+}

@@ -1,0 +1,212 @@
+/** `up`: starts an ensemble and its console, and keeps them until it is told to stop. */
+import { resolve } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import type { EnsembleView } from '../api/ensemble.ts';
+import { type InstanceFailure, type RunningInstance, startInstance } from '../app/instance.ts';
+import { fail, type Result } from '../base/result.ts';
+import { nextLook } from '../ops/membership/environment.ts';
+import { type Instance, readInstances } from '../server/instance-file.ts';
+import { defaultDataFolder, ownSurroundings } from '../server/state-folder.ts';
+import { openInBrowser } from './browser.ts';
+import { containFailures } from './contain-failures.ts';
+import { drillDesk, premises, sweepDrills } from './instance-context.ts';
+import {
+  type CliFailure,
+  endWith,
+  exitCodes,
+  type FormatOptions,
+  formatOf,
+  printLine,
+  withOwnCommand,
+} from './outcome.ts';
+import { readyBlock, readyLine } from './ready.ts';
+import { type SettingsOptions, settingsWish, withSettingsOptions } from './settings.ts';
+import { consoleAddress } from './status.ts';
+import { stopSignals } from './stop-signals.ts';
+
+/** From the start of the members to a leader that serves. */
+const readyTimeoutMs = 20_000;
+/** Once a leader serves, the others that run get this long to join in, for a complete list. */
+const othersReportTimeoutMs = 5_000;
+
+/** It stands in the top bar of the console. */
+const nameLengthMax = 40;
+
+export interface UpOptions extends FormatOptions, SettingsOptions {
+  readonly name?: string;
+  readonly members?: number;
+  readonly data?: string;
+  readonly clientPort?: number;
+  readonly consolePort: number;
+  readonly open: boolean;
+}
+
+export function addUpCommand(program: Command): void {
+  withUpOptions(program.command('up')).action(up);
+}
+
+/** The desktop window takes the same options. */
+export function withUpOptions(command: Command): Command {
+  const dataFolder = defaultDataFolder(ownSurroundings());
+  command
+    .description('start an ensemble and its console; Ctrl-C stops everything')
+    .option('--name <name>', 'what the console calls the ensemble (default: muster)', parseName)
+    .option('--members <count>', '1, 3, 5 or 7 members of a new ensemble (default: 3)', parseMembers)
+    .option('--data <folder>', `data folder (default: ${dataFolder})`)
+    .option('--client-port <port>', 'client port of member 1, 0 for any (default: 2181)', parsePort)
+    .option('--console-port <port>', 'port of the console, 0 for any', parsePort, 0)
+    .option('--no-open', 'print the address of the console instead of opening the browser')
+    .option('--json', 'print one JSON object on one line when ready');
+  return withSettingsOptions(command).addHelpText(
+    'after',
+    [
+      '',
+      'Client ports in use are replaced by free ones. The options from --elections on are kept in the data',
+      'folder: they hold for its members until they are given anew.',
+      '',
+      'Example:',
+      '  $ muster up --members 5 --no-open',
+    ].join('\n'),
+  );
+}
+
+async function up(options: UpOptions): Promise<void> {
+  const signals = stopSignals();
+  const started = await startEnsemble(options);
+  if (!started.ok) {
+    endWith(started.error, formatOf(options));
+    signals.release();
+    return;
+  }
+  const instance = started.value;
+  signals.onForce(() => instance.kill());
+  const ready = await Promise.race([
+    untilReady(instance).then(() => true),
+    signals.requested.then(() => false),
+  ]);
+  if (ready) {
+    await announce(instance, options);
+    await signals.requested;
+  }
+  if (options.json !== true) process.stderr.write('Stopping the members…\n');
+  await instance.close();
+  signals.release();
+}
+
+export function dataFolderOf({ data }: UpOptions): string {
+  return resolve(data ?? defaultDataFolder(ownSurroundings()));
+}
+
+export async function startEnsemble(options: UpOptions): Promise<Result<RunningInstance, CliFailure>> {
+  const dataFolder = dataFolderOf(options);
+  await sweepDrills();
+  const common = premises();
+  const started = await startInstance({
+    ...common,
+    dataFolder,
+    name: options.name ?? null,
+    members: options.members ?? null,
+    clientPortBase: options.clientPort ?? null,
+    timing: null,
+    settings: settingsWish(options),
+    drill: null,
+    run: null,
+    drills: drillDesk(common),
+    consolePort: options.consolePort,
+  });
+  if (started.ok) {
+    containFailures((failure) => started.value.supervisor.unattended.report(failure));
+    return started;
+  }
+  const running = readInstances(common.instancesFolder).find((one) => one.dataFolder === dataFolder) ?? null;
+  return fail(startFailure(started.error, running));
+}
+
+/**
+ * Settles when a leader serves clients, and every member that runs has had time to say its role; or when nobody
+ * will lead by itself: then whoever is to bring the ensemble back needs the instance more than ever.
+ */
+export async function untilReady({ supervisor }: RunningInstance): Promise<void> {
+  const startedMs = performance.now();
+  let ledMs: number | null = null;
+  for (; ; await nextLook(supervisor)) {
+    const view = supervisor.view();
+    const nowMs = performance.now();
+    if (isHopeless(view) || nowMs - startedMs > readyTimeoutMs) return;
+    const waits = waitsForOperator(view);
+    if (!leads(view) && !waits) continue;
+    ledMs ??= nowMs;
+    const running = view.members.filter(
+      ({ process }) => process.kind === 'starting' || process.kind === 'up',
+    );
+    const haveSpoken = running.every(({ report }) => report?.serving === true || (waits && report !== null));
+    if (haveSpoken || nowMs - ledMs > othersReportTimeoutMs) return;
+  }
+}
+
+/** So many voters refused to start that the others are no majority. Who votes, the logs of those that run know best. */
+function isHopeless({ members }: EnsembleView): boolean {
+  const running = members.filter(({ process }) => process.kind === 'starting' || process.kind === 'up');
+  if (running.some(({ report }) => report === null)) return false;
+  const [known] = running
+    .flatMap(({ report }) => (report === null ? [] : [report]))
+    .sort((one, other) => other.membershipIndex - one.membershipIndex);
+  const recorded = members.filter(({ standing }) => standing === 'voter');
+  const voters = (known?.membership.voters ?? recorded).map(({ id }) => id);
+  const refused = members.filter(({ id, process }) => voters.includes(id) && process.kind === 'crashed');
+  return voters.length > 0 && (voters.length - refused.length) * 2 <= voters.length;
+}
+
+/** With manual elections nobody leads before the operator says so: then it is ready when the members run. */
+function waitsForOperator({ settings, members }: EnsembleView): boolean {
+  const voters = members.filter(({ standing }) => standing === 'voter');
+  return settings.elections === 'manual' && voters.every(({ report }) => report !== null);
+}
+
+function leads({ leader, members }: EnsembleView): boolean {
+  return members.some(({ id, report }) => id === leader && report?.role === 'leader' && report.serving);
+}
+
+export async function announce(instance: RunningInstance, options: UpOptions): Promise<void> {
+  const view = instance.supervisor.view();
+  const address = instance.console.openUrl;
+  if (options.json === true) {
+    printLine(readyLine(view, address));
+    return;
+  }
+  printLine(withOwnCommand(readyBlock(view, { address, dataFolder: instance.supervisor.dataFolder })));
+  if (!options.open) return;
+  const opened = await openInBrowser(address);
+  if (!opened) printLine(`No browser could be opened here; open this address in one: ${address}`);
+}
+
+function startFailure(failure: InstanceFailure, running: Instance | null): CliFailure {
+  if (failure.code !== 'folderInUse') return { exit: exitCodes.refused, ...failure };
+  const found = { ...failure, exit: exitCodes.alreadyRunning, code: 'alreadyRunning' };
+  if (running === null) return found;
+  const { pid, connect } = running;
+  const console = consoleAddress(running);
+  return {
+    ...found,
+    todo: `Open ${console}, end it with Ctrl-C or \`kill ${pid}\`, or choose another folder with --data.`,
+    facts: { ...failure.facts, pid, connect, console },
+  };
+}
+
+function parseName(text: string): string {
+  const name = text.trim();
+  if (name.length > 0 && name.length <= nameLengthMax) return name;
+  throw new InvalidArgumentError(`A name has 1 to ${nameLengthMax} characters.`);
+}
+
+function parseMembers(text: string): number {
+  const count = Number(text);
+  if ([1, 3, 5, 7].includes(count)) return count;
+  throw new InvalidArgumentError('An ensemble has 1, 3, 5 or 7 members.');
+}
+
+function parsePort(text: string): number {
+  const port = Number(text);
+  if (/^[0-9]{1,5}$/.test(text) && port <= 65_535) return port;
+  throw new InvalidArgumentError('A port is a number from 0 to 65535.');
+}

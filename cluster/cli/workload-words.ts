@@ -1,0 +1,83 @@
+/** A workload in words: its seconds, its state and its verdict. */
+import type { WorkloadSecond, WorkloadVerdict, WorkloadView } from '../api/workload.ts';
+
+const lossesListed = 10;
+const secondsListed = 10;
+
+const columns = (cells: readonly string[]): string =>
+  cells.map((cell, at) => (at === 0 ? cell.padEnd(8) : cell.padStart(8))).join(' ');
+
+/** Above the lines of seconds. */
+export const secondsHeading = columns([
+  ...['time', 'writes', 'p99 ms', 'reads', 'p99 ms'],
+  ...['failed', 'unknown', 'gap ms', 'probe'],
+]);
+
+export function secondLine(second: WorkloadSecond): string {
+  const { atMs, writes, reads, probe, gap, expiredSessions, skipped } = second;
+  const ms = (value: number | null) => (value === null ? '-' : value.toFixed(1));
+  const cells = [
+    new Date(atMs).toTimeString().slice(0, 8),
+    ...[String(writes.ok), ms(writes.p99Ms), String(reads.ok), ms(reads.p99Ms)],
+    String(writes.failed + reads.failed),
+    String(writes.unknown + reads.unknown),
+    String(gap.toMs - gap.fromMs),
+    probe,
+  ];
+  const notes = [
+    ...(expiredSessions > 0 ? [`  ${expiredSessions} sessions expired`] : []),
+    ...(skipped > 0 ? [`  ${skipped} not begun: the clients stood still`] : []),
+  ];
+  return [columns(cells), ...notes].join('');
+}
+
+export function statusText(view: WorkloadView): string {
+  const { state, problem, request, totals, seconds, servers, historyFile } = view;
+  if (request === null)
+    return 'No workload has run since this instance began. Start one: muster workload start';
+  const { acknowledged, unknown, refused, failed = 0, reads } = totals;
+  const { profile, clients, operationsPerSecond } = request;
+  const title = state === 'off' ? 'Stopped' : `${state[0]?.toUpperCase()}${state.slice(1)}`;
+  return [
+    `${title}: profile ${profile}, ${clients} clients, ${operationsPerSecond} operations a second.`,
+    ...(problem === null ? [] : [`  ${problem}`]),
+    `${acknowledged} writes acknowledged, ${unknown} of unknown outcome, ${failed} failed, ${refused - failed} expected conflicts; ${reads} reads.`,
+    '',
+    secondsHeading,
+    ...seconds.slice(-secondsListed).map(secondLine),
+    '',
+    `servers  ${servers ?? '-'}`,
+    `history  ${historyFile}`,
+  ].join('\n');
+}
+
+/** Whether a promise was broken. Losses that are allowed are losses. */
+export function isBroken(verdict: WorkloadVerdict): boolean {
+  const { lostCount, phantom, duplicate, broken, linearizability } = verdict;
+  return lostCount + phantom + duplicate + broken.length > 0 || linearizability.verdict === 'illegal';
+}
+
+export function verdictText(verdict: WorkloadVerdict): string {
+  const { unknown, resurrected, lost, lostCount, linearizability } = verdict;
+  const { phantom, duplicate, broken, unread } = verdict;
+  const order = { ok: 'yes', illegal: 'NO', unknown: 'not known' }[linearizability.verdict];
+  return [
+    durabilityText(verdict),
+    ...lost.slice(0, lossesListed).map(({ path, serial, zxid }) => `  ${path} (${serial}, zxid ${zxid})`),
+    ...(lostCount > lossesListed ? [`  and ${lostCount - lossesListed} more`] : []),
+    `${unknown} had no answer; ${resurrected} of them are there.`,
+    ...(phantom > 0 ? [`${phantom} values are there that NO ACCEPTED WRITE LEFT.`] : []),
+    ...(duplicate > 0 ? [`${duplicate} writes were done TWICE.`] : []),
+    `Linearizable: ${order}. ${linearizability.summary}`,
+    ...broken.map((sentence) => `Broken: ${sentence}`),
+    ...unread.map((member) => `Not read: ${member}`),
+  ].join('\n');
+}
+
+function durabilityText({ acknowledged, lostCount, lostByCut, unjudged }: WorkloadVerdict): string {
+  const allowed = lostByCut > 0 ? `, ${lostByCut} of them given up by a recovery or a restore` : '';
+  const lost = lostCount === 0 ? 'none is lost' : `${lostCount} are LOST${allowed}`;
+  if (unjudged === 0) return `${acknowledged} writes were acknowledged; ${lost}.`;
+  const rest = unjudged < acknowledged ? ` Of the others ${lost}.` : '';
+  return `${acknowledged} writes were acknowledged; whether ${unjudged} of them are there is NOT KNOWN.${rest}`;
+}

@@ -1,0 +1,136 @@
+/** `workload start stop status refresh`: clients that measure the service, and what came of their promises. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Command, Option } from 'commander';
+import {
+  type WorkloadProfile,
+  type WorkloadRequest,
+  workloadProfile,
+  workloadRequest,
+} from '../api/workload.ts';
+import { ok, type Result } from '../base/result.ts';
+import { parseMilliseconds, parseWhole } from './option-values.ts';
+import { type CliFailure, exitCodes, formatOf, printLine, printResult } from './outcome.ts';
+import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { stopSignals } from './stop-signals.ts';
+import { isBroken, secondLine, secondsHeading, statusText, verdictText } from './workload-words.ts';
+
+interface StartOptions extends ReachOptions {
+  readonly profile: WorkloadProfile;
+  readonly clients: number;
+  readonly rate: number;
+  readonly deadline: number;
+  readonly sessionTimeout: number;
+  readonly seed?: string;
+  readonly staleServers?: true;
+  readonly follow?: true;
+}
+
+/** A process is started; in the end the last answers are waited for, members are read, the history is judged. */
+const patienceMs = 180_000;
+const followPeriodMs = 500;
+const count = parseWhole({ min: 1 });
+
+export function addWorkloadCommands(program: Command): void {
+  const workload = program
+    .command('workload')
+    .description('let clients work, see each second what they get, and judge what they were promised');
+  addStart(workload);
+  withReachOptions(workload.command('stop'))
+    .description('end the clients and judge: was anything lost, doubled, or out of order?')
+    .addHelpText(
+      'after',
+      `\nExit code 1 when a promise was broken, or nobody can tell whether writes are lost.\n\nExample:\n  $ muster workload stop`,
+    )
+    .action((options: ReachOptions) =>
+      withInstance(options, (reached) => stop(reached, options), { patienceMs }),
+    );
+  withReachOptions(workload.command('status'))
+    .description('show what the clients get, second by second')
+    .addHelpText('after', '\nExample:\n  $ muster workload status')
+    .action((options: ReachOptions) => withInstance(options, (reached) => status(reached, options)));
+  withReachOptions(workload.command('refresh'))
+    .description('tell the clients who belongs to the ensemble now')
+    .addHelpText('after', '\nExample:\n  $ muster workload refresh')
+    .action((options: ReachOptions) => withInstance(options, (reached) => refresh(reached, options)));
+}
+
+function addStart(workload: Command): void {
+  const usual = workloadRequest.parse({});
+  const profile = new Option('--profile <name>', 'whose world it is').choices(workloadProfile.options);
+  withReachOptions(workload.command('start'))
+    .description('start clients that read and write at a set rate')
+    .addOption(profile.default(usual.profile))
+    .option('--clients <count>', 'sessions', count, usual.clients)
+    .option('--rate <count>', 'operations a second, answered or not', count, usual.operationsPerSecond)
+    .option('--deadline <ms>', 'for each operation', parseMilliseconds, usual.deadlineMs)
+    .option('--session-timeout <ms>', 'of each session', parseMilliseconds, usual.sessionTimeoutMs)
+    .option('--seed <seed>', 'decides what is written; drawn when left out')
+    .option('--stale-servers', 'clients keep the list of servers they begin with, until `workload refresh`')
+    .option('--follow', 'print a line each second until Ctrl-C; the workload goes on')
+    .addHelpText('after', '\nExample:\n  $ muster workload start --profile mixed --rate 100 --follow')
+    .action((options: StartOptions) =>
+      withInstance(options, (reached) => start(reached, options), { patienceMs }),
+    );
+}
+
+type Done = Promise<Result<null, CliFailure>>;
+
+async function start(reached: Reached, options: StartOptions): Done {
+  const { profile, clients, rate, seed } = options;
+  const request: WorkloadRequest = {
+    ...{ profile, clients, seed: seed ?? null },
+    operationsPerSecond: rate,
+    deadlineMs: options.deadline,
+    sessionTimeoutMs: options.sessionTimeout,
+    serverList: options.staleServers === true ? 'first' : 'members',
+  };
+  const started = await reached.ask('workload.start', request);
+  if (!started.ok) return started;
+  const human = `${clients} clients work, ${rate} operations a second. \`muster workload stop\` ends and judges them.`;
+  printResult(formatOf(options), { human, json: { request } });
+  return options.follow === true ? follow(reached, options) : ok(null);
+}
+
+/** A line for each second, until a signal comes or the workload ends. */
+async function follow({ ask }: Reached, options: ReachOptions): Done {
+  const signals = stopSignals();
+  let isOver = false;
+  void signals.requested.then(() => {
+    isOver = true;
+  });
+  if (formatOf(options) === 'human') printLine(secondsHeading);
+  for (let seenMs = 0; !isOver; await Promise.race([signals.requested, sleep(followPeriodMs)])) {
+    const view = await ask('workload.read', {});
+    if (!view.ok) return view;
+    for (const second of view.value.seconds.filter(({ atMs }) => atMs > seenMs)) {
+      printLine(formatOf(options) === 'json' ? JSON.stringify(second) : secondLine(second));
+      seenMs = second.atMs;
+    }
+    isOver ||= view.value.state !== 'running';
+  }
+  signals.release();
+  return ok(null);
+}
+
+async function stop({ ask }: Reached, options: ReachOptions): Done {
+  const judged = await ask('workload.stop', { cuts: [] });
+  if (!judged.ok) return judged;
+  const verdict = judged.value;
+  printResult(formatOf(options), { human: verdictText(verdict), json: { verdict } });
+  if (isBroken(verdict) || verdict.unjudged > 0) process.exitCode = exitCodes.refused;
+  return ok(null);
+}
+
+async function status({ ask }: Reached, options: ReachOptions): Done {
+  const view = await ask('workload.read', {});
+  if (!view.ok) return view;
+  printResult(formatOf(options), { human: statusText(view.value), json: { workload: view.value } });
+  return ok(null);
+}
+
+async function refresh({ ask }: Reached, options: ReachOptions): Done {
+  const told = await ask('workload.refresh', {});
+  if (!told.ok) return told;
+  printResult(formatOf(options), { human: 'The clients know the present members.', json: {} });
+  return ok(null);
+}

@@ -1,0 +1,166 @@
+/** Backups of a running ensemble, and the way back to any moment between them. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import type { RestoreRequest } from '../api/backups.ts';
+import type { Supervisor } from '../app/supervisor.ts';
+import { encodeUtf8 } from '../base/utf8.ts';
+import { createZkClient, type ZkClient } from '../client/client.ts';
+import { done } from '../client/testing/outcomes.ts';
+import { write } from '../ops/backup/worker/write-znodes.ts';
+import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+const clients: ZkClient[] = [];
+afterEach(async () => {
+  for (const client of clients.splice(0)) await client.close();
+  await ensembles.cleanUp();
+});
+
+/** Members forget their logs soon. */
+async function forgetful(): Promise<{ readonly supervisor: Supervisor; readonly client: ZkClient }> {
+  const supervisor = await ensembles.startHealthy({
+    settings: { snapshots: { everyEntries: 100, kept: 1, logEntriesKept: 0 } },
+  });
+  const client = createZkClient({
+    servers: supervisor.view().connect,
+    sessionTimeoutMs: 40_000,
+    requestTimeoutMs: 30_000,
+  });
+  clients.push(client);
+  return { supervisor, client };
+}
+
+async function value<Value>(
+  answer: Promise<{ ok: true; value: Value } | { ok: false; error: unknown }>,
+): Promise<Value> {
+  const settled = await answer;
+  if (!settled.ok) throw new Error(JSON.stringify(settled.error));
+  return settled.value;
+}
+
+const restore = (more: Partial<RestoreRequest>): RestoreRequest => ({
+  ...{ backup: null, upTo: null, path: '/', existing: 'replace', confirm: null },
+  ...more,
+});
+
+it('what was deleted between two backups comes back as it was, when no log knows of it any more', async () => {
+  const { supervisor, client } = await forgetful();
+  const { backups } = supervisor;
+  await done(client.create({ path: '/config', data: encodeUtf8('one') }));
+  await value(backups.take({ why: 'asked' }));
+  await done(
+    client.create({
+      path: '/config/late',
+      data: encodeUtf8('only here'),
+      acl: [{ permissions: 1, scheme: 'world', id: 'anyone' }],
+    }),
+  );
+  const { mzxid } = await done(client.setData({ path: '/config', data: encodeUtf8('two') }));
+  await done(client.delete({ path: '/config/late' }));
+  await done(client.delete({ path: '/config' }));
+  await value(backups.take({ why: 'asked' }));
+  await done(client.create({ path: '/other' }));
+  for (let round = 0; round < 8; round += 1)
+    await Promise.all(
+      Array.from({ length: 50 }, () => done(client.setData({ path: '/other', data: new Uint8Array(round) }))),
+    );
+  await eventually('all members forgot', () =>
+    supervisor.view().members.every(({ report }) => (report?.first ?? 0) > 100),
+  );
+  const request = restore({ upTo: String(mzxid), path: '/config' });
+  expect(await value(backups.restorer.plan(request))).toMatchObject({
+    destroys: false,
+    difference: { added: 2 },
+  });
+  await value(backups.restorer.restore(request));
+  expect(await done(client.getData('/config'))).toMatchObject({
+    data: encodeUtf8('two'),
+    stat: { version: 1 },
+  });
+  expect(await done(client.getData('/config/late'))).toMatchObject({ data: encodeUtf8('only here') });
+  expect((await done(client.getData('/other'))).stat.version).toBe(400);
+});
+
+it('ACLs that were set, and values as large as a packet, come back with their versions', async () => {
+  const { supervisor, client } = await forgetful();
+  const readable = [{ permissions: 1, scheme: 'world', id: 'anyone' }];
+  const large = new Uint8Array(1_048_500).fill(7);
+  await done(client.create({ path: '/models' }));
+  await done(client.create({ path: '/models/current' }));
+  for (let version = 0; version < 20; version += 1)
+    await done(client.setData({ path: '/models/current', data: new Uint8Array(version) }));
+  await done(client.setData({ path: '/models/current', data: large }));
+  // With the longer ACL that it gets, nobody could create it.
+  await done(client.create({ path: '/models/first', data: large }));
+  // Nobody may see it empty while its version is counted up.
+  await done(client.create({ path: '/models/next' }));
+  for (let version = 0; version < 5; version += 1)
+    await done(client.setData({ path: '/models/next', data: large.subarray(0, 400_000) }));
+  const long = Array.from({ length: 9 }, (_, at) => ({
+    permissions: 1,
+    scheme: 'ip',
+    id: `127.0.0.${at + 1}`,
+  }));
+  await done(client.setAcl({ path: '/models/first', acl: long }));
+  await done(client.create({ path: '/models/secret', data: encodeUtf8('for ann') }));
+  const { zxid } = await client.setAcl({ path: '/models/secret', acl: readable });
+  for (const path of ['/models/next', '/models/secret', '/models/first', '/models/current', '/models'])
+    await done(client.delete({ path }));
+  await value(supervisor.backups.restorer.restore(restore({ upTo: String(zxid), path: '/models' })));
+  const current = await done(client.getData('/models/current'));
+  expect(current.stat.version).toBe(21);
+  expect(Buffer.compare(current.data, large)).toBe(0);
+  const { stat } = await done(client.getData('/models/next'));
+  expect(stat).toMatchObject({ version: 5, mzxid: stat.czxid, dataLength: 400_000 });
+  expect((await done(client.getData('/models/first'))).data).toHaveLength(large.length);
+  expect(await done(client.getAcl('/models/secret'))).toMatchObject({ acl: readable, stat: { aversion: 1 } });
+});
+
+it('a znode that was deleted and made anew since the plan is not overwritten', async () => {
+  const { supervisor, client } = await forgetful();
+  const path = '/job';
+  await done(client.create({ path, data: encodeUtf8('planned for') }));
+  const before = (await done(client.exists(path))) ?? undefined;
+  await done(client.delete({ path }));
+  await done(client.create({ path, data: encodeUtf8('another one') }));
+  const writes = [{ kind: 'setData', path, data: encodeUtf8('restored'), version: 0 }] as const;
+  const owner = { servers: supervisor.view().connect, credential: 'somebody:else' };
+  expect(await write([{ path, writes, before }], owner, async () => true)).toMatchObject({
+    ok: false,
+    error: { facts: { path, reason: 'changedMeanwhile' } },
+  });
+  expect((await done(client.getData(path))).data).toEqual(encodeUtf8('another one'));
+});
+
+it('a whole tree comes back once its plan was confirmed, and the way back is a backup', async () => {
+  const { supervisor, client } = await forgetful();
+  const { backups } = supervisor;
+  await done(client.create({ path: '/kept', data: encodeUtf8('old') }));
+  const { name } = await value(backups.take({ why: 'asked' }));
+  await done(client.setData({ path: '/kept', data: encodeUtf8('new') }));
+  const request = restore({ backup: name });
+  const refused = await backups.restorer.restore(request);
+  expect(refused).toMatchObject({ ok: false, error: { facts: { reason: 'notConfirmed' } } });
+  const { id } = await value(backups.restorer.plan(request));
+  let writes = 0;
+  const clientGoesOn = (async () => {
+    while ((await client.setData({ path: '/kept', data: encodeUtf8(`new ${writes}`) })).ok) writes += 1;
+  })();
+  const { before, beforeZxid, zxid } = await value(backups.restorer.restore({ ...request, confirm: id }));
+  await clientGoesOn;
+  expect(writes).toBeGreaterThan(10);
+  expect(Number(beforeZxid), 'with every write that was acknowledged').toBe(Number(zxid) - 1);
+  const reader = createZkClient({ servers: supervisor.view().connect, sessionTimeoutMs: 40_000 });
+  clients.push(reader);
+  expect((await done(reader.getData('/kept'))).data).toEqual(encodeUtf8('old'));
+  const changes = await value(
+    backups.compare({ from: { backup: before, upTo: null }, to: { backup: null, upTo: null }, path: '/' }),
+  );
+  expect(changes).toMatchObject({ changed: 1, added: 0, removed: 0, listed: [{ path: '/kept' }] });
+  // Without any member, and with one directory lost, there is still something to save.
+  for (const member of [1, 2, 3]) await supervisor.operate(member, 'kill');
+  rmSync(join(supervisor.dataFolder, 'members/2/data'), { recursive: true });
+  expect(await value(backups.take({ why: 'beforeRecovery' }))).toMatchObject({ znodes: 5 });
+});

@@ -1,0 +1,92 @@
+/** Real members under faults and load: what was acknowledged stays, once, on every member. */
+import { randomInt } from 'node:crypto';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import { deferred } from '../supervisor/deferred.ts';
+import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+import { type FaultKind, faultKinds } from '../tools/chaos/faults.ts';
+import { runChaos } from '../tools/chaos/run.ts';
+import { expectNothingLost, workAt } from './testing/close-work.ts';
+import { followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
+
+const chaosMs = { min: 20_000, max: 90_000 };
+/** On a slow machine a member takes longer to come back, and is struck less often. */
+const killsMin = 11;
+const chaosTimeoutMs = 180_000;
+const memberModule = join(repositoryRoot, 'dist/node/member.js');
+const ensembles = new TestEnsembles({ memberModule });
+
+afterEach(() => ensembles.cleanUp());
+
+/**
+ * A run of `npm run chaos`, short and of few faults, but of so many kills: its seed is printed, and what it says
+ * when it fails.
+ */
+async function chaosOf(kinds: readonly FaultKind[], everyMs: number, kills = 0) {
+  const lines: string[] = [];
+  const struck = () => lines.filter((line) => /: kill .* for /.test(line)).length;
+  const enough = deferred();
+  const seed = String(randomInt(2 ** 32));
+  const report = await runChaos({
+    ...{ seed, kinds, everyMs, memberModule },
+    members: 3,
+    durationMs: chaosMs.max,
+    calledOff: Promise.all([sleep(chaosMs.min), enough.promise]).then(() => undefined),
+    dataFolder: join(ensembles.folder(), 'ensemble'),
+    tell: (line) => {
+      lines.push(line);
+      if (struck() >= kills) enough.settle();
+    },
+  });
+  const broken = report.findings.filter(({ wrong }) => wrong !== null);
+  if (broken.length > 0) console.log([`seed ${seed}`, ...lines].join('\n'));
+  return { ...report, broken };
+}
+
+describe('an ensemble of three real members', () => {
+  it(
+    'keeps every promise through kills at random moments, of all at once too',
+    async () => {
+      const report = await chaosOf(['kill', 'blackout'], 250, killsMin);
+      expect(report.broken).toEqual([]);
+      expect(report.faults.kill).toBeGreaterThanOrEqual(killsMin);
+      expect(report.writes.acknowledged).toBeGreaterThan(100);
+    },
+    chaosTimeoutMs,
+  );
+
+  it(
+    'keeps every promise through faults of every kind',
+    async () => {
+      const report = await chaosOf(faultKinds, 400);
+      expect(report.broken).toEqual([]);
+      expect(report.writes.acknowledged).toBeGreaterThan(100);
+    },
+    chaosTimeoutMs,
+  );
+
+  it('acknowledges on the side of the majority alone while the leader is cut off', async () => {
+    const supervisor = await ensembles.startHealthy();
+    const leader = leaderOf(supervisor.view());
+    const others = followersOf(supervisor.view());
+    const atLeader = await workAt(supervisor, [leader]);
+    const atOthers = await workAt(supervisor, others);
+    await eventually('all write', () => atLeader.acknowledged() > 50 && atOthers.acknowledged() > 50);
+
+    expect(await supervisor.faults.partition([[leader], others])).toEqual({ ok: true, value: null });
+    const before = atOthers.acknowledged();
+    await eventually('the leader steps down', () => reportOf(supervisor.view(), leader).role !== 'leader');
+    const cutOff = atLeader.acknowledged();
+    await eventually('the others elect and acknowledge', () => {
+      const elected = others.some((id) => reportOf(supervisor.view(), id).role === 'leader');
+      return elected && atOthers.acknowledged() > before + 100;
+    });
+    expect(atLeader.acknowledged()).toBe(cutOff);
+
+    await supervisor.faults.healAll();
+    await eventually('the old leader acknowledges again', () => atLeader.acknowledged() > cutOff + 50);
+    await expectNothingLost(supervisor, [atLeader, atOthers]);
+  });
+});

@@ -1,0 +1,130 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, assert, beforeEach, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import type { EnsembleView } from '../api/ensemble.ts';
+import { DrillHistory } from '../ops/drills/history.ts';
+import { readInstances } from '../server/instance-file.ts';
+import { descendantsOf } from '../supervisor/testing/process-tree.ts';
+import { isAlive, MusterHome } from './testing/muster-process.ts';
+
+const program = join(repositoryRoot, 'dist/node/muster.js');
+/** As somebody writes one for a start: what must be there, and nothing else. */
+const drill = `
+id: T01
+title: One member less
+level: 1
+mode: active
+grounding: [This test]
+briefing: Three members work. In a moment there are two.
+cast: { lost: any }
+steadyState: [{ probe: health, tolerance: healthy }]
+method: [{ fault: { kind: kill }, target: $lost }]
+symptoms: Nothing is felt.
+diagnosis: { question: Who is missing?, answer: { members: [$lost], cause: processEnded } }
+hints: [Look., One of them is down., Start it.]
+accepted: [Start it again.]
+success: [{ probe: health, tolerance: healthy }]
+par: { detect: 20s, locate: 20s, recover: 60s }
+operators:
+  reference:
+    - wait: { probe: process, with: { member: $lost }, tolerance: crashed }
+    - { command: member.start, with: { member: $lost } }
+  wrong:
+    - { name: idle, why: Nothing comes back by itself., steps: [], finds: [notRecovered] }
+`;
+let home: MusterHome;
+let file: string;
+beforeEach(() => {
+  home = new MusterHome({ program });
+  file = join(home.folder, 'mine.yaml');
+  writeFileSync(file, drill);
+});
+afterEach(() => home.cleanUp());
+
+const runsFolder = () => join(home.folder, 'drills', 'runs');
+const runsLeft = () => (existsSync(runsFolder()) ? readdirSync(runsFolder()) : []);
+
+/** Every process that works on the files of a drill. */
+async function processesOf(dataFolder: string): Promise<readonly number[]> {
+  const { ensemble } = (await home.json('status', '--data', dataFolder)) as {
+    readonly ensemble: { readonly members: readonly { readonly process: { readonly pid?: number } }[] };
+  };
+  return ensemble.members.flatMap(({ process: { pid } }) => pid ?? []);
+}
+
+describe('muster drill run', () => {
+  it('lets the reference pass, writes the report, and leaves nothing else', async () => {
+    const run = await home.run(['drill', 'run', file, '--operator', 'reference', '--hold', '1s', '--json']);
+    const { runs } = JSON.parse(String(run.stdout)) as { runs: readonly { run: string; result: string }[] };
+    expect([run.code, runs, run.stderr]).toEqual([0, [expect.objectContaining({ result: 'passed' })], '']);
+    expect(readdirSync(join(home.folder, 'drills', 'history', runs[0]?.run ?? ''))).toContain('report.html');
+    expect([runsLeft(), readInstances(join(home.folder, 'instances'))]).toEqual([[], []]);
+  });
+
+  it('does not count time in which all processes were suspended', async () => {
+    const running = home.run(
+      ['drill', 'run', file, '--operator', 'person', '--hold', '1s', '--json'],
+      Buffer.from('\n'),
+    );
+    await expect
+      .poll(async () => String((await home.run(['status'])).stdout), { timeout: 60_000 })
+      .toContain('crashed');
+    const pid = readInstances(join(home.folder, 'instances'))[0]?.pid ?? Number.NaN;
+    const pids = [pid, ...descendantsOf(pid)];
+    for (const one of pids) process.kill(one, 'SIGSTOP');
+    await sleep(12_000);
+    for (const one of pids) process.kill(one, 'SIGCONT');
+    const { ensemble } = (await home.json('status')) as { ensemble: EnsembleView };
+    await home.json(
+      'start',
+      String(ensemble.members.find((member) => member.process.kind === 'crashed')?.id),
+    );
+    const { runs } = JSON.parse(String((await running).stdout));
+    const report = new DrillHistory(join(home.folder, 'drills', 'history')).report(runs[0].run);
+    assert(report !== null);
+    const sleptMs = (report.sleeps ?? []).reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+    const awakeMs = report.endedAtMs - report.startedAtMs - sleptMs;
+    expect(sleptMs).toBeGreaterThan(11_900);
+    expect(report.result).toBe('passed');
+    expect(report.moments.recoveredMs).toBeLessThan(awakeMs);
+    expect(report.availability.longestOutageMs).toBeLessThan(sleptMs);
+    expect(report.seconds.at(-1)?.atMs).toBeLessThan(report.startedAtMs + awakeMs);
+  });
+
+  it('takes commands over a pipe, and is gone when it is called off', async () => {
+    const typed = ['', 'status', 'declare', 'nonsense', 'briefing', 'abort', ''].join('\n');
+    const { code, stdout, stderr } = await home.run(['drill', 'run', file], Buffer.from(typed));
+    const text = String(stdout);
+    expect([code, text]).toEqual([1, expect.stringContaining('voters work')]);
+    expect(text).toContain('Declared.');
+    expect(text).toContain('The operator called it off.');
+    expect(stderr).toContain("Unknown command 'nonsense'");
+    expect(runsLeft()).toEqual([]);
+  });
+
+  it('that was killed ends by itself, and the next command removes its files and says so', async () => {
+    const child = startDrill();
+    const instances = () => readInstances(join(home.folder, 'instances'));
+    await expect.poll(() => instances().length).toBe(1);
+    const [instance] = instances();
+    const dataFolder = instance?.dataFolder ?? '';
+    await expect.poll(async () => (await processesOf(dataFolder)).length).toBe(3);
+    const pids = await processesOf(dataFolder);
+    child.kill('SIGKILL');
+    await expect.poll(() => pids.some(isAlive)).toBe(false);
+    expect(runsLeft()).toHaveLength(1);
+    const { code, stderr } = await home.run(['drill', 'list']);
+    expect([code, stderr]).toEqual([0, expect.stringMatching(/^Removed what was left of .*: T01-\w+\.\n$/)]);
+    expect(runsLeft()).toEqual([]);
+  });
+});
+
+function startDrill(): ChildProcess {
+  return spawn(process.execPath, [program, 'drill', 'run', file, '--operator', 'none', '--json'], {
+    env: { ...process.env, MUSTER_HOME: home.folder },
+    stdio: 'ignore',
+  });
+}

@@ -1,0 +1,110 @@
+/** Faults on real members: struck, felt, healed, and proven to be gone; also after everything was killed. */
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import { type Fault, faultRequest } from '../api/faults.ts';
+import type { Supervisor } from '../app/supervisor.ts';
+import { createZkClient } from '../client/client.ts';
+import { done } from '../client/testing/outcomes.ts';
+import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+import { followersOf } from './testing/ensemble-facts.ts';
+import { isAlive, MusterHome } from './testing/muster-process.ts';
+
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+const homes: MusterHome[] = [];
+afterEach(async () => {
+  await ensembles.cleanUp();
+  for (const home of homes.splice(0)) await home.cleanUp();
+});
+
+type Wanted = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
+
+async function inject(supervisor: Supervisor, fault: Wanted, target: string): Promise<void> {
+  const injected = await supervisor.faults.inject(faultRequest.parse({ fault, target }));
+  if (!injected.ok) throw new Error(`${injected.error.what} ${injected.error.meaning}`);
+}
+
+/** Every byte below a folder; of a folder that is not there, nothing. */
+function fingerprint(folder: string): string {
+  const hash = createHash('sha256');
+  const files = existsSync(folder) ? readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
+  for (const file of files
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name)))
+    hash.update(`${file}\n`).update(readFileSync(file));
+  return hash.digest('hex');
+}
+
+it('are felt while they last, and no more when they are healed', async () => {
+  const supervisor = await ensembles.startHealthy();
+  const [first = 0, second = 0] = followersOf(supervisor.view());
+  await inject(supervisor, { kind: 'writeErrors', how: 'failing' }, String(first));
+  await inject(supervisor, { kind: 'cutPartly', peers: String(first) }, String(second));
+  await inject(supervisor, { kind: 'skewClock' }, 'all');
+  const client = createZkClient({ servers: supervisor.view().connect });
+  await done(client.create({ path: '/late' }));
+  const stat = await done(client.exists('/late'));
+  expect(stat?.ctimeMs).toBeGreaterThan(Date.now() + 1_800_000);
+  const findings = () => supervisor.view().health.reasons;
+  await eventually('the link is found', () => findings().find(({ kind }) => kind.startsWith('link')));
+  await eventually('the disk is found', () => findings().find(({ kind }) => kind === 'diskTrouble'));
+  const healed = await supervisor.faults.heal(null);
+  expect(healed).toMatchObject({ ok: true, value: { healed: ['f1', 'f2', 'f3'], stuck: [] } });
+  expect(healed.ok && healed.value.probes.filter(({ ok }) => !ok)).toEqual([]);
+  await client.close();
+});
+
+it('of clients leave no znode behind, though their member was killed before that was healed', async () => {
+  const supervisor = await ensembles.startHealthy();
+  const client = createZkClient({ servers: supervisor.view().connect });
+  const id = String(followersOf(supervisor.view())[0]);
+  await inject(supervisor, { kind: 'load', clients: 2, perSecond: 20 }, id);
+  await expect.poll(() => client.exists('/muster-load/cart-16')).toMatchObject({ value: expect.anything() });
+  await done(client.create({ path: '/muster-load/mine' }));
+  await inject(supervisor, { kind: 'kill' }, id);
+  expect(await supervisor.faults.heal(null)).toMatchObject({ ok: true, value: { stuck: [] } });
+  expect(await done(client.getChildren('/muster-load'))).toEqual(['mine']);
+  await client.close();
+});
+
+it('of files change bytes, and healing puts every one back', async () => {
+  const supervisor = await ensembles.startHealthy();
+  const client = createZkClient({ servers: supervisor.view().connect });
+  for (const name of ['a', 'b', 'c', 'd']) await done(client.create({ path: `/${name}` }));
+  await client.close();
+  await supervisor.act({ kind: 'snapshot', member: null });
+  const [id = 0] = followersOf(supervisor.view());
+  await supervisor.operate(id, 'stop');
+  const data = join(supervisor.dataFolder, 'members', String(id), 'data');
+  const whole = fingerprint(data);
+  const damages: readonly Wanted[] = [
+    { kind: 'tearTail' },
+    { kind: 'flipBits', part: 'newestSnapshot', bytes: 5 },
+    { kind: 'deleteFiles' },
+  ];
+  for (const damage of damages) {
+    await inject(supervisor, damage, String(id));
+    expect(fingerprint(data), damage.kind).not.toBe(whole);
+    expect(await supervisor.faults.heal(`f${damages.indexOf(damage) + 1}`)).toMatchObject({ ok: true });
+    expect(fingerprint(data), damage.kind).toBe(whole);
+  }
+  expect(await supervisor.operate(id, 'start')).toEqual({ ok: true, value: null });
+});
+
+it('that a killed instance left are undone by the next one', async () => {
+  const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
+  homes.push(home);
+  const first = await home.up();
+  await home.json('fault', 'inject', 'pause', '3');
+  await home.json('fault', 'inject', 'deleteFiles', '2');
+  const paused = first.ready.members.find(({ id }) => id === 3)?.pid ?? 0;
+  first.child.kill('SIGKILL');
+  await first.ended;
+  const { ready } = await home.up();
+  expect(ready.members.map(({ id }) => id)).toEqual([1, 2, 3]);
+  // Whoever took it over may bury it a moment later.
+  await expect.poll(() => isAlive(paused)).toBe(false);
+  expect(readdirSync(join(home.folder, 'data'))).not.toContain('faults');
+});

@@ -1,0 +1,75 @@
+/** What comes to the port with TLS and is no TLS: it costs nothing that lasts. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type ConnectionOptions, connect } from 'node:tls';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import type { Supervisor } from '../app/supervisor.ts';
+import { createClientCertificate, tlsFiles } from '../supervisor/certificates/tls-folder.ts';
+import { pidOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+import { RawSocket } from './testing/raw-socket.ts';
+
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+const connectionsMax = 20;
+
+describe('the port with TLS', () => {
+  let supervisor: Supervisor;
+  let port: number;
+  let options: ConnectionOptions;
+  let pid: number;
+
+  beforeAll(async () => {
+    const clients = { tlsPortBase: 0, connectionsPerAddressMax: connectionsMax };
+    supervisor = await ensembles.startHealthy({ members: 1, settings: { clients } });
+    port = supervisor.view().members[0]?.report?.tlsPort ?? 0;
+    pid = pidOf(supervisor.view(), 1);
+    const own = readFileSync(await createClientCertificate(supervisor.dataFolder, 'ann'));
+    options = { port, key: own, cert: own, ca: readFileSync(tlsFiles(supervisor.dataFolder).authority) };
+  });
+
+  afterAll(() => ensembles.cleanUp());
+
+  /** The answer to `ruok`, or what went wrong. */
+  function ask(shown: ConnectionOptions = {}): Promise<string> {
+    return new Promise((settle) => {
+      const socket = connect({ ...options, ...shown, host: '127.0.0.1' }, () => socket.write('ruok'));
+      socket.once('data', (bytes) => settle(bytes.toString()));
+      socket.once('error', ({ message }) => settle(message));
+      socket.once('close', () => settle('closed'));
+    });
+  }
+
+  it('closes on garbage, and forgets connections that were reset or left', async () => {
+    for (let round = 0; round < 3 * connectionsMax; round += 1) {
+      const garbage = new RawSocket(port).send(Buffer.alloc(5_000, round));
+      await garbage.closed();
+      const reset = new RawSocket(port).send(Buffer.from([0x16, 3, 1, 2, 0]));
+      await new Promise((settle) => setTimeout(settle, 5));
+      reset.socket.resetAndDestroy();
+      expect(await ask()).toBe('imok');
+    }
+    expect(pidOf(supervisor.view(), 1)).toBe(pid);
+  });
+
+  it('lets nobody in with a foreign certificate or none, and forgets them', async () => {
+    const foreign = readFileSync(await createClientCertificate(ensembles.folder(), 'ann'));
+    for (let round = 0; round < 2 * connectionsMax; round += 1) {
+      expect(await ask({ key: foreign, cert: foreign })).not.toBe('imok');
+      expect(await ask({ key: undefined, cert: undefined })).not.toBe('imok');
+    }
+    expect(await ask()).toBe('imok');
+  });
+
+  it('counts who says nothing among the connections of its address, and lets them go in time', async () => {
+    const silent: RawSocket[] = [];
+    const knock = (): Promise<string> => {
+      // More than fit: a connection of before that ends only now leaves a place for one of the next.
+      silent.push(...Array.from({ length: connectionsMax }, () => new RawSocket(port)));
+      return ask();
+    };
+    await expect.poll(knock).not.toBe('imok');
+    await Promise.all(silent.map((socket) => socket.closed()));
+    expect(await ask()).toBe('imok');
+  });
+});

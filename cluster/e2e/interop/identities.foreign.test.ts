@@ -1,0 +1,72 @@
+/** Who clients may be, as Apache's Java client and kazoo log in: SASL DIGEST-MD5, the super user, passwords. */
+import { createHash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import type { IdentitySettings } from '../../api/client-settings.ts';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+import { runForeign } from '../testing/foreign-program.ts';
+import { compileJava, findJava } from '../testing/java.ts';
+import { findKazoo, kazooCommand } from '../testing/kazoo.ts';
+
+const java = findJava();
+const kazoo = findKazoo();
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+
+const identities: Partial<IdentitySettings> = {
+  // Of super:test.
+  superDigest: 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=',
+  saslUsers: [{ name: 'bob', key: createHash('md5').update('bob:zk-sasl-md5:secret').digest('hex') }],
+};
+
+describe('identities of clients', () => {
+  let supervisor: Supervisor;
+
+  beforeAll(async () => {
+    supervisor = await ensembles.startHealthy({ settings: { identities } });
+  });
+
+  afterAll(() => ensembles.cleanUp());
+
+  async function runJava(password: string): Promise<readonly string[]> {
+    const folder = ensembles.folder();
+    const program = await compileJava('IdentityClient', folder);
+    const login = join(folder, 'jaas.conf');
+    const module = 'org.apache.zookeeper.server.auth.DigestLoginModule';
+    writeFileSync(login, `Client {\n  ${module} required username="bob" password="${password}";\n};\n`);
+    const args = [`-Djava.security.auth.login.config=${login}`, ...program.args, supervisor.view().connect];
+    const ended = await runForeign({ ...program, args });
+    expect(ended.code, ended.errors).toBe(0);
+    return ended.lines;
+  }
+
+  it.skipIf(!java.ok)('are proved by the Java client with a JAAS login', async () => {
+    expect(await runJava('secret')).toEqual([
+      "acl 'sasl,'bob",
+      'read mine',
+      'stranger NOAUTH',
+      'super mine',
+      'closed',
+    ]);
+  });
+
+  it.skipIf(!java.ok)('are refused to the Java client with a wrong password', async () => {
+    expect(await runJava('guessed')).toEqual(['refused']);
+  });
+
+  it.skipIf(!kazoo.ok)('are proved by kazoo', async () => {
+    const { code, lines, errors } = await runForeign(kazooCommand('identity', supervisor.view().connect));
+    expect(code, errors).toBe(0);
+    expect(lines).toEqual([
+      'acl sasl bob',
+      'stranger refused',
+      'super mine',
+      'ann mine',
+      'unknown scheme refused',
+      'connected with a wrong password False',
+      'closed',
+    ]);
+  });
+});

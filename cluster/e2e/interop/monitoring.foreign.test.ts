@@ -1,0 +1,149 @@
+/**
+ * What monitoring tools read, beside a real ZooKeeper: after the same requests, four-letter words and
+ * admin commands must be laid out alike, line by line; only numbers, dates and paths differ.
+ */
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { createZkClient, type ZkClient } from '../../client/client.ts';
+import {
+  type ApacheEnsemble,
+  findApache,
+  fourLetterWord,
+  startApacheEnsemble,
+} from '../../client/testing/apache.ts';
+import { done } from '../../client/testing/outcomes.ts';
+import { planPorts } from '../../supervisor/ports.ts';
+import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+
+const apache = findApache();
+const title = apache.ok ? 'monitoring beside ZooKeeper' : `monitoring: skipped, ${apache.error}`;
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+
+/** Those that only ask. */
+const words = [
+  'ruok',
+  'isro',
+  'srvr',
+  'stat',
+  'conf',
+  'cons',
+  'dump',
+  'wchs',
+  'wchc',
+  'wchp',
+  'dirs',
+  'gtmk',
+];
+
+/** The same requests to either: an ephemeral znode, two others, and watches on what is there and what is not. */
+async function prepare(connect: string): Promise<ZkClient> {
+  const client = createZkClient({ servers: connect });
+  const watcher = (): void => undefined;
+  await done(client.create({ path: '/mine', data: new Uint8Array(3), mode: 'ephemeral' }));
+  await done(client.create({ path: '/a', data: new Uint8Array(3) }));
+  await done(client.create({ path: '/a/b', data: new Uint8Array(3) }));
+  await done(client.exists('/a', watcher));
+  await done(client.exists('/not-yet', watcher));
+  return client;
+}
+
+/** A text without what may differ. */
+function layoutOf(text: string): string {
+  return text
+    .replace(/^(Zookeeper version|zookeeper\.version)([:=]).*$/gm, '$1$2')
+    .replace(/^(data\w*Dir=).*$/gm, '$1')
+    .replace(/\w{3} \w{3} \d\d [\d:]{8} UTC \d{4}/g, 'DATE')
+    .replace(/lop=\w+/g, 'lop=')
+    .replace(/lcxid=0x[0-9a-f]+,/g, '')
+    .replace(/0x[0-9a-f]+/g, '0x')
+    .replace(/\d+/g, '0');
+}
+
+/** Names and kinds of values, objects in the order of their names: Java's differs from start to start. */
+function shapeOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.slice(0, 1).map(shapeOf);
+  if (typeof value !== 'object' || value === null) return value === null ? null : typeof value;
+  const entries = Object.entries(value).map(
+    ([name, field]) => [name.replace(/^\d+$/, '0'), shapeOf(field)] as const,
+  );
+  return Object.fromEntries(entries.sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+describe.skipIf(!apache.ok)(title, () => {
+  let theirs: ApacheEnsemble;
+  let ours: Supervisor;
+  let theirAdminPort = 0;
+  const clients: ZkClient[] = [];
+
+  beforeAll(async () => {
+    [theirAdminPort = 0] = (await planPorts([0])) ?? [];
+    theirs = await startApacheEnsemble({
+      members: 1,
+      tickMs: 2_000,
+      configuration: [
+        'admin.enableServer=true',
+        'admin.serverAddress=127.0.0.1',
+        `admin.serverPort=${theirAdminPort}`,
+      ],
+    });
+    ours = await ensembles.startHealthy({ members: 1 });
+    clients.push(await prepare(theirs.connect), await prepare(ours.view().connect));
+  });
+
+  afterAll(async () => {
+    for (const client of clients) await client.close();
+    await theirs?.close();
+    await ensembles.cleanUp();
+  });
+
+  it.each(words)('%s', async (word) => {
+    const { clientPort = 0 } = ours.view().members[0] ?? {};
+    const expected = await fourLetterWord(theirs.servers[0]?.clientPort ?? 0, word);
+    expect(expected).not.toBe('');
+    const linesOf = (text: string): readonly string[] => {
+      const lines = text.split('\n');
+      // Connections come in no order in Java, and two may expire in the same tick or not.
+      return ['cons', 'stat', 'dump'].includes(word) ? [...new Set(lines)].sort() : lines;
+    };
+    expect(linesOf(layoutOf(await fourLetterWord(clientPort, word)))).toEqual(linesOf(layoutOf(expected)));
+  });
+
+  it('envi names the same things', async () => {
+    const namesOf = async (port: number): Promise<readonly string[]> =>
+      (await fourLetterWord(port, 'envi')).split('\n').map((line) => line.split('=', 1)[0] ?? '');
+    const { clientPort = 0 } = ours.view().members[0] ?? {};
+    expect(await namesOf(clientPort)).toEqual(await namesOf(theirs.servers[0]?.clientPort ?? 0));
+  });
+
+  it('mntr has no key that ZooKeeper has not', async () => {
+    const keysOf = async (port: number): Promise<readonly string[]> =>
+      (await fourLetterWord(port, 'mntr')).split('\n').map((line) => line.split('\t', 1)[0] ?? '');
+    const { clientPort = 0 } = ours.view().members[0] ?? {};
+    const known = new Set(await keysOf(theirs.servers[0]?.clientPort ?? 0));
+    expect((await keysOf(clientPort)).filter((key) => !known.has(key))).toEqual([]);
+  });
+
+  const commands = [
+    'configuration',
+    'connections',
+    'dirs',
+    'dump',
+    'environment',
+    'get_trace_mask',
+    'is_read_only',
+  ];
+  const more = ['last_snapshot', 'leader', 'observers', 'ruok', 'server_stats', 'stats', 'voting_view'];
+  const rest = ['watch_summary', 'watches', 'watches_by_path', 'zabstate', 'nonsense', 'set_trace_mask'];
+
+  it.each([...commands, ...more, ...rest])('/commands/%s', async (command) => {
+    const ask = async (port: number) => {
+      const response = await fetch(`http://127.0.0.1:${port}/commands/${command}`);
+      const { status, headers } = response;
+      return { status, type: headers.get('content-type'), fields: shapeOf(await response.json()) };
+    };
+    const { adminPort = 0 } = ours.view().members[0] ?? {};
+    expect(await ask(adminPort)).toEqual(await ask(theirAdminPort));
+  });
+});

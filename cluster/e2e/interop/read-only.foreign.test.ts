@@ -1,0 +1,58 @@
+/** Clients that may be read-only, while a majority of real members is gone and when it is back. */
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { createZkClient } from '../../client/client.ts';
+import { done } from '../../client/testing/outcomes.ts';
+import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+import { clientPortOf } from '../testing/ensemble-facts.ts';
+import { type ForeignProgram, startForeign } from '../testing/foreign-program.ts';
+import { compileJava, findJava } from '../testing/java.ts';
+import { findKazoo, kazooCommand } from '../testing/kazoo.ts';
+
+const java = findJava();
+const kazoo = findKazoo();
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+
+describe('a client that may be read-only', () => {
+  let supervisor: Supervisor;
+
+  beforeAll(async () => {
+    supervisor = await ensembles.startHealthy();
+  });
+
+  afterAll(() => ensembles.cleanUp());
+
+  /** Two of three members go once the client is connected, and come back once it has read. */
+  async function loseQuorum(client: ForeignProgram): Promise<readonly string[]> {
+    await client.untilLine('connected');
+    // The one that stays must know what the client wrote.
+    const survivor = createZkClient({ servers: `127.0.0.1:${clientPortOf(supervisor.view(), 3)}` });
+    await done(survivor.sync('/'));
+    await survivor.close();
+    for (const id of [1, 2]) await supervisor.operate(id, 'kill');
+    await client.untilLine('refused');
+    for (const id of [1, 2]) await supervisor.operate(id, 'start');
+    expect(await client.finish()).toMatchObject({ code: 0 });
+    return client.lines;
+  }
+
+  it.skipIf(!java.ok)('reads on and keeps its session: the Java client', async () => {
+    const program = await compileJava('ReadOnlyClient', ensembles.folder());
+    const args = [...program.args, supervisor.view().connect];
+    expect(await loseQuorum(startForeign({ ...program, args }))).toEqual([
+      'connected',
+      'reading kept',
+      'refused NOTREADONLY',
+      'writing 1',
+      'same session true',
+    ]);
+  });
+
+  it.skipIf(!kazoo.ok)('reads on and writes again: kazoo', async () => {
+    await supervisor.untilHealthy(10_000);
+    const client = startForeign(kazooCommand('read-only', supervisor.view().connect));
+    expect(await loseQuorum(client)).toEqual(['connected', 'reading kept', 'refused', 'writing 1']);
+  });
+});

@@ -1,0 +1,131 @@
+/** The whole tree through `/commands/snapshot`: a real ZooKeeper starts on the file and serves the same. */
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
+import { createZkClient, type ZkClient } from '../../client/client.ts';
+import { type ApacheEnsemble, findApache, prepareApacheEnsemble } from '../../client/testing/apache.ts';
+import { done } from '../../client/testing/outcomes.ts';
+import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+
+const apache = findApache();
+const title = apache.ok ? 'a snapshot beside ZooKeeper' : `a snapshot: skipped, ${apache.error}`;
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+const authorization = { Authorization: 'digest operator:secret' };
+
+/** Everything that clients see of a tree, but for what only its own ensemble knows. */
+async function contentOf(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
+  const { stat, data } = await done(client.getData(path));
+  const { acl } = await done(client.getAcl(path));
+  const below: Record<string, unknown> = {
+    [path]: { stat, acl, data: Buffer.from(data).toString('base64') },
+  };
+  for (const name of [...(await done(client.getChildren(path)))].sort()) {
+    const child = path === '/' ? `/${name}` : `${path}/${name}`;
+    if (child !== '/zookeeper/config') Object.assign(below, await contentOf(client, child));
+  }
+  return below;
+}
+
+/** Znodes of every kind that changed in every way. */
+async function fill(client: ZkClient): Promise<void> {
+  const data = encodeUtf8('größer als ASCII');
+  await done(client.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
+  for (const path of ['/app', '/app/a', '/app/b', '/app/b/deep', '/leer'])
+    await done(client.create({ path, data }));
+  await done(client.create({ path: '/app/job-', data, mode: 'persistentSequential' }));
+  await done(client.create({ path: '/alive', data, mode: 'ephemeral' }));
+  await done(client.create({ path: '/box', data, mode: 'container' }));
+  await done(client.setData({ path: '/app/a', data: new Uint8Array(100_000) }));
+  await done(client.delete({ path: '/leer' }));
+  await done(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
+}
+
+describe.skipIf(!apache.ok)(title, () => {
+  let ours: Supervisor;
+  let theirs: ApacheEnsemble;
+  const clients: ZkClient[] = [];
+
+  beforeAll(async () => {
+    ours = await ensembles.startHealthy();
+    theirs = await prepareApacheEnsemble({ members: 1, tickMs: 2_000 });
+  });
+
+  afterAll(async () => {
+    for (const client of clients) await client.close();
+    await theirs?.close();
+    await ensembles.cleanUp();
+  });
+
+  it('is served by a real server that starts on it, znode for znode', async () => {
+    const member = ours.view().members[1];
+    // A member gives what it has applied: surely all that its own clients were answered.
+    const client = createZkClient({ servers: `127.0.0.1:${member?.clientPort}`, sessionTimeoutMs: 40_000 });
+    clients.push(client);
+    await fill(client);
+    const port = member?.adminPort;
+    const response = await fetch(`http://127.0.0.1:${port}/commands/snapshot`, { headers: authorization });
+    expect([response.status, response.headers.get('content-type')]).toEqual([
+      200,
+      'application/octet-stream',
+    ]);
+    const file = new Uint8Array(await response.arrayBuffer());
+    expect(file.length).toBe(Number(response.headers.get('snapshot_size')));
+    const zxid = (response.headers.get('last_zxid') ?? '').replace('0x', '');
+    const [server] = theirs.servers;
+    if (server === undefined) throw new Error('there is a server');
+    mkdirSync(server.dataFolder, { recursive: true });
+    writeFileSync(join(server.dataFolder, `snapshot.${zxid}`), file);
+    await server.start();
+    const reader = createZkClient({ servers: theirs.connect });
+    clients.push(reader);
+    await done(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
+    expect(await contentOf(reader)).toEqual(await contentOf(client));
+  });
+
+  it('of a real server becomes the tree of every member', async () => {
+    const [server] = theirs.servers;
+    const writer = clients.at(-1);
+    if (server === undefined || writer === undefined) throw new Error('the server runs');
+    await done(writer.create({ path: '/from-zookeeper', data: new Uint8Array(5) }));
+    await done(writer.delete({ path: '/app/a' }));
+    // Its session is of another ensemble: it would not come along.
+    await done(writer.delete({ path: '/alive' }));
+    // It writes a snapshot of everything when it starts.
+    await server.stop();
+    await server.start();
+    const newest = readdirSync(server.dataFolder)
+      .filter((name) => name.startsWith('snapshot.'))
+      .sort((one, other) => zxidOf(one) - zxidOf(other))
+      .at(-1);
+    const { members } = ours.view();
+    const response = await fetch(`http://127.0.0.1:${members[0]?.adminPort}/commands/restore`, {
+      method: 'POST',
+      headers: authorization,
+      body: new Uint8Array(readFileSync(join(server.dataFolder, newest ?? ''))),
+    });
+    expect([response.status, await response.json()]).toMatchObject([
+      200,
+      { command: 'restore', error: null },
+    ]);
+    const expected = withoutZxids(await contentOf(writer));
+    for (const { clientPort } of members) {
+      const reader = createZkClient({ servers: `127.0.0.1:${clientPort}` });
+      clients.push(reader);
+      await done(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
+      await done(reader.sync('/'));
+      expect(withoutZxids(await contentOf(reader))).toEqual(expected);
+    }
+  });
+});
+
+function zxidOf(snapshot: string): number {
+  return Number.parseInt(snapshot.replace('snapshot.', ''), 16);
+}
+
+/** Moments of another ensemble's future are not taken over. */
+function withoutZxids(content: Readonly<Record<string, unknown>>): unknown {
+  return JSON.parse(JSON.stringify(content, (name, value) => (/^[cmp]zxid$/.test(name) ? 0 : value)));
+}

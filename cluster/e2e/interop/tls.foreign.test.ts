@@ -1,0 +1,100 @@
+/** Clients over TLS, with certificates made here: Apache's Java client on Netty, kazoo, and OpenSSL. */
+import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect } from 'node:tls';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { createClientCertificate, tlsFiles } from '../../supervisor/certificates/tls-folder.ts';
+import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+import { runForeign } from '../testing/foreign-program.ts';
+import { compileJava, findJava } from '../testing/java.ts';
+import { findKazoo, kazooCommand } from '../testing/kazoo.ts';
+
+const jars = '/usr/share/java';
+const java = findJava();
+const netty = readJars().filter((jar) => /^netty-[a-z-]+\.jar$/.test(jar));
+const kazoo = findKazoo();
+const openssl = spawnSync('openssl', ['version']).status === 0;
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+
+function readJars(): readonly string[] {
+  try {
+    return readdirSync(jars);
+  } catch {
+    // No Java here, and nothing to test with it.
+    return [];
+  }
+}
+
+describe('the port with TLS', () => {
+  let supervisor: Supervisor;
+  let own: string;
+  let port: number;
+
+  beforeAll(async () => {
+    const identities = { superSubject: 'CN=root' };
+    supervisor = await ensembles.startHealthy({ settings: { clients: { tlsPortBase: 0 }, identities } });
+    own = await createClientCertificate(supervisor.dataFolder, 'ann');
+    port = supervisor.view().members[0]?.report?.tlsPort ?? 0;
+  });
+
+  afterAll(() => ensembles.cleanUp());
+
+  it.skipIf(!java.ok || netty.length === 0)('serves the Java client, known by its certificate', async () => {
+    const program = await compileJava('TlsClient', ensembles.folder());
+    const { authority } = tlsFiles(supervisor.dataFolder);
+    const settings = {
+      'client.secure': 'true',
+      clientCnxnSocket: 'org.apache.zookeeper.ClientCnxnSocketNetty',
+      'ssl.keyStore.location': own,
+      'ssl.trustStore.location': authority,
+    };
+    const args = program.args.map((arg) =>
+      arg.includes(`${jars}/zookeeper.jar`) ? [arg, ...netty.map((jar) => join(jars, jar))].join(':') : arg,
+    );
+    const defined = Object.entries(settings).map(([name, value]) => `-Dzookeeper.${name}=${value}`);
+    const ended = await runForeign({ ...program, args: [...defined, ...args, `localhost:${port}`] });
+    expect(ended.code, ended.errors).toBe(0);
+    expect(ended.lines).toEqual(["acl 'x509,'CN=ann", 'read secret', 'closed']);
+  });
+
+  it.skipIf(!kazoo.ok)('serves kazoo, known by its certificate', async () => {
+    const { authority } = tlsFiles(supervisor.dataFolder);
+    const { connect: plain } = supervisor.view();
+    const root = await createClientCertificate(supervisor.dataFolder, 'root');
+    const ended = await runForeign(kazooCommand('tls', `localhost:${port}`, plain, authority, own, root));
+    expect(ended.code, ended.errors).toBe(0);
+    expect(ended.lines).toEqual(['acl x509 CN=ann', 'stranger refused', 'super read secret']);
+  });
+
+  it.skipIf(!kazoo.ok)('serves kazoo without a certificate where none is needed', async () => {
+    const clients = { tlsPortBase: 0, tlsClientAuth: 'want' } as const;
+    const lenient = await ensembles.startHealthy({ members: 1, settings: { clients } });
+    const servers = `localhost:${lenient.view().members[0]?.report?.tlsPort}`;
+    const { authority } = tlsFiles(lenient.dataFolder);
+    const ended = await runForeign(kazooCommand('tls-without-certificate', servers, authority));
+    expect(ended.code, ended.errors).toBe(0);
+    expect(ended.lines).toEqual(['read open', 'nobody']);
+  });
+
+  it.skipIf(!openssl)('is found in order by OpenSSL, at its strictest', () => {
+    const { authority, server } = tlsFiles(supervisor.dataFolder);
+    const verified = [server, own].map((file) =>
+      spawnSync('openssl', ['verify', '-x509_strict', '-CAfile', authority, file], { encoding: 'utf8' }),
+    );
+    expect(verified.map(({ stdout }) => stdout.trim())).toEqual([`${server}: OK`, `${own}: OK`]);
+  });
+
+  it('lets nobody in without a certificate of the ensemble', async () => {
+    const socket = connect({ port, rejectUnauthorized: false });
+    const heard = await new Promise<string>((settle) => {
+      socket.once('secureConnect', () => socket.write('ruok'));
+      socket.once('data', (bytes) => settle(bytes.toString()));
+      socket.once('error', () => settle('refused'));
+      socket.once('close', () => settle('refused'));
+    });
+    expect(heard).toBe('refused');
+  });
+});

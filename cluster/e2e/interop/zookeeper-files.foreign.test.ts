@@ -1,0 +1,255 @@
+/** A real server's snapshots and transaction logs: read as that server itself reads them. */
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import { encodeUtf8 } from '../../base/utf8.ts';
+import { createZkClient, type ZkClient } from '../../client/client.ts';
+import {
+  type ApacheEnsemble,
+  findApache,
+  prepareApacheEnsemble,
+  startApacheEnsemble,
+} from '../../client/testing/apache.ts';
+import { done } from '../../client/testing/outcomes.ts';
+import { readServerTree, type ServerTree } from '../../ops/backup/worker/server-tree.ts';
+import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+import { statOf } from '../../zk/znode.ts';
+
+const apache = findApache();
+const title = apache.ok ? "a real server's files" : `a real server's files: skipped, ${apache.error}`;
+
+/** Everything that a client sees, from a path down. */
+async function seenBy(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
+  const { stat, data } = await done(client.getData(path));
+  const { foreignOwner, ...rest } = stat;
+  const ephemeralOwner = String(foreignOwner ?? stat.ephemeralOwner);
+  const { acl } = await done(client.getAcl(path));
+  const found: Record<string, unknown> = {
+    [path]: { stat: { ...rest, ephemeralOwner }, acl, data: Buffer.from(data).toString('base64') },
+  };
+  for (const name of [...(await done(client.getChildren(path)))].sort())
+    Object.assign(found, await seenBy(client, path === '/' ? `/${name}` : `${path}/${name}`));
+  return found;
+}
+
+/** The same of a tree that was read from files. */
+function inFiles({ foreign: { tree, nameOf } }: ServerTree): Readonly<Record<string, unknown>> {
+  const found: Record<string, unknown> = {};
+  const paths = ['/'];
+  for (const path of paths) {
+    const znode = tree.get(path);
+    if (znode === undefined) throw new Error(`no ${path}`);
+    const stat = statOf(znode);
+    const ephemeralOwner = String(stat.ephemeralOwner === 0 ? 0 : nameOf(stat.ephemeralOwner));
+    const data = Buffer.from(znode.data ?? []).toString('base64');
+    found[path] = { stat: { ...stat, ephemeralOwner }, acl: znode.acl.acl, data };
+    for (const name of znode.childNames()) paths.push(path === '/' ? `/${name}` : `${path}/${name}`);
+  }
+  return found;
+}
+
+/** Where the members are is a fact of each ensemble. */
+function withoutConfiguration({
+  '/zookeeper/config': _,
+  ...rest
+}: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  return rest;
+}
+
+const operator = { scheme: 'digest', credential: encodeUtf8('operator:secret') };
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+
+describe.skipIf(!apache.ok)(title, () => {
+  let theirs: ApacheEnsemble;
+  let folder: string;
+  const clients: ZkClient[] = [];
+  const client = (): ZkClient => {
+    const opened = createZkClient({
+      servers: theirs.connect,
+      sessionTimeoutMs: 40_000,
+      requestTimeoutMs: 30_000,
+    });
+    clients.push(opened);
+    return opened;
+  };
+
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'muster-server-files-'));
+    theirs = await startApacheEnsemble({
+      members: 1,
+      tickMs: 2_000,
+      // Snapshots come every few dozen transactions, while clients write.
+      systemProperties: [
+        'zookeeper.snapCount=40',
+        'zookeeper.extendedTypesEnabled=true',
+        'zookeeper.preAllocSize=64',
+      ],
+    });
+  });
+
+  afterAll(async () => {
+    for (const one of clients) await one.close();
+    await theirs?.close();
+    await ensembles.cleanUp();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  /** The server's folder as it is at this moment. */
+  const take = (name: string): string => {
+    const [server] = theirs.servers;
+    if (server === undefined) throw new Error('there is a server');
+    const taken = join(folder, name);
+    cpSync(server.dataFolder, taken, { recursive: true });
+    return taken;
+  };
+
+  it('give every znode, ACL and Stat that its clients see', async () => {
+    const writer = client();
+    await done(writer.addAuth(operator));
+    await fill(writer);
+    const leaving = client();
+    await done(leaving.create({ path: '/app/gone', mode: 'ephemeral' }));
+    await leaving.close();
+    await churn(writer);
+    const tree = await readServerTree({ place: take('whole'), logs: null, upTo: null });
+    expect(tree.digest).toBe('matches');
+    expect(inFiles(tree)).toEqual(await seenBy(writer));
+  });
+
+  it('give the tree as it was at an earlier transaction', async () => {
+    const writer = clients[0] ?? client();
+    await done(writer.create({ path: '/config', data: encodeUtf8('on') }));
+    await done(writer.create({ path: '/config/deep', data: encodeUtf8('down') }));
+    const before = await seenBy(writer);
+    const { mzxid } = (await done(writer.getData('/config/deep'))).stat;
+    await done(writer.delete({ path: '/config/deep' }));
+    await done(writer.delete({ path: '/config' }));
+    await churn(writer);
+    const place = take('earlier');
+    expect(inFiles(await readServerTree({ place, logs: null, upTo: mzxid }))).toEqual(before);
+    expect(inFiles(await readServerTree({ place, logs: null, upTo: null }))).toEqual(await seenBy(writer));
+  });
+
+  it('become the tree of our ensemble, every zxid included', async () => {
+    // What belongs to sessions does not come along: they end first.
+    for (const one of clients.splice(0)) await one.close();
+    const theirReader = client();
+    await done(theirReader.addAuth(operator));
+    const expected = await seenBy(theirReader);
+    const ours = await ensembles.startHealthy();
+    const { backups } = ours;
+    const imported = await backups.import({ place: take('production'), logs: null, upTo: null });
+    if (!imported.ok) throw new Error(imported.error.what);
+    expect(imported.value).toMatchObject({ digest: 'matches', passedOver: [] });
+    const { name } = imported.value.backup;
+    const request = { backup: name, upTo: null, path: '/', existing: 'replace', confirm: null } as const;
+    // A new ensemble still writes things of its own, and a plan holds only as long as nothing changes.
+    const restore = async (): Promise<boolean> => {
+      const planned = await backups.restorer.plan(request);
+      const confirm = planned.ok ? planned.value.id : null;
+      return (await backups.restorer.restore({ ...request, confirm })).ok;
+    };
+    await expect.poll(restore).toBe(true);
+    for (const server of ours.view().connect.split(',')) {
+      const reader = createZkClient({ servers: server, sessionTimeoutMs: 40_000, requestTimeoutMs: 30_000 });
+      clients.push(reader);
+      await done(reader.addAuth(operator));
+      await done(reader.sync('/'));
+      expect(withoutConfiguration(await seenBy(reader))).toEqual(withoutConfiguration(expected));
+    }
+  });
+
+  it('can be a backup of ours: a real server starts on it', async () => {
+    const ours = await ensembles.startHealthy();
+    const writer = createZkClient({ servers: ours.view().connect, sessionTimeoutMs: 40_000 });
+    clients.push(writer);
+    await done(writer.addAuth(operator));
+    await fill(writer);
+    const taken = await ours.backups.take({ why: 'asked' });
+    if (!taken.ok) throw new Error(taken.error.what);
+    const another = await prepareApacheEnsemble({
+      members: 1,
+      tickMs: 2_000,
+      // Without it a server takes a time to live for a session that is gone.
+      systemProperties: ['zookeeper.extendedTypesEnabled=true'],
+    });
+    try {
+      const [server] = another.servers;
+      if (server === undefined) throw new Error('there is a server');
+      mkdirSync(server.dataFolder, { recursive: true });
+      const name = `snapshot.${BigInt(taken.value.zxid).toString(16)}.gz`;
+      cpSync(join(ours.dataFolder, 'backups', taken.value.name), join(server.dataFolder, name));
+      await server.start();
+      const reader = createZkClient({ servers: another.connect });
+      await done(reader.addAuth(operator));
+      const found = await seenBy(reader);
+      await reader.close();
+      expect(withoutConfiguration(found)).toEqual(withoutConfiguration(await seenBy(writer)));
+    } finally {
+      await another.close();
+    }
+  });
+
+  it('are refused by name and place when they are damaged', async () => {
+    const place = take('damaged');
+    const logs = readdirSync(place).filter((name) => name.startsWith('log.'));
+    const log = join(place, logs.sort((one, other) => zxidOf(one) - zxidOf(other)).at(-1) ?? '');
+    const whole = readFileSync(log);
+    const read = () => readServerTree({ place, logs: null, upTo: null });
+    const flipped = Buffer.from(whole);
+    flipped[60] = (flipped[60] ?? 0) ^ 1;
+    writeFileSync(log, flipped);
+    await expect(read).rejects.toThrow(
+      expect.objectContaining({ file: log, message: expect.stringMatching(/^at byte 16: .*checksum/) }),
+    );
+    writeFileSync(log, 'something else altogether');
+    await expect(read).rejects.toThrow(
+      expect.objectContaining({ file: log, message: expect.stringContaining('no transaction log') }),
+    );
+  });
+});
+
+/** Znodes of every kind, changed in every way. */
+async function fill(client: ZkClient): Promise<void> {
+  const data = encodeUtf8('größer als ASCII');
+  for (const path of ['/app', '/app/a', '/app/b', '/app/b/deep', '/empty'])
+    await done(client.create({ path, data }));
+  await done(client.create({ path: '/app/job-', data, mode: 'persistentSequential' }));
+  await done(client.create({ path: '/app/alive', data, mode: 'ephemeral' }));
+  await done(client.create({ path: '/box', data, mode: 'container' }));
+  await done(client.create({ path: '/box/one', data }));
+  await done(client.create({ path: '/soon', data, mode: { ttlMs: 3_600_000, isSequential: false } }));
+  await done(client.setData({ path: '/app/a', data: new Uint8Array(100_000) }));
+  await done(client.delete({ path: '/empty' }));
+  await done(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
+}
+
+/** Some hundred transactions, of which the server writes snapshots meanwhile. */
+async function churn(client: ZkClient): Promise<void> {
+  const rounds = Array.from({ length: 60 }, async (_, round) => {
+    const path = `/app/b/r${round}`;
+    const created = await client.create({ path, mode: round % 3 === 0 ? 'ephemeral' : 'persistent' });
+    if (!created.ok && created.error.code !== 'nodeExists') throw new Error(created.error.what);
+    await done(client.setData({ path: '/app/a', data: encodeUtf8(String(round)) }));
+    const refused = await client.multi([
+      { kind: 'setData', path: '/app/a', data: null, version: -1 },
+      { kind: 'check', path: '/app', version: 99 },
+    ]);
+    expect(refused.ok).toBe(false);
+    await done(
+      client.multi([
+        { kind: 'check', path: '/app', version: 0 },
+        { kind: 'setData', path: '/app/b/deep', data: encodeUtf8(`deep ${round}`), version: -1 },
+        { kind: 'delete', path, version: -1 },
+      ]),
+    );
+    if (round % 2 === 0) await done(client.create({ path }));
+  });
+  await Promise.all(rounds);
+}
+
+function zxidOf(name: string): number {
+  return Number.parseInt(name.split('.')[1] ?? '', 16);
+}

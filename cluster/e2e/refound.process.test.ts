@@ -1,0 +1,97 @@
+/** All directories are lost, and a backup is left (drill D23): what clients see of either way back. */
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import { safeguards } from '../api/faults.ts';
+import { createZkClient, type ZkClient } from '../client/client.ts';
+import { OfflineWork } from '../ops/jobs/offline-work.ts';
+import { childProcessSpawn } from '../supervisor/child-process-spawn.ts';
+import { eventsOf, patientTiming, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+
+const memberModule = join(repositoryRoot, 'dist/node/member.js');
+const ensembles = new TestEnsembles({ memberModule });
+const clients: ZkClient[] = [];
+afterEach(async () => {
+  await Promise.all(clients.splice(0).map((client) => client.close()));
+  await ensembles.cleanUp();
+});
+
+/** A client that has seen later epochs than the backup, and then nothing is left of any member. */
+async function lostEnsemble() {
+  const drill = { safeguards: safeguards.parse({ epochBump: 'off' }) };
+  const supervisor = await ensembles.startHealthy({ drill, timing: patientTiming });
+  const client = createZkClient({ servers: supervisor.view().connect, onExpiry: 'renew' });
+  clients.push(client);
+  await client.create({ path: '/backed-up', data: Buffer.from('x') });
+  const backup = await supervisor.backups.take({ why: 'asked' });
+  if (!backup.ok) throw new Error(backup.error.what);
+  for (let handedOver = 0; handedOver < 3; handedOver += 1)
+    expect(await supervisor.act({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
+  await client.create({ path: '/after' });
+  for (const member of [1, 2, 3]) {
+    await supervisor.operate(member, 'kill');
+    await supervisor.recovery.actOnDirectory({ member, act: 'delete', from: null });
+  }
+  return { supervisor, client, backup: backup.value.name };
+}
+
+describe('with every directory lost', () => {
+  it('a backup founds the ensemble anew, and clients that saw more come back', async () => {
+    const { supervisor, client, backup } = await lostEnsemble();
+    const { term } = supervisor.view();
+    const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'new' });
+    if (!planned.ok) throw new Error(planned.error.what);
+    const { plan } = planned.value;
+    const unplanned = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
+    expect(unplanned).toMatchObject({ ok: false, error: { facts: { reason: 'planChanged' } } });
+    const done = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
+    expect(done).toMatchObject({ ok: true, value: { members: [1, 2, 3], archived: [] } });
+    expect(supervisor.view().term).toBeGreaterThan(term + 1_000);
+    await expect
+      .poll(() => client.exists('/backed-up'))
+      .toMatchObject({ ok: true, value: { dataLength: 1 } });
+    expect(await client.exists('/after')).toMatchObject({ ok: true, value: null });
+    expect(await client.create({ path: '/again' })).toMatchObject({ ok: true });
+    expect((await supervisor.untilHealthy(30_000)).health.level).toBe('healthy');
+    // Nothing is lost any more: the same again would destroy something.
+    const again = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
+    expect(again).toMatchObject({ ok: false, error: { facts: { reason: 'majorityStarts' } } });
+  });
+
+  it('a founding that was decided on is completed by the next supervisor', async () => {
+    const { supervisor, client, backup } = await lostEnsemble();
+    const { dataFolder } = supervisor;
+    await supervisor.close();
+    // What is on disk when the supervisor is killed between the decision and the first directory in place.
+    const offline = new OfflineWork({ spawn: childProcessSpawn, memberModule, dataFolder });
+    const file = join(dataFolder, 'backups', backup);
+    const prepare = (plan: string | null) => {
+      const job = { dataFolder, file, epoch: 'new', termSeen: 10, plan } as const;
+      return offline.run('prepareRefounding', job, { timeoutMs: 60_000 });
+    };
+    const planned = await prepare(null);
+    if (!planned.ok) throw new Error(planned.error.what);
+    // An earlier attempt that was killed left this.
+    cpSync(join(dataFolder, 'members'), join(dataFolder, 'refounding.draft'), { recursive: true });
+    expect(await prepare(planned.value.plan)).toMatchObject({ ok: true });
+    const next = await ensembles.startHealthy({ dataFolder });
+    expect(eventsOf(next, 'refoundingFinished')).toMatchObject([{ facts: { interrupted: true } }]);
+    await expect
+      .poll(() => client.exists('/backed-up'))
+      .toMatchObject({ ok: true, value: { dataLength: 1 } });
+  });
+
+  it('in the old epoch it works too, and refuses the clients that saw more', async () => {
+    const { supervisor, client, backup } = await lostEnsemble();
+    const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'kept' });
+    if (!planned.ok) throw new Error(planned.error.what);
+    const { plan } = planned.value;
+    const done = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
+    expect(done).toMatchObject({ ok: true });
+    const fresh = createZkClient({ servers: supervisor.view().connect });
+    clients.push(fresh);
+    await expect.poll(() => fresh.exists('/backed-up')).toMatchObject({ ok: true, value: { dataLength: 1 } });
+    expect(await client.exists('/backed-up')).toMatchObject({ ok: false, error: { code: 'connectionLoss' } });
+  });
+});

@@ -1,0 +1,29 @@
+/** Apache's C client for tests: our program in `foreign/`, compiled against Debian's library. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { repositoryRoot } from '../../../build/make.js';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { runForeign } from './foreign-program.ts';
+
+const compiler = 'gcc';
+const header = '/usr/include/zookeeper/zookeeper.h';
+
+/** Whether a C program can be made here, or what is missing. */
+export function findCClient(): Result<null, string> {
+  if (spawnSync(compiler, ['--version']).status !== 0) return fail('no C compiler is installed (no `gcc`)');
+  return existsSync(header) ? ok(null) : fail(`Debian's libzookeeper-mt-dev is not installed (${header})`);
+}
+
+/** The command that runs `foreign/c_client.c`, compiled into `folder`. */
+export async function compileCClient(
+  folder: string,
+): Promise<{ readonly command: string; readonly args: readonly string[] }> {
+  const source = join(repositoryRoot, 'cluster/e2e/interop/c_client.c');
+  const command = join(folder, 'c_client');
+  const strict = ['-std=gnu11', '-Wall', '-Wextra', '-Werror'];
+  const args = [...strict, '-DTHREADED', '-o', command, source, '-lzookeeper_mt', '-lpthread'];
+  const compiled = await runForeign({ command: compiler, args });
+  if (compiled.code !== 0) throw new Error(`c_client.c: ${compiled.errors}`);
+  return { command, args: [] };
+}

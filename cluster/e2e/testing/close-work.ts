@@ -1,0 +1,44 @@
+/** A workload in the test's own process: its clients connect where the test says. */
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { workloadRequest } from '../../api/workload.ts';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { beginWorkload } from '../../ops/workload/worker/workload.ts';
+import { connectTo, settledDigests } from './ensemble-facts.ts';
+
+/** Past an election and a restart: an operation that takes longer has failed. */
+const deadlineMs = 15_000;
+
+/** Clients of these members, in a part of the tree of their own. */
+export async function workAt(supervisor: Supervisor, ids: readonly number[]) {
+  const name = ids.join('-');
+  let denied = 0;
+  const workload = await beginWorkload({
+    request: { ...workloadRequest.parse({ operationsPerSecond: 200, deadlineMs }), seed: name },
+    servers: connectTo(supervisor.view(), ids),
+    historyFile: join(supervisor.dataFolder, `history-${name}.jsonl`),
+    onSecond: ({ writes }) => {
+      denied += writes.failed;
+    },
+  });
+  return {
+    acknowledged: () => workload.totals.acknowledged,
+    /** Writes that nobody took. */
+    denied: () => denied,
+    judge: workload.judge.bind(workload),
+  };
+}
+
+type Work = Awaited<ReturnType<typeof workAt>>;
+
+/** Ends all of these; every member must hold what was answered, and all the same once nobody writes any more. */
+export async function expectNothingLost(supervisor: Supervisor, works: readonly Work[]): Promise<void> {
+  const members = supervisor.view().members.map(({ id }) => id);
+  const readable = members.map((id) => ({ name: `${id}`, server: connectTo(supervisor.view(), [id]) }));
+  for (const work of works)
+    expect(await work.judge(readable)).toMatchObject({
+      ...{ lostCount: 0, phantom: 0, duplicate: 0, broken: [], unread: [] },
+      linearizability: { verdict: 'ok' },
+    });
+  expect(new Set(await settledDigests(supervisor)).size).toBe(1);
+}

@@ -1,0 +1,128 @@
+/** Runs kazoo's own test suite, as Debian installs it, against an ensemble that is already there. */
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { repositoryRoot } from '../../../build/make.js';
+import { fail, type Result } from '../../base/result.ts';
+import { runForeign } from './foreign-program.ts';
+import type { JudgedEnsemble } from './judged-ensemble.ts';
+import { findKazoo } from './kazoo.ts';
+
+const modules = [
+  'kazoo.tests',
+  'pytest',
+  'pytest_timeout',
+  'mock',
+  'objgraph',
+  'gevent',
+  'eventlet',
+  'puresasl',
+];
+const suiteFolder = '/usr/lib/python3/dist-packages/kazoo/tests';
+const slowFiles = ['test_eventlet_handler.py', 'test_gevent_handler.py', 'test_client.py'];
+/** Tests that stop servers under everybody's feet. */
+const stopsServers = 'update_host_list or request_queuing or read_only';
+const testTimeoutS = 60;
+
+export type Outcome = 'passed' | 'failed' | 'skipped';
+export interface TestReport {
+  readonly outcome: Outcome;
+  readonly seconds: number;
+  /** The traceback, or the reason for skipping it. */
+  readonly why: string;
+}
+
+type Told =
+  | { readonly kind: 'stop' | 'start'; readonly member: number }
+  | ({ readonly kind: 'outcome'; readonly test: string } & TestReport);
+
+/** Whether everything the suite imports is installed, or what is not. */
+export function findKazooSuite(): Result<{ readonly python: string }, string> {
+  const kazoo = findKazoo();
+  if (!kazoo.ok) return kazoo;
+  const { python } = kazoo.value;
+  const missing = modules.filter((name) => spawnSync(python, ['-c', `import ${name}`]).status !== 0);
+  if (missing.length === 0) return kazoo;
+  return fail(`Python lacks ${missing.join(', ')}`);
+}
+
+/**
+ * The outcome of each test, by its name as `test_client.py::TestClient::test_create`. Most of the suite's time goes in
+ * waiting, so several parts run at once; tests that stop servers come after them. A test that failed is tried once
+ * more by itself: some of kazoo's own expectations are too short for a busy machine.
+ */
+export async function runKazooSuite(ensemble: JudgedEnsemble): Promise<ReadonlyMap<string, TestReport>> {
+  const together = await Promise.all(
+    partsOf(readdirSync(suiteFolder).filter((file) => file.startsWith('test_'))).map((files) =>
+      runPytest(ensemble, ['-k', `not (${stopsServers})`, ...files]),
+    ),
+  );
+  const alone = await runPytest(ensemble, ['-k', stopsServers]);
+  const reports = new Map([...together, alone].flatMap((part) => [...part]));
+  const failed = [...reports].filter(([, { outcome }]) => outcome === 'failed').map(([test]) => test);
+  for (const [test, report] of failed.length === 0 ? [] : await runPytest(ensemble, failed)) {
+    reports.set(test, report);
+  }
+  return reports;
+}
+
+/** Files in parts of about the same length: the slow ones apart, the others dealt out. */
+function partsOf(files: readonly string[]): readonly (readonly string[])[] {
+  const others = files.filter((file) => !slowFiles.includes(file));
+  return slowFiles.map((slow, part) => [slow, ...others.filter((_, at) => at % slowFiles.length === part)]);
+}
+
+async function runPytest(
+  ensemble: JudgedEnsemble,
+  args: readonly string[],
+): Promise<ReadonlyMap<string, TestReport>> {
+  const found = findKazooSuite();
+  if (!found.ok) throw new Error(found.error);
+  const reports = new Map<string, TestReport>();
+  const control = await listenToSuite(async (told) => {
+    if (told.kind !== 'outcome') return ensemble[told.kind](told.member);
+    const { test, outcome, seconds, why } = told;
+    reports.set(test, { outcome, seconds, why });
+  });
+  const ended = await runForeign({
+    command: '/usr/bin/env',
+    folder: suiteFolder,
+    args: [
+      `PYTHONPATH=${join(repositoryRoot, 'cluster/e2e/interop')}`,
+      'PYTHONDONTWRITEBYTECODE=1',
+      `CONTROL_PORT=${control.port}`,
+      `SERVERS=${ensemble.ports.map((port) => `127.0.0.1:${port}`).join(',')}`,
+      found.value.python,
+      '-m',
+      'pytest',
+      '-q',
+      ...['-p', 'kazoo_suite', '-p', 'no:cacheprovider', `--timeout=${testTimeoutS}`],
+      ...args,
+    ],
+  });
+  control.close();
+  // 0: all passed, 1: some failed. Everything else means that the suite did not run.
+  if (ended.code !== 0 && ended.code !== 1) {
+    const said = [...ended.lines.slice(-40), ended.errors].join('\n');
+    throw new Error(`kazoo's suite ended with ${ended.code}:\n${said}`);
+  }
+  return reports;
+}
+
+async function listenToSuite(
+  obey: (told: Told) => Promise<void>,
+): Promise<{ readonly port: number; close(): void }> {
+  const server = createServer((socket) => {
+    socket.on('error', () => undefined);
+    createInterface({ input: socket }).on('line', (line) => {
+      void obey(JSON.parse(line)).then(() => socket.write('done\n'));
+    });
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const address = server.address();
+  if (address === null || typeof address === 'string') throw new Error('no control port');
+  return { port: address.port, close: () => server.close() };
+}

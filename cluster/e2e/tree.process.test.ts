@@ -1,0 +1,158 @@
+/** Searches of the whole tree, and work on many znodes at once, on a running ensemble. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import type { ApiError } from '../api/errors.ts';
+import type { SearchRequest, TreeWork, WorkView } from '../api/tree-work.ts';
+import type { Supervisor } from '../app/supervisor.ts';
+import type { Result } from '../base/result.ts';
+import { encodeUtf8 } from '../base/utf8.ts';
+import { createZkClient, type ZkClient } from '../client/client.ts';
+import { done } from '../client/testing/outcomes.ts';
+import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+
+const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
+const clients: ZkClient[] = [];
+afterEach(async () => {
+  for (const client of clients.splice(0)) await client.close();
+  await ensembles.cleanUp();
+});
+
+async function start(): Promise<{ readonly supervisor: Supervisor; readonly client: ZkClient }> {
+  const supervisor = await ensembles.startHealthy();
+  const client = createZkClient({ servers: supervisor.view().connect, sessionTimeoutMs: 30_000 });
+  clients.push(client);
+  return { supervisor, client };
+}
+
+const everything: SearchRequest = {
+  from: { backup: null, upTo: null },
+  path: '/',
+  text: '',
+  where: 'anywhere',
+  syntax: 'text',
+  matchCase: false,
+  kinds: [],
+  owner: null,
+};
+
+function value<Value>(answer: Result<Value, ApiError>): Value {
+  if (!answer.ok) throw new Error(JSON.stringify(answer.error));
+  return answer.value;
+}
+
+async function over({ backups }: Supervisor, begun: Result<{ id: number }, ApiError>): Promise<WorkView> {
+  const { id } = value(begun);
+  const view = () => value(backups.tree.works.read({ id, after: 0 }));
+  await eventually('the work is over', () => view().state !== 'running');
+  return view();
+}
+
+async function search(supervisor: Supervisor, wish: Partial<SearchRequest>): Promise<readonly string[]> {
+  const view = await over(supervisor, await supervisor.backups.tree.search({ ...everything, ...wish }));
+  if (view.error !== null) throw new Error(view.error.what);
+  return view.hits.map(({ path }) => path);
+}
+
+const carryOut = (supervisor: Supervisor, work: TreeWork) =>
+  over(supervisor, supervisor.backups.tree.begin(work));
+
+it('finds znodes by path, value, kind and owner, and says what moment it looked at', async () => {
+  const { supervisor, client } = await start();
+  await done(client.create({ path: '/orders', data: encodeUtf8('{"Currency":"EUR"}') }));
+  await done(client.create({ path: '/orders/lock', mode: 'ephemeral' }));
+  await done(client.create({ path: '/bin', mode: 'container' }));
+  const last = await done(client.setData({ path: '/bin', data: encodeUtf8('currency: usd') }));
+  expect(await search(supervisor, { text: 'currency' })).toEqual(['/bin', '/orders']);
+  expect(await search(supervisor, { text: 'currency', matchCase: true })).toEqual(['/bin']);
+  expect(await search(supervisor, { text: 'cur+ency\\W+eur', syntax: 'pattern' })).toEqual(['/orders']);
+  expect(await search(supervisor, { text: 'orders', where: 'value' })).toEqual([]);
+  expect(await search(supervisor, { kinds: ['ephemeral'], path: '/orders' })).toEqual(['/orders/lock']);
+  expect(await search(supervisor, { owner: String(client.sessionId) })).toEqual(['/orders/lock']);
+  const { outcome } = await over(supervisor, await supervisor.backups.tree.search(everything));
+  expect(Number(outcome?.kind === 'search' ? outcome.zxid : 0)).toBeGreaterThanOrEqual(last.mzxid);
+  expect(await supervisor.backups.tree.search({ ...everything, text: '(', syntax: 'pattern' })).toMatchObject(
+    {
+      error: { code: 'badArguments' },
+    },
+  );
+  expect(value(await supervisor.looks.describeZnodes(['/bin', '/orders/lock', '/nowhere']))).toEqual([
+    { kind: 'container', ttlMs: null, owner: null },
+    { kind: 'ephemeral', ttlMs: null, owner: 'heard' },
+    null,
+  ]);
+});
+
+it('deletes what was looked at, and leaves alone what came later; it is found again in the backup', async () => {
+  const { supervisor, client } = await start();
+  for (const path of ['/a', '/a/one', '/a/two', '/b', '/b/deep', '/b/deep/er'])
+    await done(client.create({ path, data: encodeUtf8('precious') }));
+  const survey = value(await supervisor.backups.tree.survey(['/a', '/b', '/b/deep', '/zookeeper']));
+  expect(survey).toMatchObject({ znodes: 6, ephemerals: 0, guarded: 0, dataBytes: 48 });
+  expect(survey.subtrees.map(({ path, znodes }) => [path, znodes])).toEqual([
+    ['/a', 3],
+    ['/b', 3],
+    ['/zookeeper', 0],
+  ]);
+  await done(client.setData({ path: '/b/deep', data: encodeUtf8('newer') }));
+  const { zxid: seen } = survey;
+  const work = await carryOut(supervisor, { kind: 'delete', paths: ['/a', '/b'], seen, withBackup: true });
+  expect(work).toMatchObject({
+    state: 'done',
+    outcome: { deleted: 4, left: 2, leftListed: [{ path: '/b/deep', why: 'changed' }, { path: '/b' }] },
+  });
+  expect(await search(supervisor, { text: 'precious' })).toEqual(['/b']);
+  const backup = work.outcome?.kind === 'delete' ? work.outcome.backup : null;
+  const found = await search(supervisor, { text: 'precious', from: { backup, upTo: null } });
+  expect(found).toEqual(['/a', '/a/one', '/a/two', '/b', '/b/deep/er']);
+});
+
+it('copies and moves subtrees; what belongs to a session stays where it is', async () => {
+  const { supervisor, client } = await start();
+  for (const path of ['/from', '/from/a', '/from/b'])
+    await done(client.create({ path, data: encodeUtf8(path) }));
+  await done(client.create({ path: '/from/b/lock', mode: 'ephemeral' }));
+  const request = { from: '/from', to: '/to', existing: 'keep' } as const;
+  expect(await supervisor.backups.tree.planCopy({ ...request, to: '/from/a' })).toMatchObject({ ok: false });
+  expect(value(await supervisor.backups.tree.planCopy(request)).difference).toMatchObject({
+    added: 3,
+    skipped: 1,
+  });
+  const copied = await carryOut(supervisor, { kind: 'copy', ...request, move: false, confirm: null });
+  expect(copied).toMatchObject({ state: 'done', outcome: { differing: 0, source: null } });
+  expect((await done(client.getData('/to/b'))).data).toEqual(encodeUtf8('/from/b'));
+  const moved = await carryOut(supervisor, {
+    kind: 'copy',
+    ...request,
+    to: '/moved',
+    move: true,
+    confirm: null,
+  });
+  expect(moved.outcome).toMatchObject({ differing: 0, source: { deleted: 1, left: 3 } });
+  expect(await search(supervisor, { path: '/from' })).toEqual(['/from', '/from/b', '/from/b/lock']);
+});
+
+it('takes a tree in parts from a browser, and gives one away', async () => {
+  const { supervisor, client } = await start();
+  const { files } = supervisor.backups.tree;
+  await done(client.create({ path: '/app', data: encodeUtf8('old') }));
+  const { file } = value(await files.open('tree ../..txt'));
+  value(await files.write(file, { at: 0, data: encodeUtf8('/app=name=or') }));
+  expect(await files.write(file, { at: 0, data: encodeUtf8('again') })).toMatchObject({ ok: false });
+  value(await files.write(file, { at: 12, data: encodeUtf8('ders\n') }));
+  const imported = await carryOut(supervisor, {
+    ...{ kind: 'import', file, path: null, existing: 'keep', confirm: null },
+  });
+  expect(imported).toMatchObject({ state: 'done', outcome: { differing: 0 } });
+  expect((await done(client.getData('/app/name'))).data).toEqual(encodeUtf8('orders'));
+  const away = value(await files.open('app.jsonl')).file;
+  const from = { backup: null, upTo: null };
+  await supervisor.backups.export({ from, path: '/app', file: away });
+  const { data, sizeBytes } = value(await files.read(away, 0));
+  expect(Buffer.from(data)).toEqual(readFileSync(away));
+  expect(sizeBytes).toBe(data.length);
+  const foreign = join(supervisor.dataFolder, 'foreign');
+  writeFileSync(foreign, 'secret');
+  expect(await files.read(foreign, 0)).toMatchObject({ ok: false });
+});

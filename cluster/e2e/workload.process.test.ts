@@ -1,0 +1,163 @@
+/** The workload of a real ensemble: what it measures, what it finds, and that it leaves nothing behind. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, describe, expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+import { type LoadFault, loadFault } from '../api/faults.ts';
+import { workloadRequest } from '../api/workload.ts';
+import { createZkClient, type ZkClient } from '../client/client.ts';
+import { done, text } from '../client/testing/outcomes.ts';
+import { startLoad } from '../ops/workload/load.ts';
+import { childProcessSpawn } from '../supervisor/child-process-spawn.ts';
+import { TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
+
+const memberModule = join(repositoryRoot, 'dist/node/member.js');
+const ensembles = new TestEnsembles({ memberModule });
+const clients: ZkClient[] = [];
+afterEach(async () => {
+  await Promise.all(clients.splice(0).map((client) => client.close()));
+  await ensembles.cleanUp();
+});
+
+describe('a workload', () => {
+  it('tells each second what clients get, and finds every promise kept', async () => {
+    const { workload, supervisor, names } = await begin();
+    await expect.poll(() => workload.view().seconds.length).toBeGreaterThan(2);
+    expect(workload.view()).toMatchObject({ state: 'running', request: { profile: 'mixed' } });
+    expect(workload.view().totals.acknowledged).toBeGreaterThan(0);
+    expect(await workload.stop()).toMatchObject({
+      ok: true,
+      value: {
+        ...{ lostCount: 0, phantom: 0, duplicate: 0, broken: [], unread: [] },
+        linearizability: { verdict: 'ok' },
+      },
+    });
+    expect(workload.view().state).toBe('off');
+    expect(await names()).toEqual(['zookeeper']);
+    // Nobody is told that these znodes are gone.
+    await expect.poll(() => supervisor.view().members[0]?.report?.znodes).toBeLessThan(10);
+    expect(supervisor.view().health.reasons).toEqual([]);
+  });
+
+  it('removes what a workload left that was killed, and nothing that somebody is to look at', async () => {
+    const { client, workload, names } = await begin();
+    const gone = Buffer.from(JSON.stringify({ pid: process.pid, start: 'another one' }));
+    for (const path of ['/bank', '/bank/journal', '/bank/run-by'])
+      await done(client.create({ path, data: path === '/bank/run-by' ? gone : new Uint8Array(0) }));
+    await workload.stop();
+    const request = workloadRequest.parse({ profile: 'finance' });
+    expect(await workload.start(request)).toMatchObject({ ok: true });
+    expect((await names()).toSorted()).toEqual(['bank', 'zookeeper']);
+    expect(await done(client.exists('/bank/accounts'))).not.toBeNull();
+    await client.create({ path: '/bank/journal/foreign' });
+    await workload.stop();
+    await workload.start(request);
+    expect(await names()).toContain('bank-2');
+  });
+
+  it('notices a write that is gone and one that nobody made', async () => {
+    const { workload, client } = await begin();
+    await expect.poll(async () => (await done(client.getChildren('/shop/orders'))).length).toBeGreaterThan(3);
+    const [order = ''] = await done(client.getChildren('/shop/orders'));
+    await done(client.delete({ path: `/shop/orders/${order}` }));
+    await done(client.create({ path: '/shop/orders/foreign' }));
+    expect(await workload.stop()).toMatchObject({
+      ok: true,
+      value: { lostCount: 1, phantom: 1, lost: [{ path: `/shop/orders/${order.slice(0, -10)}` }] },
+    });
+  });
+
+  it('says that nobody knows what is lost when no member runs', async () => {
+    const { workload, supervisor } = await begin();
+    await expect.poll(() => workload.view().totals.acknowledged).toBeGreaterThan(10);
+    for (const id of [1, 2, 3]) await supervisor.operate(id, 'kill');
+    const verdict = await workload.stop();
+    const acknowledged = workload.view().totals.acknowledged;
+    expect(verdict).toMatchObject({
+      ok: true,
+      value: { unjudged: acknowledged, unread: ['no member runs'] },
+    });
+  });
+});
+
+describe('a workload that lives through a forced recovery', () => {
+  it('counts what was given up, and finds the rest in order', async () => {
+    const { workload, supervisor } = await begin();
+    const acknowledged = () => workload.view().totals.acknowledged;
+    await expect.poll(acknowledged).toBeGreaterThan(50);
+    // The survivor misses what the others write from now on.
+    await supervisor.operate(1, 'stop');
+    const known = acknowledged();
+    await expect.poll(acknowledged).toBeGreaterThan(known + 50);
+    for (const id of [2, 3]) {
+      await supervisor.operate(id, 'kill');
+      rmSync(join(supervisor.dataFolder, `members/${id}/data`), { recursive: true });
+    }
+    const preview = await supervisor.recovery.plan(1);
+    if (!preview.ok || preview.value.plan === null) throw new Error(JSON.stringify(preview));
+    expect(await supervisor.recovery.run(preview.value.plan.id)).toMatchObject({ ok: true });
+    const before = acknowledged();
+    await expect.poll(acknowledged).toBeGreaterThan(before + 50);
+    const verdict = await workload.stop();
+    expect(verdict).toMatchObject({
+      ok: true,
+      value: { linearizability: { verdict: 'ok' }, phantom: 0, duplicate: 0, broken: [] },
+    });
+    if (!verdict.ok) return;
+    expect(verdict.value.lostCount).toBeGreaterThan(10);
+    expect(verdict.value.lostByCut).toBe(verdict.value.lostCount);
+  });
+});
+
+describe('a harmful load', () => {
+  it('goes on while its flag is on, until it is stopped', async () => {
+    const { supervisor, client, load } = await ensemble();
+    await done(client.create({ path: '/flag', data: text('off') }));
+    const stop = await load({ how: 'retryStorm', path: '/storm', flag: '/flag', clients: 3, perSecond: 100 });
+    const versions = async () => (await done(client.exists('/storm/cart-1')))?.version ?? 0;
+    await expect.poll(async () => (await done(client.getChildren('/'))).includes('storm')).toBe(true);
+    expect(await versions()).toBe(0);
+    await done(client.setData({ path: '/flag', data: text('on') }));
+    await expect.poll(versions).toBeGreaterThan(10);
+    await stop();
+    const newVersions = async () => {
+      const before = await versions();
+      await sleep(300);
+      return (await versions()) - before;
+    };
+    await expect.poll(newVersions).toBe(0);
+    expect(supervisor.view().health.level).toBe('healthy');
+  });
+
+  it('deletes a tree as a client can', async () => {
+    const { client, load } = await ensemble();
+    for (const path of ['/config', '/config/a', '/config/a/b', '/kept']) await done(client.create({ path }));
+    const stop = await load({ how: 'deleteTree', path: '/config' });
+    await expect.poll(() => done(client.exists('/config'))).toBeNull();
+    await stop();
+    expect(await done(client.exists('/kept'))).not.toBeNull();
+  });
+});
+
+async function ensemble() {
+  const supervisor = await ensembles.startHealthy();
+  const client = createZkClient({ servers: supervisor.view().connect });
+  clients.push(client);
+  const host = { spawn: childProcessSpawn, memberModule, dataFolder: supervisor.dataFolder };
+  const load = async (fault: Partial<LoadFault>) => {
+    const target = { name: 'load', load: loadFault.parse({ kind: 'load', ...fault }) };
+    const started = await startLoad(host, { ...target, servers: supervisor.view().connect });
+    if (!started.ok) throw new Error(started.error);
+    return started.value;
+  };
+  return { supervisor, client, load };
+}
+
+async function begin() {
+  const { supervisor, client } = await ensemble();
+  const { workload } = supervisor;
+  const request = workloadRequest.parse({ operationsPerSecond: 100, deadlineMs: 30_000 });
+  expect(await workload.start(request)).toEqual({ ok: true, value: null });
+  return { workload, client, supervisor, names: () => done(client.getChildren('/')) };
+}

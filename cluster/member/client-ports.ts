@@ -1,0 +1,79 @@
+/** Opens a member's ports for clients: the one in the clear, and the one with TLS where there is one. */
+import { readFileSync } from 'node:fs';
+import { fail, ok, type Result } from '../base/result.ts';
+import type { StopAsync } from '../base/scope.ts';
+import { type ClientServerOptions, serveClients, type TlsOptions } from '../node/client-server.ts';
+import { ConnectionCounter } from '../node/connection-counter.ts';
+import { affordableConnections } from '../node/open-files.ts';
+import type { Trace } from '../ports/trace.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { MemberConfiguration } from './protocol/member-messages.ts';
+import { portTaken, type Refusal } from './refusal.ts';
+
+interface Served {
+  readonly replica: Pick<Replica, 'limits' | 'vitals'>;
+  readonly accept: ClientServerOptions['accept'];
+  readonly trace: Trace;
+}
+
+export interface ClientPorts {
+  /** Null: there is none, or it could not be opened. */
+  readonly tlsPort: number | null;
+  readonly stop: StopAsync;
+}
+
+export async function openClientPorts(
+  { clientPort, tls, settings }: Pick<MemberConfiguration, 'clientPort' | 'tls' | 'settings'>,
+  { replica, trace, accept }: Served,
+): Promise<Result<ClientPorts, Refusal>> {
+  const affordable = affordableConnections();
+  const limits = () => {
+    const { connectionsMax, connectionsPerAddressMax } = replica.limits;
+    return { connectionsMax: Math.min(connectionsMax, affordable), connectionsPerAddressMax };
+  };
+  const common = {
+    trace,
+    counter: new ConnectionCounter({ trace, limits, metrics: replica.vitals }),
+    accept,
+  };
+  try {
+    const plain = await serveClients({ ...common, port: clientPort, tls: null });
+    const { tlsClientAuth: clientAuth } = settings.clients;
+    const secure = tls === null ? null : await openTlsPort({ ...tls, clientAuth }, common);
+    return ok({
+      tlsPort: secure?.port ?? null,
+      stop: async () => {
+        await Promise.all([plain.stop(), secure?.stop()]);
+      },
+    });
+  } catch (failure) {
+    return fail(portTaken(clientPort, messageOf(failure)));
+  }
+}
+
+/** Clients in the clear are served in any case: without this port the member goes on, and says so. */
+async function openTlsPort(
+  {
+    port,
+    authority,
+    server,
+    clientAuth,
+  }: NonNullable<MemberConfiguration['tls']> & Pick<TlsOptions, 'clientAuth'>,
+  common: Omit<ClientServerOptions, 'port' | 'tls'>,
+): Promise<Awaited<ReturnType<typeof serveClients>> | null> {
+  try {
+    const tls = {
+      keyAndCertificate: readFileSync(server, 'utf8'),
+      authority: readFileSync(authority, 'utf8'),
+      clientAuth,
+    };
+    return await serveClients({ ...common, port, tls });
+  } catch (failure) {
+    common.trace.emit('error', 'tlsPortNotOpen', { port, reason: messageOf(failure) });
+    return null;
+  }
+}
+
+function messageOf(failure: unknown): string {
+  return failure instanceof Error ? failure.message : String(failure);
+}

@@ -1,0 +1,58 @@
+/** Answers questions about what a member holds, in slices: clients and heartbeats come in between. */
+import { unreachable } from '../base/assert.ts';
+import type { Clock } from '../ports/clock.ts';
+import { describeZnodes } from '../replica/queries/describe-znodes.ts';
+import { findInLog } from '../replica/queries/log-places.ts';
+import { searchLog } from '../replica/queries/log-search.ts';
+import { readAcls } from '../replica/queries/read-acls.ts';
+import { clientsOf, listSessions, showSession } from '../replica/queries/sessions.ts';
+import { listWatches, watchesOf } from '../replica/queries/watches.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { MemberFinding, MemberQuestion } from './protocol/member-queries.ts';
+
+/** So long a look may keep the thread, in milliseconds. */
+const sliceMs = 4;
+
+export async function look(
+  { replica, clock }: { readonly replica: Replica; readonly clock: Clock },
+  question: MemberQuestion,
+): Promise<MemberFinding> {
+  switch (question.kind) {
+    case 'searchLog':
+      return { kind: 'searchLog', found: await inSlices(searchLog(replica, question.search)) };
+    case 'findInLog':
+      return { kind: 'findInLog', index: findInLog(replica.log, question.place) };
+    case 'listSessions':
+      return { ...listSessions(replica, question), kind: 'listSessions' };
+    case 'showSession':
+      return { ...showSession(replica, question), kind: 'showSession' };
+    case 'clientsOf': {
+      const wallAheadMs = clock.wallMs() - clock.monotonicMs();
+      const { sessions } = question;
+      return { kind: 'clientsOf', clients: clientsOf(replica, { sessions, wallAheadMs }) };
+    }
+    case 'watchesOf':
+      return { kind: 'watchesOf', watches: watchesOf(replica, question) };
+    case 'listWatches': {
+      const { member } = replica.origin;
+      return { kind: 'listWatches', ...(await inSlices(listWatches(replica, { ...question, member }))) };
+    }
+    case 'describeZnodes':
+      return { kind: 'describeZnodes', natures: describeZnodes(replica, question.paths) };
+    case 'readAcls':
+      return { kind: 'readAcls', acls: readAcls(replica.store, question.paths) };
+    default:
+      return unreachable(question);
+  }
+}
+
+async function inSlices<Value>(work: Generator<void, Value>): Promise<Value> {
+  for (;;) {
+    const untilMs = performance.now() + sliceMs;
+    do {
+      const step = work.next();
+      if (step.done === true) return step.value;
+    } while (performance.now() < untilMs);
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+}

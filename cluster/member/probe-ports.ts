@@ -1,0 +1,52 @@
+/** Tries a member's disk and clock as the member itself uses them, with whatever is wrong with them. */
+import type { Clock } from '../ports/clock.ts';
+import { type Disk, DiskFailure } from '../ports/disk.ts';
+
+const file = 'probe';
+
+export interface Probed {
+  readonly wallMs: number;
+  readonly writeMs: number;
+  readonly problem: string | null;
+}
+
+/** Appends to a file of its own, makes that durable, and removes it. */
+export async function probePorts({
+  disk,
+  clock,
+}: {
+  readonly disk: Disk;
+  readonly clock: Clock;
+}): Promise<Probed> {
+  const startedMs = clock.monotonicMs();
+  const problem = await tryToWrite(disk);
+  return { wallMs: clock.wallMs(), writeMs: clock.monotonicMs() - startedMs, problem };
+}
+
+function tryToWrite(disk: Disk): Promise<string | null> {
+  return new Promise((settle) => {
+    try {
+      const appended = disk.openAppend(file);
+      appended.append([Uint8Array.of(1)], (failure) => {
+        appended.close();
+        settle(failure?.message ?? removed(disk));
+      });
+    } catch (failure) {
+      settle(messageOf(failure));
+    }
+  });
+}
+
+function removed(disk: Disk): string | null {
+  try {
+    disk.remove(file);
+    return null;
+  } catch (failure) {
+    return messageOf(failure);
+  }
+}
+
+function messageOf(failure: unknown): string {
+  if (failure instanceof DiskFailure) return failure.message;
+  throw failure;
+}

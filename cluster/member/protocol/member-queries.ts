@@ -1,0 +1,72 @@
+/** What the supervisor asks a member about what it holds: longer than a report, and only for who wants to see it. */
+import { z } from 'zod';
+import { decimalId } from '../../api/bytes.ts';
+import { logFound, logPlace, logSearch } from '../../api/log.ts';
+import { connectedClient, sessionDetail, sessionView, watchedPath } from '../../api/sessions.ts';
+import { znodeNature } from '../../api/tree-listing.ts';
+import { znodeCommands } from '../../api/znode-commands.ts';
+
+const count = z.number().int().positive();
+
+/** What the store says of a session. */
+const knownSession = sessionView.pick({
+  id: true,
+  timeoutMs: true,
+  member: true,
+  expiresInMs: true,
+  ephemerals: true,
+});
+export type KnownSession = z.infer<typeof knownSession>;
+
+/** Up to where the member has applied the log, and whether it leads. */
+const standing = { applied: z.number(), leads: z.boolean() } as const;
+
+export const memberQuestion = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('searchLog'), search: logSearch.omit({ member: true }) }),
+  z.object({ kind: z.literal('findInLog'), place: logPlace }),
+  z.object({ kind: z.literal('listSessions'), after: decimalId.nullable(), count }),
+  z.object({ kind: z.literal('showSession'), id: decimalId, namesMax: count }),
+  /** Of these sessions, the clients that are connected to this member. */
+  z.object({ kind: z.literal('clientsOf'), sessions: z.array(decimalId) }),
+  z.object({ kind: z.literal('watchesOf'), session: decimalId, countMax: count }),
+  z.object({ kind: z.literal('listWatches'), text: z.string(), count }),
+  z.object({ kind: z.literal('readAcls'), paths: z.array(z.string()).max(1_000) }),
+  /** What these znodes go with. */
+  z.object({ kind: z.literal('describeZnodes'), paths: z.array(z.string()).max(1_000) }),
+]);
+export type MemberQuestion = z.infer<typeof memberQuestion>;
+
+export const memberFinding = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('searchLog'), found: logFound }),
+  z.object({ kind: z.literal('findInLog'), index: z.number().nullable() }),
+  z.object({
+    kind: z.literal('listSessions'),
+    ...standing,
+    total: z.number(),
+    sessions: z.array(knownSession),
+    next: decimalId.nullable(),
+  }),
+  z.object({
+    kind: z.literal('showSession'),
+    ...standing,
+    session: knownSession.nullable(),
+    ephemerals: z.array(z.string()),
+  }),
+  z.object({
+    kind: z.literal('clientsOf'),
+    clients: z.array(z.object({ session: decimalId, client: connectedClient })),
+  }),
+  z.object({ kind: z.literal('watchesOf'), watches: sessionDetail.shape.watches }),
+  z.object({
+    kind: z.literal('listWatches'),
+    watches: z.number(),
+    paths: z.array(watchedPath),
+    more: z.boolean(),
+  }),
+  z.object({ kind: z.literal('readAcls'), acls: znodeCommands['znode.acls'].output }),
+  /** Null for those that are not there. */
+  z.object({ kind: z.literal('describeZnodes'), natures: z.array(znodeNature.nullable()) }),
+]);
+export type MemberFinding = z.infer<typeof memberFinding>;
+/** The answer to a question of this kind. */
+export type FindingOf<Kind extends MemberQuestion['kind']> = Extract<MemberFinding, { readonly kind: Kind }>;

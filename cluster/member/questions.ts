@@ -1,0 +1,44 @@
+/** What clients' `reconfig` requests ask the supervisor, until it answers or its time is up. */
+import type { ReconfigOutcome, Reconfigure } from '../replica/clients/reconfiguration.ts';
+import type { Parent } from '../supervisor/parent.ts';
+import type { MemberMessage } from './protocol/member-messages.ts';
+
+/** Taking a member in can mean sending it a large snapshot. */
+const answerTimeoutMs = 120_000;
+
+export class Questions {
+  readonly #parent: Parent<MemberMessage>;
+  readonly #waiting = new Map<number, (outcome: ReconfigOutcome) => void>();
+  #next = 1;
+
+  constructor(parent: Parent<MemberMessage>) {
+    this.#parent = parent;
+  }
+
+  readonly ask: Reconfigure = ({ leaving, promoted, joining }, done) => {
+    const question = this.#next;
+    this.#next += 1;
+    const reason = `the supervisor did not answer within ${answerTimeoutMs / 1_000} s`;
+    const late = setTimeout(
+      () => this.answered(question, { kind: 'refused', error: 'operationTimeout', reason }),
+      answerTimeoutMs,
+    );
+    this.#waiting.set(question, (outcome) => {
+      clearTimeout(late);
+      done(outcome);
+    });
+    const plan = {
+      leaving: [...leaving],
+      promoted: [...promoted],
+      joining: joining.map(({ id, ...place }) => ({ member: id, ...place })),
+    };
+    void this.#parent.send({ kind: 'reconfigure', question, plan });
+  };
+
+  /** An answer that comes after its time is dropped. */
+  answered(question: number, outcome: ReconfigOutcome): void {
+    const done = this.#waiting.get(question);
+    this.#waiting.delete(question);
+    done?.(outcome);
+  }
+}

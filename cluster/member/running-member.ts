@@ -1,0 +1,275 @@
+/** A member at work in its own process: the replica over real ports. */
+import type { MemberReport } from '../api/ensemble.ts';
+import type { LogPage } from '../api/log.ts';
+import { unreachable } from '../base/assert.ts';
+import { clusterId, type Incarnation, memberId, term } from '../base/ids.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { Scope } from '../base/scope.ts';
+import { encodeUtf8 } from '../base/utf8.ts';
+import { serveAdmin } from '../node/admin-server.ts';
+import { createClock } from '../node/clock.ts';
+import { createMachine } from '../node/machine.ts';
+import { createPeerNetwork, type OpenPeerNetwork } from '../node/peer-network.ts';
+import type { PeerAddress } from '../node/peer-sender.ts';
+import { createRandom } from '../node/random.ts';
+import type { Clock } from '../ports/clock.ts';
+import type { Trace } from '../ports/trace.ts';
+import type { Reconfigure } from '../replica/clients/reconfiguration.ts';
+import type { Operation } from '../replica/operations.ts';
+import { sessionNamed } from '../replica/queries/sessions.ts';
+import { createReplica, type Replica } from '../replica/replica.ts';
+import type { LoadProgress } from '../replica/snapshots/loading.ts';
+import type { MemberAddress } from '../replica/upkeep/description.ts';
+import { ownerCredential } from '../supervisor/owner-key.ts';
+import { digestIdentity } from '../zk/digest-auth.ts';
+import { openClientPorts } from './client-ports.ts';
+import { seatOf } from './directory.ts';
+import { createEngine, tickMs } from './engine.ts';
+import { whenThereIsRoom } from './full-disk.ts';
+import { collectWhenIdle } from './idle-collections.ts';
+import { activityOf, scheduledPorts } from './idle-mode.ts';
+import { look } from './look.ts';
+import type { MemberConfiguration } from './protocol/member-messages.ts';
+import type {
+  MemberOperationRequest,
+  OperationOutcome,
+  Peer,
+  SeatRecord,
+} from './protocol/member-operations.ts';
+import type { MemberFinding, MemberQuestion } from './protocol/member-queries.ts';
+import { dataRefused, ended, portTaken, type Refusal } from './refusal.ts';
+import type { Surroundings } from './surroundings.ts';
+import { TickScheduler } from './tick-scheduler.ts';
+
+export interface RunningMember {
+  report(): MemberReport;
+  /** Ends idle mode. */
+  wake(): void;
+  readLog(range: { readonly from: number | null; readonly count: number }): LogPage;
+  look(question: MemberQuestion): Promise<MemberFinding>;
+  setPeers(peers: readonly Peer[], removed: readonly SeatRecord[]): void;
+  setSettings(settings: MemberConfiguration['settings']): void;
+  operate(operation: MemberOperationRequest): OperationOutcome;
+  /** Its seat was given up: a client that asked for that is answered. */
+  tellRemoved(): void;
+  /** Hands leadership over, ends the clients' connections and closes everything. */
+  stop(): Promise<void>;
+}
+
+export interface MemberStart {
+  readonly incarnation: Incarnation;
+  /** The data directory, and whatever is wrong around the member. */
+  readonly surroundings: Surroundings;
+  readonly trace: Trace;
+  /** The member cannot go on. Called once. */
+  readonly onFatal: (refusal: Refusal) => void;
+  /** A snapshot is being loaded, before anything else works. */
+  readonly onLoading: (progress: LoadProgress) => void;
+  /** Called after each tick, or after each batch of ticks in idle mode. */
+  readonly onTick: (isIdle: boolean) => void;
+  /** Asks the supervisor for other members. */
+  readonly reconfigure: Reconfigure;
+}
+
+/** Opens the ports and the log, waiting a while for room on a full disk. When it fails, nothing is left open. */
+export function runMember(
+  configuration: MemberConfiguration,
+  options: MemberStart,
+): Promise<Result<RunningMember, Refusal>> {
+  const { trace } = options;
+  return whenThereIsRoom(() => attempt(configuration, options), {
+    clock: createClock(),
+    trace,
+    member: configuration.member,
+  });
+}
+
+async function attempt(
+  configuration: MemberConfiguration,
+  options: MemberStart,
+): Promise<Result<RunningMember, Refusal>> {
+  const scope = new Scope();
+  const started = await start(configuration, options, scope);
+  if (!started.ok) await scope.close();
+  return started;
+}
+
+async function start(
+  configuration: MemberConfiguration,
+  { incarnation, surroundings, trace, onFatal, onLoading, onTick, reconfigure }: MemberStart,
+  scope: Scope,
+): Promise<Result<RunningMember, Refusal>> {
+  const { dataFolder, clientPort, settings, removed, safeguards } = configuration;
+  const peers = await openPeerNetwork(configuration, { incarnation, trace });
+  if (!peers.ok) return peers;
+  scope.add(peers.value.stop);
+  const clock = createClock();
+  const { ports } = surroundings;
+  const scheduler: TickScheduler = new TickScheduler({
+    clock,
+    tickMs,
+    electionMinMs: configuration.timing.electionMinMs,
+    activity: () => (surroundings.hasFaults ? null : activityOf(replica)),
+    ticked: onTick,
+  });
+  scope.add(collectWhenIdle(clock));
+  const created = createReplica(
+    {
+      clock: ports.clock,
+      random: createRandom(),
+      disk: ports.disk,
+      ...scheduledPorts(ports.network(peers.value.network), scheduler),
+      trace,
+      machine: createMachine(),
+      createConsensus: (restored) => ports.consensus(createEngine(configuration, incarnation, restored)),
+    },
+    {
+      cluster: clusterId(configuration.clusterId),
+      member: memberId(configuration.member),
+      removed: removed.map(seatOf),
+      addresses: configuration.peers.map(addressOf),
+      settings,
+      tickMs,
+      ownerDigest: digestIdentity(encodeUtf8(ownerCredential(configuration.secret))).id,
+      clientPort,
+      dataFolder,
+      safeguards,
+    },
+    { fatal: (fatal) => onFatal(ended(fatal)), loading: onLoading, reconfigure },
+  );
+  if (!created.ok) return fail(dataRefused(dataFolder, created.error));
+  const replica = created.value;
+  scope.add(() => replica.stop());
+
+  const clients = await openClientPorts(configuration, {
+    replica,
+    trace,
+    accept: (link) => ports.clients.accept(link, (passage) => replica.accept(passage)),
+  });
+  if (!clients.ok) return clients;
+  scope.add(clients.value.stop);
+  replica.tlsPort = clients.value.tlsPort;
+  const admin = await openAdminPort(configuration.adminPort, { replica, trace });
+  scope.add(admin.stop);
+  const outside = { clock: ports.clock, setPeers: peers.value.setPeers, adminPort: admin.port };
+  return ok(runningMember({ ...outside, replica, scheduler, scope }));
+}
+
+interface RunningParts {
+  /** As the member sees it: its wall time may be wrong. */
+  readonly clock: Clock;
+  readonly replica: Replica;
+  readonly scheduler: TickScheduler;
+  readonly scope: Scope;
+  readonly setPeers: OpenPeerNetwork['setPeers'];
+  readonly adminPort: number | null;
+}
+
+function runningMember(parts: RunningParts): RunningMember {
+  const { replica, scheduler } = parts;
+  return {
+    report: () => ({
+      ...replica.report(),
+      adminPort: parts.adminPort,
+      loopLagMs: scheduler.takeMaxLagMs(),
+      memoryBytes: process.memoryUsage.rss(),
+      cpuMs: cpuMs(),
+      wallMs: parts.clock.wallMs(),
+    }),
+    wake: () => scheduler.wake(),
+    readLog: ({ from, count }) => {
+      const first = from ?? Math.max(1, replica.status.last - count + 1);
+      return replica.log.read({ from: first, count });
+    },
+    look: (question) => look({ replica, clock: parts.clock }, question),
+    setPeers: (peers, removed) => {
+      parts.setPeers(peers.map(addressOf));
+      replica.setAddresses(peers.map(addressOf));
+      replica.setRemoved(removed.map(seatOf));
+    },
+    setSettings: (settings) => replica.setSettings(settings),
+    operate: (operation) => {
+      const begun = replica.request(operationOf(operation));
+      return begun.ok ? { kind: 'taken' } : { kind: 'refused', refusal: begun.error };
+    },
+    tellRemoved: () => replica.tellRemoved(),
+    stop: () => parts.scope.close(),
+  };
+}
+
+function operationOf(operation: MemberOperationRequest): Operation {
+  switch (operation.kind) {
+    case 'transfer':
+      return { kind: 'transfer', to: operation.to === null ? null : memberId(operation.to) };
+    case 'campaign':
+    case 'snapshot':
+      return operation;
+    case 'sendClientsAway':
+      return { kind: 'sendClientsAway', ticks: Math.ceil(operation.forMs / tickMs) };
+    case 'expireSession':
+      return { kind: 'expireSession', session: sessionNamed(operation.session) };
+    case 'newTerm':
+      return { kind: 'newTerm', above: term(operation.above) };
+    case 'addLearner':
+      return { kind: 'changeMembership', change: { kind: 'addLearner', seat: seatOf(operation.seat) } };
+    case 'promote':
+    case 'remove': {
+      const ids = operation.members.map(memberId);
+      return { kind: 'changeMembership', change: { kind: operation.kind, ids } };
+    }
+    default:
+      return unreachable(operation);
+  }
+}
+
+async function openPeerNetwork(
+  configuration: MemberConfiguration,
+  { incarnation, trace }: { readonly incarnation: Incarnation; readonly trace: Trace },
+): Promise<Result<OpenPeerNetwork, Refusal>> {
+  const listenPort = configuration.peers.find(({ member }) => member === configuration.member)?.peerPort ?? 0;
+  try {
+    const opened = await createPeerNetwork({
+      identity: {
+        cluster: clusterId(configuration.clusterId),
+        self: memberId(configuration.member),
+        incarnation,
+        secret: Buffer.from(configuration.secret, 'hex'),
+      },
+      listenPort,
+      peers: configuration.peers.map(addressOf),
+      trace,
+    });
+    return ok(opened);
+  } catch (failure) {
+    return fail(portTaken(listenPort, messageOf(failure)));
+  }
+}
+
+function addressOf({ member, ...address }: Peer): PeerAddress & MemberAddress {
+  return { id: memberId(member), port: address.peerPort, ...address };
+}
+
+/** A member is worth more than its metrics: it goes on without the port, and says so. */
+async function openAdminPort(
+  port: number | null,
+  { replica, trace }: { readonly replica: Replica; readonly trace: Trace },
+): Promise<{ readonly port: number | null; readonly stop: () => Promise<void> }> {
+  const nothing = { port: null, stop: async (): Promise<void> => undefined };
+  if (port === null) return nothing;
+  try {
+    return await serveAdmin({ port, trace, handle: replica.admin.answerRequest });
+  } catch (failure) {
+    trace.emit('warn', 'adminPortTaken', { port, reason: messageOf(failure) });
+    return nothing;
+  }
+}
+
+function messageOf(failure: unknown): string {
+  return failure instanceof Error ? failure.message : String(failure);
+}
+
+/** Processor time of this process since its start. */
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return Math.round((user + system) / 1_000);
+}

@@ -1,0 +1,39 @@
+/** What is wrong in and around this process, whatever of it runs yet: its ports, wrapped, and what it is starved of. */
+
+import { isDeepStrictEqual } from 'node:util';
+import type { MemberId } from '../base/ids.ts';
+import { FaultyPorts } from '../fault/faulty-ports.ts';
+import { type MemberFaults, noMemberFaults } from '../fault/member-faults.ts';
+import { createClock } from '../node/clock.ts';
+import { createRandom } from '../node/random.ts';
+import { Starving } from '../node/starvation.ts';
+import type { Disk } from '../ports/disk.ts';
+
+export class Surroundings {
+  readonly ports: FaultyPorts;
+  readonly #starving: Starving;
+  #starvation = '';
+  hasFaults: boolean;
+
+  constructor(faults: MemberFaults, { self, disk }: { readonly self: MemberId; readonly disk: Disk }) {
+    const clock = createClock();
+    this.ports = new FaultyPorts({ self, clock, disk, random: createRandom(), crash }, faults);
+    this.#starving = new Starving(clock);
+    this.hasFaults = !isDeepStrictEqual(faults, noMemberFaults);
+  }
+
+  setFaults(faults: MemberFaults): void {
+    this.ports.setFaults(faults);
+    this.hasFaults = !isDeepStrictEqual(faults, noMemberFaults);
+    const starvation = JSON.stringify(faults.starvation);
+    if (starvation === this.#starvation) return;
+    this.#starvation = starvation;
+    this.#starving.set(faults.starvation);
+  }
+}
+
+/** Nothing of the process runs after it: no handler, no last word, no `finally`. */
+function crash(): never {
+  process.kill(process.pid, 'SIGKILL');
+  throw new Error('the process has been killed');
+}

@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import type { HealthReason } from '../../api/health.ts';
+import { defaultSettings, showSettings } from '../../api/settings.ts';
+import {
+  crashedWith,
+  follows,
+  type SampleMember,
+  stopped,
+} from '../../supervisor/testing/sample-ensemble.ts';
+import { needsOf } from './needs.ts';
+import { down, leadsAll, refused, situation } from './testing/sample-situation.ts';
+
+describe('a person is needed', () => {
+  const everything = new Set(['restartCrashed', 'replaceLost', 'mendDiverged'] as const);
+  const needs = (members: readonly SampleMember[], reasons: readonly HealthReason[], change = {}) =>
+    needsOf(situation(members, reasons, change), everything);
+
+  it('when a majority cannot come back', () => {
+    const lost = [refused, { ...refused, member: 3 }];
+    expect(needs([follows, crashedWith(), crashedWith()], lost)).toMatchObject([
+      { member: null, todo: expect.stringContaining('muster recover'), page: 'lost-majority' },
+    ]);
+  });
+
+  it('when nobody has anything left', () => {
+    const lost = [1, 2, 3].map((member) => ({ ...refused, member }));
+    expect(needs([crashedWith(), crashedWith(), crashedWith()], lost)).toMatchObject([
+      { todo: expect.stringContaining('muster refound'), page: 'older-backup' },
+    ]);
+  });
+
+  it('when those who were stopped are missing', () => {
+    const off: HealthReason = { kind: 'memberDown', member: 3, state: 'stopped', words: null };
+    expect(needs([follows, crashedWith(), stopped], [refused, off])).toMatchObject([
+      { member: 3, todo: '`muster start 3`.' },
+    ]);
+  });
+
+  it('when elections are manual', () => {
+    const settings = { ...showSettings(defaultSettings), elections: 'manual' as const };
+    expect(
+      needs([follows, { report: { last: 200 } }, follows], [{ kind: 'noLeader' }], { settings }),
+    ).toMatchObject([{ todo: '`muster campaign 2`.' }]);
+  });
+
+  it('for a cause, not for what follows from it', () => {
+    const full: HealthReason = { kind: 'diskTrouble', member: 2, disk: 'full' };
+    const missing: HealthReason = { kind: 'noQuorum', working: 1, needed: 2 };
+    const pages = (reasons: readonly HealthReason[]) =>
+      needs([leadsAll, follows, follows], reasons).map(({ page }) => page);
+    expect(pages([missing, full])).toEqual(['full-disk']);
+    expect(pages([missing])).toEqual(['no-quorum']);
+  });
+
+  it('for what no policy that is on takes care of', () => {
+    const clock: HealthReason = { kind: 'clockOff', member: 2, offsetMs: 3_600_000 };
+    expect(needs([leadsAll, crashedWith(), follows], [down, clock])).toMatchObject([
+      { member: 2, what: 'The clock of member 2 is 60 min ahead.', page: 'wrong-clock' },
+    ]);
+    expect(needsOf(situation([leadsAll, crashedWith(), follows], [down]), new Set())).toMatchObject([
+      { todo: '`muster start 2`.' },
+    ]);
+  });
+});

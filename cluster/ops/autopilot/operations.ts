@@ -1,0 +1,125 @@
+/** Carries out what a policy decided, through the operations that a person has as well. */
+import type { ApiError } from '../../api/errors.ts';
+import { unreachable } from '../../base/assert.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { isDirectoryLost } from '../../supervisor/data-folder.ts';
+import { notRecorded, unknownMember } from '../../supervisor/failures.ts';
+import { requestOf } from '../../supervisor/member-asks.ts';
+import type { BackupDesk } from '../backup/backup-service.ts';
+import { act as ask } from '../membership/actions.ts';
+import type { Changes } from '../membership/changes.ts';
+import { type ChangeEnvironment, nextLook } from '../membership/environment.ts';
+import type { SettingsDesk } from '../settings/settings-service.ts';
+import { usualSchedule } from './policies/backups.ts';
+import { awayMs } from './policies/disks.ts';
+import type { Act } from './situation.ts';
+
+export interface Operations extends ChangeEnvironment {
+  readonly changes: Changes;
+  readonly settings: SettingsDesk;
+  readonly backups: BackupDesk;
+}
+
+/** Settles when it has happened, or did not. */
+export async function carryOut(operations: Operations, act: Act): Promise<Result<unknown, ApiError>> {
+  if (act.kind === 'readOnly') return serveReadOnly(operations, act.mode);
+  if (act.member === null) return lookAfterBackups(operations.backups, act.kind);
+  const { crew, roster, changes } = operations;
+  const member = crew.get(act.member);
+  if (member === null) return fail(unknownMember(act.member));
+  switch (act.kind) {
+    case 'start':
+      // It may have gone this moment, and in a drill nobody else would stop an empty voter.
+      if (isDirectoryLost(roster.path, act.member)) return ok(null);
+      return member.start();
+    case 'resume':
+      return member.resume();
+    case 'restart':
+      return member.restart();
+    case 'transfer':
+      return ask(operations, { kind: 'transfer', to: act.to });
+    case 'replace': {
+      const begun = await changes.beginSoon({ kind: 'replace', member: act.member }, 'autopilot');
+      return begun.ok ? untilEnded(operations) : begun;
+    }
+    case 'continue': {
+      const begun = changes.resume();
+      return begun.ok ? untilEnded(operations) : begun;
+    }
+    case 'sendClientsAway':
+      return requestOf(member, { kind: 'sendClientsAway', forMs: awayMs });
+    case 'letClientsBack':
+      return requestOf(member, { kind: 'sendClientsAway', forMs: 0 });
+    default:
+      return unreachable(act);
+  }
+}
+
+/** What has to be put back is on record before it is changed: a supervisor that comes later does it. */
+async function serveReadOnly(
+  { roster, settings }: Operations,
+  mode: 'on' | 'off',
+): Promise<Result<null, ApiError>> {
+  const noted = mode === 'on' ? roster.update({ readOnlyUntilRoom: true }) : ok(null);
+  if (!noted.ok) return fail(notRecorded(noted.error));
+  const changed = await settings.change({ clients: { readOnlyMode: mode } });
+  if (!changed.ok || mode === 'on') return changed;
+  const done = roster.update({ readOnlyUntilRoom: false });
+  return done.ok ? done : fail(notRecorded(done.error));
+}
+
+async function lookAfterBackups(
+  backups: BackupDesk,
+  kind: Exclude<Extract<Act, { readonly member: null }>['kind'], 'readOnly'>,
+): Promise<Result<unknown, ApiError>> {
+  switch (kind) {
+    case 'scheduleBackups':
+      return backups.schedule(usualSchedule);
+    case 'takeBackup':
+      return backups.take({ why: 'scheduled' });
+    case 'verifyBackup': {
+      const list = await backups.list();
+      const newest = list.ok ? list.value.backups.at(-1) : undefined;
+      return newest === undefined ? list : backups.verify(newest.name);
+    }
+    default:
+      return unreachable(kind);
+  }
+}
+
+/** Every step of a change has its own deadline. */
+async function untilEnded(operations: Operations): Promise<Result<null, ApiError>> {
+  const { changes } = operations;
+  while (changes.current?.state === 'running' && !operations.isClosing()) await nextLook(operations);
+  const error = changes.current?.error ?? null;
+  return error === null ? ok(null) : fail(error);
+}
+
+/** As a sentence without its subject. */
+export function actText(act: Act): string {
+  switch (act.kind) {
+    case 'start':
+    case 'resume':
+    case 'restart':
+    case 'replace':
+      return `${act.kind} member ${act.member}`;
+    case 'transfer':
+      return `transfer leadership from member ${act.member} to member ${act.to}`;
+    case 'continue':
+      return `continue replacing member ${act.member}`;
+    case 'sendClientsAway':
+      return `send the clients of member ${act.member} to others`;
+    case 'letClientsBack':
+      return `let clients back to member ${act.member}`;
+    case 'readOnly':
+      return `turn read-only service ${act.mode}`;
+    case 'scheduleBackups':
+      return 'schedule backups';
+    case 'takeBackup':
+      return 'take a backup';
+    case 'verifyBackup':
+      return 'verify the newest backup';
+    default:
+      return unreachable(act);
+  }
+}

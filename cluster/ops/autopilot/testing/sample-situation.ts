@@ -1,0 +1,67 @@
+/** A situation for policies to judge, with as little said as a test needs. */
+import type { Finding, HealthReason } from '../../../api/health.ts';
+import { defaultSettings, showSettings } from '../../../api/settings.ts';
+import {
+  sampleNowMs as nowMs,
+  type SampleMember,
+  sampleMembers,
+} from '../../../supervisor/testing/sample-ensemble.ts';
+import type { Deed, Situation } from '../situation.ts';
+
+type Ensemble = Situation['ensemble'];
+
+/** Heard by the leader, as far as they run. */
+export const leadsAll: SampleMember = {
+  report: {
+    role: 'leader',
+    followers: [2, 3].map((id) => ({ id, match: 100, next: 101, silentMs: 20, mode: 'replicate' })),
+  },
+};
+
+/** What health has found for a minute. */
+export function situation(
+  members: readonly SampleMember[],
+  reasons: readonly HealthReason[],
+  { deeds = [], ...change }: Partial<Ensemble> & { readonly deeds?: readonly Deed[] } = {},
+): Situation {
+  const views = sampleMembers(members);
+  const total = views.filter(({ standing }) => standing === 'voter').length;
+  const findings: readonly Finding[] = reasons.map((reason) => ({ ...reason, sinceMs: nowMs - 60_000 }));
+  const leader = views.find(({ report, process }) => process.kind === 'up' && report?.role === 'leader');
+  return {
+    nowMs,
+    deeds,
+    backups: null,
+    readOnlyUntilRoom: false,
+    ensemble: {
+      name: 'sample',
+      engine: 'raft',
+      connect: '',
+      leader: leader?.id ?? null,
+      term: 5,
+      health: {
+        level: leader === undefined ? 'noQuorum' : 'degraded',
+        working: 0,
+        total,
+        tolerance: 0,
+        sinceMs: 0,
+        reasons: [...findings],
+      },
+      settings: showSettings(defaultSettings),
+      members: views,
+      change: null,
+      ...change,
+    },
+  };
+}
+
+/** Member 2 crashed. */
+export const down: HealthReason = { kind: 'memberDown', member: 2, state: 'crashed', words: 'Why.' };
+
+/** The directory of member 2 is gone. */
+export const refused = {
+  kind: 'directoryRefused',
+  member: 2,
+  problem: 'missing',
+  words: null,
+} satisfies HealthReason;

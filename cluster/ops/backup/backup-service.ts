@@ -1,0 +1,269 @@
+/** Backups of the ensemble that this supervisor runs. What reads or writes trees is done by processes of their own. */
+import { basename, join } from 'node:path';
+import type {
+  BackupCheck,
+  BackupList,
+  BackupSchedule,
+  BackupTitle,
+  BackupView,
+  CompareRequest,
+  ExportOutcome,
+  ExportRequest,
+  ServerFiles,
+  ServerImport,
+  TreeDifference,
+} from '../../api/backups.ts';
+import type { CommandInput, CommandOutput } from '../../api/commands.ts';
+import type { ApiError } from '../../api/errors.ts';
+import type { PastActs, PastActsRequest, ZnodeThen, ZnodeThenRequest } from '../../api/moments.ts';
+import type { PermittedCut } from '../../api/workload.ts';
+import type { ZnodeHistory } from '../../api/znode-commands.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { closing } from '../../supervisor/failures.ts';
+import type { NewEvent } from '../../supervisor/timeline.ts';
+import type { OfflineWork } from '../jobs/offline-work.ts';
+import type { ChangeEnvironment } from '../membership/environment.ts';
+import { TreeDesk } from '../znodes/tree-service.ts';
+import { Shelf } from './backup-store.ts';
+import { noSuchBackup, onFiles } from './refusals.ts';
+import { Restorer } from './restorer.ts';
+import { Schedule } from './schedule.ts';
+import { clusterOf, Sources } from './sources.ts';
+import { copyOut } from './write-elsewhere.ts';
+
+type Outcome<Value> = Promise<Result<Value, ApiError>>;
+type HistoryRequest = CommandInput<'znode.history'>;
+type PackRequest = CommandInput<'tree.pack'>;
+type PackOutcome = CommandOutput<'tree.pack'>;
+type PastRequest = CommandInput<'znode.past'>;
+type PastValue = CommandOutput<'znode.past'>;
+
+export interface BackupDeskOptions extends ChangeEnvironment {
+  readonly offline: OfflineWork;
+  readonly event: (event: NewEvent) => void;
+  /** The ensemble went back to an earlier transaction. */
+  readonly forgot: (cut: PermittedCut) => void;
+}
+
+export class BackupDesk {
+  /** Trees and parts of them on their way back. */
+  readonly restorer: Restorer;
+  /** The tree as it is, for who looks through it. */
+  readonly tree: TreeDesk;
+  readonly #options: BackupDeskOptions;
+  readonly #shelf: Shelf;
+  readonly #sources: Sources;
+  readonly #schedule: Schedule;
+
+  constructor(options: BackupDeskOptions) {
+    this.#options = options;
+    const shelf = new Shelf(options.roster.path);
+    this.#shelf = shelf;
+    const sources = new Sources({ ...options, shelf });
+    this.#sources = sources;
+    this.restorer = new Restorer({
+      ...options,
+      sources,
+      takeBefore: (upTo) => this.take({ why: 'beforeRestore', upTo }),
+    });
+    const { restorer } = this;
+    this.tree = new TreeDesk({ ...options, sources, restorer, backUp: () => this.take({ why: 'asked' }) });
+    this.#schedule = new Schedule({
+      shelf,
+      hasLeader: () => options.view().leader !== null,
+      take: (isEarly) => this.take({ why: 'scheduled', isEarly }),
+      failed: (reason) => this.#tell('backupFailed', { reason, why: 'scheduled' }),
+    });
+    options.onChange(() => this.#precedeCompaction());
+  }
+
+  /** The next snapshot compacts the log up to the current one, except for the entries that are always kept. */
+  #precedeCompaction(): void {
+    const { leader, members, settings } = this.#options.view();
+    const snapshot = members.find(({ id }) => id === leader)?.report?.snapshots[0]?.index;
+    if (snapshot === undefined) return;
+    // Half of the kept entries are the margin for the time that a backup takes.
+    const { logEntriesKept, everyEntries } = settings.snapshots;
+    const index = snapshot - Math.max(0, logEntriesKept / 2 - everyEntries);
+    if (index > 0) void this.#schedule.cover(index, clusterOf(this.#options.roster.record));
+  }
+
+  list(): Outcome<BackupList> {
+    const cluster = clusterOf(this.#options.roster.record);
+    return onFiles(async () => ({
+      ...(await this.#shelf.list()),
+      ...{ cluster, schedule: this.#schedule.current },
+    }));
+  }
+
+  /**
+   * Everything that was acknowledged before the call is in it, and it has been read again. Members go on
+   * meanwhile; without any that runs, what their directories hold is taken. `to`: a copy goes there as well.
+   * `upTo`: the tree as it was after that transaction, and nothing else.
+   */
+  async take({
+    why,
+    to = null,
+    upTo = null,
+    isEarly = false,
+  }: {
+    readonly why: BackupTitle['why'];
+    readonly to?: string | null;
+    readonly upTo?: string | null;
+    readonly isEarly?: boolean;
+  }): Outcome<BackupView> {
+    if (this.#options.isClosing()) return fail(closing());
+    const folder = await onFiles(() => this.#shelf.open());
+    if (!folder.ok) return folder;
+    const moment = await this.#sources.now();
+    const taken = await this.#sources.run('takeBackup', {
+      moment: { ...moment, upTo },
+      folder: folder.value,
+      occasion: { ...this.#occasion(why), ...(isEarly ? { early: true } : {}) },
+    });
+    if (!taken.ok) {
+      this.#tell('backupFailed', { reason: taken.error.what, why });
+      return taken;
+    }
+    const { name, title } = taken.value;
+    const added = await this.#added(name, title);
+    if (!added.ok) return added;
+    const view = added.value;
+    this.#tell('backupTaken', { name, znodes: view.znodes, sizeBytes: view.sizeBytes, why });
+    if (upTo === null && title.follows === null) await this.#tellGap(name);
+    if (to === null) return added;
+    const copied = await onFiles(() => copyOut(join(this.#shelf.folder, name), to));
+    return copied.ok ? added : copied;
+  }
+
+  /** It counts also when the disk has no room left for the note that it was read again. */
+  async #added(name: string, title: BackupTitle): Outcome<BackupView> {
+    const noted = await onFiles(() => this.#shelf.noteVerified(name, null));
+    if (!noted.ok) this.#tell('backupFailed', { reason: noted.error.what, why: title.why });
+    return onFiles(() => this.#shelf.view(name, title, noted.ok ? noted.value : null));
+  }
+
+  /** The log was compacted past the backup before: what lies between the two is gone. */
+  async #tellGap(name: string): Promise<void> {
+    const { backups } = await this.#shelf.list();
+    const cluster = clusterOf(this.#options.roster.record);
+    const before = backups.findLast(
+      (one) => one.cluster === cluster && one.index !== null && one.name !== name,
+    );
+    if (before !== undefined) this.#tell('backupGap', { name, before: before.name });
+  }
+
+  async verify(backup: string): Outcome<BackupCheck> {
+    const file = this.#shelf.find(backup);
+    if (file === null) return fail(noSuchBackup(backup));
+    const verified = await this.#sources.run('verifyBackup', { file });
+    if (!verified.ok && verified.error.code !== 'refused') return verified;
+    const problem = verified.ok ? null : verified.error.what;
+    const noted = await onFiles(() => {
+      const name = this.#shelf.nameOf(file);
+      if (name !== null) this.#shelf.noteVerified(name, problem);
+    });
+    if (!noted.ok) return noted;
+    if (problem !== null) this.#tell('backupFailed', { reason: problem, why: 'verified' });
+    return ok({
+      title: verified.ok ? verified.value.title : null,
+      problem,
+      partsOnly: verified.ok && verified.value.partsOnly,
+    });
+  }
+
+  async copy({ backup, to }: { readonly backup: string; readonly to: string }): Outcome<null> {
+    const file = this.#shelf.find(backup);
+    if (file === null) return fail(noSuchBackup(backup));
+    const copied = await onFiles(() => copyOut(file, to));
+    return copied.ok ? ok(null) : copied;
+  }
+
+  async remove(name: string): Outcome<null> {
+    const removed = await onFiles(() => this.#shelf.remove(name));
+    if (!removed.ok) return removed;
+    return removed.value ? ok(null) : fail(noSuchBackup(name));
+  }
+
+  async compare({ from, to, path }: CompareRequest): Outcome<TreeDifference> {
+    const before = await this.#sources.of(from);
+    if (!before.ok) return before;
+    const after = await this.#sources.of(to);
+    if (!after.ok) return after;
+    return this.#sources.run('compareTrees', { from: before.value, to: after.value, path });
+  }
+
+  /** What was done to a part of the tree. */
+  async actsIn(request: PastActsRequest): Outcome<PastActs> {
+    return this.#sources.run('listActs', { ...request, live: await this.#sources.now() });
+  }
+
+  async znodeThen({ from, to, path }: ZnodeThenRequest): Outcome<ZnodeThen> {
+    const before = await this.#sources.of(from);
+    if (!before.ok) return before;
+    const after = await this.#sources.of(to);
+    return after.ok ? this.#sources.run('readZnode', { from: before.value, to: after.value, path }) : after;
+  }
+
+  /** Makes a backup of what a real ZooKeeper server has on disk. */
+  async import(files: ServerFiles): Outcome<ServerImport> {
+    const folder = await onFiles(() => this.#shelf.open());
+    if (!folder.ok) return folder;
+    const occasion = { ...this.#occasion('imported'), ensemble: basename(files.place), cluster: null };
+    const found = await this.#sources.run('importServer', { files, folder: folder.value, occasion });
+    if (!found.ok) return found;
+    const { stored, ...rest } = found.value;
+    const backup = await this.#added(stored.name, stored.title);
+    return backup.ok ? ok({ ...rest, backup: backup.value }) : backup;
+  }
+
+  async export({ from, path, file }: ExportRequest): Outcome<ExportOutcome> {
+    const source = await this.#sources.of(from);
+    if (!source.ok) return source;
+    const { name: ensemble } = this.#options.roster.record;
+    return this.#sources.run('exportTree', { source: source.value, path, file, ensemble });
+  }
+
+  /** Into a file that a browser can fetch, and no other. */
+  async pack({ name, ...what }: PackRequest): Outcome<PackOutcome> {
+    const opened = await this.tree.files.open(name);
+    if (!opened.ok) return opened;
+    const exported = await this.export({ ...what, ...opened.value });
+    return exported.ok ? ok({ ...exported.value, ...opened.value }) : exported;
+  }
+
+  /** What changed a znode, as far as logs and backups reach back. */
+  async history({ path, count }: HistoryRequest): Outcome<ZnodeHistory> {
+    return this.#sources.run('readHistory', { moment: await this.#sources.now(), path, count });
+  }
+
+  /** What a znode held right after a transaction; null: it was not there. */
+  async past({ path, zxid }: PastRequest): Outcome<PastValue> {
+    const source = await this.#sources.of({ backup: null, upTo: zxid });
+    return source.ok ? this.#sources.run('readPast', { source: source.value, path }) : source;
+  }
+
+  /** Null: it stays as it is. */
+  async schedule(wish: BackupSchedule | null): Outcome<BackupSchedule> {
+    return onFiles(() => {
+      if (wish !== null) this.#schedule.change(wish);
+      return this.#schedule.current;
+    });
+  }
+
+  close(): void {
+    this.tree.close();
+    this.#schedule.close();
+  }
+
+  #occasion(why: BackupTitle['why']): Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why'> {
+    const { record } = this.#options.roster;
+    return { takenAtMs: Date.now(), ensemble: record.name, cluster: clusterOf(record), why };
+  }
+
+  #tell(kind: keyof typeof levels, facts: NewEvent['facts']): void {
+    this.#options.event({ kind, level: levels[kind], member: null, facts });
+  }
+}
+
+const levels = { backupTaken: 'info', backupGap: 'warn', backupFailed: 'error' } as const;

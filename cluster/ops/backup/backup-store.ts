@@ -1,0 +1,165 @@
+/** The folder `backups` of an ensemble: its files, what was found out about them, and when the next one is due. */
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { z } from 'zod';
+import {
+  type BackupList,
+  type BackupSchedule,
+  type BackupTitle,
+  type BackupView,
+  backupName,
+  backupSchedule,
+  backupView,
+} from '../../api/backups.ts';
+import { makeFolder } from '../../supervisor/make-folder.ts';
+import { syncFolder } from '../../supervisor/sync-folder.ts';
+import { writeJson } from '../../supervisor/write-json.ts';
+import { readBackupTitle } from './file-format.ts';
+import { jobTimeoutMs } from './jobs.ts';
+
+const suffix = '.gz';
+const draftSuffix = '.draft';
+const notesFile = 'notes.json';
+
+const notes = z.object({
+  schedule: backupSchedule,
+  /** By name. */
+  verified: z.record(z.string(), backupView.shape.verified.unwrap()),
+});
+type Notes = z.infer<typeof notes>;
+
+const noNotes: Notes = { schedule: { everyMs: null, kept: 24 }, verified: {} };
+
+export class Shelf {
+  readonly folder: string;
+  #known = noNotes;
+
+  constructor(dataFolder: string) {
+    this.folder = join(dataFolder, 'backups');
+  }
+
+  /** Paths of all backups, oldest first: their names say when they were taken. */
+  get files(): readonly string[] {
+    return this.#names.map((name) => join(this.folder, name));
+  }
+
+  /** Wall time; 0: there is none. */
+  get newestAtMs(): number {
+    const newest = this.files.at(-1);
+    return newest === undefined ? 0 : (statSync(newest, { throwIfNoEntry: false })?.mtimeMs ?? 0);
+  }
+
+  /** Makes the folder, and clears away what killed jobs left there. */
+  open(): string {
+    makeFolder(this.folder);
+    for (const name of readdirSync(this.folder).filter((one) => one.endsWith(draftSuffix))) {
+      const file = join(this.folder, name);
+      const writtenAtMs = statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Number.POSITIVE_INFINITY;
+      // No job runs so long.
+      if (writtenAtMs < Date.now() - jobTimeoutMs) rmSync(file, { force: true });
+    }
+    return this.folder;
+  }
+
+  /** The file that is meant by a name or an absolute path; null: there is none. */
+  find(place: string): string | null {
+    const file = isAbsolute(place) ? place : join(this.folder, place);
+    return statSync(file, { throwIfNoEntry: false }) === undefined ? null : file;
+  }
+
+  async list(): Promise<Pick<BackupList, 'backups' | 'unreadable'>> {
+    const backups: BackupView[] = [];
+    const unreadable: { name: string; problem: string }[] = [];
+    const { found, problem: ofNotes } = this.#readNotes();
+    if (ofNotes !== null) unreadable.push({ name: notesFile, problem: ofNotes });
+    for (const name of this.#names) {
+      try {
+        const title = await readBackupTitle(join(this.folder, name));
+        backups.push(this.view(name, title, found.verified[name] ?? null));
+      } catch (failure) {
+        unreadable.push({ name, problem: messageOf(failure) });
+      }
+    }
+    return { backups, unreadable };
+  }
+
+  /** Notes what a look into every byte came to. Notes that cannot be read stay: the schedule is in them. */
+  noteVerified(name: string, problem: string | null): NonNullable<BackupView['verified']> {
+    const verified = { atMs: Date.now(), problem };
+    const { found, problem: unread } = this.#readNotes();
+    const names = new Set(this.#names);
+    if (unread === null && names.has(name)) {
+      const others = Object.entries(found.verified).filter(([one]) => names.has(one));
+      this.#write({ ...found, verified: { ...Object.fromEntries(others), [name]: verified } });
+    }
+    return verified;
+  }
+
+  /** The name of a backup that is on this shelf; null: the file is none, or elsewhere. */
+  nameOf(file: string): string | null {
+    const name = basename(file);
+    return dirname(resolve(file)) === resolve(this.folder) && this.#names.includes(name) ? name : null;
+  }
+
+  /** Returns whether there was such a backup. */
+  remove(name: string): boolean {
+    if (!this.#names.includes(name)) return false;
+    rmSync(join(this.folder, name), { force: true });
+    syncFolder(this.folder);
+    return true;
+  }
+
+  /** Why the schedule cannot be read, or null. */
+  get problem(): string | null {
+    return this.#readNotes().problem;
+  }
+
+  get schedule(): BackupSchedule {
+    return this.#readNotes().found.schedule;
+  }
+
+  /** Also in the place of notes that cannot be read: it says all that is lost with them. */
+  set schedule(schedule: BackupSchedule) {
+    this.#write({ ...this.#readNotes().found, schedule });
+  }
+
+  /** `verified` null: nobody has noted it. */
+  view(name: string, title: BackupTitle, verified: BackupView['verified']): BackupView {
+    const { size: sizeBytes } = statSync(join(this.folder, name));
+    return { ...title, name, sizeBytes, verified };
+  }
+
+  get #names(): readonly string[] {
+    if (statSync(this.folder, { throwIfNoEntry: false }) === undefined) return [];
+    return readdirSync(this.folder)
+      .filter((name) => name.endsWith(suffix) && backupName.safeParse(name).success)
+      .sort();
+  }
+
+  /** If they cannot be read, what was known last holds. */
+  #readNotes(): { readonly found: Notes; readonly problem: string | null } {
+    const file = join(this.folder, notesFile);
+    try {
+      const isThere = statSync(file, { throwIfNoEntry: false }) !== undefined;
+      this.#known = isThere ? notes.parse(JSON.parse(readFileSync(file, 'utf8'))) : noNotes;
+      return { found: this.#known, problem: null };
+    } catch (failure) {
+      return { found: this.#known, problem: `the schedule cannot be read: ${messageOf(failure)}` };
+    }
+  }
+
+  #write(content: Notes): void {
+    this.open();
+    writeJson(join(this.folder, notesFile), content);
+  }
+}
+
+/** Sorts by time, and tells the zxid as ZooKeeper's own snapshots do. */
+export function backupFileName({ takenAtMs, zxid }: Pick<BackupTitle, 'takenAtMs' | 'zxid'>): string {
+  const time = new Date(takenAtMs).toISOString().replaceAll(':', '');
+  return `${time}-${BigInt(zxid).toString(16)}${suffix}`;
+}
+
+function messageOf(failure: unknown): string {
+  return failure instanceof Error ? failure.message : String(failure);
+}

@@ -1,0 +1,174 @@
+/**
+ * A backup's file: ZooKeeper's own snapshot, compressed, between things that every gzip tool skips.
+ *
+ *   gzip member, empty:   its comment is the title, JSON of a fixed length
+ *   gzip member:          the snapshot
+ *   gzip members, empty:  in extra fields, what ZooKeeper has no place for (extra-fields.ts)
+ *
+ * `gunzip` gives the snapshot back, and a real server starts on the file itself, named `snapshot.ZXID.gz`.
+ */
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { type FileHandle, open, rename, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { crc32, createGunzip, createGzip } from 'node:zlib';
+import { z } from 'zod';
+import { type BackupTitle, backupTitle } from '../../api/backups.ts';
+import { assert } from '../../base/assert.ts';
+import { MalformedInput } from '../../base/bytes.ts';
+import { syncFolder } from '../../supervisor/sync-folder.ts';
+import { decodeExtras, type Extras, encodeExtras } from './extra-fields.ts';
+
+const fileTitle = backupTitle.extend({
+  format: z.literal(1),
+  /** Compressed. */
+  snapshotBytes: z.number().int().nonnegative(),
+  /** Of everything behind the title. */
+  sha256: z.string().regex(/^[0-9a-f]{64}$/),
+});
+type FileTitle = z.infer<typeof fileTitle>;
+
+/** Magic, deflate, a comment and a checksum of the header follow; no time, no system (RFC 1952). */
+const gzipHead = Buffer.from([0x1f, 0x8b, 8, 0x12, 0, 0, 0, 0, 0, 255]);
+/** An empty last block, then checksum and length of nothing. */
+const gzipEmpty = Buffer.from([3, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
+const commentBytes = 2_048;
+/** The comment ends with a zero. */
+const checkedBytes = gzipHead.length + commentBytes + 1;
+const titleBytes = checkedBytes + 2 + gzipEmpty.length;
+
+/** Whether a file that begins so is meant to be a backup. */
+export function beginsAsBackup(start: Uint8Array): boolean {
+  return gzipHead.equals(start.subarray(0, gzipHead.length));
+}
+
+/** The title of a file. Throws `MalformedInput` when it is no backup, and what the system says when it cannot be read. */
+export async function readBackupTitle(path: string): Promise<BackupTitle> {
+  const { format, snapshotBytes, sha256, ...title } = await readTitle(path);
+  return title;
+}
+
+/**
+ * The snapshot in a file, as it comes off the disk. Throws as `readBackupTitle`, at the end also when what
+ * came is not what was written.
+ */
+export async function* readSnapshot(path: string): AsyncGenerator<Uint8Array, void> {
+  const { sha256 } = await readTitle(path);
+  const hash = createHash('sha256');
+  const compressed = createReadStream(path, { start: titleBytes });
+  compressed.on('data', (bytes) => hash.update(bytes));
+  const plain = createGunzip();
+  compressed.on('error', (failure) => plain.destroy(failure));
+  try {
+    for await (const bytes of compressed.pipe(plain)) yield bytes;
+  } catch (failure) {
+    throw isZlibFailure(failure) ? damaged(failure.message) : failure;
+  } finally {
+    compressed.destroy();
+  }
+  if (hash.digest('hex') !== sha256) throw damaged('its checksum does not match its bytes');
+}
+
+/** What ZooKeeper has no place for. Throws as `readBackupTitle`. */
+export async function readExtras(path: string): Promise<Extras> {
+  const { snapshotBytes } = await readTitle(path);
+  const parts: Uint8Array[] = [];
+  for await (const part of createReadStream(path, { start: titleBytes + snapshotBytes }))
+    parts.push(part as Uint8Array);
+  return decodeExtras(Buffer.concat(parts));
+}
+
+export interface BackupContent {
+  readonly snapshot: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  readonly extras: Extras;
+  readonly title: BackupTitle;
+}
+
+/** Writes a backup that only its owner can read. It has its name when it is whole and durable, not before. */
+export async function writeBackup(path: string, content: BackupContent): Promise<void> {
+  const draft = `${path}.draft`;
+  const file = await open(draft, 'w', 0o600);
+  try {
+    const written = await writeBody(file, content);
+    const title = encodeTitle({ ...content.title, format: 1, ...written });
+    await file.write(title, 0, title.length, 0);
+    await file.sync();
+  } catch (failure) {
+    await file.close();
+    await rm(draft, { force: true });
+    throw failure;
+  }
+  await file.close();
+  await rename(draft, path);
+  syncFolder(dirname(path));
+}
+
+/** Behind the room for the title. */
+async function writeBody(
+  file: FileHandle,
+  { snapshot, extras }: BackupContent,
+): Promise<Pick<FileTitle, 'snapshotBytes' | 'sha256'>> {
+  const hash = createHash('sha256');
+  let snapshotBytes = 0;
+  await pipeline(snapshot, createGzip(), async (compressed: AsyncIterable<Uint8Array>) => {
+    for await (const bytes of compressed) {
+      hash.update(bytes);
+      await file.write(bytes, 0, bytes.length, titleBytes + snapshotBytes);
+      snapshotBytes += bytes.length;
+    }
+  });
+  const rest = encodeExtras(extras);
+  hash.update(rest);
+  await file.write(rest, 0, rest.length, titleBytes + snapshotBytes);
+  return { snapshotBytes, sha256: hash.digest('hex') };
+}
+
+function encodeTitle(title: FileTitle): Uint8Array {
+  const json = JSON.stringify(title).replace(/[^ -~]/g, escaped);
+  assert(json.length <= commentBytes, 'a title that is too long', { length: json.length });
+  const checked = Buffer.concat([gzipHead, Buffer.from(json.padEnd(commentBytes), 'latin1'), Buffer.of(0)]);
+  const sum = Buffer.alloc(2);
+  sum.writeUInt16LE(crc32(checked) & 0xffff);
+  return Buffer.concat([checked, sum, gzipEmpty]);
+}
+
+function escaped(unit: string): string {
+  return `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}
+
+async function readTitle(path: string): Promise<FileTitle> {
+  const bytes = await readStart(path);
+  const checked = bytes.subarray(0, checkedBytes);
+  if (bytes.length < titleBytes || !beginsAsBackup(checked))
+    throw new MalformedInput('this is no backup: it begins otherwise');
+  if (bytes.readUInt16LE(checkedBytes) !== (crc32(checked) & 0xffff)) throw damaged('its title is garbled');
+  return parseTitle(checked.toString('latin1', gzipHead.length, checkedBytes - 1));
+}
+
+function parseTitle(text: string): FileTitle {
+  try {
+    return fileTitle.parse(JSON.parse(text));
+  } catch {
+    throw new MalformedInput('the backup was written by another version');
+  }
+}
+
+async function readStart(path: string): Promise<Buffer> {
+  const file = await open(path, 'r');
+  try {
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(titleBytes), 0, titleBytes, 0);
+    return buffer.subarray(0, bytesRead);
+  } finally {
+    await file.close();
+  }
+}
+
+function damaged(what: string): MalformedInput {
+  return new MalformedInput(`the backup is damaged: ${what}`);
+}
+
+function isZlibFailure(failure: unknown): failure is Error {
+  const { code } = failure as NodeJS.ErrnoException;
+  return failure instanceof Error && typeof code === 'string' && code.startsWith('Z_');
+}

@@ -1,0 +1,120 @@
+/** What is said of restores that do not come to their end. Their jobs answer as told; real ones are in bin/. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { EnsembleView } from '../../api/ensemble.ts';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok } from '../../base/result.ts';
+import { Roster } from '../../supervisor/ensemble-store.ts';
+import { Crew } from '../../supervisor/member-processes.ts';
+import type { SpawnPort } from '../../supervisor/spawn-port.ts';
+import { leads, sampleMembers } from '../../supervisor/testing/sample-ensemble.ts';
+import type { NewEvent } from '../../supervisor/timeline.ts';
+import type { JobMessage } from '../jobs/jobs.ts';
+import { OfflineWork } from '../jobs/offline-work.ts';
+import { Shelf } from './backup-store.ts';
+import { Restorer } from './restorer.ts';
+import { Sources } from './sources.ts';
+
+let dataFolder: string;
+beforeEach(() => {
+  dataFolder = mkdtempSync(join(tmpdir(), 'muster-restorer-'));
+});
+afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
+
+/** Each job says what comes next in `script`, and ends. */
+function restorerWith(script: (readonly JobMessage[])[]) {
+  const spawn: SpawnPort = {
+    spawn: async (_request, listener) =>
+      ok({
+        pid: process.pid,
+        send: () => {
+          for (const message of script.shift() ?? []) listener.message(message);
+          listener.exited({ code: 0, signal: null });
+        },
+        signal: () => false,
+      }),
+  };
+  const events: NewEvent[] = [];
+  const view: EnsembleView = Object.assign(Object.create(null), {
+    leader: 1,
+    members: sampleMembers([leads]),
+    health: { level: 'healthy', reasons: [] },
+  });
+  const environment = {
+    roster: new Roster(
+      dataFolder,
+      Object.assign(Object.create(null), { clusterId: 1, secret: '0'.repeat(64) }),
+    ),
+    crew: Object.assign(Object.create(Crew.prototype), { get: () => null }),
+    view: () => view,
+    onChange: () => () => undefined,
+    isClosing: () => false,
+  };
+  const offline = new OfflineWork({ spawn, memberModule: '/nowhere/member.js', dataFolder });
+  const restorer = new Restorer({
+    ...environment,
+    sources: new Sources({ ...environment, offline, shelf: new Shelf(dataFolder) }),
+    takeBefore: async () => fail(changed),
+    event: (event) => events.push(event),
+    forgot: () => undefined,
+  });
+  return { restorer, events };
+}
+
+const changed: ApiError = {
+  code: 'refused',
+  what: 'Somebody changed /queue.',
+  meaning: 'What they wrote was not overwritten.',
+  todo: 'Repeat.',
+  facts: { reason: 'changedMeanwhile' },
+};
+const difference = { added: 0, changed: 1, removed: 0, unchanged: 0, kept: 0, skipped: 0, listed: [] };
+const notWritten = { id: 'b', difference, destroys: true, written: false, path: '/queue' };
+const request = { backup: null, upTo: '7', path: '/queue', existing: 'replace', confirm: null } as const;
+
+it('a part that came back is told when something in the way of the rest has to be confirmed', async () => {
+  const { restorer, events } = restorerWith([
+    [
+      { kind: 'progress', done: 500, total: 900 },
+      { kind: 'failed', error: changed },
+    ],
+    [{ kind: 'done', output: notWritten }],
+  ]);
+  const stopped = await restorer.restore(request);
+  expect(stopped).toMatchObject({
+    ok: false,
+    error: { facts: { reason: 'notConfirmed', plan: 'b', written: 500 } },
+  });
+  expect(stopped.ok ? '' : stopped.error.meaning).toContain('up to 500 znodes were written before');
+  expect(events).toMatchObject([{ kind: 'restoreStopped', facts: { written: 500 } }]);
+});
+
+it('a part that came back is told when the job ends without an answer', async () => {
+  const { restorer } = restorerWith([[{ kind: 'progress', done: 500, total: 900 }]]);
+  expect(await restorer.restore(request)).toMatchObject({
+    ok: false,
+    error: { code: 'operationFailed', facts: { written: 500 } },
+  });
+});
+
+it('nothing is said to have been written when nothing was', async () => {
+  const { restorer, events } = restorerWith([[{ kind: 'done', output: notWritten }]]);
+  expect(await restorer.restore(request)).toMatchObject({
+    ok: false,
+    error: { facts: { reason: 'notConfirmed', plan: 'b' } },
+  });
+  expect(events).toEqual([]);
+});
+
+it('a whole tree is confirmed by an id under which about as much was seen to go', async () => {
+  const answers = async (confirm: string) => {
+    const plan = { id: 'a-5', difference, destroys: true, zxid: '7' };
+    const { restorer } = restorerWith([[{ kind: 'done', output: plan }]]);
+    const answer = await restorer.restore({ ...request, path: '/', confirm });
+    return answer.ok ? null : answer.error.facts['reason'];
+  };
+  expect(await answers('a-2')).toBe('notConfirmed');
+  expect(await answers('a-4'), 'it goes on, and the backup fails').toBe('changedMeanwhile');
+});

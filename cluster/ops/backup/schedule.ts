@@ -1,0 +1,128 @@
+/** Takes backups by themselves, so often, and lets the oldest of these go. */
+import type { BackupSchedule, BackupView } from '../../api/backups.ts';
+import type { ApiError } from '../../api/errors.ts';
+import type { Result } from '../../base/result.ts';
+import type { Shelf } from './backup-store.ts';
+
+/** Without a leader nobody could say what counts: it is tried again soon. */
+const waitForLeaderMs = 5_000;
+/** After a failure; twice as long after each further one, up to the period. */
+const retryMsMin = 10_000;
+
+export interface ScheduleOptions {
+  readonly shelf: Shelf;
+  readonly hasLeader: () => boolean;
+  /** Tells by itself what goes wrong with it. */
+  readonly take: (isEarly: boolean) => Promise<Result<BackupView, ApiError>>;
+  /** Something else went wrong: older backups could not be looked through, or let go. */
+  readonly failed: (reason: string) => void;
+}
+
+export class Schedule {
+  readonly #options: ScheduleOptions;
+  #timer: NodeJS.Timeout | null = null;
+  #closed = false;
+  /** In a row. */
+  #failures = 0;
+  #isTakingEarly = false;
+  /** A backup reaches this log index, or an attempt at one has failed and was reported. */
+  #covered = { cluster: '', index: 0 };
+
+  constructor(options: ScheduleOptions) {
+    this.#options = options;
+    const { problem } = options.shelf;
+    if (problem !== null)
+      options.failed(`${problem}; none are taken until it is set again, by \`muster backup schedule\``);
+    this.#wait();
+  }
+
+  get current(): BackupSchedule {
+    return this.#options.shelf.schedule;
+  }
+
+  change(schedule: BackupSchedule): void {
+    this.#options.shelf.schedule = schedule;
+    this.#failures = 0;
+    this.#wait();
+  }
+
+  /**
+   * Takes an extra backup if none of this cluster reaches `index`, up to which the log may soon be compacted. The
+   * regular interval is not affected. Never rejects.
+   */
+  async cover(index: number, cluster: string): Promise<void> {
+    const { shelf, take, failed } = this.#options;
+    if (this.#timer === null || this.#closed || this.#isTakingEarly) return;
+    if (cluster === this.#covered.cluster && index <= this.#covered.index) return;
+    this.#covered = { cluster, index };
+    this.#isTakingEarly = true;
+    try {
+      const { backups } = await shelf.list();
+      if (backups.some((backup) => backup.cluster === cluster && (backup.index ?? 0) >= index)) return;
+      const taken = await take(true);
+      if (taken.ok) await this.#retain(taken.value);
+    } catch (failure) {
+      failed(failure instanceof Error ? failure.message : String(failure));
+    } finally {
+      this.#isTakingEarly = false;
+    }
+  }
+
+  close(): void {
+    this.#closed = true;
+    if (this.#timer !== null) clearTimeout(this.#timer);
+  }
+
+  /** Until the next one is due. */
+  #wait(): void {
+    const { everyMs } = this.current;
+    if (everyMs === null) this.#in(null);
+    else this.#in(Math.min(everyMs, this.#options.shelf.newestAtMs + everyMs - Date.now()));
+  }
+
+  #in(delayMs: number | null): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
+    if (delayMs === null || this.#closed) return;
+    this.#timer = setTimeout(() => void this.#due(), Math.max(0, delayMs));
+  }
+
+  /** Never rejects: nobody waits for it. */
+  async #due(): Promise<void> {
+    const { hasLeader, take, failed } = this.#options;
+    if (!hasLeader()) {
+      this.#in(waitForLeaderMs);
+      return;
+    }
+    this.#failures += 1;
+    try {
+      const taken = await take(false);
+      if (taken.ok) {
+        this.#failures = 0;
+        await this.#retain(taken.value);
+      }
+    } catch (failure) {
+      failed(failure instanceof Error ? failure.message : String(failure));
+    }
+    const { everyMs } = this.current;
+    if (everyMs === null) this.#in(null);
+    else this.#in(this.#failures === 0 ? everyMs : Math.min(everyMs, retryMsMin * 2 ** (this.#failures - 1)));
+  }
+
+  /**
+   * By transaction, not by the time in a name: a clock that was wrong would have every new one go at once. One
+   * that is damaged keeps no good one away. Early backups are counted apart, so a burst of writes evicts no regular one.
+   */
+  async #retain(taken: BackupView): Promise<void> {
+    const { shelf } = this.#options;
+    const { backups } = await shelf.list();
+    const newestFirst = backups
+      .filter(({ why, early, name }) => why === 'scheduled' && early === taken.early && name !== taken.name)
+      .sort((one, other) => Number(other.zxid) - Number(one.zxid) || other.takenAtMs - one.takenAtMs);
+    let sound = 1;
+    for (const { name, verified } of newestFirst) {
+      if (sound >= this.current.kept) shelf.remove(name);
+      else if (verified === null || verified.problem === null) sound += 1;
+    }
+  }
+}

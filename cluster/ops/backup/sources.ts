@@ -1,0 +1,53 @@
+/** Where jobs find the trees that they are about. */
+import type { TreeSource } from '../../api/backups.ts';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
+import type { JobInput, JobName, JobOutcome } from '../jobs/jobs.ts';
+import type { JobOptions, OfflineWork } from '../jobs/offline-work.ts';
+import type { ChangeEnvironment } from '../membership/environment.ts';
+import type { Shelf } from './backup-store.ts';
+import { type JobSource, jobTimeoutMs, type OwnMoment } from './jobs.ts';
+import { noSuchBackup } from './refusals.ts';
+import { settledLog } from './settled-log.ts';
+
+/** As backups tell it. */
+export function clusterOf({ clusterId }: Pick<EnsembleRecord, 'clusterId'>): string {
+  return clusterId.toString(16);
+}
+
+export interface SourcesOptions extends Pick<ChangeEnvironment, 'crew' | 'roster' | 'view'> {
+  readonly offline: OfflineWork;
+  readonly shelf: Shelf;
+}
+
+export class Sources {
+  readonly #options: SourcesOptions;
+
+  constructor(options: SourcesOptions) {
+    this.#options = options;
+  }
+
+  /** The ensemble's tree with everything that was acknowledged before the call. */
+  async now(): Promise<OwnMoment> {
+    const { roster, shelf } = this.#options;
+    const settled = await settledLog(this.#options);
+    const cluster = clusterOf(roster.record);
+    return { kind: 'own', cluster, ...settled, upTo: null, backups: [...shelf.files], from: null };
+  }
+
+  async of({ backup, upTo }: TreeSource): Promise<Result<JobSource, ApiError>> {
+    const file = backup === null ? null : this.#options.shelf.find(backup);
+    if (backup !== null && file === null) return fail(noSuchBackup(backup));
+    if (file !== null && upTo === null) return ok({ kind: 'file', file });
+    return ok({ ...(await this.now()), upTo, from: file });
+  }
+
+  run<Name extends JobName>(
+    name: Name,
+    input: JobInput<Name>,
+    options: Omit<JobOptions, 'timeoutMs'> = {},
+  ): JobOutcome<Name> {
+    return this.#options.offline.run(name, input, { ...options, timeoutMs: jobTimeoutMs });
+  }
+}

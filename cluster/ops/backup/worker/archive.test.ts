@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { logIndex, term, zxid } from '../../../base/ids.ts';
+import { origin } from '../../../wal/point.ts';
+import type { EntrySource } from '../../recovery/worker/replay.ts';
+import { type Archived, waysFrom } from './archive.ts';
+
+const pointAt = (index: number) => ({ index: logIndex(index), term: term(1) });
+
+/** One transaction an entry. */
+function backup(file: string, follows: number, index: number): Archived {
+  const counts = { znodes: 1, ephemerals: 0, digest: '' };
+  const occasion = { takenAtMs: 1, ensemble: 'test', cluster: 'a', why: 'asked' } as const;
+  const place = {
+    zxid: String(index),
+    index,
+    term: 1,
+    follows: { index: follows, term: follows === 0 ? 0 : 1 },
+  };
+  return { file, title: { ...occasion, ...counts, ...place }, point: pointAt(index) };
+}
+
+/** Of a member that has these entries. */
+function log(first: number, last: number): EntrySource {
+  const entry = (index: number) =>
+    ({ index: logIndex(index), term: term(1), kind: 'noop', payload: new Uint8Array(0) }) as const;
+  return {
+    base: pointAt(first - 1),
+    last: pointAt(last),
+    entries: (from) => Array.from({ length: Math.max(0, last - from + 1) }, (_, at) => entry(from + at)),
+  };
+}
+
+const chain = [backup('a', 0, 10), backup('b', 10, 20), backup('copy of b', 10, 20), backup('c', 20, 30)];
+const waysTo = (upTo: number, logs: readonly EntrySource[]) =>
+  [...waysFrom(origin, { upTo: zxid(upTo), archived: chain, logs })].map((way) =>
+    way.map(({ file }) => file).join(),
+  );
+
+it('goes on by backups where the log of a member may end too early', () => {
+  expect(waysTo(25, [log(11, 15)])).toEqual(['a', 'a,b,c']);
+});
+
+it('tries no place twice, and leads nowhere when nothing goes so far', () => {
+  expect(waysTo(25, [])).toEqual(['a,b,c']);
+  expect(waysTo(35, [])).toEqual([]);
+});

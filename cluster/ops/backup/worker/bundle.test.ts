@@ -1,0 +1,164 @@
+/** Parts of trees as text: written and read again, and refused by line when they are no longer what was written. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { zxid } from '../../../base/ids.ts';
+import { openAcl } from '../../../zk/acl.ts';
+import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { compareTrees } from '../../../zk/merge/compare-trees.ts';
+import { mergeTrees } from '../../../zk/merge/merge-trees.ts';
+import { containerOwner, nobody, type Owner, ttlOwner } from '../../../zk/owner.ts';
+import type { Acl } from '../../../zk/records.ts';
+import { readBundle } from './read-bundle.ts';
+import { writeBundle } from './write-bundle.ts';
+import { keepUntold } from './zkui-lines.ts';
+
+let folder: string;
+let file: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'muster-bundle-'));
+  file = join(folder, 'part.jsonl');
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+const closed = [
+  { permissions: 31, scheme: 'digest', id: `ann:${'a'.repeat(27)}=` },
+  { permissions: 1, scheme: 'world', id: 'anyone' },
+];
+
+function tree(): ForeignTree {
+  const foreign = new ForeignTree();
+  const add = (
+    path: string,
+    data: Uint8Array | null,
+    more: { owner?: Owner; acl?: readonly Acl[]; version?: number } = {},
+  ) => {
+    const { owner = nobody, acl = openAcl, version = 0 } = more;
+    const times = { czxid: zxid(1), mzxid: zxid(2), pzxid: zxid(3), ctimeMs: 4, mtimeMs: 5 };
+    foreign.znode({
+      path,
+      data,
+      acl,
+      fields: { owner, ...times, version, aversion: 0, childrenCreated: path === '/config' ? 9 : 0 },
+    });
+  };
+  add('/', new Uint8Array(0));
+  add('/config', Buffer.from('größer\n"群"'), { version: 7 });
+  add('/config/bytes', Buffer.from([0, 255, 128, 10]));
+  add('/config/none', null);
+  add('/config/secret', Buffer.from('s'), { acl: closed });
+  add('/config/box', new Uint8Array(0), { owner: containerOwner });
+  add('/config/soon', new Uint8Array(0), { owner: ttlOwner(60_000) });
+  foreign.ephemeral(
+    {
+      ...{ path: '/config/alive', data: null, acl: openAcl },
+      fields: {
+        ...{ owner: nobody, czxid: zxid(1), mzxid: zxid(1), pzxid: zxid(1), ctimeMs: 1, mtimeMs: 1 },
+        ...{ version: 0, aversion: 0, childrenCreated: 0 },
+      },
+    },
+    5n,
+  );
+  return foreign;
+}
+
+const write = () =>
+  writeBundle(file, {
+    tree: tree().tree,
+    path: '/config',
+    origin: '/config',
+    ensemble: 'test',
+    zxid: zxid(3),
+  });
+
+describe('a bundle', () => {
+  it('gives back every znode with data, ACL, kind and version, but for those of sessions', async () => {
+    expect(await write()).toMatchObject({ znodes: 6, skipped: 1 });
+    const { foreign, path } = await readBundle(file);
+    expect(path).toBe('/config');
+    writeFileSync(file, `\ufeff${readFileSync(file, 'utf8')}`);
+    expect((await readBundle(file)).foreign.tree.digest).toEqual(foreign.tree.digest);
+    const differences = [...compareTrees({ tree: tree().tree, path }, { tree: foreign.tree, path: '/' })];
+    expect(
+      differences.filter(({ what }) => what !== 'unchanged').map(({ below, what }) => [below, what]),
+    ).toEqual([['/alive', 'skipped']]);
+    expect(foreign.tree.get('/')?.version).toBe(7);
+    expect(foreign.tree.get('/none')?.data).toBeNull();
+    expect(['/box', '/soon'].map((name) => foreign.tree.get(name)?.owner)).toEqual([
+      containerOwner,
+      ttlOwner(60_000),
+    ]);
+  });
+
+  it('can be read by people', async () => {
+    await write();
+    const lines = readFileSync(file, 'utf8').split('\n');
+    expect(lines[1]).toBe('{"path":"/","text":"größer\\n\\"群\\"","versions":[7,0],"sequence":9}');
+    expect(lines).toContain(
+      `{"path":"/secret","text":"s","acl":["digest:ann:${'a'.repeat(27)}=:cdrwa","world:anyone:r"]}`,
+    );
+  });
+
+  it('is refused by line when it is cut short or says what cannot be', async () => {
+    await write();
+    const lines = readFileSync(file, 'utf8').split('\n');
+    const refusal = (changed: readonly string[]) => {
+      writeFileSync(file, changed.join('\n'));
+      return expect(readBundle(file)).rejects;
+    };
+    await refusal(lines.slice(0, 4)).toThrow('line 4: the bundle is cut short');
+    await refusal([...lines.slice(0, 4), '']).toThrow('line 4: the bundle is cut short');
+    await refusal(lines.with(2, '{"path":"/a","text":"x","base64":"eA=="}')).toThrow('line 3: both text and');
+    await refusal(lines.toSpliced(3, 1)).toThrow(/line 7: the file has 5 znodes, but its last line says 6/);
+    await refusal(lines.with(2, '{"path":"/a/b"}')).toThrow(
+      'line 3: /a/b is there twice, or without its parent',
+    );
+    await refusal(lines.with(2, '{"path":"/a","acl":["nobody"]}')).toThrow('line 3: an ACL');
+    await refusal(lines.with(2, '{"path":"/a","txt":"x"}')).toThrow(/line 3: .*txt/);
+    await refusal(lines.with(2, '{"path":')).toThrow('line 3: not JSON');
+  });
+});
+
+it('bytes that are no text do not become other data', async () => {
+  writeFileSync(file, Buffer.from('/app=name=Zürich', 'latin1'));
+  await expect(readBundle(file)).rejects.toThrow('is not UTF-8 text');
+});
+
+it('a file without a line that says anything is refused', async () => {
+  for (const text of ['', '\n \n']) {
+    writeFileSync(file, text);
+    await expect(readBundle(file)).rejects.toThrow('it is empty');
+  }
+});
+
+it('lines of zkui are znodes below their paths', async () => {
+  writeFileSync(file, '# settings\n/app/web=color=red=ish\r\n\n/=top=1\n');
+  const { foreign, path } = await readBundle(file);
+  const told = ['/app', '/app/web', '/app/web/color', '/top'].map((one) => [
+    one,
+    Buffer.from(foreign.tree.get(one)?.data ?? []).toString(),
+  ]);
+  expect([path, told]).toEqual([
+    '/',
+    [
+      ['/app', ''],
+      ['/app/web', ''],
+      ['/app/web/color', 'red=ish'],
+      ['/top', '1'],
+    ],
+  ]);
+  writeFileSync(file, '/app=a=1\n-/app/a\n');
+  await expect(readBundle(file)).rejects.toThrow('line 2: not `/path=name=value`');
+});
+
+it('lines of zkui change nothing that they do not tell: no ACL, and no znode above', async () => {
+  const live = tree().tree;
+  writeFileSync(file, '/config/secret=new=1\n/config=secret=changed\n');
+  const { foreign, told } = await readBundle(file);
+  const into = { tree: live, path: '/' };
+  keepUntold(told ?? new Map(), { tree: foreign.tree, into });
+  const steps = [...mergeTrees({ source: { tree: foreign.tree, path: '/' }, into, existing: 'overwrite' })];
+  const writes = steps.flatMap((step) => step.writes.map(({ kind, path }) => `${kind} ${path}`));
+  expect(writes).toEqual(['setData /config/secret', 'create /config/secret/new']);
+});

@@ -1,0 +1,188 @@
+/**
+ * A part of a tree as text, one JSON object per line: made to be read, compared and kept under version control.
+ *
+ *   {"format":"muster-tree","version":1,"path":"/config",…}
+ *   {"path":"/","text":"on"}
+ *   {"path":"/a","base64":"AAEC","acl":["digest:ann:…=:cdrwa"],"kind":"container","versions":[3,1]}
+ *   {"end":true,"znodes":2}
+ */
+import { z } from 'zod';
+import { describeProblem } from '../../../api/problem.ts';
+import { MalformedInput } from '../../../base/bytes.ts';
+import { zxid } from '../../../base/ids.ts';
+import { isValidPath } from '../../../base/path.ts';
+import { isResolvedAcl, openAcl } from '../../../zk/acl.ts';
+import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { containerOwner, nobody, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
+import type { Acl } from '../../../zk/records.ts';
+import type { Znode } from '../../../zk/znode.ts';
+import { aclText, parseAcl } from './acl-text.ts';
+
+const versionsMax = 2 ** 31 - 1;
+const version = z.number().int().min(-1).max(versionsMax);
+
+const head = z.object({
+  format: z.literal('muster-tree'),
+  version: z.literal(1),
+  /** Where its top was. */
+  path: z.string().refine(isValidPath, 'not a path'),
+  ensemble: z.string(),
+  zxid: z.string(),
+});
+type Head = z.infer<typeof head>;
+
+/** `text` or `base64`; neither: empty. */
+const line = z
+  .strictObject({
+    /** From the top on, which is `/`. */
+    path: z.string().refine(isValidPath, 'not a path'),
+    /** Null: no data at all, which clients can tell from none. */
+    text: z.string().nullable().optional(),
+    base64: z.base64().optional(),
+    /** Absent: open to everyone. */
+    acl: z.array(z.string()).min(1).optional(),
+    /** Absent: persistent. */
+    kind: z
+      .union([z.literal('container'), z.strictObject({ ttlMs: z.number().int().min(1).max(ttlMsMax) })])
+      .optional(),
+    /** Of data and ACL; absent: both 0. */
+    versions: z.tuple([version, version]).optional(),
+    /** The next sequence number; absent: the number of its children in this file. */
+    sequence: version.min(0).optional(),
+  })
+  .refine(({ text, base64 }) => text === undefined || base64 === undefined, 'both text and base64');
+const end = z.strictObject({ end: z.literal(true), znodes: z.number() });
+
+export function bundleHead(content: Pick<Head, 'path' | 'ensemble' | 'zxid'>): string {
+  return JSON.stringify({ format: 'muster-tree', version: 1, ...content } satisfies Head);
+}
+
+/** `path`: from the top on. */
+export function bundleLine(
+  path: string,
+  { data, acl, owner, version: ofData, aversion, childrenCreated }: Znode,
+  childrenExported: number,
+): string {
+  return JSON.stringify({
+    path,
+    ...dataFields(data),
+    ...(acl.acl === openAcl || acl.key === openKey ? {} : { acl: acl.acl.map(aclText) }),
+    ...kindFields(owner),
+    ...(ofData === 0 && aversion === 0 ? {} : { versions: [ofData, aversion] }),
+    ...(childrenCreated > childrenExported ? { sequence: childrenCreated } : {}),
+  } satisfies z.infer<typeof line>);
+}
+
+export function bundleEnd(znodes: number): string {
+  return JSON.stringify({ end: true, znodes } satisfies z.infer<typeof end>);
+}
+
+/** Takes the lines of a bundle, from 1 on. Throws `MalformedInput` that names the line. */
+export class BundleReader {
+  readonly #foreign = new ForeignTree();
+  #head: Head | null = null;
+  #isWhole = false;
+
+  take(text: string, at: number): void {
+    if (this.#head === null) this.#head = parse(head, text, at);
+    else if (this.#isWhole && text.trim() !== '') throw wrong(at, 'something follows the end of the bundle');
+    else if (/^\s*\{\s*"(end|znodes)"/.test(text)) this.#end(text, at);
+    else if (!this.#isWhole) this.#znode(text, at);
+  }
+
+  /** `lines`: how many there were. */
+  finish(lines: number): { readonly foreign: ForeignTree; readonly path: string; readonly told: null } {
+    if (this.#head === null || !this.#isWhole) throw wrong(lines, 'the bundle is cut short');
+    return { foreign: this.#foreign, path: this.#head.path, told: null };
+  }
+
+  #end(text: string, at: number): void {
+    const { znodes } = parse(end, text, at);
+    const { count } = this.#foreign.tree;
+    if (znodes !== count)
+      throw wrong(
+        at,
+        `the file has ${count} znodes, but its last line says ${znodes}; correct that count if the file was edited`,
+      );
+    this.#isWhole = true;
+  }
+
+  #znode(text: string, at: number): void {
+    const {
+      path,
+      kind,
+      versions: [ofData, ofAcl] = [0, 0],
+      acl,
+      sequence = 0,
+      ...rest
+    } = parse(line, text, at);
+    const owner = kind === undefined ? nobody : kind === 'container' ? containerOwner : ttlOwner(kind.ttlMs);
+    add(this.#foreign, at, {
+      path,
+      data: dataOf(rest),
+      acl: acl?.map(parseAcl) ?? openAcl,
+      owner,
+      versions: [ofData, ofAcl],
+      sequence,
+    });
+  }
+}
+
+interface Told {
+  readonly path: string;
+  readonly data: Uint8Array | null;
+  readonly acl: readonly Acl[];
+  readonly owner: Owner;
+  readonly versions: readonly [number, number];
+  readonly sequence: number;
+}
+
+function add(foreign: ForeignTree, at: number, { path, data, acl, owner, versions, sequence }: Told): void {
+  if (!isResolvedAcl(acl)) throw wrong(at, 'an ACL that cannot be kept here');
+  const times = { czxid: zxid(0), mzxid: zxid(0), pzxid: zxid(0), ctimeMs: 0, mtimeMs: 0 };
+  const fields = { owner, ...times, version: versions[0], aversion: versions[1], childrenCreated: sequence };
+  try {
+    foreign.znode({ path, data, acl, fields });
+  } catch (failure) {
+    throw failure instanceof MalformedInput ? wrong(at, failure.message) : failure;
+  }
+}
+
+const openKey = JSON.stringify(openAcl.map(({ permissions, scheme, id }) => [permissions, scheme, id]));
+
+/** Text where the bytes are text, and come back from it as they were. */
+function dataFields(data: Uint8Array | null): Pick<z.infer<typeof line>, 'text' | 'base64'> {
+  if (data === null) return { text: null };
+  if (data.length === 0) return {};
+  const bytes = Buffer.from(data);
+  const text = bytes.toString('utf8');
+  return Buffer.from(text).equals(bytes) ? { text } : { base64: bytes.toString('base64') };
+}
+
+function dataOf({ text, base64 }: Pick<z.infer<typeof line>, 'text' | 'base64'>): Uint8Array | null {
+  if (text === null) return null;
+  return base64 === undefined ? Buffer.from(text ?? '') : Buffer.from(base64, 'base64');
+}
+
+function kindFields(owner: Owner): Pick<z.infer<typeof line>, 'kind'> {
+  const ttlMs = ttlOf(owner);
+  if (ttlMs !== null) return { kind: { ttlMs } };
+  return owner === containerOwner ? { kind: 'container' } : {};
+}
+
+function parse<Value>(schema: z.ZodType<Value>, text: string, at: number): Value {
+  try {
+    const parsed = schema.safeParse(JSON.parse(text));
+    if (parsed.success) return parsed.data;
+    throw wrong(at, describeProblem(parsed.error));
+  } catch (failure) {
+    throw failure instanceof SyntaxError
+      ? wrong(at, 'not JSON; an export has one complete object per line')
+      : failure;
+  }
+}
+
+/** What is wrong with a line. */
+export function wrong(at: number, what: string): MalformedInput {
+  return new MalformedInput(`line ${at}: ${what}`);
+}

@@ -1,0 +1,54 @@
+/** What was done to a tree, told from its log. */
+import { describe, expect, it } from 'vitest';
+import type { Entry } from '../../../base/entry.ts';
+import { ok } from '../../../base/result.ts';
+import { openAcl } from '../../../zk/acl.ts';
+import { foundedState } from '../../../zk/store-state.ts';
+import { create, remove, setAcl, setData, TestLog } from '../../../zk/testing/log.ts';
+import { replayTo } from '../../recovery/worker/replay.ts';
+import { PastActs, type Watched } from './past-acts.ts';
+
+/** Replays a log and tells its acts, each in a line. */
+function actsIn(entries: readonly Entry[], watched: Watched): readonly string[] {
+  const state = foundedState();
+  const witness = new PastActs(watched, () => state.tree);
+  const last = { index: entries.at(-1)?.index ?? 0, term: entries.at(-1)?.term ?? 0 } as never;
+  const source = {
+    base: { index: 0, term: 0 } as never,
+    last,
+    entries: (from: number, count: number) => entries.slice(from - 1, from - 1 + count),
+  };
+  expect(replayTo(state, [source], { settled: null, upTo: null, witness })).toEqual(ok(null));
+  return witness.acts.map(({ what, path, znodes }) => `${what} ${path} ${znodes}`);
+}
+
+describe('acts of clients', () => {
+  const log = new TestLog();
+  const session = log.openSession();
+  for (const path of ['/config', '/config/a', '/config/b', '/other']) log.write(session, create(path));
+  log.write(session, create('/config/alive', { mode: 'ephemeral' }));
+  log.write(session, remove('/config'));
+  log.write(session, setData('/config/a', 'x'));
+  log.write(session, setAcl('/other', openAcl));
+  log.sleep(10_000);
+  for (const path of ['/config/alive', '/config/b', '/config/a', '/config']) log.write(session, remove(path));
+
+  it('belong together when they follow each other; what was refused, and what belongs to sessions, is none', () => {
+    expect(actsIn(log.entries, { path: '/', what: 'any' })).toEqual([
+      'created /config 3',
+      'created /other 1',
+      'changed /config/a 1',
+      'changed /other 1',
+      'deleted /config 3',
+    ]);
+  });
+
+  it('are told of one part of the tree, and of deletions alone', () => {
+    expect(actsIn(log.entries, { path: '/config/a', what: 'any' })).toEqual([
+      'created /config/a 1',
+      'changed /config/a 1',
+      'deleted /config/a 1',
+    ]);
+    expect(actsIn(log.entries, { path: '/', what: 'deleted' })).toEqual(['deleted /config 3']);
+  });
+});

@@ -1,0 +1,140 @@
+/** Puts a tree in the place of the ensemble's, through the admin port of a member that works. */
+import { request } from 'node:http';
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
+import type { ApiError } from '../../../api/errors.ts';
+import { adminTransferPeriodMs } from '../../../base/limits.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
+import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
+import { type OpenTree, openSource } from './open-source.ts';
+import { answering } from './unusable-file.ts';
+
+const answerTimeoutMs = 5 * 60_000;
+/** Whoever took it may have been the leader, and have died: the others elect another, and are asked again. */
+const roundsMax = 5;
+const betweenRoundsMs = 2_000;
+/** Another transfer may just have begun. */
+const attemptsMax = 3;
+const tooSoon = 429;
+/** The member gave up waiting for the ensemble's answer (`restoreCommand`). */
+const gatewayTimeout = 504;
+
+const restored = z.object({ last_zxid: z.number().optional(), error: z.string().nullable() });
+
+type Sent =
+  | { readonly kind: 'answered'; readonly status: number; readonly body: string }
+  /** Nobody was there, or the tree did not arrive to its end: without that it is not put in place. */
+  | { readonly kind: 'nothingDone'; readonly problem: string }
+  | { readonly kind: 'unknown'; readonly problem: string };
+
+export function replaceJob({
+  source,
+  ports,
+  credential,
+}: JobInput<'replaceTree'>): JobOutcome<'replaceTree'> {
+  return answering(async () => {
+    const opened = await openSource(source);
+    if (!opened.ok) return opened;
+    let problem = 'no member has an admin port';
+    for (let round = 1; round <= (ports.length === 0 ? 0 : roundsMax); round += 1) {
+      if (round > 1) await sleep(betweenRoundsMs);
+      for (const port of ports) {
+        const sent = await send(opened.value, { port, credential });
+        if (sent.kind === 'answered') return understood(sent);
+        // Put in place a second time, it would undo what clients wrote since the first.
+        if (sent.kind === 'unknown') return fail(notKnown(sent.problem));
+        problem = sent.problem;
+      }
+    }
+    return fail(notReplaced(problem));
+  });
+}
+
+async function send(
+  tree: OpenTree,
+  { port, credential }: { readonly port: number; readonly credential: string },
+): Promise<Sent> {
+  for (let attempt = 1; ; attempt += 1) {
+    const sent = await post(tree, { port, credential });
+    if (sent.kind !== 'answered' || sent.status !== tooSoon || attempt === attemptsMax) return sent;
+    await sleep(adminTransferPeriodMs);
+  }
+}
+
+async function post(
+  { zxid, beginImage, nameOf }: OpenTree,
+  { port, credential }: { readonly port: number; readonly credential: string },
+): Promise<Sent> {
+  const snapshot = Readable.from(snapshotOf(beginImage, { zxid, nameOf }), { objectMode: false });
+  let piped: Promise<unknown> = Promise.resolve();
+  const outcome = await new Promise<Sent>((settle) => {
+    const sent = request({
+      ...{ host: '127.0.0.1', port, method: 'POST', path: '/commands/restore' },
+      headers: { Authorization: `digest ${credential}` },
+      timeout: answerTimeoutMs,
+      // A connection that is kept may end just when it is used again.
+      agent: false,
+    });
+    sent.on('response', (response) => {
+      text(response).then(
+        (body) => settle({ kind: 'answered', status: response.statusCode ?? 0, body }),
+        (failure: unknown) => settle({ kind: 'unknown', problem: String(failure) }),
+      );
+    });
+    sent.on('timeout', () => sent.destroy(new Error(`no answer within ${answerTimeoutMs / 1_000} s`)));
+    sent.on('error', (failure: NodeJS.ErrnoException) => {
+      const isWhole = failure.code !== 'ECONNREFUSED' && sent.writableEnded;
+      settle({ kind: isWhole ? 'unknown' : 'nothingDone', problem: failure.message });
+    });
+    // A member that refuses answers before it has read everything; `error` tells of the rest.
+    piped = pipeline(snapshot, sent).catch(() => undefined);
+  });
+  // The next one begins an image of the same tree.
+  snapshot.destroy();
+  await piped;
+  return outcome;
+}
+
+function understood({
+  status,
+  body,
+}: Extract<Sent, { readonly kind: 'answered' }>): Result<{ readonly zxid: string }, ApiError> {
+  const parsed = restored.safeParse(parseJson(body));
+  if (status === gatewayTimeout) return fail(notKnown(parsed.data?.error ?? `status ${status}`));
+  if (!parsed.success) return fail(notReplaced(`a member answered with status ${status}`));
+  const { last_zxid: at, error } = parsed.data;
+  return at === undefined ? fail(notReplaced(error ?? `status ${status}`)) : ok({ zxid: String(at) });
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
+function notKnown(problem: string): ApiError {
+  return {
+    code: 'outcomeUnknown',
+    what: `Whether the tree was replaced is not known: ${problem}`,
+    meaning:
+      'It was sent to its end, and nobody said what came of it. It is in place as a whole, or not at all.',
+    todo: 'Look at the tree. Repeat only if it is the old one: what clients wrote since would go.',
+    facts: { problem },
+  };
+}
+
+function notReplaced(problem: string): ApiError {
+  return {
+    code: 'operationFailed',
+    what: `The tree was not replaced: ${problem}`,
+    meaning: 'It is put in place as a whole or not at all.',
+    todo: 'Look at `muster status`, then at the tree itself, and repeat.',
+    facts: { problem },
+  };
+}

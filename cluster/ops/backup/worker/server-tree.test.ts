@@ -1,0 +1,111 @@
+/** A real server's files as they are found: copied while it worked, without their logs, after a crash. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Adler32 } from '../../../base/adler32.ts';
+import { ByteWriter } from '../../../base/bytes.ts';
+import { openAcl } from '../../../zk/acl.ts';
+import { created, dataSet, txn, txnLog } from '../../../zk/apache-files/testing/txn-bytes.ts';
+import { endPath, formatVersion, magic } from '../../../zk/snapshot-file/file-format.ts';
+import { opcodes } from '../../../zk/wire/opcodes.ts';
+import { readServerTree } from './server-tree.ts';
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'muster-server-tree-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+interface Written {
+  readonly path: string;
+  readonly zxid: number;
+  /** -1: the open list; any other is not in the file. */
+  readonly acl?: number;
+}
+
+/** As servers before 3.6 write it: nothing tells how long they went on meanwhile. */
+function snapshot(...znodes: readonly Written[]): Uint8Array {
+  const writer = new ByteWriter();
+  writer.writeInt32(magic);
+  writer.writeInt32(formatVersion);
+  writer.writeInt64(-1);
+  // No sessions, and no ACLs.
+  writer.writeInt32(0);
+  writer.writeInt32(0);
+  for (const { path, zxid, acl = -1 } of [
+    { path: '', zxid: 0 },
+    { path: '/zookeeper', zxid: 0 },
+    ...znodes,
+  ]) {
+    writer.writeString(path);
+    writer.writeBuffer(new Uint8Array(0));
+    for (const number of [acl, zxid, zxid, 0, 0]) writer.writeInt64(number);
+    for (const _ of ['version', 'childrenCreated', 'aversion']) writer.writeInt32(0);
+    writer.writeInt64(0);
+    writer.writeInt64(zxid);
+  }
+  writer.writeString(endPath);
+  const checksum = new Adler32();
+  checksum.push(writer.written());
+  writer.writeInt64(checksum.value);
+  writer.writeString(endPath);
+  return writer.finish();
+}
+
+function put(name: string, bytes: Uint8Array): string {
+  const file = join(folder, name);
+  writeFileSync(file, bytes);
+  return file;
+}
+
+const read = (place = folder) => readServerTree({ place, logs: null, upTo: null });
+const log = txnLog(
+  txn(2, opcodes.create, created('/a', { data: 'first', childrenCreated: 1 })),
+  txn(3, opcodes.setData, dataSet('/a', { data: 'second', version: 1 })),
+);
+const dataOf = ({ foreign }: Awaited<ReturnType<typeof read>>, path: string): string =>
+  Buffer.from(foreign.tree.get(path)?.data ?? []).toString();
+
+describe("a server's snapshot", () => {
+  it('is taken alone when it shows one moment, and refused when the server went on meanwhile', async () => {
+    expect((await read(put('snapshot.1', snapshot({ path: '/a', zxid: 1 })))).zxid).toBe(1);
+    const fuzzy = put('snapshot.1', snapshot({ path: '/a', zxid: 2 }));
+    await expect(() => read(fuzzy)).rejects.toThrow('it was written while the server worked');
+  });
+
+  it('is not taken from a folder without the logs that follow it, unless it is named itself', async () => {
+    const file = put('snapshot.1', snapshot({ path: '/a', zxid: 1 }));
+    await expect(() => read()).rejects.toThrow('there are no transaction logs in it');
+    expect((await read(file)).transactions).toBe(0);
+    mkdirSync(join(folder, 'logs'));
+    put('logs/log.2', log);
+    expect(
+      (await readServerTree({ place: folder, logs: join(folder, 'logs'), upTo: null })).transactions,
+    ).toBe(2);
+  });
+
+  it('may name an ACL that only the log behind it tells', async () => {
+    const file = put('snapshot.1', snapshot({ path: '/a', zxid: 2, acl: 7 }));
+    put('log.2', log);
+    expect((await read()).foreign.tree.get('/a')?.acl.acl).toEqual(openAcl);
+    put('snapshot.1', snapshot({ path: '/b', zxid: 1, acl: 7 }));
+    await expect(() => read()).rejects.toThrow('/b has an ACL that no file tells');
+    await expect(() => read(file)).rejects.toThrow();
+  });
+});
+
+it('a crash may have left the newest log empty, or its last write unfinished', async () => {
+  put('snapshot.1', snapshot());
+  put('log.2', log);
+  const empty = put('log.4', new Uint8Array(0));
+  const whole = await read();
+  expect([dataOf(whole, '/a'), whole.passedOver]).toEqual([
+    'second',
+    [`${empty}: its last write, at byte 0, was cut short`],
+  ]);
+  rmSync(empty);
+  put('log.2', log.subarray(0, log.findLastIndex((byte) => byte !== 0) - 5));
+  const torn = await read();
+  expect([dataOf(torn, '/a'), torn.zxid, torn.passedOver.length]).toEqual(['first', 2, 1]);
+});

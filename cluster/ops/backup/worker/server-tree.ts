@@ -1,0 +1,194 @@
+/**
+ * The tree that a real ZooKeeper server would serve if it started on its files now, or as it was at an earlier
+ * transaction: the newest snapshot that is whole, and the transactions behind it.
+ */
+import { statSync } from 'node:fs';
+import { crc32 } from 'node:zlib';
+import { MalformedInput } from '../../../base/bytes.ts';
+import { hex, type Zxid, zxid } from '../../../base/ids.ts';
+import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { serverDigest, serverDigestVersion } from '../../../zk/apache-files/server-digest.ts';
+import type { Txn } from '../../../zk/apache-files/txn.ts';
+import { readTxnLog } from '../../../zk/apache-files/txn-log.ts';
+import { replayTxn, settle } from '../../../zk/apache-files/txn-replay.ts';
+import { type SnapshotDigest, SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
+import { fileTypeOf, notASnapshot } from './file-type.ts';
+import { type DataFile, dataFiles, readLogFile, snapshotChunks, zxidInName } from './server-files.ts';
+import { reading, UnusableFile } from './unusable-file.ts';
+
+export interface ServerTree {
+  readonly foreign: ForeignTree;
+  /** Of the last transaction in it. */
+  readonly zxid: Zxid;
+  readonly snapshot: string;
+  /** Replayed on top of the snapshot. */
+  readonly transactions: number;
+  /** Whether the tree is the one that the server added up when it wrote its last transaction. */
+  readonly digest: 'matches' | 'differs' | 'absent';
+  /** Snapshots, and ends of logs, that were passed over, and why. */
+  readonly passedOver: readonly string[];
+}
+
+export interface ServerFiles {
+  /** `dataDir`, its folder `version-2`, or one snapshot file. */
+  readonly place: string;
+  /** `dataLogDir`, when that is another folder. */
+  readonly logs: string | null;
+  /** Null: up to the last transaction. */
+  readonly upTo: number | null;
+}
+
+interface Base {
+  readonly foreign: ForeignTree;
+  readonly file: string;
+  readonly zxid: number;
+  /** While the snapshot was written the server went on, at most up to here. */
+  readonly settledAt: number;
+  readonly digest: SnapshotDigest | null;
+}
+
+/** Throws `UnusableFile` when there is nothing to go on from, or something is missing on the way. */
+export async function readServerTree({ place, logs, upTo }: ServerFiles): Promise<ServerTree> {
+  if (statSync(place).isFile()) return readLoneSnapshot(place);
+  const passedOver: string[] = [];
+  const base = await newestBase(place, { upTo: upTo ?? Number.MAX_SAFE_INTEGER, passedOver });
+  const { foreign } = base;
+  let last: Pick<Txn, 'zxid' | 'digest'> = { zxid: zxid(base.zxid), digest: null };
+  let transactions = 0;
+  const logFiles = dataFiles(logs ?? place, 'log');
+  if (logFiles.length === 0) throw noLogs(logs ?? place);
+  for (const { txn } of transactionsBehind(base.zxid, { files: logFiles, passedOver })) {
+    if (upTo !== null && txn.zxid > upTo) break;
+    replayTxn(foreign, txn);
+    transactions += 1;
+    last = txn;
+  }
+  if (last.zxid < base.settledAt) throw unsettled(base, last.zxid);
+  if (upTo !== null && last.zxid < upTo) throw notReached(place, { last: last.zxid, upTo });
+  const [missing] = foreign.missingAcls;
+  if (missing !== undefined) throw new UnusableFile(base.file, `${missing} has an ACL that no file tells`);
+  const digest = compareDigest(foreign, last.digest);
+  settle(foreign, last.zxid);
+  return { foreign, zxid: last.zxid, snapshot: base.file, transactions, digest, passedOver };
+}
+
+/** Without logs: it must hold the tree of one moment, as the digest in it shows, or that the server stood still. */
+async function readLoneSnapshot(file: string): Promise<ServerTree> {
+  const type = await reading(file, () => fileTypeOf(file));
+  if (type !== 'snapshot') throw new UnusableFile(file, notASnapshot[type]);
+  const base = await reading(file, () => readBase(file));
+  const { foreign, settledAt } = base;
+  const digest = compareDigest(foreign, base.digest);
+  const isOneMoment = digest === 'matches' || (digest === 'absent' && settledAt <= base.zxid);
+  if (!isOneMoment || foreign.missingAcls.size > 0) throw notOneMoment(file);
+  const at = zxid(settledAt);
+  settle(foreign, at);
+  return { foreign, zxid: at, snapshot: file, transactions: 0, digest, passedOver: [] };
+}
+
+/** The newest snapshot that is whole and shows nothing later than wanted. */
+async function newestBase(
+  place: string,
+  { upTo, passedOver }: { readonly upTo: number; readonly passedOver: string[] },
+): Promise<Base> {
+  const files = dataFiles(place, 'snapshot').filter((file) => file.zxid <= upTo);
+  for (const { path } of files.toReversed()) {
+    try {
+      const base = await readBase(path);
+      if (base.settledAt <= upTo) return base;
+      passedOver.push(`${path}: it was written until ${hex(base.settledAt)}`);
+    } catch (failure) {
+      if (!(failure instanceof MalformedInput)) throw failure;
+      passedOver.push(`${path}: ${failure.message}`);
+    }
+  }
+  const [problem = 'there is no snapshot in it that is old enough, or none at all'] = passedOver;
+  throw new UnusableFile(place, problem);
+}
+
+/** Throws `MalformedInput` that names the offset. */
+async function readBase(file: string): Promise<Base> {
+  const foreign = new ForeignTree();
+  const reader = new SnapshotFileReader(foreign, foreign.missingAcls);
+  try {
+    for await (const chunk of snapshotChunks(file)) reader.push(chunk);
+    reader.finish();
+  } catch (failure) {
+    if (!(failure instanceof MalformedInput)) throw failure;
+    throw new MalformedInput(`at byte ${reader.offset}: ${failure.message}`);
+  }
+  const named = zxidInName(file) ?? foreign.latest;
+  const settledAt = Math.max(named, foreign.latest, reader.settledAt ?? 0);
+  return { foreign, file, zxid: named, settledAt, digest: reader.digest };
+}
+
+/** Every transaction behind `last`, without a gap. Throws `UnusableFile`. */
+function* transactionsBehind(
+  after: number,
+  { files, passedOver }: { readonly files: readonly DataFile[]; readonly passedOver: string[] },
+): Generator<{ readonly offset: number; readonly txn: Txn }, void> {
+  let last = after;
+  const first = files.findLastIndex((file) => file.zxid <= after + 1);
+  for (const { path } of files.slice(Math.max(0, first))) {
+    const logged = attempt(path, () => readTxnLog(readLogFile(path)));
+    for (;;) {
+      const next = attempt(path, () => logged.next());
+      if (next.done === true) {
+        if (next.value !== null)
+          passedOver.push(`${path}: its last write, at byte ${next.value}, was cut short`);
+        break;
+      }
+      const { offset, txn } = next.value;
+      if (txn.zxid <= last) continue;
+      if (!follows(last, txn.zxid)) {
+        const missing = `the transactions between ${hex(last)} and ${hex(txn.zxid)} are missing`;
+        throw new UnusableFile(path, `at byte ${offset}: ${missing}`);
+      }
+      last = txn.zxid;
+      yield next.value;
+    }
+  }
+}
+
+/** A new leader begins to count at 1. */
+function follows(before: number, next: number): boolean {
+  const isNewEpoch = Math.floor(next / 2 ** 32) > Math.floor(before / 2 ** 32);
+  return next === before + 1 || (isNewEpoch && next % 2 ** 32 === 1);
+}
+
+function compareDigest(foreign: ForeignTree, expected: Txn['digest']): ServerTree['digest'] {
+  if (expected === null || expected.version !== serverDigestVersion) return 'absent';
+  return serverDigest(foreign, crc32) === expected.value ? 'matches' : 'differs';
+}
+
+function attempt<Value>(file: string, read: () => Value): Value {
+  try {
+    return read();
+  } catch (failure) {
+    throw failure instanceof MalformedInput ? new UnusableFile(file, failure.message) : failure;
+  }
+}
+
+function unsettled({ file, settledAt }: Base, last: number): UnusableFile {
+  const what = `it was written while the server worked, until ${hex(settledAt)}, and the logs end at ${hex(last)}`;
+  return new UnusableFile(file, what);
+}
+
+function noLogs(folder: string): UnusableFile {
+  const what =
+    'there are no transaction logs in it, and what came after its last snapshot is in them: name their folder with --logs, or the file of a snapshot to do without them';
+  return new UnusableFile(folder, what);
+}
+
+function notOneMoment(file: string): UnusableFile {
+  const what =
+    'it was written while the server worked, and holds a half of some transactions: the logs beside it have the rest, so name the folder';
+  return new UnusableFile(file, what);
+}
+
+function notReached(
+  place: string,
+  { last, upTo }: { readonly last: number; readonly upTo: number },
+): UnusableFile {
+  return new UnusableFile(place, `its last transaction is ${hex(last)}, before ${hex(upTo)}`);
+}

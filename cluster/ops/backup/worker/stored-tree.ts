@@ -1,0 +1,172 @@
+/** Backups of an ensemble's own state, and of trees alone: how they are filled, and read again. */
+import { rename, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { BackupTitle } from '../../../api/backups.ts';
+import { ByteReader, ByteWriter, MalformedInput } from '../../../base/bytes.ts';
+import type { Entry } from '../../../base/entry.ts';
+import type { Zxid } from '../../../base/ids.ts';
+import { syncFolder } from '../../../supervisor/sync-folder.ts';
+import { readItems, writeItem } from '../../../wal/item.ts';
+import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { DigestSum } from '../../../zk/digest.ts';
+import { foundTree } from '../../../zk/founded-tree.ts';
+import type { SessionName } from '../../../zk/snapshot-file/file-format.ts';
+import { SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
+import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
+import { beginStoreImage, type StoreImage } from '../../../zk/store-image.ts';
+import { StoreLoader } from '../../../zk/store-loader.ts';
+import { digestOf, type StoreState } from '../../../zk/store-state.ts';
+import type { Tree } from '../../../zk/tree.ts';
+import { readBackupTitle, readExtras, readSnapshot, writeBackup } from '../file-format.ts';
+import { reading } from './unusable-file.ts';
+
+/** What nobody but the caller knows. */
+export type BackupOccasion = Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why' | 'early'>;
+
+/** Entries that lead from the backup before it to this one. */
+export interface Journal {
+  readonly follows: NonNullable<BackupTitle['follows']>;
+  readonly entries: Iterable<Entry>;
+}
+
+const znodesPerChunk = 5_000;
+
+/**
+ * A backup counts once it was read again, and has its name only then: this process may be killed before. Throws
+ * `UnusableFile`.
+ */
+export async function keepVerified(
+  file: string,
+  save: (draft: string) => Promise<void>,
+): Promise<BackupTitle> {
+  const draft = `${file}.draft`;
+  try {
+    await save(draft);
+    const { title } = await loadBackup(draft);
+    await rename(draft, file);
+    syncFolder(dirname(file));
+    return title;
+  } catch (failure) {
+    await rm(draft, { force: true });
+    throw failure;
+  }
+}
+
+/** Saves an ensemble's own state. */
+export async function saveState(
+  file: string,
+  {
+    state,
+    journal,
+    occasion,
+  }: {
+    readonly state: StoreState;
+    readonly journal: Journal | null;
+    readonly occasion: BackupOccasion;
+  },
+): Promise<void> {
+  const { appliedIndex: index, term, zxid } = state;
+  const title = {
+    ...occasion,
+    ...countsOf(state.tree),
+    zxid: String(zxid),
+    index,
+    term,
+    digest: digestOf(state),
+    follows: journal?.follows ?? null,
+  };
+  await writeBackup(file, {
+    title,
+    snapshot: snapshotOf(() => beginStoreImage(state), { zxid }),
+    extras: {
+      state: wholeImage(beginStoreImage({ ...state, tree: foundTree() })),
+      journal: journal === null ? null : encodeEntries(journal.entries),
+    },
+  });
+}
+
+export interface LoneTree {
+  readonly tree: Tree;
+  readonly beginImage: () => StoreImage;
+  readonly nameOf?: SessionName;
+  readonly zxid: Zxid;
+  readonly occasion: BackupOccasion;
+}
+
+/** Saves a tree without a place in the ensemble's log. */
+export async function saveTree(
+  file: string,
+  { tree, beginImage, nameOf, zxid, occasion }: LoneTree,
+): Promise<void> {
+  const place = { zxid: String(zxid), index: null, term: null, follows: null };
+  const title = { ...occasion, ...countsOf(tree), ...place, digest: digestOfTree(tree) };
+  await writeBackup(file, {
+    title,
+    snapshot: snapshotOf(beginImage, { zxid, nameOf }),
+    extras: { state: null, journal: null },
+  });
+}
+
+export interface StoredTree {
+  readonly title: BackupTitle;
+  readonly foreign: ForeignTree;
+  /** Everything that the members had; null: there is only a tree. */
+  readonly state: StoreState | null;
+}
+
+/**
+ * Reads a backup to its end into a store of its own, and compares the digest with the one that was noted when
+ * it was taken. Throws `UnusableFile`.
+ */
+export function loadBackup(file: string): Promise<StoredTree> {
+  return reading(file, async () => {
+    const title = await readBackupTitle(file);
+    const foreign = new ForeignTree();
+    const reader = new SnapshotFileReader(foreign);
+    for await (const bytes of readSnapshot(file)) reader.push(bytes);
+    reader.finish();
+    foreign.settleNumbers();
+    const rest = (await readExtras(file)).state;
+    const state = rest === null ? null : { ...loadState(rest), tree: foreign.tree };
+    const digest = state === null ? digestOfTree(foreign.tree) : digestOf(state);
+    if (digest !== title.digest)
+      throw new MalformedInput(`it holds a tree of digest ${digest}, and ${title.digest} was taken`);
+    return { title, foreign, state };
+  });
+}
+
+/** The entries in a backup. Throws `UnusableFile`. */
+export function loadJournal(file: string): Promise<readonly Entry[]> {
+  return reading(file, async () => {
+    const { journal } = await readExtras(file);
+    const items = readItems(new ByteReader(journal ?? new Uint8Array(0)));
+    return items.flatMap((item) => (item.kind === 'entry' ? [item.entry] : []));
+  });
+}
+
+function encodeEntries(entries: Iterable<Entry>): Uint8Array {
+  const writer = new ByteWriter(64 * 1024);
+  for (const entry of entries) writeItem(writer, { kind: 'entry', entry });
+  return writer.finish();
+}
+
+function loadState(image: Uint8Array): StoreState {
+  const loader = new StoreLoader();
+  loader.push(image);
+  return loader.finish().state;
+}
+
+function wholeImage(image: StoreImage): Uint8Array {
+  const chunks: Uint8Array[] = [];
+  for (let chunk = image.next(znodesPerChunk); chunk !== null; chunk = image.next(znodesPerChunk))
+    chunks.push(chunk);
+  return Buffer.concat(chunks);
+}
+
+function countsOf({ count, ephemeralCount }: Tree): Pick<BackupTitle, 'znodes' | 'ephemerals'> {
+  return { znodes: count - ephemeralCount, ephemerals: ephemeralCount };
+}
+
+function digestOfTree({ digest }: Tree): string {
+  return DigestSum.hex([digest]);
+}

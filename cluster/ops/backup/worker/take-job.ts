@@ -1,0 +1,81 @@
+/** Takes a backup of the ensemble's own state, and makes sure that it can be read again. */
+import { join } from 'node:path';
+import type { Entry } from '../../../base/entry.ts';
+import { type LogIndex, logIndex, nextIndex } from '../../../base/ids.ts';
+import { fail, ok } from '../../../base/result.ts';
+import { origin } from '../../../wal/point.ts';
+import { beginStoreImage } from '../../../zk/store-image.ts';
+import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
+import { type EntrySource, termAt } from '../../recovery/worker/replay.ts';
+import { backupFileName } from '../backup-store.ts';
+import type { OwnMoment } from '../jobs.ts';
+import { readArchive } from './archive.ts';
+import { momentOf, notFound } from './moments.ts';
+import { type Found, soundLogs, stateAt } from './state-at.ts';
+import { type Journal, keepVerified, loadBackup, saveState, saveTree } from './stored-tree.ts';
+import { isTooLarge } from './too-large.ts';
+import { answering } from './unusable-file.ts';
+
+const sliceEntries = 1_000;
+/** Payload of the entries in one backup: more than members keep of their logs. */
+const journalBytesMax = 256 * 1024 * 1024;
+
+export function takeJob({ moment, folder, occasion }: JobInput<'takeBackup'>): JobOutcome<'takeBackup'> {
+  return answering(async () => {
+    const found = await stateAt(momentOf(moment), moment);
+    if (!found.ok) return fail(notFound(found.error));
+    const { state } = found.value;
+    const { tree, zxid } = state;
+    const name = backupFileName({ ...occasion, zxid: String(zxid) });
+    const title = await keepVerified(join(folder, name), async (draft) => {
+      if (moment.upTo === null)
+        await saveState(draft, { state, journal: await journalOf(found.value, moment), occasion });
+      else await saveTree(draft, { tree, beginImage: () => beginStoreImage(state), zxid, occasion });
+    });
+    return ok({ name, title });
+  });
+}
+
+export function verifyJob({ file }: JobInput<'verifyBackup'>): JobOutcome<'verifyBackup'> {
+  return answering(async () => {
+    const { title, foreign } = await loadBackup(file);
+    return ok({ title, partsOnly: isTooLarge(foreign.tree) });
+  });
+}
+
+/** The entries since the newest backup that a member's log goes on from, or since the log began. */
+async function journalOf({ state, sources }: Found, moment: OwnMoment): Promise<Journal | null> {
+  const { found } = await readArchive(moment.backups, moment.cluster);
+  const earlier = found.map(({ point }) => point).filter(({ index }) => index <= state.appliedIndex);
+  const points = [...earlier.toReversed(), origin];
+  for (const source of logsOf(sources, moment)) {
+    const follows = points.find(({ index, term }) => termAt(source, index) === term);
+    if (follows === undefined) continue;
+    const entries = entriesOf(source, { after: follows.index, to: state.appliedIndex });
+    return entries === null ? null : { follows, entries };
+  }
+  return null;
+}
+
+/** Those that are open first. Another member may remember more than the one that the state is from. */
+function* logsOf(sources: readonly EntrySource[], moment: OwnMoment): Generator<EntrySource, void> {
+  yield* sources;
+  yield* soundLogs(moment.directories, { settled: momentOf(moment).settled, problems: new Set() });
+}
+
+/** Null: too many to be kept. */
+function entriesOf(
+  source: EntrySource,
+  { after, to }: { readonly after: LogIndex; readonly to: LogIndex },
+): readonly Entry[] | null {
+  const entries: Entry[] = [];
+  let bytes = 0;
+  for (let last = after; last < to; ) {
+    const slice = source.entries(nextIndex(last), Math.min(sliceEntries, to - last));
+    bytes += slice.reduce((sum, { payload }) => sum + payload.length, 0);
+    if (slice.length === 0 || bytes > journalBytesMax) return null;
+    entries.push(...slice);
+    last = logIndex(last + slice.length);
+  }
+  return entries;
+}

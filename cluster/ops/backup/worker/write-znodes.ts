@@ -1,0 +1,236 @@
+/**
+ * Carries out writes as one client would, in their order, those of one znode together. What is to be overwritten
+ * or deleted must still be what was planned for.
+ */
+import type { ApiError } from '../../../api/errors.ts';
+import { clientFrameBytesMax } from '../../../base/limits.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { encodeUtf8 } from '../../../base/utf8.ts';
+import { createZkClient, type ZkClient } from '../../../client/client.ts';
+import type { ZkFailure } from '../../../client/failure.ts';
+import type { MergeStep } from '../../../zk/merge/merge-trees.ts';
+import type { TreeWrite } from '../../../zk/requests.ts';
+import type { Znode } from '../../../zk/znode.ts';
+import type { TellProgress } from '../../jobs/jobs.ts';
+
+/** One request: few enough that no other client waits for it. */
+const partsMax = 500;
+const batchBytesMax = 256 * 1024;
+const sessionTimeoutMs = 30_000;
+const requestTimeoutMs = 60_000;
+
+export interface OwnersClient {
+  /** Members that run: nobody else may be shown the credential. */
+  readonly servers: string;
+  readonly credential: string;
+}
+
+/** The writes of one znode, and what it was when they were planned. */
+export interface ZnodeWrites extends Pick<MergeStep, 'path' | 'writes'> {
+  readonly before: Pick<Znode, 'mzxid' | 'aversion'> | undefined;
+}
+
+/** Tells how many znodes are written, a batch before it is sent: this process may end at any moment. */
+export async function write(
+  znodes: readonly ZnodeWrites[],
+  { servers, credential }: OwnersClient,
+  tell: TellProgress,
+): Promise<Result<null, ApiError>> {
+  const total = znodes.length;
+  const client = createZkClient({ servers, sessionTimeoutMs, requestTimeoutMs });
+  try {
+    const known = await client.addAuth({ scheme: 'digest', credential: encodeUtf8(credential) });
+    if (!known.ok) return fail(notWritten(known.error));
+    let done = 0;
+    for (const batch of batches(znodes)) {
+      const changed = await findChanged(client, batch);
+      if (!changed.ok) return fail(notWritten(changed.error));
+      if (changed.value !== null) return fail(changedMeanwhile(changed.value));
+      if (!(await tell({ done: done + batch.length, total }))) {
+        await tell({ done, total });
+        return fail(calledOff());
+      }
+      const written = await sendAll(
+        client,
+        batch.flatMap(({ writes }) => writes),
+      );
+      if (!written.ok) {
+        if (written.error.outcome === 'notDone' && !written.error.isPartDone) await tell({ done, total });
+        return fail(notWritten(written.error));
+      }
+      done += batch.length;
+    }
+    return ok(null);
+  } finally {
+    await client.close();
+  }
+}
+
+function* batches(znodes: readonly ZnodeWrites[]): Generator<readonly ZnodeWrites[], void> {
+  let batch: ZnodeWrites[] = [];
+  let parts = 0;
+  let bytes = 0;
+  for (const znode of znodes) {
+    const { writes } = znode;
+    const ownBytes = sizeOfAll(writes);
+    if (batch.length > 0 && (parts + writes.length > partsMax || bytes + ownBytes > batchBytesMax)) {
+      yield batch;
+      batch = [];
+      parts = 0;
+      bytes = 0;
+    }
+    batch.push(znode);
+    parts += writes.length;
+    bytes += ownBytes;
+  }
+  if (batch.length > 0) yield batch;
+}
+
+/**
+ * A znode that is no longer the one that was planned for, or null. Writes are bound to versions, and one that was
+ * deleted and made anew counts them from 0 again: so this looks right before each batch, at what the leader has.
+ */
+async function findChanged(
+  client: ZkClient,
+  batch: readonly ZnodeWrites[],
+): Promise<Result<string | null, ZkFailure>> {
+  const present = batch.flatMap(({ path, before }) => (before === undefined ? [] : [{ path, before }]));
+  const [first] = present;
+  if (first === undefined) return ok(null);
+  const synced = client.sync(first.path);
+  const looks = present.map(({ path }) => client.exists(path));
+  const [known, ...stats] = await Promise.all([synced, ...looks]);
+  if (!known.ok) return known;
+  for (const [at, { path, before }] of present.entries()) {
+    const stat = stats[at];
+    if (stat?.ok === false) return stat;
+    if (stat?.value?.mzxid !== before.mzxid || stat.value.aversion !== before.aversion) return ok(path);
+  }
+  return ok(null);
+}
+
+function sizeOf(part: TreeWrite): number {
+  const data = part.kind === 'create' || part.kind === 'setData' ? (part.data?.length ?? 0) : 0;
+  const acl = part.kind === 'create' ? part.acl : [];
+  return acl.reduce(
+    (sum, { scheme, id }) => sum + scheme.length + id.length + 12,
+    data + part.path.length + 64,
+  );
+}
+
+/**
+ * In as few requests as have room for them, in their order. ACLs come last and each alone: ZooKeeper takes none in a
+ * `multi`, and what is created has its own already.
+ */
+async function sendAll(
+  client: ZkClient,
+  parts: readonly TreeWrite[],
+): Promise<Result<null, ZkFailure & { readonly isPartDone: boolean }>> {
+  let isPartDone = false;
+  const fitting = parts.filter(({ kind }) => kind !== 'setAcl').flatMap(fitted);
+  for (const request of requestsOf(fitting)) {
+    const sent = await send(client, request);
+    if (!sent.ok) return fail({ ...sent.error, isPartDone });
+    isPartDone = true;
+  }
+  const acls = parts.flatMap((part) => (part.kind === 'setAcl' ? [client.setAcl(part)] : []));
+  for (const set of await Promise.all(acls)) if (!set.ok) return fail({ ...set.error, isPartDone: true });
+  return ok(null);
+}
+
+/** Clients may have written more than `create` has room for, or have made the ACL longer since. */
+function fitted(part: TreeWrite): readonly TreeWrite[] {
+  if (part.kind !== 'create' || sizeOf(part) <= clientFrameBytesMax) return [part];
+  const { path, data } = part;
+  return [
+    { ...part, data: new Uint8Array(0) },
+    { kind: 'setData', path, data, version: 0 },
+  ];
+}
+
+function* requestsOf(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[], void> {
+  let request: TreeWrite[] = [];
+  let bytes = 0;
+  for (const together of inseparable(parts)) {
+    const ownBytes = sizeOfAll(together);
+    if (request.length > 0 && bytes + ownBytes > batchBytesMax) {
+      yield request;
+      request = [];
+      bytes = 0;
+    }
+    request.push(...together);
+    bytes += ownBytes;
+  }
+  if (request.length > 0) yield request;
+}
+
+/**
+ * What nobody may see the half of: a znode with its data and the writes that only count its version up, and a child
+ * that is only there to be counted. More than a packet takes has to be sent in parts.
+ */
+function* inseparable(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[], void> {
+  let together: TreeWrite[] = [];
+  for (const part of parts) {
+    const last = together.at(-1);
+    if (last !== undefined && (last.path !== part.path || last.kind === 'delete')) {
+      yield* sendable(together);
+      together = [];
+    }
+    together.push(part);
+  }
+  yield* sendable(together);
+}
+
+function sendable(together: readonly TreeWrite[]): readonly (readonly TreeWrite[])[] {
+  return sizeOfAll(together) <= clientFrameBytesMax ? [together] : together.map((part) => [part]);
+}
+
+function sizeOfAll(parts: readonly TreeWrite[]): number {
+  return parts.reduce((sum, part) => sum + sizeOf(part), 0);
+}
+
+/** Alone, a znode may be as large as clients make them: a `multi` around it would be larger than a packet. */
+async function send(client: ZkClient, parts: readonly TreeWrite[]): Promise<Result<unknown, ZkFailure>> {
+  const [only] = parts;
+  if (parts.length === 1 && only?.kind === 'create' && only.data !== null)
+    return client.create({ path: only.path, data: only.data, mode: only.mode, acl: only.acl });
+  if (parts.length === 1 && only?.kind === 'setData' && only.data !== null)
+    return client.setData({ path: only.path, data: only.data, version: only.version });
+  return client.multi(parts);
+}
+
+const conflicts = new Set<string>(['badVersion', 'nodeExists', 'noNode', 'notEmpty']);
+
+function notWritten({ code, path, what, outcome }: ZkFailure): ApiError {
+  if (conflicts.has(code)) return changedMeanwhile(path ?? '/');
+  return {
+    code: 'operationFailed',
+    what: `Not everything could be written: ${what} (${path ?? 'the session'}).`,
+    meaning:
+      outcome === 'unknown'
+        ? 'Whether the last znodes were written is not known; nothing after them was tried.'
+        : 'Nothing after it was tried.',
+    todo: 'Put right what is in the way, then repeat: what is there already is left alone.',
+    facts: { path },
+  };
+}
+
+function calledOff(): ApiError {
+  return {
+    code: 'refused',
+    what: 'The writes were called off.',
+    meaning: 'Nothing after that was tried.',
+    todo: 'Begin again: what is there already is left alone.',
+    facts: { reason: 'calledOff' },
+  };
+}
+
+function changedMeanwhile(path: string): ApiError {
+  return {
+    code: 'refused',
+    what: `Somebody changed ${path} or something below it meanwhile.`,
+    meaning: 'What they wrote was not overwritten.',
+    todo: 'Look at the plan again (--dry-run), then repeat.',
+    facts: { path, reason: 'changedMeanwhile' },
+  };
+}

@@ -1,0 +1,88 @@
+/**
+ * The lines of zkui, `/path=name=value`. They tell the data of some znodes, and nothing else: no ACLs, and
+ * nothing of the znodes above them but that they are there.
+ */
+import { assert } from '../../../base/assert.ts';
+import { zxid } from '../../../base/ids.ts';
+import { isValidPath, parentPath, rootPath } from '../../../base/path.ts';
+import { zkuiValue } from '../../../base/text-format.ts';
+import { openAcl } from '../../../zk/acl.ts';
+import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { type Part, placeOf } from '../../../zk/merge/compare-trees.ts';
+import { nobody } from '../../../zk/owner.ts';
+import type { Tree } from '../../../zk/tree.ts';
+import type { Znode } from '../../../zk/znode.ts';
+import { wrong } from './bundle.ts';
+
+/** What is told of each znode: its data, or only that there is something below it. */
+export type ToldParts = ReadonlyMap<string, 'data' | 'place'>;
+
+const depthMax = 1_000;
+/** Total length of the paths that a file implies as parents; it grows with the square of a path's depth. */
+const parentCharactersMax = 32_000_000;
+
+const never = { zxid: zxid(0), timeMs: 0 };
+
+/** Takes the lines, from 1 on. Throws `MalformedInput` that names the line. */
+export class ZkuiReader {
+  readonly #foreign = new ForeignTree();
+  readonly #told = new Map<string, 'data' | 'place'>();
+  #parentCharacters = 0;
+
+  constructor() {
+    this.#place(rootPath, 0);
+  }
+
+  take(indented: string, at: number): void {
+    const line = indented.trimStart();
+    if (line.startsWith('#')) return;
+    const [, path = '', name = '', value = ''] = /^(\/[^=]*)=([^=]+)=(.*)$/s.exec(line) ?? [];
+    if (path === '') throw wrong(at, 'not `/path=name=value`; znodes are not removed by an import');
+    const place = path === rootPath ? `/${name}` : `${path}/${name}`;
+    if (place.split('/', depthMax + 2).length > depthMax + 1)
+      throw wrong(at, `the path has more than ${depthMax} levels`);
+    if (!isValidPath(place)) throw wrong(at, `not a path: ${JSON.stringify(place.slice(0, 200))}`);
+    if (this.#told.get(place) === 'data') throw wrong(at, `${place} is there twice`);
+    const { tree } = this.#foreign;
+    const znode = tree.get(place) ?? this.#place(place, at);
+    tree.setData(znode, { data: Buffer.from(zkuiValue(value)), version: 0 }, never);
+    this.#told.set(place, 'data');
+  }
+
+  finish(): { readonly foreign: ForeignTree; readonly path: string; readonly told: ToldParts } {
+    return { foreign: this.#foreign, path: rootPath, told: this.#told };
+  }
+
+  /** With whatever is missing above it. */
+  #place(path: string, at: number): Znode {
+    const missing: string[] = [];
+    for (let above = path; !this.#told.has(above); above = parentPath(above)) {
+      if (above !== path) this.#parentCharacters += above.length;
+      if (this.#parentCharacters > parentCharactersMax)
+        throw wrong(at, 'the paths imply too many parent znodes; split the file');
+      missing.push(above);
+      this.#told.set(above, 'place');
+    }
+    const times = { czxid: never.zxid, mzxid: never.zxid, pzxid: never.zxid, ctimeMs: 0, mtimeMs: 0 };
+    const fields = { owner: nobody, ...times, version: 0, aversion: 0, childrenCreated: 0 };
+    for (const one of missing.reverse())
+      this.#foreign.znode({ path: one, data: new Uint8Array(0), acl: openAcl, fields });
+    const placed = this.#foreign.tree.get(path);
+    assert(placed !== undefined, 'a znode that was just loaded', { path });
+    return placed;
+  }
+}
+
+/** What was not told stays as it is in the tree that it goes into. */
+export function keepUntold(
+  told: ToldParts,
+  { tree, into }: { readonly tree: Tree; readonly into: Part },
+): void {
+  for (const [path, part] of told) {
+    const znode = tree.get(path);
+    const live = into.tree.get(placeOf(into, path === rootPath ? '' : path));
+    if (znode === undefined || live === undefined) continue;
+    tree.setAcl(znode, { acl: live.acl.acl, aversion: znode.aversion });
+    if (part === 'place') tree.setData(znode, { data: live.data, version: znode.version }, never);
+  }
+}

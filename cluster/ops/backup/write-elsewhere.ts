@@ -1,0 +1,27 @@
+/** A copy of a backup somewhere else: whole and durable, or not at all. */
+import { copyFile, open, rename, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { syncFolder } from '../../supervisor/sync-folder.ts';
+
+/** Throws what the operating system says; a file that was there is then still there. */
+export async function copyOut(from: string, to: string): Promise<void> {
+  const draft = `${to}.draft`;
+  try {
+    await copyFile(from, draft);
+    await sync(draft);
+    await rename(draft, to);
+  } catch (failure) {
+    await rm(draft, { force: true });
+    throw failure;
+  }
+  syncFolder(dirname(to));
+}
+
+async function sync(path: string): Promise<void> {
+  const file = await open(path, 'r+');
+  try {
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}

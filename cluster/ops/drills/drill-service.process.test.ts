@@ -1,0 +1,60 @@
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { repositoryRoot } from '../../../build/make.js';
+import { noConnectionSource } from '../../app/testing/stand-in.ts';
+import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
+import { Catalogue } from './catalogue.ts';
+import { DrillDesk } from './drill-service.ts';
+import { DrillHistory } from './history.ts';
+
+let folder: string;
+let desk: DrillDesk;
+let defects: unknown[];
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'muster-desk-'));
+  defects = [];
+  desk = new DrillDesk({
+    premises: {
+      spawn: childProcessSpawn,
+      memberModule: join(repositoryRoot, 'dist/node/member.js'),
+      preferencesFile: join(folder, 'preferences.json'),
+      assetsFolder: join(repositoryRoot, 'dist/renderer'),
+      instancesFolder: join(folder, 'instances'),
+      connections: noConnectionSource,
+      onDefect: (defect) => defects.push(defect),
+    },
+    catalogue: new Catalogue({
+      builtIn: join(repositoryRoot, 'cluster/drill/catalogue'),
+      own: join(folder, 'own'),
+    }),
+    history: new DrillHistory(join(folder, 'history')),
+    runsFolder: join(folder, 'runs'),
+    campaigns: join(folder, 'campaigns.json'),
+  });
+});
+afterEach(async () => {
+  await desk.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const order = { operator: 'none', autopilot: false, seed: null, holdMs: null } as const;
+const runsLeft = () => (existsSync(join(folder, 'runs')) ? readdirSync(join(folder, 'runs')) : []);
+
+it('begins one drill at a time, also while the first is still being founded', async () => {
+  const [first, second] = await Promise.all([
+    desk.start({ drill: 'D01', ...order }),
+    desk.start({ drill: 'D01', ...order }),
+  ]);
+  expect(first.ok).toBe(true);
+  expect(second).toMatchObject({ ok: false, error: { what: 'A drill is running here already.' } });
+});
+
+it('leaves nothing of a drill that was being founded when it closed, and begins no other', async () => {
+  const started = desk.start({ drill: 'D01', ...order });
+  await desk.close();
+  expect([runsLeft(), defects]).toEqual([[], []]);
+  expect(await desk.start({ drill: 'D01', ...order })).toMatchObject({ ok: false });
+  await started;
+});

@@ -1,0 +1,252 @@
+/** What a console knows of drills: the catalogue, the run under way, and the history. It begins runs, too. */
+import { randomInt } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { CommandInput, CommandOutput } from '../../api/commands.ts';
+import type { DrillReport } from '../../api/drill-report.ts';
+import type { DrillRunView } from '../../api/drills.ts';
+import type { ApiError } from '../../api/errors.ts';
+import type { RunningInstance } from '../../app/instance.ts';
+import { consoleEnsemblePeriodMs } from '../../base/limits.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { Stop } from '../../base/scope.ts';
+import { measuredPars } from '../../drill/history/past-run.ts';
+import { judgeRun } from '../../drill/judge/judge-run.ts';
+import { planRun, type RunRequest } from '../../drill/run/plan.ts';
+import { apiFailure } from '../../server/failures.ts';
+import type { ConsoleDrills, Outcome } from '../../server/ports.ts';
+import { briefingOf, platformRefusal, summaryOf } from './briefing.ts';
+import { Campaigns } from './campaigns.ts';
+import type { Catalogue, ListedDrill } from './catalogue.ts';
+import { documentOf } from './document.ts';
+import type { Premises } from './drill-options.ts';
+import type { DrillHistory } from './history.ts';
+import { OwnDrills } from './own-drills.ts';
+import { DrillRecordings } from './recordings.ts';
+import { refused } from './refused.ts';
+import { RunningDrill } from './running-drill.ts';
+
+export interface DrillDeskOptions {
+  readonly premises: Premises;
+  readonly catalogue: Catalogue;
+  readonly history: DrillHistory;
+  /** Where runs have their folders. */
+  readonly runsFolder: string;
+  /** The file of the campaigns. */
+  readonly campaigns: string;
+}
+
+export interface RunOrder extends Omit<RunRequest, 'run' | 'seed'> {
+  /** Null: one is drawn. */
+  readonly seed: string | null;
+  /** The ensemble's folder stays when the run is over. */
+  readonly keep: boolean;
+}
+
+export interface BegunRun {
+  readonly run: RunningDrill;
+  readonly instance: RunningInstance;
+  /** Settles when nothing of the run is left but its report. */
+  readonly report: Promise<DrillReport>;
+}
+
+/** The run that a console speaks of. */
+interface ShownRun {
+  readonly run: RunningDrill;
+  readonly outcome: () => DrillRunView['outcome'];
+  /** Address of its ensemble's console; null: of this one. */
+  readonly console: string | null;
+}
+
+/** The last word of a run reaches its consoles before they close. */
+const farewellMs = 3 * consoleEnsemblePeriodMs;
+
+export class DrillDesk implements ConsoleDrills {
+  readonly recordings: DrillRecordings;
+  readonly files: OwnDrills;
+  readonly campaigns: Campaigns;
+  readonly #options: DrillDeskOptions;
+  readonly #listeners = new Set<() => void>();
+  /** Runs that were begun here, from their founding until nothing of them is left. */
+  readonly #begun = new Map<RunningDrill, Promise<unknown>>();
+  #isClosed = false;
+  #shown: ShownRun | null = null;
+
+  constructor(options: DrillDeskOptions) {
+    this.#options = options;
+    this.recordings = new DrillRecordings(options.history);
+    this.files = new OwnDrills(options.catalogue);
+    this.campaigns = new Campaigns(options.campaigns, options);
+  }
+
+  /** Founds a run's ensemble and lets it go. It has a console of its own, at which this run is shown. */
+  async begin({ seed, keep, ...order }: RunOrder): Promise<Result<BegunRun, ApiError>> {
+    if (this.#isClosed) return fail(refused('Muster is being stopped.', 'Start it again first.'));
+    const unsupported = platformRefusal(order.drill);
+    if (unsupported !== null) return fail(unsupported);
+    const run = `${order.drill.id}-${randomInt(36 ** 6)
+      .toString(36)
+      .padStart(6, '0')}`;
+    const plan = planRun({ ...order, run, seed: seed ?? String(randomInt(2 ** 32)) });
+    if (!plan.ok) return fail(apiFailure('invalidInput', `${plan.error}.`));
+    const { premises, runsFolder, history } = this.#options;
+    const own = new DrillDesk(this.#options);
+    let outcome: DrillRunView['outcome'] = null;
+    const running = new RunningDrill({
+      plan: plan.value,
+      premises,
+      runsFolder,
+      keep,
+      drills: own,
+      measured: measuredPars(history.runs().filter(({ drill }) => drill === order.drill.id)),
+      judge: (record, recording, sleeps) => {
+        const report = { ...judgeRun(record), sleeps: [...sleeps] };
+        history.add(report, recording);
+        // Who stops Muster has no console left at which to read it.
+        if (!this.#isClosed) outcome = { result: report.result, total: report.score.total };
+        return report;
+      },
+      farewell: async () => {
+        if (!this.#isClosed) await sleep(farewellMs);
+      },
+    });
+    const shown = { run: running, outcome: () => outcome };
+    own.#attend({ ...shown, console: null });
+    const founding = running
+      .found()
+      .then((founded) =>
+        founded.ok
+          ? ok({ run: running, instance: founded.value, report: running.conduct() })
+          : fail({ ...founded.error, code: 'operationFailed' as const }),
+      );
+    const over = founding.then((begun) => (begun.ok ? begun.value.report : null));
+    this.#begun.set(running, over);
+    void over.catch(premises.onDefect).finally(() => this.#begun.delete(running));
+    const begun = await founding;
+    if (begun.ok) this.#attend({ ...shown, console: begun.value.instance.console.openUrl });
+    return begun;
+  }
+
+  /** From now on this is the run that is read and spoken to. */
+  #attend(shown: ShownRun): void {
+    this.#shown = shown;
+    shown.run.onChange(() => this.#changed());
+    this.#changed();
+  }
+
+  async list(): Outcome<CommandOutput<'drill.list'>> {
+    const { catalogue, history } = this.#options;
+    const runs = history.runs();
+    return ok(catalogue.read().drills.map((listed) => summaryOf(listed, runs)));
+  }
+
+  async show({ drill, spoilers }: CommandInput<'drill.show'>): Outcome<CommandOutput<'drill.show'>> {
+    const listed = this.#find(drill);
+    return listed.ok
+      ? ok(briefingOf(listed.value, { runs: this.#options.history.runs(), spoilers }))
+      : listed;
+  }
+
+  async start({ drill, ...order }: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>> {
+    if (this.#begun.size > 0)
+      return fail(
+        refused('A drill is running here already.', 'Finish it, or call it off with `drill.abort`.'),
+      );
+    const listed = this.#find(drill);
+    if (!listed.ok) return listed;
+    const begun = await this.begin({ ...order, drill: listed.value.drill, keep: false });
+    if (!begun.ok) return begun;
+    const { run, instance } = begun.value;
+    return ok({
+      run: run.name,
+      console: instance.console.openUrl,
+      dataFolder: instance.supervisor.dataFolder,
+    });
+  }
+
+  read(): DrillRunView | null {
+    if (this.#shown === null) return null;
+    const { run, outcome, console } = this.#shown;
+    return { ...run.view(), outcome: outcome(), console };
+  }
+
+  onChange(listener: () => void): Stop {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  declare(): Outcome<null> {
+    return this.#speak((run) => {
+      run.declare();
+      return ok(null);
+    });
+  }
+
+  diagnose(answer: CommandInput<'drill.diagnose'>): Outcome<CommandOutput<'drill.diagnose'>> {
+    return this.#speak((run) =>
+      run.view().elapsedMs === null
+        ? fail(refused('The ensemble is still being prepared: nothing is wrong yet.', 'Wait for the clock.'))
+        : ok(run.diagnose(answer)),
+    );
+  }
+
+  hint(): Outcome<CommandOutput<'drill.hint'>> {
+    return this.#speak((run) => {
+      const next = run.hint();
+      return next === null
+        ? fail(refused('There are no more hints.', 'Read those you have again, or call it off.'))
+        : ok(next);
+    });
+  }
+
+  abort(): Outcome<null> {
+    return this.#speak((run) => {
+      run.abort({ en: 'The operator called it off.', zh: '操作者中止了演练。' });
+      return ok(null);
+    });
+  }
+
+  async history({ drill }: CommandInput<'drill.history'>): Outcome<CommandOutput<'drill.history'>> {
+    return ok(this.#options.history.runs().filter((run) => drill === null || run.drill === drill));
+  }
+
+  async report({ run }: CommandInput<'drill.report'>): Outcome<DrillReport> {
+    const report = this.#options.history.report(run);
+    return report === null
+      ? fail(refused(`There is no report of a run ${run}.`, 'See `muster drill history`.'))
+      : ok(report);
+  }
+
+  async document(input: CommandInput<'drill.document'>): Outcome<CommandOutput<'drill.document'>> {
+    return documentOf(input, this.#options.history);
+  }
+
+  /** Calls off what was begun here, and waits until nothing of it runs. Nothing more is begun. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const run of this.#begun.keys()) run.abort({ en: 'Muster was stopped.', zh: 'Muster 已停止。' });
+    await Promise.allSettled(this.#begun.values());
+  }
+
+  /** Kills everything that was begun here at once, for an end that waits for nothing. */
+  kill(): void {
+    for (const run of this.#begun.keys()) run.kill();
+  }
+
+  #find(id: string): Result<ListedDrill, ApiError> {
+    const listed = this.#options.catalogue.find(id);
+    return listed === null
+      ? fail(refused(`There is no drill ${id}.`, 'See `muster drill list`.'))
+      : ok(listed);
+  }
+
+  async #speak<Value>(act: (run: RunningDrill) => Result<Value, ApiError>): Outcome<Value> {
+    const run = this.#shown?.run;
+    if (run === undefined || run.isOver)
+      return fail(refused('No drill is running here.', 'Start one with `muster drill run ID`.'));
+    return act(run);
+  }
+
+  #changed(): void {
+    for (const listener of this.#listeners) listener();
+  }
+}

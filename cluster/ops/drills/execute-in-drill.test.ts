@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { noConnections, noDrills, noNeighbours, StandInSupervisor } from '../../app/testing/stand-in.ts';
+import { StandInZnodes } from '../../app/testing/stand-in-znodes.ts';
+import { MetricRecorder } from '../metrics/recorder.ts';
+import { EnsembleRecorder, liveBounds } from '../recording/recorder.ts';
+import { executeInDrill } from './execute-in-drill.ts';
+
+it('takes no path of a file, whatever names in it have become', async () => {
+  const supervisor = new StandInSupervisor();
+  const sources = {
+    supervisor,
+    znodes: new StandInZnodes(),
+    drills: noDrills,
+    metrics: new MetricRecorder(supervisor),
+    neighbours: noNeighbours,
+    connections: noConnections,
+    recorder: new EnsembleRecorder(supervisor, liveBounds),
+    overseer: null,
+  };
+  const codeOf = async (command: string, input: unknown) => {
+    const done = await executeInDrill({ command, input }, sources);
+    return done.ok ? 'done' : done.error.code;
+  };
+  // The stand-in refuses what comes so far.
+  expect(await codeOf('backup.restore', { backup: 'b-1' })).toBe('refused');
+  expect(await codeOf('backup.restore', { backup: '/home/me/backups/x1' })).toBe('invalidInput');
+  expect(await codeOf('tree.import', { file: '/home/me/x1' })).toBe('unknownCommand');
+  expect(await codeOf('member.start', { member: 1 })).toBe('done');
+});

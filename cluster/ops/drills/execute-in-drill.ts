@@ -1,0 +1,23 @@
+/** Runs a command that a file of a drill asks for. */
+import { describeProblem } from '../../api/problem.ts';
+import { execute } from '../../app/execute.ts';
+import type { Sources } from '../../app/feeds.ts';
+import { fail } from '../../base/result.ts';
+import { commandsInDrills } from '../../drill/read/command-problems.ts';
+import { apiFailure } from '../../server/failures.ts';
+import type { Outcome } from '../../server/ports.ts';
+
+const inputs = new Map(commandsInDrills.map(([name, { input }]) => [name, input]));
+
+/** When the file was read, names that only a run can fill in were still open: what they became may lead out of it. */
+export async function executeInDrill(
+  { command, input }: { readonly command: string; readonly input: unknown },
+  sources: Sources,
+): Outcome<unknown> {
+  const parsed = inputs.get(command)?.safeParse(input);
+  if (parsed === undefined)
+    return fail(apiFailure('unknownCommand', `Drills have no command "${command}".`, { name: command }));
+  if (parsed.success) return execute({ name: command, input: parsed.data }, sources);
+  const what = `Input of ${command} in a drill: ${describeProblem(parsed.error)}`;
+  return fail(apiFailure('invalidInput', what, { name: command }));
+}

@@ -1,0 +1,138 @@
+/** Looks at a drill's ensemble: everything that probes, rules and the score are functions of. */
+import type { AutopilotView } from '../../api/autopilot.ts';
+import type { OperatorAction } from '../../api/drills.ts';
+import type { EnsembleView } from '../../api/ensemble.ts';
+import type { WorkloadSecond } from '../../api/workload.ts';
+import type { Ask } from '../../app/execute.ts';
+import { type Comparison, compareDigests } from '../../drill/digests.ts';
+import type { Drill } from '../../drill/drill-file.ts';
+import { type Observation, type PastLook, withLook } from '../../drill/observation.ts';
+import { eventsInRunTime, secondsInRunTime, toRunTime } from '../../drill/sleep.ts';
+import { wanted } from '../../drill/wanted.ts';
+import type { ConsoleSupervisor, Outcome } from '../../server/ports.ts';
+import type { RunClock } from './run-clock.ts';
+import { ZnodeReader } from './znode-reader.ts';
+
+export interface ObserverOptions {
+  readonly drill: Drill;
+  readonly supervisor: ConsoleSupervisor;
+  /** Asks as nobody: what it does is not the operator's. */
+  readonly ask: Ask;
+  readonly clock: RunClock;
+  readonly actions: () => readonly OperatorAction[];
+}
+
+export class Observer {
+  /** Every second of the workload, also those that its view has dropped. */
+  readonly seconds: WorkloadSecond[] = [];
+  /** What the autopilot did and asked for, a sentence each. */
+  readonly autopilotTold = new Set<string>();
+  readonly #options: ObserverOptions;
+  readonly #wanted: ReturnType<typeof wanted>;
+  readonly #znodes: ZnodeReader;
+  #looks: readonly PastLook[] = [];
+  #compared: Comparison | null = null;
+  #latest: Observation | null = null;
+  #injectedAtMs: number | null = null;
+  #before: { readonly ensemble: EnsembleView; readonly digests: ReadonlyMap<string, string | null> } | null =
+    null;
+  /** The last one of each subtree. Nothing is broken before each was read in the steady state. */
+  #digests: ReadonlyMap<string, string | null> = new Map();
+
+  constructor(options: ObserverOptions) {
+    this.#options = options;
+    this.#wanted = wanted(options.drill);
+    this.#znodes = new ZnodeReader({ connect: () => options.supervisor.view().connect });
+  }
+
+  get latest(): Observation | null {
+    return this.#latest;
+  }
+
+  /** The ensemble as it is this moment, and everything else as at the last look. */
+  glance(): Observation | null {
+    const { supervisor, clock, actions } = this.#options;
+    if (this.#latest === null) return null;
+    return {
+      ...this.#latest,
+      nowMs: clock.nowMs(),
+      wallMs: clock.wallMs(),
+      ensemble: supervisor.view(),
+      actions: actions(),
+      injectedAtMs: this.#injectedAtMs,
+      before: this.#before?.ensemble ?? null,
+    };
+  }
+
+  /** What was seen last is how everything was before it was broken. */
+  injectionBegins(atMs: number): void {
+    this.#injectedAtMs = atMs;
+    if (this.#latest !== null) this.#before = { ensemble: this.#latest.ensemble, digests: this.#digests };
+  }
+
+  async look(): Promise<Observation> {
+    const { supervisor, ask, clock, actions } = this.#options;
+    const [atMs, wallMs, ensemble] = [clock.nowMs(), clock.wallMs(), supervisor.view()];
+    const { values, digests } = await this.#znodes.read(this.#wanted);
+    const [workload, faults, backups] = await Promise.all([
+      value(ask('workload.read', {})),
+      value(ask('fault.list', {})),
+      this.#wanted.backups ? value(ask('backup.list', {})).then((list) => list.backups) : [],
+    ]);
+    const sleeps = clock.sleeps();
+    const seconds = secondsInRunTime(workload.seconds, sleeps);
+    this.#keepSeconds(seconds);
+    this.#listen(ensemble.autopilot);
+    this.#digests = new Map([...this.#digests, ...digests]);
+    this.#looks = withLook(this.#looks, { atMs, ensemble });
+    this.#compared = compareDigests(ensemble, this.#compared);
+    this.#latest = {
+      nowMs: atMs,
+      wallMs,
+      ensemble,
+      looks: this.#looks,
+      compared: this.#compared,
+      workload: { ...workload, seconds },
+      events: eventsInRunTime(supervisor.events(0), sleeps),
+      injectedAtMs: this.#injectedAtMs,
+      before: this.#before?.ensemble ?? null,
+      faults,
+      actions: actions(),
+      backups: backups.map((backup) => ({ ...backup, takenAtMs: toRunTime(backup.takenAtMs, sleeps) })),
+      znodes: values,
+      subtrees: this.#subtrees(digests),
+    };
+    return this.#latest;
+  }
+
+  close(): Promise<void> {
+    return this.#znodes.close();
+  }
+
+  #subtrees(digests: ReadonlyMap<string, string | null>): Observation['subtrees'] {
+    const then = this.#before?.digests ?? digests;
+    return new Map(
+      [...digests].flatMap(([path, now]) => {
+        const before = then.get(path);
+        return before === undefined ? [] : [[path, { now, before }] as const];
+      }),
+    );
+  }
+
+  #listen({ policies, needsPerson }: AutopilotView): void {
+    for (const { last } of policies) if (last !== null) this.autopilotTold.add(`${last.what}: ${last.why}`);
+    for (const { what, todo } of needsPerson) this.autopilotTold.add(`${what} ${todo}`);
+  }
+
+  #keepSeconds(seconds: readonly WorkloadSecond[]): void {
+    const newestMs = this.seconds.at(-1)?.atMs ?? 0;
+    this.seconds.push(...seconds.filter(({ atMs }) => atMs > newestMs));
+  }
+}
+
+/** Of a command that only reads what this process knows: it has no reason to fail. */
+async function value<Value>(outcome: Outcome<Value>): Promise<Value> {
+  const answer = await outcome;
+  if (!answer.ok) throw new Error(`the drill cannot look at its own ensemble: ${answer.error.what}`);
+  return answer.value;
+}

@@ -1,0 +1,32 @@
+/** The ensemble of one run, which is there for nothing else. */
+
+import { type InstanceFailure, type RunningInstance, startInstance } from '../../app/instance.ts';
+import type { Result } from '../../base/result.ts';
+import type { Overseer } from '../../server/ports.ts';
+import type { RunningDrillOptions } from './drill-options.ts';
+
+interface Place {
+  readonly dataFolder: string;
+  /** Told of everything that is asked of it. */
+  readonly overseer: Overseer;
+}
+
+export function startOwnInstance(
+  { premises, plan, drills }: RunningDrillOptions,
+  { dataFolder, overseer }: Place,
+): Promise<Result<RunningInstance, InstanceFailure>> {
+  const { drill, run } = plan.request;
+  return startInstance({
+    ...premises,
+    dataFolder,
+    name: drill.id,
+    members: drill.ensemble.size,
+    clientPortBase: 0,
+    timing: null,
+    settings: drill.ensemble.settings,
+    drill: { safeguards: drill.ensemble.safeguards },
+    run: { name: run, overseer },
+    drills,
+    consolePort: 0,
+  });
+}

@@ -1,0 +1,47 @@
+/** Recordings of runs that are over, with the story that their reports tell. */
+import type { CommandOutput } from '../../api/commands.ts';
+import type { DrillReport } from '../../api/drill-report.ts';
+import type { DrillMark } from '../../api/recording.ts';
+import { fail, ok } from '../../base/result.ts';
+import { storyOf } from '../../drill/report/story.ts';
+import { toWallTime } from '../../drill/sleep.ts';
+import type { Outcome } from '../../server/ports.ts';
+import { readOutline, readPart } from '../recording/recording-file.ts';
+import type { DrillHistory } from './history.ts';
+
+export class DrillRecordings {
+  readonly #history: DrillHistory;
+
+  constructor(history: DrillHistory) {
+    this.#history = history;
+  }
+
+  async show(run: string): Outcome<CommandOutput<'recording.show'>> {
+    const file = this.#history.recordingOf(run);
+    const outline = file === null ? fail('missing' as const) : await readOutline(file);
+    if (!outline.ok) return ok({ kind: 'none', why: outline.error });
+    const report = this.#history.report(run);
+    const story = report === null ? [] : marksOf(report);
+    return ok({ kind: 'recorded', outline: { ...outline.value, story } });
+  }
+
+  async read(asked: {
+    readonly run: string;
+    readonly part: number;
+  }): Outcome<CommandOutput<'recording.read'>> {
+    const file = this.#history.recordingOf(asked.run);
+    const part = file === null ? fail('missing' as const) : await readPart(file, asked.part);
+    return ok(part.ok ? { kind: 'recorded', part: part.value } : { kind: 'none', why: part.error });
+  }
+}
+
+/** At the times of the clock. A run that was called off before anything was broken has no story. */
+function marksOf(report: DrillReport): DrillMark[] {
+  const { injectedAtMs } = report;
+  if (injectedAtMs === null) return [];
+  return storyOf(report).map(({ atMs, kind, text }) => ({
+    atMs: Math.round(toWallTime(injectedAtMs + atMs, report.sleeps ?? [])),
+    kind,
+    text,
+  }));
+}

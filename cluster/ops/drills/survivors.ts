@@ -1,0 +1,44 @@
+/** What could still be saved when everything is broken: where the loss that nobody can help begins. */
+import type { RecoverySurvey } from '../../api/recovery.ts';
+import type { Ask } from '../../app/execute.ts';
+import type { Drill } from '../../drill/drill-file.ts';
+import { type Names, resolve } from '../../drill/names.ts';
+import type { Observation } from '../../drill/observation.ts';
+
+/** The last transaction that somebody still has, decimal; null: nothing needs to be lost. */
+export async function savableZxid(
+  { expectedLoss }: Drill,
+  { names, seen, ask }: { readonly names: Names; readonly seen: Observation; readonly ask: Ask },
+): Promise<string | null> {
+  switch (expectedLoss.kind) {
+    case 'none':
+      return null;
+    case 'survivors': {
+      const members = expectedLoss.of.map((name) => Number(resolve(name, names, seen)));
+      const survey = await ask('recovery.survey', {});
+      if (!survey.ok) throw new Error(`The directories cannot be surveyed: ${survey.error.what}`);
+      return newest(zxidsOf(survey.value, members));
+    }
+    case 'backup':
+      return newest(await backups(ask));
+  }
+}
+
+function zxidsOf({ members }: RecoverySurvey, of: readonly number[]): readonly string[] {
+  return members.flatMap(({ member, directory }) =>
+    of.includes(member) && directory.kind === 'readable' && directory.state !== null
+      ? [directory.state.zxid]
+      : [],
+  );
+}
+
+async function backups(ask: Ask): Promise<readonly string[]> {
+  const listed = await ask('backup.list', {});
+  if (!listed.ok) throw new Error(`The backups cannot be listed: ${listed.error.what}`);
+  return listed.value.backups.map(({ zxid }) => zxid);
+}
+
+/** 0: nobody has anything, so all of it is lost. */
+function newest(zxids: readonly string[]): string {
+  return String(zxids.map(BigInt).reduce((one, other) => (one > other ? one : other), 0n));
+}

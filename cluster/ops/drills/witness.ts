@@ -1,0 +1,61 @@
+/** Looks over the shoulder of whoever commands a drill's ensemble: notes what is done, and refuses what is no way out. */
+import { z } from 'zod';
+import type { CommandName } from '../../api/commands.ts';
+import type { OperatorAction } from '../../api/drills.ts';
+import { fail } from '../../base/result.ts';
+import { beyondOperators } from '../../drill/acts/act.ts';
+import { judgeAct } from '../../drill/acts/judge-act.ts';
+import type { Situation } from '../../drill/acts/situation.ts';
+import { apiFailure } from '../../server/failures.ts';
+import type { GivenCommand, Outcome, Overseer } from '../../server/ports.ts';
+
+/** Of `site.repair`: somebody looked whether there was something to mend. */
+const mendedNothing = z.object({ mended: z.array(z.unknown()).max(0) });
+
+export interface WitnessOptions {
+  /** How everything is right before a command; null: nobody has looked yet. */
+  readonly situation: () => Situation | null;
+  /** Once the debriefing has begun, nothing counts any more. */
+  readonly isOver: () => boolean;
+}
+
+export class Witness implements Overseer {
+  readonly #options: WitnessOptions;
+  readonly #actions: OperatorAction[] = [];
+
+  constructor(options: WitnessOptions) {
+    this.#options = options;
+  }
+
+  /** Everything that was done so far, oldest first. */
+  get actions(): readonly OperatorAction[] {
+    return this.#actions;
+  }
+
+  async oversee<Value>({ name, input }: GivenCommand, run: () => Outcome<Value>): Outcome<Value> {
+    if (beyondOperators.has(name)) return fail(notForOperators(name));
+    if (this.#options.isOver() && !name.startsWith('drill.')) return run();
+    const situation = this.#options.situation();
+    const outcome = await run();
+    if (situation === null || (outcome.ok && mendedNothing.safeParse(outcome.value).success)) return outcome;
+    const action = judgeAct(
+      {
+        command: name,
+        input,
+        outcome: outcome.ok ? 'done' : 'refused',
+        problem: outcome.ok ? null : outcome.error.what,
+      },
+      situation,
+    );
+    if (action !== null) this.#actions.push(action);
+    return outcome;
+  }
+}
+
+function notForOperators(name: CommandName): ReturnType<typeof apiFailure> {
+  return {
+    ...apiFailure('refused', `${name} is not for the operator of a drill.`, { reason: 'drill' }),
+    meaning: 'It would show, or undo, what the drill has broken. Nothing was done.',
+    todo: 'Find out what is wrong (`muster doctor`), and mend it as on a real site: `muster repair` and the commands for members.',
+  };
+}

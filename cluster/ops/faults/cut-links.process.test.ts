@@ -1,0 +1,57 @@
+import { afterEach, expect, it } from 'vitest';
+import { faultRequest } from '../../api/faults.ts';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import { eventually, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+
+const ensembles = new TestEnsembles({ memberModule: standInModule });
+afterEach(() => ensembles.cleanUp());
+
+const blockedOf = (supervisor: Supervisor) =>
+  supervisor.view().members.map(({ blocked }) => `${blocked.to.join()}|${blocked.from.join()}`);
+const openOf = (supervisor: Supervisor) =>
+  supervisor.faults.list().flatMap(({ id, state }) => (state === 'active' ? [id] : []));
+
+it('cuts single directions, keeps those that stay cut, and joins the others', async () => {
+  const supervisor = await ensembles.startHealthy();
+  await supervisor.faults.partition([[3], [1, 2]]);
+  expect(blockedOf(supervisor)).toEqual(['3|3', '3|3', '1,2|1,2']);
+  const oneWay = [{ from: 1, to: 2 }];
+  expect(await supervisor.faults.cutLinks(oneWay)).toEqual({ ok: true, value: null });
+  expect(blockedOf(supervisor)).toEqual(['2|', '|1', '|']);
+  expect(openOf(supervisor)).toEqual(['f2']);
+  await supervisor.faults.cutLinks([...oneWay, { from: 2, to: 3 }]);
+  expect(blockedOf(supervisor)).toEqual(['2|', '3|1', '|2']);
+  expect(openOf(supervisor)).toEqual(['f2', 'f3']);
+  await supervisor.faults.cutLinks([]);
+  expect(blockedOf(supervisor)).toEqual(['|', '|', '|']);
+  expect(await supervisor.faults.cutLinks([{ from: 1, to: 9 }])).toMatchObject({ ok: false });
+});
+
+it('foresees whom it strikes, by the same seed', async () => {
+  const supervisor = await ensembles.startHealthy();
+  const request = faultRequest.parse({ fault: { kind: 'partition' }, target: 'random', seed: 'a' });
+  const plan = supervisor.faults.plan(request);
+  expect(plan).toMatchObject({ refusal: null, links: expect.arrayContaining([expect.anything()]) });
+  expect(supervisor.faults.list()).toEqual([]);
+  expect(await supervisor.faults.inject(request)).toMatchObject({
+    ok: true,
+    value: { members: plan.members },
+  });
+  const nobody = supervisor.faults.plan({ ...request, target: '9' });
+  expect(nobody).toMatchObject({ members: [], refusal: { what: 'There is no member 9.' } });
+});
+
+it('is over when healing it failed and its member was replaced since', async () => {
+  const supervisor = await ensembles.startHealthy();
+  const request = faultRequest.parse({ fault: { kind: 'misuseMembership' }, target: '1' });
+  await supervisor.faults.inject(request);
+  // Without a majority nobody can be taken out again.
+  for (const member of [1, 2, 3]) await supervisor.operate(member, 'kill');
+  await supervisor.faults.heal('f1');
+  expect(supervisor.faults.list()).toMatchObject([{ state: 'stuck' }]);
+  for (const member of [1, 2, 3]) await supervisor.operate(member, 'start');
+  await eventually('they work again', () => supervisor.view().leader !== null);
+  await supervisor.changes.carryOut({ kind: 'remove', member: 4 });
+  await eventually('nothing is left of it', () => supervisor.faults.list()[0]?.state === 'healed');
+});

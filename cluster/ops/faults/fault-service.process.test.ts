@@ -1,0 +1,234 @@
+import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { afterEach, describe, expect, it } from 'vitest';
+import { type Fault, type FaultRecord, faultRequest, safeguards } from '../../api/faults.ts';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { fail } from '../../base/result.ts';
+import { noMemberFaults } from '../../fault/member-faults.ts';
+import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
+import type { SpawnPort } from '../../supervisor/spawn-port.ts';
+import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import {
+  eventsOf,
+  eventually,
+  exists,
+  pidOf,
+  processOf,
+  spawnWith,
+  TestEnsembles,
+} from '../../supervisor/testing/test-ensemble.ts';
+
+const ensembles = new TestEnsembles({ memberModule: standInModule });
+afterEach(() => ensembles.cleanUp());
+
+type Wanted = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
+
+async function inject(
+  supervisor: Supervisor,
+  fault: Wanted,
+  rest: { readonly target: string; readonly durationMs?: number },
+): Promise<FaultRecord> {
+  const injected = await supervisor.faults.inject(faultRequest.parse({ fault, ...rest }));
+  if (!injected.ok) throw new Error(injected.error.what);
+  return injected.value;
+}
+
+async function healAll(supervisor: Supervisor) {
+  const healed = await supervisor.faults.heal(null);
+  if (!healed.ok) throw new Error(healed.error.what);
+  const { probes, ...report } = healed.value;
+  return { ...report, stillFelt: probes.filter(({ ok }) => !ok), looked: probes.length > 0 };
+}
+
+const kindOf = (supervisor: Supervisor, member: number) => processOf(supervisor.view(), member).kind;
+const told = (supervisor: Supervisor, member: number): unknown =>
+  JSON.parse(readFileSync(join(supervisor.dataFolder, `members/${member}/data/faults`), 'utf8'));
+
+describe('the kill switch', () => {
+  it('undoes everything at once, proves it, and may be pulled again', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'kill' }, { target: '1' });
+    await inject(supervisor, { kind: 'pause' }, { target: '2' });
+    await inject(supervisor, { kind: 'slowDisk' }, { target: 'all' });
+    expect([1, 2, 3].map((id) => kindOf(supervisor, id))).toEqual(['crashed', 'paused', 'up']);
+    expect(existsSync(join(supervisor.dataFolder, 'faults'))).toBe(true);
+    expect(await healAll(supervisor)).toEqual({
+      healed: ['f1', 'f2', 'f3'],
+      stuck: [],
+      stillFelt: [],
+      looked: true,
+    });
+    expect([1, 2, 3].map((id) => kindOf(supervisor, id))).toEqual(['up', 'up', 'up']);
+    expect(told(supervisor, 3)).toEqual(noMemberFaults);
+    expect(existsSync(join(supervisor.dataFolder, 'faults'))).toBe(false);
+    expect(await healAll(supervisor)).toMatchObject({ healed: [], stillFelt: [] });
+  });
+
+  it('lifts what is felt at once, whatever else takes its time', async () => {
+    const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--stubborn']) });
+    await inject(supervisor, { kind: 'partition' }, { target: '3' });
+    const stopping = inject(supervisor, { kind: 'stop' }, { target: '2' });
+    await eventually('it is being stopped', () => kindOf(supervisor, 2) === 'stopping');
+    const healing = healAll(supervisor);
+    await eventually('the links are whole', () => isDeepStrictEqual(told(supervisor, 3), noMemberFaults));
+    expect(kindOf(supervisor, 2)).toBe('stopping');
+    await stopping;
+    expect(await healing).toMatchObject({ healed: ['f1', 'f2'], stuck: [], stillFelt: [] });
+  });
+
+  it('starts who ended under a fault, and nobody who was stopped before', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await supervisor.operate(3, 'stop');
+    await inject(supervisor, { kind: 'crashAt' }, { target: '3' });
+    await inject(supervisor, { kind: 'writeErrors' }, { target: '2' });
+    process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
+    await eventually('it has ended', () => kindOf(supervisor, 2) === 'crashed');
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1', 'f2'], stuck: [], stillFelt: [] });
+    expect([2, 3].map((id) => kindOf(supervisor, id))).toEqual(['up', 'stopped']);
+  });
+
+  it('has nothing to do with who ends later', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'kill' }, { target: '2' });
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stillFelt: [] });
+    process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
+    await eventually('it has ended', () => kindOf(supervisor, 2) === 'crashed');
+    expect(await healAll(supervisor)).toMatchObject({ healed: [], stillFelt: [] });
+  });
+
+  it('leaves nobody down whom it stopped itself', async () => {
+    let refusals = 0;
+    const spawn: SpawnPort = {
+      spawn: async (request, listener) => {
+        refusals -= 1;
+        return refusals >= 0 ? fail('no memory') : childProcessSpawn.spawn(request, listener);
+      },
+    };
+    const supervisor = await ensembles.startHealthy({ spawn });
+    await inject(supervisor, { kind: 'misconfigure', what: 'ownAddress' }, { target: '2' });
+    expect(kindOf(supervisor, 2)).toBe('up');
+    refusals = 1;
+    expect(await supervisor.faults.heal('f1')).toMatchObject({
+      value: { healed: [], stuck: [{ id: 'f1' }] },
+    });
+    expect(kindOf(supervisor, 2)).toBe('up');
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], stillFelt: [] });
+  });
+
+  it('calls off what is being injected', async () => {
+    const supervisor = await ensembles.startHealthy();
+    const request = faultRequest.parse({ fault: { kind: 'misuseMembership' }, target: '1' });
+    const injecting = supervisor.faults.inject(request);
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], stillFelt: [] });
+    expect(await injecting).toMatchObject({ ok: true, value: { state: 'healed' } });
+    expect(supervisor.view().members).toHaveLength(3);
+  });
+});
+
+describe('a fault', () => {
+  it('heals itself when its time is up, and is over when somebody else saw to it', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'partition' }, { target: '3', durationMs: 300 });
+    await inject(supervisor, { kind: 'kill' }, { target: '2' });
+    await supervisor.operate(2, 'start');
+    await eventually('both are over', () =>
+      supervisor.faults.list().every(({ state }) => state === 'healed'),
+    );
+    expect(told(supervisor, 3)).toEqual(noMemberFaults);
+  });
+
+  it('strikes the links of who joins later, too', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'partition' }, { target: '3' });
+    await supervisor.changes.carryOut({ kind: 'add', promote: false });
+    await eventually('they do not hear each other', () =>
+      JSON.stringify(told(supervisor, 3)).includes('"peer":4'),
+    );
+    expect(supervisor.view().members.find(({ id }) => id === 4)?.blocked).toEqual({ to: [3], from: [3] });
+  });
+
+  it('is healed alone where another of its kind strikes the same member', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'misconfigure', what: 'ownAddress' }, { target: '2' });
+    await inject(supervisor, { kind: 'misconfigure', what: 'dataFolder' }, { target: '2' });
+    const heal = async (id: string) => {
+      expect(await supervisor.faults.heal(id)).toMatchObject({ ok: true, value: { healed: [id] } });
+      return kindOf(supervisor, 2);
+    };
+    expect(await heal('f1')).toBe('crashed');
+    expect(await heal('f2')).toBe('up');
+  });
+
+  it('leaves a member down that an operator stopped meanwhile', async () => {
+    const supervisor = await ensembles.startHealthy();
+    const { id } = await inject(supervisor, { kind: 'pause' }, { target: '2' });
+    await supervisor.operate(2, 'stop');
+    expect(await supervisor.faults.heal(id)).toMatchObject({ ok: true, value: { stuck: [] } });
+    expect(kindOf(supervisor, 2)).toBe('stopped');
+  });
+
+  it('is mended on site, at one place or everywhere, without a word on what it was', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'writeErrors' }, { target: '1,2' });
+    const repair = (member: number | null) => supervisor.faults.repair({ what: 'disk', member });
+    expect(await repair(3)).toEqual({ ok: true, value: { mended: [] } });
+    expect(await repair(1)).toEqual({ ok: true, value: { mended: ['disk of member 1'] } });
+    expect(await repair(null)).toEqual({ ok: true, value: { mended: ['disk of member 2'] } });
+    await eventually('it is over', () => supervisor.faults.list()[0]?.state === 'healed');
+  });
+
+  it('is mended on site with the start that only a wrong configuration kept a member from', async () => {
+    const supervisor = await ensembles.startHealthy();
+    const processOf = () => supervisor.view().members[1]?.process.kind;
+    await inject(supervisor, { kind: 'misconfigure', what: 'dataFolder' }, { target: '2' });
+    await eventually('it refuses to start', () => processOf() === 'crashed');
+    expect(await supervisor.faults.repair({ what: 'configuration', member: 2 })).toMatchObject({
+      ok: true,
+      value: { mended: ['configuration of member 2'] },
+    });
+    await eventually('it works again', () => supervisor.view().health.level === 'healthy');
+    await eventually('it is over', () => supervisor.faults.list()[0]?.state === 'healed');
+  });
+
+  it('does not show in a drill: not in the views, not on the timeline', async () => {
+    const supervisor = await ensembles.startHealthy({ drill: { safeguards: safeguards.parse({}) } });
+    await inject(supervisor, { kind: 'partition' }, { target: '1' });
+    await inject(supervisor, { kind: 'pause' }, { target: '3' });
+    await inject(supervisor, { kind: 'kill' }, { target: '2' });
+    expect(supervisor.view().members.map(({ blocked }) => blocked)).toEqual(
+      Array(3).fill({ to: [], from: [] }),
+    );
+    expect(kindOf(supervisor, 3)).toBe('up');
+    expect(eventsOf(supervisor, 'memberCrashed')).toMatchObject([
+      { member: 2, facts: { signal: 'SIGKILL' } },
+    ]);
+    const kinds = supervisor.events(0).map(({ kind }) => kind);
+    expect(kinds.filter((kind) => /fault|Paused|Killed/.test(kind))).toEqual([]);
+    // An operator who finds out can help.
+    expect(await supervisor.operate(3, 'resume')).toEqual({ ok: true, value: null });
+  });
+});
+
+describe('what a killed supervisor left', () => {
+  it('is undone by the next one before any member starts, and told', async () => {
+    const supervisor = await ensembles.startHealthy();
+    await inject(supervisor, { kind: 'deleteFiles', leave: 'down' }, { target: '3' });
+    await inject(supervisor, { kind: 'pause' }, { target: '2' });
+    // The folder as it is now is what a `kill -9` at this moment leaves.
+    const folder = join(ensembles.folder(), 'left');
+    cpSync(supervisor.dataFolder, folder, { recursive: true });
+    rmSync(join(folder, 'supervisor.lock'), { force: true });
+    for (const id of [1, 2, 3]) rmSync(join(folder, `members/${id}/process.json`), { force: true });
+    const paused = pidOf(supervisor.view(), 2);
+    await supervisor.close();
+    expect(exists(paused)).toBe(false);
+    expect(existsSync(join(supervisor.dataFolder, 'members/3/data'))).toBe(true);
+    expect(existsSync(join(folder, 'members/3/data'))).toBe(false);
+    const next = await ensembles.startHealthy({ dataFolder: folder });
+    expect(eventsOf(next, 'faultsCleared')).toMatchObject([
+      { facts: { done: expect.stringContaining('member 3: its files are as they were') } },
+    ]);
+    expect(existsSync(join(folder, 'faults'))).toBe(false);
+  });
+});

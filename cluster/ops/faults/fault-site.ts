@@ -1,0 +1,17 @@
+/** What faults act on. */
+
+import type { DrillOptions } from '../../supervisor/supervisor-options.ts';
+import type { OfflineWork } from '../jobs/offline-work.ts';
+import type { Changes } from '../membership/changes.ts';
+import type { ChangeEnvironment } from '../membership/environment.ts';
+import type { HarmfulLoads } from './harmful-loads.ts';
+import type { Zombies } from './zombie.ts';
+
+export interface FaultSite extends ChangeEnvironment {
+  readonly changes: Changes;
+  readonly offline: OfflineWork;
+  /** Not null: nothing may show that was injected. */
+  readonly drill: DrillOptions | null;
+  readonly zombies: Zombies;
+  readonly loads: HarmfulLoads;
+}

@@ -1,0 +1,147 @@
+/**
+ * Changes to the files of a member that does not run, each with what undoing it takes. Whatever is removed is
+ * kept in a folder of the fault's own.
+ */
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  readSync,
+  renameSync,
+  rmdirSync,
+  statSync,
+  truncateSync,
+  writeSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { unreachable } from '../../base/assert.ts';
+import { makeFolder } from '../../supervisor/make-folder.ts';
+
+const byte = z.number().int().min(0).max(255);
+const count = z.number().int().nonnegative();
+
+/** Paths are relative to the data directory. */
+export const fileEdit = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('change'), file: z.string(), offset: count, before: byte, after: byte }),
+  /** `before`: what stood behind that length, base64. */
+  z.object({ kind: z.literal('cut'), file: z.string(), lengthBytes: count, before: z.string() }),
+  /** An empty path is the whole directory. */
+  z.object({ kind: z.literal('remove'), file: z.string() }),
+]);
+export type FileEdit = z.infer<typeof fileEdit>;
+
+/** What is to be damaged; how and where is drawn. */
+export const fileDamage = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('tearTail') }),
+  z.object({
+    kind: z.literal('flipBits'),
+    part: z.enum(['log', 'newestSnapshot', 'hardState', 'anywhere']),
+    bytes: z.number().int().min(1),
+    /** The last entry that a majority has. */
+    committed: count,
+  }),
+  z.object({ kind: z.literal('deleteFiles'), what: z.enum(['snapshots', 'newestLog']) }),
+]);
+export type FileDamage = z.infer<typeof fileDamage>;
+
+export interface EditedFolder {
+  readonly data: string;
+  /** Where it is kept what is removed from there. */
+  readonly kept: string;
+}
+
+/** The files of the log: each start of the member begins another. */
+export function logFiles(data: string): readonly string[] {
+  const folder = join(data, 'log');
+  return existsSync(folder) ? readdirSync(folder) : [];
+}
+
+/** Throws what the operating system says. */
+export function makeEdits({ data, kept }: EditedFolder, edits: readonly FileEdit[]): void {
+  for (const edit of edits) {
+    const path = join(data, edit.file);
+    switch (edit.kind) {
+      case 'change':
+        overwrite(path, { offset: edit.offset, bytes: Uint8Array.of(edit.after) });
+        break;
+      case 'cut':
+        truncateSync(path, edit.lengthBytes);
+        break;
+      case 'remove':
+        makeFolder(dirname(join(kept, edit.file)));
+        renameSync(path, join(kept, edit.file));
+        break;
+      default:
+        unreachable(edit);
+    }
+  }
+}
+
+/**
+ * Undoes edits, of which perhaps not all were made, unless the member has been at work since: then it has its
+ * own way with what was missing, and nothing is touched. `log`: the files of the log before the edits.
+ */
+export function undoEdits(
+  folder: EditedFolder,
+  { edits, log }: { readonly edits: readonly FileEdit[]; readonly log: readonly string[] },
+): 'undone' | 'goneOn' {
+  const { data, kept } = folder;
+  const hasNewLog = logFiles(data).some((name) => !log.includes(name));
+  const isReplaced = ({ kind, file }: FileEdit): boolean =>
+    kind === 'remove' && existsSync(join(kept, file)) && isInUse(join(data, file));
+  if (hasNewLog || edits.some(isReplaced)) return 'goneOn';
+  for (const edit of edits.toReversed()) undoEdit(folder, edit);
+  return 'undone';
+}
+
+function undoEdit({ data, kept }: EditedFolder, edit: FileEdit): void {
+  const path = join(data, edit.file);
+  switch (edit.kind) {
+    case 'change':
+      if (byteAt(path, edit.offset) === edit.after)
+        overwrite(path, { offset: edit.offset, bytes: Uint8Array.of(edit.before) });
+      break;
+    case 'cut':
+      if (statSync(path).size === edit.lengthBytes)
+        overwrite(path, { offset: edit.lengthBytes, bytes: Buffer.from(edit.before, 'base64') });
+      break;
+    case 'remove':
+      if (!existsSync(join(kept, edit.file))) break;
+      // An empty folder may stand in its place.
+      if (existsSync(path)) rmdirSync(path);
+      makeFolder(dirname(path));
+      renameSync(join(kept, edit.file), path);
+      break;
+    default:
+      unreachable(edit);
+  }
+}
+
+function isInUse(path: string): boolean {
+  const found = statSync(path, { throwIfNoEntry: false });
+  return found !== undefined && (!found.isDirectory() || readdirSync(path).length > 0);
+}
+
+function byteAt(path: string, offset: number): number | undefined {
+  const file = openSync(path, 'r');
+  try {
+    const byte = new Uint8Array(1);
+    return readSync(file, byte, 0, 1, offset) === 1 ? byte[0] : undefined;
+  } finally {
+    closeSync(file);
+  }
+}
+
+function overwrite(
+  path: string,
+  { offset, bytes }: { readonly offset: number; readonly bytes: Uint8Array },
+): void {
+  const file = openSync(path, 'r+');
+  try {
+    writeSync(file, bytes, 0, bytes.length, offset);
+  } finally {
+    closeSync(file);
+  }
+}

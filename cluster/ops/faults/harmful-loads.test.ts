@@ -1,0 +1,65 @@
+/** What is left behind by the clients of a load, in an ensemble that does not let everybody delete. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import type { EnsembleView } from '../../api/ensemble.ts';
+import { faultRequest } from '../../api/faults.ts';
+import { Scope } from '../../base/scope.ts';
+import { type Script, startScriptedServer } from '../../client/testing/scripted-server.ts';
+import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
+import { FaultInHand } from './fault-in-hand.ts';
+import { FaultBook } from './fault-journal.ts';
+import { HarmfulLoads } from './harmful-loads.ts';
+
+let scope = new Scope();
+afterEach(async () => {
+  await scope.close();
+  scope = new Scope();
+});
+
+/** Clears what a load at `path` wrote; returns what came of it, and what was to be deleted. */
+async function clear(path: string, script: Script) {
+  const dataFolder = mkdtempSync(join(tmpdir(), 'muster-loads-'));
+  scope.add(() => rmSync(dataFolder, { recursive: true }));
+  const server = await startScriptedServer({ script });
+  scope.add(() => server.close());
+  const book = new FaultBook(dataFolder);
+  const request = faultRequest.parse({ fault: { kind: 'load', how: 'watchStorm', path }, target: '1' });
+  const times = { injectedAtMs: 1, endsAtMs: null, healedAtMs: null };
+  book.hold({
+    record: { id: 'f1', request, members: [1], state: 'active', done: [], undo: [], ...times },
+    ...{ peers: null, mended: [], struck: [], owed: [] },
+  });
+  const loads = new HarmfulLoads({
+    spawn: childProcessSpawn,
+    memberModule: '/nowhere/member.js',
+    dataFolder,
+  });
+  const view = () => ({ connect: server.servers }) as EnsembleView;
+  const cleared = await loads.clear(new FaultInHand('f1', book), { view, isClosing: () => false });
+  const deleted = server.requests.flatMap(({ request: one }) => (one.kind === 'delete' ? [one.path] : []));
+  return { done: cleared.ok ? cleared.value : cleared.error.code, deleted };
+}
+
+it('is not tried for ever where it must not be deleted', async () => {
+  const forbidden: Script = ({ request }) =>
+    request.kind === 'delete' ? { kind: 'error', error: 'noAuth' } : { kind: 'empty' };
+  expect(await clear('/a', forbidden)).toEqual({
+    done: 'what its clients wrote is removed, but for what must stay: delete /a/feed: noAuth; delete /a: noAuth',
+    deleted: ['/a/feed', '/a'],
+  });
+});
+
+it('is never the root', async () => {
+  expect(await clear('/', () => ({ kind: 'empty' }))).toEqual({
+    done: 'what its clients wrote is removed',
+    deleted: ['/feed'],
+  });
+});
+
+it('is tried again when the ensemble could not do it now', async () => {
+  const unable: Script = ({ request }) =>
+    request.kind === 'delete' ? { kind: 'error', error: 'systemError' } : { kind: 'empty' };
+  expect(await clear('/a', unable)).toMatchObject({ done: 'operationFailed' });
+});

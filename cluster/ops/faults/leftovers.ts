@@ -1,0 +1,74 @@
+/**
+ * Undoes what is still on record when no member runs: before they are started, because an earlier supervisor
+ * was killed, or after they were ended for good.
+ */
+import { unreachable } from '../../base/assert.ts';
+import { memberFolders } from '../../supervisor/data-folder.ts';
+import type { Roster } from '../../supervisor/ensemble-store.ts';
+import { endOrphan } from '../../supervisor/process-record.ts';
+import type { UndoStep } from './fault-entry.ts';
+import { FaultInHand } from './fault-in-hand.ts';
+import type { FaultBook } from './fault-journal.ts';
+import { putBack } from './put-back.ts';
+import { clearStrayFolder } from './stray-folder.ts';
+
+type Folders = Pick<Roster, 'path' | 'member'>;
+
+/** Returns what was undone or not, a line each. What takes a working ensemble stays on record, as stuck. */
+export async function clearLeftovers(book: FaultBook, roster: Folders): Promise<readonly string[]> {
+  const lines: string[] = [];
+  for (const { record } of book.open.toReversed()) {
+    const { kind } = record.request.fault;
+    const hand = new FaultInHand(record.id, book);
+    for (const step of hand.entry.owed.toReversed()) {
+      const later = whenLed(step);
+      if (later !== null) {
+        lines.push(later);
+        continue;
+      }
+      try {
+        const done = await undoAtRest(roster, hand, step);
+        if (done !== null) lines.push(`member ${step.member}: ${done}`);
+        hand.settle(step);
+      } catch (failure) {
+        const problem = failure instanceof Error ? failure.message : String(failure);
+        lines.push(`member ${step.member}: ${kind} could not be undone: ${problem}`);
+      }
+    }
+    const isOver = hand.entry.owed.length === 0;
+    const state = isOver ? 'healed' : 'stuck';
+    const healedAtMs = isOver ? Date.now() : null;
+    hand.update({ mended: [...record.members], record: { ...hand.entry.record, state, healedAtMs } });
+    if (isOver) lines.push(`${kind} of ${record.members.join(',')} is over`);
+  }
+  return lines;
+}
+
+/** What takes a working ensemble, in words; null: this does not. */
+function whenLed({ kind, member }: UndoStep): string | null {
+  if (kind === 'takeOut') return `member ${member}: is taken out again when a majority works`;
+  return kind === 'clearLoad' ? 'what harmful clients wrote is removed when a majority works' : null;
+}
+
+/** Null: there is nothing to it, since every member is started, with a sound configuration. */
+async function undoAtRest(roster: Folders, hand: FaultInHand, step: UndoStep): Promise<string | null> {
+  switch (step.kind) {
+    case 'start':
+    case 'resume':
+    case 'takeOut':
+    case 'clearLoad':
+    // Its process ends with its supervisor, and was waited for.
+    case 'endLoad':
+      return null;
+    case 'files':
+      return putBack(roster, { kept: hand.foldersOf(step.member).data, step });
+    case 'correct':
+      clearStrayFolder(memberFolders(roster.path, step.member).data);
+      return null;
+    case 'endZombie':
+      if ((await endOrphan(hand.foldersOf(step.member).processFile)) === null) return 'its zombie is gone';
+      throw new Error('its process may still run');
+    default:
+      return unreachable(step);
+  }
+}

@@ -1,0 +1,29 @@
+/** Puts the files of a member back where they were, if the member has not gone on without them. */
+import { existsSync, renameSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
+import type { Roster } from '../../supervisor/ensemble-store.ts';
+import { makeFolder } from '../../supervisor/make-folder.ts';
+import type { UndoStep } from './fault-entry.ts';
+import { undoEdits } from './file-edits.ts';
+
+/**
+ * Says what was done. `kept`: where it is what was removed. A whole directory that has no place any more goes
+ * to the archive, as every directory that is given up. Throws what the operating system says.
+ */
+export function putBack(
+  roster: Pick<Roster, 'path' | 'member'>,
+  { kept, step }: { readonly kept: string; readonly step: Extract<UndoStep, { readonly kind: 'files' }> },
+): string {
+  const { member, incarnation } = step;
+  const { path } = roster;
+  const { data } = memberFolders(path, member);
+  const isStillOurs = roster.member(member)?.incarnation === incarnation;
+  if (isStillOurs && undoEdits({ data, kept }, step) === 'undone') return 'its files are as they were';
+  const isWhole = step.edits.some(({ kind, file }) => kind === 'remove' && file === '') && existsSync(kept);
+  if (!isWhole) return 'has gone on without what was damaged';
+  const archive = archiveName(member, Date.now());
+  makeFolder(dirname(join(path, archive)));
+  renameSync(kept, join(path, archive));
+  return `has gone on without its old directory, which is in ${archive}`;
+}

@@ -1,0 +1,84 @@
+import { beforeEach, expect, it } from 'vitest';
+import { faultSchedule } from '../../api/fault-plans.ts';
+import type { FaultRecord, FaultRequest } from '../../api/faults.ts';
+import { fail, ok } from '../../base/result.ts';
+import { invalidInput } from '../../supervisor/failures.ts';
+import { ScheduledFaults } from './scheduled-faults.ts';
+
+/** Faults that end when their time is over, or stick, or are refused. */
+class Desk {
+  readonly records: FaultRecord[] = [];
+  ends: FaultRecord['state'] = 'healed';
+  refuses = false;
+
+  async inject(request: FaultRequest) {
+    if (this.refuses) return fail(invalidInput('Nobody leads at the moment.'));
+    const nowMs = Date.now();
+    const times = { injectedAtMs: nowMs, endsAtMs: nowMs + (request.durationMs ?? 0), healedAtMs: null };
+    const id = `f${this.records.length + 1}`;
+    this.records.push({ id, request, members: [1], state: 'active', ...times, done: [], undo: [] });
+    return ok(this.records.at(-1) as FaultRecord);
+  }
+
+  async heal(id: string) {
+    for (const record of this.records) if (record.id === id) record.state = 'healed';
+  }
+
+  list() {
+    for (const record of this.records)
+      if (record.state === 'active' && Date.now() >= (record.endsAtMs ?? 0)) record.state = this.ends;
+    return this.records;
+  }
+}
+
+const schedule = faultSchedule.parse({
+  steps: [
+    { fault: { kind: 'kill' }, target: 'leader', durationMs: 100 },
+    { fault: { kind: 'slowDisk' }, target: '2', durationMs: 100 },
+  ],
+  pauseMs: 10,
+  rounds: 2,
+});
+
+let desk: Desk;
+let faults: ScheduledFaults;
+beforeEach(() => {
+  desk = new Desk();
+  faults = new ScheduledFaults(desk, { run: async (act) => void (await act()) });
+});
+
+const end = () => expect.poll(() => faults.view()?.state, { timeout: 10_000 }).not.toBe('running');
+
+it('strikes with one fault after the other, round after round', async () => {
+  expect(faults.start(schedule)).toMatchObject({ ok: true, value: { state: 'running', injected: 0 } });
+  expect(faults.start(schedule)).toMatchObject({ ok: false, error: { code: 'wrongState' } });
+  await end();
+  const kinds = desk.records.map(({ request }) => request.fault.kind);
+  expect(kinds).toEqual(['kill', 'slowDisk', 'kill', 'slowDisk']);
+  expect(faults.view()).toMatchObject({ state: 'done', injected: 4, skipped: 0, round: 1, step: 1 });
+});
+
+it('heals what is active when it is stopped, and sends no more', async () => {
+  faults.start(faultSchedule.parse({ steps: [{ ...schedule.steps[0], durationMs: 60_000 }] }));
+  await expect.poll(() => desk.records.length).toBe(1);
+  expect(await faults.stop()).toMatchObject({ state: 'halted', injected: 1, nextAtMs: null });
+  expect(desk.records.map(({ state }) => state)).toEqual(['healed']);
+});
+
+it('ends when a fault cannot be undone', async () => {
+  desk.ends = 'stuck';
+  faults.start(schedule);
+  await end();
+  expect(faults.view()).toMatchObject({ state: 'stuck', injected: 1 });
+});
+
+it('goes on past faults that strike nobody at the moment, and says why', async () => {
+  desk.refuses = true;
+  faults.start(schedule);
+  await end();
+  expect(faults.view()).toMatchObject({ state: 'done', skipped: 4, problem: 'Nobody leads at the moment.' });
+});
+
+it('has a bound', () => {
+  expect(faultSchedule.safeParse({ ...schedule, rounds: 501 }).success).toBe(false);
+});

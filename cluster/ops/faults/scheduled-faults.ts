@@ -1,0 +1,128 @@
+/**
+ * Faults that come by themselves, one at a time: each heals itself before the pause that precedes the next. Bounded,
+ * and gone with the kill switch; a fault that cannot be undone ends it, so that troubles do not pile up.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ApiError } from '../../api/errors.ts';
+import type { FaultSchedule, ScheduleView } from '../../api/fault-plans.ts';
+import type { FaultRecord, FaultRequest } from '../../api/faults.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { Unattended } from '../../supervisor/background-tasks.ts';
+
+/** How often it is looked whether a fault is healed by now. */
+const lookMs = 200;
+
+interface Desk {
+  inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>>;
+  heal(id: string): Promise<unknown>;
+  list(): readonly FaultRecord[];
+}
+
+export class ScheduledFaults {
+  readonly #desk: Desk;
+  readonly #unattended: Pick<Unattended, 'run'>;
+  #view: ScheduleView | null = null;
+  #halt = new AbortController();
+  #ended: Promise<void> = Promise.resolve();
+
+  constructor(desk: Desk, unattended: Pick<Unattended, 'run'>) {
+    this.#desk = desk;
+    this.#unattended = unattended;
+  }
+
+  view(): ScheduleView | null {
+    return this.#view;
+  }
+
+  start(schedule: FaultSchedule): Result<ScheduleView, ApiError> {
+    if (this.#view?.state === 'running') return fail(runsAlready());
+    const view: ScheduleView = {
+      schedule,
+      state: 'running',
+      startedAtMs: Date.now(),
+      endedAtMs: null,
+      step: 0,
+      round: 0,
+      nextAtMs: null,
+      injected: 0,
+      skipped: 0,
+      problem: null,
+    };
+    this.#view = view;
+    this.#halt = new AbortController();
+    this.#ended = this.#unattended.run(() => this.#follow(schedule, this.#halt.signal));
+    return ok(view);
+  }
+
+  /** No fault comes any more; settles when the one that is active because of it is healed. */
+  async stop(): Promise<ScheduleView | null> {
+    this.halt();
+    await this.#ended;
+    return this.#view;
+  }
+
+  /** As `stop`, for whoever heals everything anyway. */
+  halt(): void {
+    if (this.#view?.state === 'running') this.#end('halted');
+    this.#halt.abort();
+  }
+
+  async #follow({ steps, rounds, pauseMs }: FaultSchedule, signal: AbortSignal): Promise<void> {
+    for (let round = 0; round < rounds; round += 1) {
+      for (const [step, request] of steps.entries()) {
+        if (round + step > 0) {
+          this.#change({ step, round, nextAtMs: Date.now() + pauseMs });
+          await pause(pauseMs, signal);
+        }
+        if (signal.aborted) return;
+        this.#change({ step, round, nextAtMs: null });
+        const isHealed = await this.#strike(request, signal);
+        if (signal.aborted) return;
+        if (!isHealed) return this.#end('stuck');
+      }
+    }
+    this.#end('done');
+  }
+
+  /** Whether it is healed at the end; one that is not injected has nothing to heal. */
+  async #strike(request: FaultRequest, signal: AbortSignal): Promise<boolean> {
+    const injected = await this.#desk.inject(request);
+    if (!injected.ok) {
+      this.#change({ skipped: (this.#view?.skipped ?? 0) + 1, problem: injected.error.what });
+      return true;
+    }
+    this.#change({ injected: (this.#view?.injected ?? 0) + 1 });
+    const { id } = injected.value;
+    while (this.#stateOf(id) === 'active' && !signal.aborted) await pause(lookMs, signal);
+    if (signal.aborted) await this.#desk.heal(id);
+    return this.#stateOf(id) !== 'stuck';
+  }
+
+  /** Undefined: it is forgotten. */
+  #stateOf(id: string): FaultRecord['state'] | undefined {
+    return this.#desk.list().findLast((record) => record.id === id)?.state;
+  }
+
+  #end(state: ScheduleView['state']): void {
+    this.#change({ state, endedAtMs: Date.now(), nextAtMs: null });
+  }
+
+  #change(changed: Partial<ScheduleView>): void {
+    if (this.#view?.state === 'running') this.#view = { ...this.#view, ...changed };
+  }
+}
+
+/** Shorter when it is called off. */
+async function pause(delayMs: number, signal: AbortSignal): Promise<void> {
+  await sleep(delayMs, null, { signal }).catch(() => null);
+}
+
+function runsAlready(): ApiError {
+  return {
+    code: 'wrongState',
+    what: 'A schedule of faults runs already.',
+    meaning: 'There is one at a time; nothing was changed.',
+    todo: 'Stop it first, or wait until it is done.',
+    facts: { reason: 'scheduleRuns' },
+  };
+}

@@ -1,0 +1,19 @@
+/** Finds a place in a stopped member's files for a fault to strike. */
+import { ok } from '../../../base/result.ts';
+import { createSeededRandom } from '../../../base/seeded-random.ts';
+import { createDisk } from '../../../node/disk.ts';
+import { planDamage } from '../../../wal/offline/plan-damage.ts';
+import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
+
+export async function planDamageJob({
+  folder,
+  damage,
+  seed,
+}: JobInput<'planDamage'>): JobOutcome<'planDamage'> {
+  const planned = planDamage(createDisk(folder), damage, createSeededRandom(seed));
+  if (!planned.ok) return ok({ edits: [], problem: planned.error });
+  const edits = planned.value.map((edit) =>
+    edit.kind === 'cut' ? { ...edit, before: Buffer.from(edit.before).toString('base64') } : edit,
+  );
+  return ok({ edits, problem: null });
+}

@@ -1,0 +1,138 @@
+/** A process on a directory that was given up, with the configuration it had: what others make of it shows. */
+import { existsSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { noMemberFaults } from '../../fault/member-faults.ts';
+import type { EnsembleRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
+import type { Roster } from '../../supervisor/ensemble-store.ts';
+import { operationFailed } from '../../supervisor/failures.ts';
+import { Member } from '../../supervisor/member.ts';
+import { configurationOf } from '../../supervisor/member-facts.ts';
+import { planPorts } from '../../supervisor/ports.ts';
+import { ReportOrder } from '../../supervisor/report-order.ts';
+import type { SpawnPort } from '../../supervisor/spawn-port.ts';
+import type { DrillOptions } from '../../supervisor/supervisor-options.ts';
+import type { FaultInHand } from './fault-in-hand.ts';
+
+type Buried = Tombstone & { readonly archive: string };
+
+/** Members of whom an archived directory is there, by number; the last one of each. */
+export function buried(dataFolder: string, { removed }: EnsembleRecord): ReadonlyMap<number, Buried> {
+  const found = new Map<number, Buried>();
+  for (const { archive, ...tombstone } of removed) {
+    if (archive !== null && existsSync(join(dataFolder, archive)))
+      found.set(tombstone.member, { ...tombstone, archive });
+  }
+  return found;
+}
+
+export interface Graveyard {
+  readonly roster: Roster;
+  readonly spawn: SpawnPort;
+  readonly memberModule: string;
+  readonly drill: DrillOptions | null;
+}
+
+export class Zombies {
+  readonly #graveyard: Graveyard;
+  readonly #walking = new Map<string, Member>();
+
+  constructor(graveyard: Graveyard) {
+    this.#graveyard = graveyard;
+  }
+
+  /** On a copy of the directory, so that the archive stays what it was. */
+  async raise(hand: FaultInHand, id: number): Promise<Result<null, ApiError>> {
+    const { roster, spawn, memberModule, drill } = this.#graveyard;
+    const graves = buried(roster.path, roster.record);
+    const grave = graves.get(id);
+    if (grave === undefined) return fail(nobodyBuried([...graves.keys()]));
+    const owed = hand.owe({ kind: 'endZombie', member: id });
+    if (!owed.ok) return owed;
+    const folders = hand.foldersOf(id);
+    const ports = await planPorts([grave.place?.clientPort ?? 0, grave.place?.peerPort ?? 0]);
+    const [clientPort, peerPort] = ports ?? [];
+    if (clientPort === undefined || peerPort === undefined) return fail(notRaised(id, 'no port is free'));
+    try {
+      await cp(join(roster.path, grave.archive), folders.data, { recursive: true });
+    } catch (failure) {
+      return fail(notRaised(id, failure instanceof Error ? failure.message : String(failure)));
+    }
+    const record = asItWas(roster.record, grave, { clientPort, peerPort });
+    const member = new Member(id, folders, {
+      reportOrder: new ReportOrder(),
+      spawn,
+      memberModule,
+      configuration: () =>
+        configurationOf(id, { dataFolder: hand.folder, record, faults: noMemberFaults, drill }),
+      refusal: () => null,
+      created: () => undefined,
+      changed: () => undefined,
+      event: () => undefined,
+      reconfigure: async () => ({ kind: 'refused', error: 'reconfigInProgress', reason: 'It was given up.' }),
+    });
+    this.#walking.set(nameOf(hand, id), member);
+    const started = await member.start();
+    const what = `walks again, for clients at port ${clientPort}`;
+    hand.did(started.ok ? what : `did not get far: ${started.error.what}`, id);
+    return ok(null);
+  }
+
+  /** Not before it was raised, and not any more when it found out that it was given up. */
+  isWalking(fault: string, id: number): boolean {
+    return this.#walking.get(nameOf({ id: fault }, id))?.isDown === false;
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#walking.values()].map((member) => member.close()));
+  }
+
+  async end(hand: FaultInHand, id: number): Promise<void> {
+    await this.#walking.get(nameOf(hand, id))?.close();
+    this.#walking.delete(nameOf(hand, id));
+  }
+}
+
+function nameOf(hand: Pick<FaultInHand, 'id'>, id: number): string {
+  return `${hand.id} ${id}`;
+}
+
+/** The ensemble as the member knew it last: it belongs to it, and nobody was given up. */
+function asItWas(
+  record: EnsembleRecord,
+  { member: id, incarnation }: Tombstone,
+  ports: { readonly clientPort: number; readonly peerPort: number },
+): EnsembleRecord {
+  const others = record.members.filter((member) => member.id !== id);
+  const { settings } = record;
+  return {
+    ...record,
+    members: [...others, { id, ...ports, adminPort: 0, incarnation, standing: 'voter' }],
+    removed: [],
+    settings: { ...settings, clients: { ...settings.clients, tlsPortBase: null } },
+  };
+}
+
+/** `members`: those of whom a directory was given up. */
+export function nobodyBuried(members: readonly number[]): ApiError {
+  return {
+    code: 'refused',
+    what:
+      members.length === 0
+        ? 'No directory of an earlier member is archived.'
+        : `Only directories of these members are archived: ${members.join(', ')}.`,
+    meaning: 'Only what was given up can come back as a zombie; nothing was started.',
+    todo: 'Replace or remove a member first, such as `muster member replace 2`.',
+    facts: { reason: 'nobodyBuried' },
+  };
+}
+
+function notRaised(member: number, problem: string): ApiError {
+  return operationFailed(member, {
+    what: `The old directory of member ${member} could not be brought back: ${problem}.`,
+    meaning: 'It is copied first, so that the archive stays as it is; the copy was removed.',
+    todo: 'Check free disk space and ports, then repeat.',
+  });
+}

@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import {
+  crashedWith,
+  follows,
+  leads,
+  sampleMembers,
+  sampleNowMs,
+  sampleSeen,
+  stopped,
+} from '../../supervisor/testing/sample-ensemble.ts';
+import { EnsembleWatch } from './ensemble-watch.ts';
+import type { Seen } from './scene.ts';
+
+/** Members that are up and name `leader`, in this term; the one named 'down' has crashed. */
+function members(options: {
+  readonly leader: number | null;
+  readonly term: number;
+  readonly down?: number | readonly number[];
+  readonly atMs: number;
+}): Seen {
+  const { leader, term, down = [], atMs } = options;
+  const cases = [1, 2, 3].map((id) => ({
+    ...([down].flat().includes(id) ? crashedWith() : {}),
+    report: { role: id === leader ? ('leader' as const) : ('follower' as const), term, leader },
+    ageMs: 0,
+  }));
+  return sampleSeen(sampleMembers(cases, atMs));
+}
+
+describe('watching an ensemble', () => {
+  it('tells of a lost leader, its successor and the time between, each once', () => {
+    const watch = new EnsembleWatch();
+    watch.look(members({ leader: 1, term: 1, atMs: 0 }), 0);
+    const lost = members({ leader: 1, term: 1, down: 1, atMs: 1_000 });
+    expect(watch.look(lost, 1_000)).toMatchObject([
+      { kind: 'leaderLost', member: 1, facts: { term: 1 } },
+      { kind: 'healthChanged', level: 'error', facts: { level: 'noQuorum', before: 'healthy' } },
+    ]);
+    expect(watch.look(lost, 1_010)).toEqual([]);
+    const elected = members({ leader: 2, term: 2, down: 1, atMs: 1_080 });
+    expect(watch.look(elected, 1_080)).toMatchObject([
+      { kind: 'leaderElected', member: 2, facts: { term: 2, withoutLeaderMs: 80 } },
+      { kind: 'healthChanged', level: 'warn', facts: { level: 'degraded', before: 'noQuorum' } },
+    ]);
+  });
+
+  it('tells a majority without a leader from no majority', () => {
+    const watch = new EnsembleWatch();
+    watch.look(members({ leader: 1, term: 1, atMs: 0 }), 0);
+    const leaderless = watch.look(members({ leader: 1, term: 1, down: 1, atMs: 1_000 }), 1_000);
+    expect(leaderless.at(-1)).toMatchObject({ kind: 'healthChanged', facts: { working: null, total: null } });
+    const fewer = watch.look(members({ leader: 1, term: 1, down: [1, 2], atMs: 1_500 }), 1_500);
+    expect(fewer).toMatchObject([
+      { kind: 'healthChanged', facts: { level: 'noQuorum', working: 1, total: 3 } },
+    ]);
+  });
+
+  it('leaves followers time to confirm a new leader, and members to start', () => {
+    const watch = new EnsembleWatch();
+    const alone = (atMs: number): Seen => {
+      const cases = [1, 2, 3].map((id) => ({
+        report: id === 1 ? { role: 'leader' as const, term: 2, leader: 1 } : { term: 1, leader: null },
+        ageMs: 0,
+      }));
+      return sampleSeen(sampleMembers(cases, atMs));
+    };
+    expect(watch.look(members({ leader: null, term: 1, atMs: 0 }), 0)).toEqual([]);
+    expect(watch.look(alone(500), 500)).toMatchObject([{ kind: 'leaderElected' }]);
+    expect(watch.health(alone(900), 900).reasons).toMatchObject([{ kind: 'noLeader' }]);
+    expect(watch.health(alone(1_500), 1_500).reasons).toMatchObject([{ kind: 'noQuorum', working: 1 }]);
+    expect(watch.look(members({ leader: 1, term: 2, atMs: 1_600 }), 1_600)).toMatchObject([
+      { kind: 'healthChanged', facts: { level: 'healthy', before: null } },
+    ]);
+  });
+
+  it('tells of a leader re-elected in a new term', () => {
+    const watch = new EnsembleWatch();
+    watch.look(members({ leader: 1, term: 1, atMs: 0 }), 0);
+    expect(watch.look(members({ leader: 1, term: 3, atMs: 9 }), 9)).toMatchObject([
+      { kind: 'leaderElected', member: 1, facts: { term: 3, withoutLeaderMs: null, before: 1 } },
+    ]);
+  });
+});
+
+it('logs no health warning during a clean start', () => {
+  const starting = { process: { kind: 'starting', pid: 1 } } as const;
+  const watch = new EnsembleWatch();
+  const steps = [
+    [stopped, stopped, stopped],
+    [starting, starting, starting],
+    [leads, follows, starting],
+    [leads, follows, follows],
+  ];
+  const events = steps.flatMap((members) => watch.look(sampleSeen(sampleMembers(members)), sampleNowMs));
+  expect(events.filter(({ kind }) => kind === 'healthChanged').map(({ facts }) => facts['level'])).toEqual([
+    'healthy',
+  ]);
+});

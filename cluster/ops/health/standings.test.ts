@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import type { MemberReport } from '../../api/ensemble.ts';
+import type { Standing } from '../../api/membership.ts';
+import {
+  sampleNowMs as nowMs,
+  type SampleMember,
+  sampleMembers,
+  sampleSeen,
+} from '../../supervisor/testing/sample-ensemble.ts';
+import { EnsembleWatch } from './ensemble-watch.ts';
+import type { Seen } from './scene.ts';
+
+/** Member 1 leads; without a report it is stopped. */
+function ensembleOf(
+  ...members: readonly (readonly [standing: Standing, report?: Partial<MemberReport> | null])[]
+): readonly SampleMember[] {
+  return members.map(([standing, report = {}], at) => ({
+    standing,
+    ...(report === null ? { process: { kind: 'stopped' } } : {}),
+    report: report === null ? null : { ...(at === 0 ? { role: 'leader' } : {}), ...report },
+  }));
+}
+
+const judge = (members: readonly SampleMember[], changes: Partial<Seen> = {}) =>
+  new EnsembleWatch().health(sampleSeen(sampleMembers(members), changes), nowMs);
+
+describe('the verdict', () => {
+  it('counts voters, not learners', () => {
+    expect(judge(ensembleOf(['voter'], ['learner'], ['learner']))).toMatchObject({
+      level: 'healthy',
+      working: 1,
+      total: 1,
+      tolerance: 0,
+    });
+  });
+
+  it('is no quorum when learners alone are left', () => {
+    expect(judge(ensembleOf(['voter', null], ['learner'], ['voter', null]))).toMatchObject({
+      level: 'stopped',
+      working: 0,
+      total: 2,
+    });
+  });
+
+  it('is degraded after a forced recovery, until the lost are replaced', () => {
+    expect(judge(ensembleOf(['voter'], ['lost', null]))).toMatchObject({
+      level: 'degraded',
+      working: 1,
+      total: 1,
+      reasons: [{ kind: 'memberLost', member: 2 }],
+    });
+  });
+
+  it('does not wait for a seat that a stopped change had given up', () => {
+    const seat = { id: 1, incarnation: '1' };
+    const membership = { voters: [seat], outgoing: [], learners: [], removed: [{ id: 2, incarnation: '2' }] };
+    const members = ensembleOf(['voter', { membership }], ['voter', null]);
+    expect(judge(members)).toMatchObject({ level: 'noQuorum', total: 2 });
+    const unfinished = { kind: 'replace', member: 2 };
+    expect(judge(members, { unfinished })).toMatchObject({ level: 'degraded', working: 1, total: 1 });
+  });
+
+  it('takes no trouble from a member that is on its way in', () => {
+    expect(judge(ensembleOf(['voter'], ['making', null]))).toMatchObject({ level: 'healthy', reasons: [] });
+  });
+
+  it('names what members say is wrong with themselves, worst first', () => {
+    const members = ensembleOf(
+      ['voter'],
+      ['voter', { repairing: true, disk: { kind: 'full', sinceMs: 1 } }],
+      ['voter', { fenced: 'it differed at entry 7', serving: false }],
+    );
+    expect(judge(members)).toMatchObject({
+      level: 'degraded',
+      working: 2,
+      reasons: [
+        { kind: 'memberFenced', member: 3, reason: 'it differed at entry 7' },
+        { kind: 'diskTrouble', member: 2, disk: 'full' },
+        { kind: 'memberRepairing', member: 2 },
+      ],
+    });
+  });
+
+  it('is degraded while a change waits for the operator', () => {
+    const unfinished = { kind: 'replace', member: 2 };
+    expect(judge(ensembleOf(['voter'], ['voter'], ['voter']), { unfinished })).toMatchObject({
+      level: 'degraded',
+      reasons: [{ kind: 'changeUnfinished', change: 'replace', member: 2 }],
+    });
+  });
+
+  it('counts a voter that nobody runs', () => {
+    const voters = [1, 2, 3, 4].map((id) => ({ id, incarnation: String(id) }));
+    const membership = { voters, outgoing: [], learners: [], removed: [] };
+    const members = ensembleOf(['voter', { membership }], ['voter', { membership }], ['voter', null]);
+    expect(judge(members)).toMatchObject({
+      level: 'noQuorum',
+      working: 2,
+      total: 4,
+      reasons: [
+        { kind: 'noQuorum', working: 2, needed: 3 },
+        { kind: 'memberDown', member: 3 },
+      ],
+    });
+  });
+
+  it('stays healthy with what is merely worth knowing', () => {
+    const pending = [{ member: 2, settings: ['preVote'] }];
+    expect(judge(ensembleOf(['voter'], ['voter'], ['voter']), { pending })).toMatchObject({
+      level: 'healthy',
+      reasons: [{ kind: 'restartPending', member: 2, settings: ['preVote'] }],
+    });
+  });
+});

@@ -1,0 +1,93 @@
+/** Gathers what the supervisor knows of its ensemble, for those who judge its health. */
+import type { MemberView } from '../../api/ensemble.ts';
+import { needsRestart } from '../../api/settings.ts';
+import type { WorkloadView } from '../../api/workload.ts';
+import { isDirectoryLost, isDirectoryNobodys } from '../../supervisor/data-folder.ts';
+import type { Roster } from '../../supervisor/ensemble-store.ts';
+import type { Crew } from '../../supervisor/member-processes.ts';
+import type { Changes } from '../membership/changes.ts';
+import { settingsThatDiffer } from '../settings/settings-service.ts';
+import type { WorkloadDesk } from '../workload/workload-service.ts';
+import type { Seen } from './scene.ts';
+import { SteadyTime } from './steady-time.ts';
+
+/** A check is this late on any machine. */
+const usualDelayMs = 150;
+/** A machine that was busy goes on being so for a while. */
+const heldUpKeptMs = 5_000;
+const heldUpMaxMs = 5_000;
+/** How often the members' directories are looked for. */
+const directoriesPeriodMs = 1_000;
+
+/** What a workload that was killed had written goes when the next one begins, its own when it ends. */
+const clearing: ReadonlySet<WorkloadView['state']> = new Set(['starting', 'stopping']);
+
+interface Sources {
+  readonly checks: { readonly periodMs: number };
+  readonly changes: Pick<Changes, 'current' | 'unfinished'>;
+  readonly crew: Pick<Crew, 'startedWith'>;
+  readonly roster: Pick<Roster, 'record' | 'path'>;
+  readonly workload: Pick<WorkloadDesk, 'view'>;
+}
+
+export class Lookout {
+  readonly #sources: Sources;
+  readonly #time = new SteadyTime();
+  #vanished: readonly number[] = [];
+  #directoriesMs = Number.NEGATIVE_INFINITY;
+  #lookedMs: number | null = null;
+  #sleptMs = 0;
+  #heldUp = { ms: 0, atMs: 0 };
+
+  constructor(sources: Sources) {
+    this.#sources = sources;
+  }
+
+  seen(members: readonly MemberView[]): Seen {
+    // Both at once: a process that is held up in between would take that for a clock that was set.
+    const [wallMs, nowMs] = [Date.now(), performance.now()];
+    // On macOS and Windows the monotonic clock continues during system sleep. Members were not silent then.
+    const gapMs = nowMs - (this.#lookedMs ?? nowMs);
+    if (gapMs > heldUpMaxMs) this.#sleptMs += gapMs;
+    const clockSetMs = this.#time.look({ wallMs, monotonicMs: nowMs - this.#sleptMs });
+    const { changes, crew, roster, workload } = this.#sources;
+    const { settings } = roster.record;
+    const { current, unfinished } = changes;
+    const pending = members.flatMap(({ id, process }) => {
+      const known = process.kind === 'up' ? crew.startedWith(id) : null;
+      const names = known === null ? [] : settingsThatDiffer(known, settings).filter(needsRestart);
+      return names.length === 0 ? [] : [{ member: id, settings: names }];
+    });
+    return {
+      clockSetMs,
+      members: members.map((member) => this.#time.steady(member)),
+      unfinished,
+      changing: current?.state === 'running' ? current.member : null,
+      pending,
+      vanished: this.#vanishedOf(members, nowMs),
+      clearing: clearing.has(workload.view().state),
+      heldUpMs: this.#heldUpMs(nowMs),
+      slowDiskMs: settings.slowDiskMs,
+    };
+  }
+
+  /** The longest delay of this process lately: what did not run could hear nobody. */
+  #heldUpMs(nowMs: number): number {
+    const sinceMs = nowMs - (this.#lookedMs ?? nowMs);
+    this.#lookedMs = nowMs;
+    const ms = Math.min(heldUpMaxMs, Math.max(0, sinceMs - this.#sources.checks.periodMs - usualDelayMs));
+    if (ms >= this.#heldUp.ms || nowMs - this.#heldUp.atMs > heldUpKeptMs) this.#heldUp = { ms, atMs: nowMs };
+    return this.#heldUp.ms;
+  }
+
+  #vanishedOf(members: readonly MemberView[], nowMs: number): readonly number[] {
+    if (nowMs - this.#directoriesMs < directoriesPeriodMs) return this.#vanished;
+    this.#directoriesMs = nowMs;
+    const settled = members.filter(({ standing }) => standing === 'voter' || standing === 'learner');
+    const { path } = this.#sources.roster;
+    this.#vanished = settled
+      .map(({ id }) => id)
+      .filter((id) => isDirectoryLost(path, id) || isDirectoryNobodys(path, id));
+    return this.#vanished;
+  }
+}

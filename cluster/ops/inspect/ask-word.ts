@@ -1,0 +1,73 @@
+/** Asks a server a four-letter word, as `echo mntr | nc localhost 2181` does. */
+import type { ReachProblem } from '../../api/connections.ts';
+import { wordAnswerMax } from '../../api/member-words.ts';
+import type { ServerAddress } from '../../base/connect-string.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { type ClientTls, openSocket } from '../../client/socket.ts';
+
+interface WordAnswer {
+  /** As the server wrote it. */
+  readonly text: string;
+  /** There was more. */
+  readonly isCut: boolean;
+  readonly tookMs: number;
+}
+
+export interface WordFailure {
+  readonly problem: ReachProblem;
+  /** Of the operating system. */
+  readonly words: string;
+}
+
+export function askWord(
+  server: ServerAddress,
+  {
+    word,
+    tls,
+    deadlineMs,
+  }: { readonly word: string; readonly tls: ClientTls | null; readonly deadlineMs: number },
+): Promise<Result<WordAnswer, WordFailure>> {
+  const startedMs = performance.now();
+  return new Promise((settle) => {
+    const parts: Buffer[] = [];
+    let length = 0;
+    const socket = openSocket(server, { tls, onOpen: () => socket.write(word) });
+    const answer = (isCut: boolean): void => {
+      const text = Buffer.concat(parts).toString('utf8').slice(0, wordAnswerMax);
+      finish(ok({ text, isCut, tookMs: performance.now() - startedMs }));
+    };
+    const late = setTimeout(
+      () => finish(fail({ problem: 'silent', words: `no answer within ${deadlineMs} ms` })),
+      deadlineMs,
+    );
+    function finish(outcome: Result<WordAnswer, WordFailure>): void {
+      clearTimeout(late);
+      settle(outcome);
+      socket.destroy();
+    }
+    socket.on('data', (bytes) => {
+      parts.push(bytes);
+      length += bytes.length;
+      if (length > wordAnswerMax) answer(true);
+    });
+    socket.on('end', () => answer(false));
+    socket.on('error', (failure) => finish(fail({ problem: problemOf(failure), words: failure.message })));
+  });
+}
+
+/** By the codes of the operating system, of Node and of OpenSSL. */
+const problems: readonly (readonly [RegExp, ReachProblem])[] = [
+  [/^ECONNREFUSED$/, 'refused'],
+  [/^(ENOTFOUND|EAI_)/, 'noHost'],
+  [/^(ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|EHOSTDOWN)$/, 'silent'],
+  [/^(ECONNRESET|EPIPE)$/, 'closed'],
+  [/^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNEXPECTED_MESSAGE)$/, 'noTls'],
+  [/^ERR_TLS_CERT_ALTNAME_INVALID$/, 'otherHost'],
+  [/SELF_SIGNED|UNABLE_TO_|CERT_UNTRUSTED|CERT_HAS_EXPIRED|INVALID_CA/, 'untrusted'],
+  [/^ERR_SSL_.*(ALERT|CERTIFICATE)/, 'noCertificate'],
+];
+
+export function problemOf(failure: NodeJS.ErrnoException): ReachProblem {
+  const code = failure.code ?? '';
+  return problems.find(([pattern]) => pattern.test(code))?.[1] ?? 'other';
+}

@@ -1,0 +1,43 @@
+/** Asks one member about what it holds. */
+import type { MemberView } from '../../api/ensemble.ts';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { FindingOf, MemberQuestion } from '../../member/protocol/member-queries.ts';
+import { nobodyRuns, unknownMember, wrongAnswer } from '../../supervisor/failures.ts';
+import type { ChangeEnvironment } from '../membership/environment.ts';
+
+export type LookEnvironment = Pick<ChangeEnvironment, 'crew' | 'view' | 'isClosing'>;
+type QuestionOf<Kind extends MemberQuestion['kind']> = Extract<MemberQuestion, { readonly kind: Kind }>;
+
+/** Null: whoever knows most. */
+export async function askMember<Kind extends MemberQuestion['kind']>(
+  environment: LookEnvironment,
+  member: number | null,
+  question: QuestionOf<Kind>,
+): Promise<Result<{ readonly member: number; readonly finding: FindingOf<Kind> }, ApiError>> {
+  const id = member ?? bestInformed(environment.view());
+  if (id === null) return fail(nobodyRuns());
+  const asked = environment.crew.get(id);
+  if (asked === null) return fail(unknownMember(id));
+  const answer = await asked.ask((request) => ({ kind: 'look', request, question }));
+  if (!answer.ok) return answer;
+  const { value } = answer;
+  if (value.kind !== 'looked' || value.finding.kind !== question.kind) return fail(wrongAnswer(id));
+  // The finding is of the question's kind, which the compiler cannot follow.
+  return ok({ member: id, finding: value.finding as FindingOf<Kind> });
+}
+
+/** The leader, or else whoever has applied most; null: nobody runs. */
+function bestInformed({
+  leader,
+  members,
+}: {
+  readonly leader: number | null;
+  readonly members: readonly MemberView[];
+}): number | null {
+  const up = members.filter(({ process }) => process.kind === 'up');
+  const leads = up.find(({ id }) => id === leader);
+  const appliedBy = ({ report }: MemberView): number => report?.applied ?? 0;
+  const [first] = up.toSorted((one, other) => appliedBy(other) - appliedBy(one));
+  return (leads ?? first)?.id ?? null;
+}

@@ -1,0 +1,45 @@
+import { createServer, type Server, type Socket } from 'node:net';
+import { afterEach, expect, it } from 'vitest';
+import { askingWords, wordAnswerMax } from '../../api/member-words.ts';
+import { emptyMember, emptyView } from '../../app/testing/idle-ensemble.ts';
+import { fourLetterWords } from '../../zk/admin/words.ts';
+import { askMember } from './member-words.ts';
+
+let server: Server | null = null;
+afterEach(() => server?.close());
+
+async function asking(serve: (socket: Socket) => void) {
+  server = createServer((socket) => serve(socket.on('error', () => undefined)));
+  await new Promise<void>((ready) => server?.listen(0, '127.0.0.1', ready));
+  const address = server.address();
+  const clientPort = typeof address === 'object' ? (address?.port ?? 0) : 0;
+  const view = () => ({ ...emptyView, members: [{ ...emptyMember, clientPort }] });
+  return askMember({ member: 1, word: 'ruok' }, { view });
+}
+
+it('gives the answer as the member wrote it', async () => {
+  const answer = await asking((socket) => socket.once('data', (word) => socket.end(`heard ${word}`)));
+  expect(answer).toMatchObject({ ok: true, value: { text: 'heard ruok', isCut: false } });
+});
+
+it('cuts an answer that is longer than a message may be', async () => {
+  const answer = await asking((socket) => socket.end('x'.repeat(2 * wordAnswerMax)));
+  expect(answer.ok && [answer.value.text.length, answer.value.isCut]).toEqual([wordAnswerMax, true]);
+});
+
+it('says so when nobody is there', async () => {
+  const view = () => ({ ...emptyView, members: [{ ...emptyMember, clientPort: 1 }] });
+  expect(await askMember({ member: 1, word: 'ruok' }, { view })).toMatchObject({
+    ok: false,
+    error: { code: 'operationFailed' },
+  });
+  expect(await askMember({ member: 9, word: 'ruok' }, { view })).toMatchObject({
+    ok: false,
+    error: { code: 'unknownMember' },
+  });
+});
+
+it('knows every word but those that change something', () => {
+  const changing = new Set(['crst', 'srst', 'stmk', 'csnp', 'rqld', 'ydld']);
+  expect([...askingWords].sort()).toEqual(fourLetterWords.filter((word) => !changing.has(word)).sort());
+});

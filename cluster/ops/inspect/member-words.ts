@@ -1,0 +1,24 @@
+/** Four-letter words, asked of a member. */
+import type { CommandInput, CommandOutput } from '../../api/commands.ts';
+import { consoleOperationMs } from '../../base/limits.ts';
+import { fail } from '../../base/result.ts';
+import { apiFailure } from '../../server/failures.ts';
+import type { ConsoleSupervisor, Outcome } from '../../server/ports.ts';
+import { askWord } from './ask-word.ts';
+
+export async function askMember(
+  { member, word }: CommandInput<'words.read'>,
+  supervisor: Pick<ConsoleSupervisor, 'view'>,
+): Outcome<CommandOutput<'words.read'>> {
+  const asked = supervisor.view().members.find(({ id }) => id === member);
+  if (asked === undefined)
+    return fail(apiFailure('unknownMember', `There is no member ${member}.`, { member }));
+  const server = { host: '127.0.0.1', port: asked.clientPort };
+  const answer = await askWord(server, { word, tls: null, deadlineMs: consoleOperationMs });
+  if (answer.ok) return answer;
+  return answer.error.problem === 'silent'
+    ? fail(apiFailure('deadline', `Member ${member} did not answer ${word} within ${consoleOperationMs} ms.`))
+    : fail(
+        apiFailure('operationFailed', `Member ${member} cannot be asked: ${answer.error.words}.`, { member }),
+      );
+}

@@ -1,0 +1,268 @@
+/**
+ * Has heavy work on files done by processes of their own, one job each, so that neither the supervisor nor a
+ * member waits for it. Every process is on record while it runs: the next supervisor ends what a killed one
+ * left, before anybody touches the same files.
+ */
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { ApiError } from '../../api/errors.ts';
+import type { WorkUnderWay } from '../../api/work.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { deferred } from '../../supervisor/deferred.ts';
+import { closing, type StartError } from '../../supervisor/failures.ts';
+import { makeFolder } from '../../supervisor/make-folder.ts';
+import { endAllOrphans, forgetProcess, recordProcess } from '../../supervisor/process-record.ts';
+import type { SpawnedProcess, SpawnPort } from '../../supervisor/spawn-port.ts';
+import {
+  type JobInput,
+  type JobName,
+  type JobOutcome,
+  type JobProgress,
+  parseJobMessage,
+  parseJobOutput,
+  stopRequest,
+} from './jobs.ts';
+
+/** Jobs at a time: each reads whole data directories, on the machine that the members work on. */
+const jobsMax = 4;
+/** A job that is called off may finish what it has in hand; then its process is killed. */
+const stopPatienceMs = 3_000;
+
+/** Those that put something in place: who could call them off would not know what came of it. */
+const decisive: ReadonlySet<JobName> = new Set([
+  'replaceTree',
+  'actOnDirectory',
+  'prepareRefounding',
+  'recover',
+]);
+
+interface RunningJob {
+  readonly id: string;
+  readonly kind: JobName;
+  readonly isPreview: boolean;
+  readonly startedAtMs: number;
+  progress: WorkUnderWay['progress'];
+  /** Null: it is being made. */
+  process: SpawnedProcess | null;
+  isCalledOff: boolean;
+}
+
+export interface OfflineWorkOptions {
+  readonly spawn: SpawnPort;
+  /** Programs are built into one folder: this one is beside the member's. */
+  readonly memberModule: string;
+  readonly dataFolder: string;
+}
+
+export interface JobOptions {
+  /** Past this the process is killed. */
+  readonly timeoutMs: number;
+  readonly progress?: (progress: JobProgress) => void;
+  /** Calls it off: its answer says how far it came, if it can. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export class OfflineWork {
+  readonly #options: OfflineWorkOptions;
+  /** By the number of the job. */
+  readonly #running = new Map<number, RunningJob>();
+  #idle = deferred();
+  #closed = false;
+
+  constructor(options: OfflineWorkOptions) {
+    this.#options = options;
+  }
+
+  /** What is under way, the oldest first. */
+  list(): WorkUnderWay[] {
+    return [...this.#running.values()]
+      .map(({ id, kind, isPreview, startedAtMs, progress }) => ({
+        ...{ id, kind, isPreview, startedAtMs, progress },
+        mayEnd: !decisive.has(kind),
+      }))
+      .sort((one, other) => one.startedAtMs - other.startedAtMs);
+  }
+
+  /** Calls a job off: whoever waits for it is told. */
+  callOff(id: string): Result<null, ApiError> {
+    const job = [...this.#running.values()].find((one) => one.id === id);
+    if (job === undefined) return fail(noSuchWork());
+    if (decisive.has(job.kind)) return fail(notToBeEnded(job.kind));
+    job.isCalledOff = true;
+    job.process?.signal('SIGKILL');
+    return ok(null);
+  }
+
+  /** Settles with the job's answer, once its process has ended. */
+  async run<Name extends JobName>(name: Name, input: JobInput<Name>, options: JobOptions): JobOutcome<Name> {
+    if (this.#closed) return fail(closing());
+    const numbers = Array.from({ length: jobsMax }, (_, at) => at + 1);
+    const number = numbers.find((one) => !this.#running.has(one));
+    if (number === undefined) return fail(tooMany());
+    const startedAtMs = Date.now();
+    const id = `${startedAtMs.toString(36)}-${number}`;
+    // Merges and rebuilds run the same job for the plan, without a target to write to or a confirmed plan.
+    const isPreview = ('write' in input && input.write === null) || ('plan' in input && input.plan === null);
+    const job = { id, kind: name, isPreview, startedAtMs, progress: null, process: null, isCalledOff: false };
+    this.#running.set(number, job);
+    try {
+      const answer = await this.#carryOut({ number, job, input }, options);
+      if (!answer.ok) return answer;
+      const output = parseJobOutput(name, answer.value);
+      return output.ok ? output : fail(broken(name, `its answer is not understood: ${output.error}`));
+    } finally {
+      this.#running.delete(number);
+      if (this.#running.size === 0) this.#idle.settle();
+    }
+  }
+
+  /** Ends what is under way; every job can be cut short at any moment. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    for (const { process } of this.#running.values()) process?.signal('SIGKILL');
+    if (this.#running.size > 0) await this.#idle.promise;
+  }
+
+  async #carryOut(
+    { number, job, input }: { readonly number: number; readonly job: RunningJob; readonly input: unknown },
+    { timeoutMs, progress, signal }: JobOptions,
+  ): Promise<Result<unknown, ApiError>> {
+    const { spawn, memberModule, dataFolder } = this.#options;
+    const name = job.kind;
+    const folder = jobFolder(dataFolder);
+    const [recordFile, outputFile] = [join(folder, `${number}.json`), join(folder, `${number}.log`)];
+    const ended = deferred();
+    let answer: Result<unknown, ApiError> | null = null;
+    try {
+      makeFolder(folder);
+      rmSync(outputFile, { force: true });
+      const spawned = await spawn.spawn(
+        { modulePath: join(dirname(memberModule), 'offline.js'), args: [`--job=${name}`], outputFile },
+        {
+          message: (value) => {
+            const message = parseJobMessage(value);
+            if (!message.ok) answer ??= fail(broken(name, message.error));
+            else if (message.value.kind === 'progress') {
+              const { kind: _kind, ...told } = message.value;
+              job.progress = { done: told.done, total: told.total };
+              progress?.(told);
+            } else
+              answer ??= message.value.kind === 'done' ? ok(message.value.output) : fail(message.value.error);
+          },
+          exited: () => ended.settle(),
+        },
+      );
+      if (!spawned.ok) return fail(broken(name, spawned.error));
+      const process = spawned.value;
+      job.process = process;
+      const late = setTimeout(() => {
+        answer ??= fail(tooLong(name, timeoutMs));
+        process.signal('SIGKILL');
+      }, timeoutMs);
+      const stop = (): void => {
+        process.send(stopRequest);
+        setTimeout(() => process.signal('SIGKILL'), stopPatienceMs).unref();
+      };
+      signal?.addEventListener('abort', stop);
+      try {
+        recordProcess(recordFile, process.pid);
+        if (this.#closed || job.isCalledOff) process.signal('SIGKILL');
+        else process.send({ name, input });
+        if (signal?.aborted === true) stop();
+      } catch (failure) {
+        // Nobody would find it after us: it is told nothing.
+        answer = fail(broken(name, messageOf(failure)));
+        process.signal('SIGKILL');
+      }
+      await ended.promise;
+      clearTimeout(late);
+      signal?.removeEventListener('abort', stop);
+      forgetProcess(recordFile);
+    } catch (failure) {
+      return fail(broken(name, messageOf(failure)));
+    }
+    if (this.#closed) return fail(closing());
+    if (signal?.aborted === true) answer ??= fail(calledOff(name));
+    if (job.isCalledOff) answer ??= fail(calledOff(name));
+    return (
+      answer ?? fail(broken(name, `its process ended without an answer; what it said is in ${outputFile}`))
+    );
+  }
+}
+
+/** Ends the jobs that a killed supervisor left behind. Fails when a process is left that may be one. */
+export async function endOrphanJobs(dataFolder: string): Promise<Result<null, StartError>> {
+  const folder = jobFolder(dataFolder);
+  if (!existsSync(folder)) return ok(null);
+  const records = readdirSync(folder).filter((name) => name.endsWith('.json'));
+  return endAllOrphans(records.map((name) => join(folder, name)));
+}
+
+function jobFolder(dataFolder: string): string {
+  return join(dataFolder, 'jobs');
+}
+
+function messageOf(failure: unknown): string {
+  return failure instanceof Error ? failure.message : String(failure);
+}
+
+function noSuchWork(): ApiError {
+  return {
+    code: 'refused',
+    what: 'This work is not under way any more.',
+    meaning: 'It was done, or had failed, before it could be called off.',
+    todo: 'Look at what came of it.',
+    facts: { reason: 'noSuchWork' },
+  };
+}
+
+function notToBeEnded(job: JobName): ApiError {
+  return {
+    code: 'refused',
+    what: `The job "${job}" is not called off half-way.`,
+    meaning: 'It puts something in place as a whole; ended now, nobody could say whether it did.',
+    todo: 'Wait for it: it has a deadline of its own.',
+    facts: { job, reason: 'notToBeEnded' },
+  };
+}
+
+function tooMany(): ApiError {
+  return {
+    code: 'tooMany',
+    what: `${jobsMax} jobs on the members' files are under way already.`,
+    meaning:
+      'Each reads whole data directories, and more at a time would slow the members down; nothing was done.',
+    todo: 'Wait until one of them is done, then repeat.',
+    facts: { jobsMax },
+  };
+}
+
+function calledOff(job: JobName): ApiError {
+  return {
+    code: 'refused',
+    what: `The job "${job}" was called off.`,
+    meaning: 'What it had done by then stays done.',
+    todo: 'Begin it again to go on.',
+    facts: { job, reason: 'calledOff' },
+  };
+}
+
+function tooLong(job: JobName, timeoutMs: number): ApiError {
+  return {
+    code: 'deadline',
+    what: `The job "${job}" was not done within ${Math.round(timeoutMs / 1_000)} s.`,
+    meaning: 'Its process was ended; the disk is very slow, or there is very much on it.',
+    todo: 'Look at the health of the disks, then repeat.',
+    facts: { job, timeoutMs },
+  };
+}
+
+function broken(job: JobName, problem: string): ApiError {
+  return {
+    code: 'operationFailed',
+    what: `The job "${job}" failed: ${problem}.`,
+    meaning: 'It is a process of its own; the members do not depend on it.',
+    todo: 'Repeat it. If it fails again, check free space and permissions of the data folder.',
+    facts: { job },
+  };
+}

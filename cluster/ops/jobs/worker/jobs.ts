@@ -1,0 +1,80 @@
+/** The jobs of the offline program, by name. */
+import type { ApiError } from '../../../api/errors.ts';
+import { fail, type Result } from '../../../base/result.ts';
+import { compareJob, planReplacementJob } from '../../backup/worker/compare-job.ts';
+import { exportJob } from '../../backup/worker/export-job.ts';
+import { historyJob, pastJob } from '../../backup/worker/history-job.ts';
+import { importServerJob } from '../../backup/worker/import-job.ts';
+import { mergeJob } from '../../backup/worker/merge-job.ts';
+import { actsJob, znodeJob } from '../../backup/worker/moments-job.ts';
+import { replaceJob } from '../../backup/worker/replace-job.ts';
+import { takeJob, verifyJob } from '../../backup/worker/take-job.ts';
+import { planDamageJob } from '../../faults/worker/plan-damage-job.ts';
+import { directoryJob } from '../../recovery/worker/directory-job.ts';
+import { planJob, recoverJob, refoundJob } from '../../recovery/worker/recovery-jobs.ts';
+import { deleteJob } from '../../znodes/worker/delete-job.ts';
+import { searchJob } from '../../znodes/worker/search-job.ts';
+import { surveyJob } from '../../znodes/worker/survey-job.ts';
+import {
+  isJobName,
+  type JobInput,
+  type JobName,
+  type JobOutcome,
+  type JobRequest,
+  parseJobInput,
+  type TellProgress,
+} from '../jobs.ts';
+
+type Handlers = {
+  readonly [Name in JobName]: (input: JobInput<Name>, tell: TellProgress) => JobOutcome<Name>;
+};
+
+const handlers: Handlers = {
+  planDamage: planDamageJob,
+  actOnDirectory: directoryJob,
+  prepareRefounding: refoundJob,
+  planRecovery: planJob,
+  recover: recoverJob,
+  takeBackup: takeJob,
+  verifyBackup: verifyJob,
+  importServer: importServerJob,
+  compareTrees: compareJob,
+  listActs: actsJob,
+  readZnode: znodeJob,
+  planReplacement: planReplacementJob,
+  replaceTree: replaceJob,
+  mergeTree: mergeJob,
+  readHistory: historyJob,
+  readPast: pastJob,
+  exportTree: exportJob,
+  searchTree: searchJob,
+  surveyTree: surveyJob,
+  deleteTrees: deleteJob,
+};
+
+/** Checks what is asked, and does it. */
+export async function carryOutJob(
+  { name, input }: JobRequest,
+  tell: TellProgress,
+): Promise<Result<unknown, ApiError>> {
+  return isJobName(name) ? run(name, { input, tell }) : fail(misunderstood(`there is no job "${name}"`));
+}
+
+async function run<Name extends JobName>(
+  name: Name,
+  { input, tell }: { readonly input: unknown; readonly tell: TellProgress },
+): JobOutcome<Name> {
+  const parsed = parseJobInput(name, input);
+  return parsed.ok ? handlers[name](parsed.value, tell) : fail(misunderstood(parsed.error));
+}
+
+/** The supervisor speaks another language. */
+export function misunderstood(problem: string): ApiError {
+  return {
+    code: 'internal',
+    what: `The job is not understood: ${problem}.`,
+    meaning: 'Supervisor and program are not of one version; nothing was done.',
+    todo: 'Build Muster again, then repeat.',
+    facts: {},
+  };
+}

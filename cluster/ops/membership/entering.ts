@@ -1,0 +1,162 @@
+/** The steps by which a new seat is taken: directory made, introduced, learner, caught up, voter. */
+import type { MemberView } from '../../api/ensemble.ts';
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { clearUnfinishedMember } from '../../supervisor/data-folder.ts';
+import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
+import type { Roster } from '../../supervisor/ensemble-store.ts';
+import { closing, notRecorded } from '../../supervisor/failures.ts';
+import { planPorts } from '../../supervisor/ports.ts';
+import { agree } from './agree.ts';
+import { type Agreed, agreedOf, belongs, has } from './agreed.ts';
+import { type ChangeEnvironment, nextLook } from './environment.ts';
+import { stepLate, stoppedInStep } from './refusals.ts';
+import { catchingUp, isStepDone } from './step-done.ts';
+
+type Outcome = Promise<Result<null, ApiError>>;
+
+/** A learner that gets nothing new for so long is stuck; loading a large snapshot takes less. */
+const noProgressMs = 120_000;
+/** Heartbeats come many times as often. */
+const silentMsMin = 2_000;
+
+/** Puts the member on record, then starts its process, which makes the directory and waits to be taken in. */
+export async function makeDirectory(environment: ChangeEnvironment, change: ChangeRecord): Outcome {
+  const { roster, crew } = environment;
+  const { member } = change;
+  const recorded = await recordMember(roster, change);
+  if (!recorded.ok) return recorded;
+  const process = crew.get(member) ?? crew.enlist(member);
+  if (roster.member(member)?.standing === 'making') {
+    clearUnfinishedMember(roster.path, roster.record, member);
+    crew.mayMake(member);
+  }
+  // Started with all others a moment ago; its own deadline ends the wait.
+  while (process.state.kind === 'starting') await nextLook(environment);
+  const { kind } = process.state;
+  if (kind === 'up') return ok(null);
+  if (kind === 'paused') return process.resume();
+  const started = await process.start();
+  return mayComeLater(roster, change) ? ok(null) : started;
+}
+
+/**
+ * ZooKeeper takes an observer in whether it runs or not. So does a client's `reconfig` here, once the
+ * directory is made: if its ports are held, say, the member shows as crashed, with the reason.
+ */
+function mayComeLater(roster: Roster, { member, place, promote }: ChangeRecord): boolean {
+  return place !== null && !promote && roster.member(member)?.standing !== 'making';
+}
+
+/** Ports and incarnation are durable before anything uses them. */
+async function recordMember(
+  roster: Roster,
+  { member, newIncarnation, place: wanted }: ChangeRecord,
+): Outcome {
+  const { members, clientPortBase } = roster.record;
+  if (roster.member(member) !== null) return ok(null);
+  const taken = new Set(
+    members.flatMap(({ clientPort, peerPort, adminPort }) => [clientPort, peerPort, adminPort]),
+  );
+  const wished = clientPortBase === 0 ? 0 : clientPortBase + member - 1;
+  const preferred =
+    wanted === null ? [taken.has(wished) ? 0 : wished, 0] : [wanted.clientPort, wanted.peerPort];
+  const planned = await planPorts([...preferred, 0], taken);
+  const [clientPort, peerPort] = wanted === null ? (planned ?? []) : preferred;
+  const adminPort = planned?.[2];
+  const hasPorts = clientPort !== undefined && peerPort !== undefined && adminPort !== undefined;
+  if (!hasPorts || newIncarnation === null) {
+    return fail(stoppedInStep(member, `No free ports were found for member ${member}.`));
+  }
+  const entry = {
+    id: member,
+    clientPort,
+    peerPort,
+    adminPort,
+    incarnation: newIncarnation,
+    standing: 'making',
+    ...(wanted?.announced === undefined ? {} : { announced: wanted.announced }),
+  } as const;
+  const sorted = [...members, entry].sort((left, right) => left.id - right.id);
+  const saved = roster.update({ members: sorted });
+  return saved.ok ? saved : fail(notRecorded(saved.error));
+}
+
+/** A member that does not answer now reads it when it wakes up; what counts is that the leader knows. */
+export async function introduce({ crew }: ChangeEnvironment): Outcome {
+  await crew.introduce();
+  return ok(null);
+}
+
+export function addLearner(
+  environment: ChangeEnvironment,
+  { member, newIncarnation }: ChangeRecord,
+): Outcome {
+  const incarnation = newIncarnation ?? 0;
+  return agree(environment, {
+    member,
+    operation: { kind: 'addLearner', seat: { member, incarnation } },
+    isDone: ({ settled, membership }) => settled && belongs(membership, { id: member, incarnation }),
+    otherwise: `Member ${member} was not taken in as a learner`,
+  });
+}
+
+/** Waits as long as the learner gets on; tells how far it is, and what keeps it from anything. */
+export async function catchUp(
+  environment: ChangeEnvironment,
+  change: ChangeRecord,
+  tell: (state: Pick<ChangeRecord, 'progress' | 'cut'>) => void,
+): Outcome {
+  const { member } = change;
+  let movedMs = performance.now();
+  let before = '';
+  for (;;) {
+    if (environment.isClosing()) return fail(closing());
+    const view = environment.view();
+    const agreed = agreedOf(view);
+    if (isStepDone('catchUp', { change, record: environment.roster.record, agreed, view })) return ok(null);
+    const learner = view.members.find(({ id }) => id === member);
+    const state = learner?.process.kind ?? 'stopped';
+    if (state === 'crashed' || state === 'stopped') {
+      return fail(stoppedInStep(member, `Member ${member} is ${state}, so it does not catch up.`));
+    }
+    const count = catchingUp(member, agreed);
+    const cut = cutOff(member, { agreed, learner });
+    if (count !== null || cut !== null) tell({ progress: count, cut });
+    // Whatever it receives counts: entries, or the parts of a snapshot.
+    const now = JSON.stringify([count?.done, learner?.report?.last, learner?.report?.snapshots.length]);
+    if (now !== before) movedMs = performance.now();
+    before = now;
+    if (performance.now() - movedMs > noProgressMs) {
+      const why =
+        cut === null ? '' : ` from member ${cut.leader}, which leads: the link between them is cut, or was,`;
+      return fail(
+        stepLate(member, { what: `Member ${member} received nothing${why}`, waitedMs: noProgressMs }),
+      );
+    }
+    await nextLook(environment);
+  }
+}
+
+/** Both ends tell: a link may carry one way only. */
+function cutOff(
+  member: number,
+  { agreed, learner }: { readonly agreed: Agreed | null; readonly learner: MemberView | undefined },
+): ChangeRecord['cut'] {
+  if (agreed === null) return null;
+  const { leader, report } = agreed;
+  const there = report.followers.find(({ id }) => id === member)?.silentMs ?? 0;
+  const here = learner?.report?.links.find(({ id }) => id === leader)?.heardMsAgo ?? 0;
+  const silentMs = Math.max(there, here);
+  return silentMs < silentMsMin ? null : { leader, silentMs };
+}
+
+export function promote(environment: ChangeEnvironment, { member, newIncarnation }: ChangeRecord): Outcome {
+  const seat = { id: member, incarnation: newIncarnation ?? 0 };
+  return agree(environment, {
+    member,
+    operation: { kind: 'promote', members: [member] },
+    isDone: ({ settled, membership }) => settled && has(membership.voters, seat),
+    otherwise: `Member ${member} was not promoted`,
+  });
+}

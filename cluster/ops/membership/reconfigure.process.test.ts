@@ -1,0 +1,74 @@
+import { createServer } from 'node:net';
+import { afterEach, describe, expect, it } from 'vitest';
+import type { Supervisor } from '../../app/supervisor.ts';
+import { planPorts } from '../../supervisor/ports.ts';
+import { standInModule } from '../../supervisor/testing/stand-in-member.js';
+import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
+import { reconfigure } from './reconfigure.ts';
+
+const ensembles = new TestEnsembles({ memberModule: standInModule });
+afterEach(() => ensembles.cleanUp());
+
+const nothing = { leaving: [], promoted: [], joining: [] };
+
+async function place(member: number, role: 'participant' | 'observer') {
+  const [clientPort = 0, peerPort = 0] = (await planPorts([0, 0])) ?? [];
+  return { member, clientPort, peerPort, role };
+}
+
+const membersOf = (supervisor: Supervisor) =>
+  supervisor.view().members.map(({ id, standing, clientPort, peerPort }) => ({
+    id,
+    standing,
+    clientPort,
+    peerPort,
+  }));
+
+describe('a reconfig', () => {
+  it('takes members in under the number and ports asked for, and lets others go', async () => {
+    const supervisor = await ensembles.startHealthy();
+    const five = await place(5, 'observer');
+    expect(await reconfigure(supervisor.changes, { ...nothing, joining: [five], leaving: [3] })).toEqual({
+      kind: 'done',
+    });
+    const { clientPort, peerPort } = five;
+    expect(membersOf(supervisor)).toContainEqual({ id: 5, standing: 'learner', clientPort, peerPort });
+    expect(membersOf(supervisor).map(({ id }) => id)).toEqual([1, 2, 5]);
+    expect(await reconfigure(supervisor.changes, { ...nothing, promoted: [5] })).toEqual({ kind: 'done' });
+    expect(membersOf(supervisor).at(-1)?.standing).toBe('voter');
+  });
+
+  it('brings a member back that was taken out', async () => {
+    const supervisor = await ensembles.startHealthy();
+    expect(await reconfigure(supervisor.changes, { ...nothing, leaving: [3] })).toEqual({ kind: 'done' });
+    const three = await place(3, 'participant');
+    expect(await reconfigure(supervisor.changes, { ...nothing, joining: [three] })).toEqual({ kind: 'done' });
+    expect(membersOf(supervisor).at(-1)).toMatchObject({ id: 3, standing: 'voter' });
+  });
+
+  it('takes an observer in that cannot run yet', async () => {
+    const supervisor = await ensembles.startHealthy();
+    const nine = await place(9, 'observer');
+    const holder = createServer().listen(nine.clientPort, '127.0.0.1');
+    const outcome = await reconfigure(supervisor.changes, { ...nothing, joining: [nine] });
+    expect(outcome).toEqual({ kind: 'done' });
+    expect(membersOf(supervisor).at(-1)).toMatchObject({ id: 9, standing: 'learner' });
+    expect(await reconfigure(supervisor.changes, { ...nothing, leaving: [9] })).toEqual({ kind: 'done' });
+    expect(membersOf(supervisor)).toHaveLength(3);
+    holder.close();
+  });
+
+  it('is refused where somebody else has the port', async () => {
+    const supervisor = await ensembles.startHealthy();
+    const four = await place(4, 'participant');
+    const holder = createServer().listen(four.peerPort, '127.0.0.1');
+    const outcome = await reconfigure(supervisor.changes, { ...nothing, joining: [four] });
+    holder.close();
+    expect(outcome).toEqual({
+      kind: 'refused',
+      error: 'badArguments',
+      reason: expect.stringContaining(`port ${four.peerPort} is in use`),
+    });
+    expect(membersOf(supervisor)).toHaveLength(3);
+  });
+});

@@ -1,0 +1,52 @@
+/**
+ * Changes of members that a client asked for with `reconfig`: one after the other, those who come
+ * first, so that the ensemble is never smaller than before or after.
+ */
+import type { ChangeRequest } from '../../api/changes.ts';
+import type { ApiError } from '../../api/errors.ts';
+import type { ReconfigOutcome, ReconfigPlan } from '../../member/protocol/member-operations.ts';
+import { isFree } from '../../supervisor/ports.ts';
+import type { Changes } from './changes.ts';
+import { portInUse } from './refusals.ts';
+
+/** Settles when all is done, or with the first change that was not. */
+export async function reconfigure(changes: Changes, plan: ReconfigPlan): Promise<ReconfigOutcome> {
+  for (const place of plan.joining.filter(({ role }) => role === 'participant')) {
+    for (const port of [place.clientPort, place.peerPort]) {
+      if (!(await isFree(port))) return refusal(portInUse(place.member, `port ${port} is in use`));
+    }
+  }
+  for (const request of requestsOf(plan)) {
+    const ended = await changes.carryOut(request);
+    if (!ended.ok) return refusal(ended.error);
+    if (ended.value.error !== null) return refusal(ended.value.error);
+  }
+  return { kind: 'done' };
+}
+
+function requestsOf({ leaving, promoted, joining }: ReconfigPlan): readonly ChangeRequest[] {
+  return [
+    ...joining.map(
+      ({ role, ...place }) => ({ kind: 'add', promote: role === 'participant', place }) as const,
+    ),
+    ...promoted.map((id) => ({ kind: 'promote', member: id }) as const),
+    ...leaving.map((id) => ({ kind: 'remove', member: id }) as const),
+  ];
+}
+
+/** ZooKeeper's error for it; the reason goes to the member's log, since the protocol has no words. */
+function refusal({ code, what, facts }: ApiError): ReconfigOutcome {
+  return { kind: 'refused', error: errorOf(code, facts['reason']), reason: what };
+}
+
+function errorOf(
+  code: ApiError['code'],
+  reason: unknown,
+): Extract<ReconfigOutcome, { readonly kind: 'refused' }>['error'] {
+  if (code === 'deadline') return 'operationTimeout';
+  if (code === 'noQuorum' || reason === 'wouldLoseQuorum' || reason === 'nowhereToHandOver') {
+    return 'newConfigNoQuorum';
+  }
+  const busy = reason === 'changeRunning' || reason === 'changeUnfinished' || reason === 'changing';
+  return busy ? 'reconfigInProgress' : 'badArguments';
+}

@@ -1,0 +1,70 @@
+/**
+ * The figures, live: the newest minutes at once, then the rest of the past piece by piece, while each new sample
+ * follows as it is taken. No message is large, however long the past is.
+ */
+import type { MetricBlock, MetricNews } from '../../api/metrics.ts';
+import type { Feed, FeedSink } from '../../server/subscription.ts';
+import type { MetricRecorder } from './recorder.ts';
+import type { Series } from './series.ts';
+
+/** Samples in one block: with seven members some hundred kilobytes. */
+const blockSamples = 300;
+/** Between two blocks of the past, so that nothing else waits for them. */
+const pauseMs = 25;
+
+export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed {
+  let past: (() => MetricBlock)[] = [];
+  let timer: NodeJS.Timeout | null = null;
+  let sent = { seconds: 0, coarse: 0, sequence: 0 };
+
+  /** What came since the last message. */
+  function news(): MetricNews {
+    const { seconds, coarse } = recorder;
+    const events = [...recorder.events(sent.sequence)];
+    const blocks = [
+      seconds.block({ from: sent.seconds, to: seconds.count }),
+      coarse.block({ from: sent.coarse, to: coarse.count }),
+    ];
+    sent = {
+      seconds: seconds.count,
+      coarse: coarse.count,
+      sequence: events.at(-1)?.sequence ?? sent.sequence,
+    };
+    return { blocks: blocks.filter(({ timesMs }) => timesMs.length > 0), events };
+  }
+
+  function begin(): void {
+    const { seconds, coarse } = recorder;
+    const from = Math.max(seconds.first, seconds.count - blockSamples);
+    past = [...pastOf(seconds, from), ...pastOf(coarse, coarse.count)];
+    sent = { seconds: from, coarse: coarse.count, sequence: 0 };
+    sink.snapshot({ view: 'metrics', metrics: news() });
+    timer ??= setTimeout(sendPast, pauseMs);
+  }
+
+  function sendPast(): void {
+    const next = past.shift();
+    timer = next === undefined ? null : setTimeout(sendPast, pauseMs);
+    if (next !== undefined) sink.delta({ view: 'metrics', metrics: { blocks: [next()], events: [] } });
+  }
+
+  begin();
+  const unlisten = recorder.onSample(() => sink.delta({ view: 'metrics', metrics: news() }));
+  return {
+    resync: begin,
+    stop() {
+      unlisten();
+      if (timer !== null) clearTimeout(timer);
+    },
+  };
+}
+
+/** Everything before `to`, in blocks, the newest first. */
+function pastOf(series: Series, to: number): (() => MetricBlock)[] {
+  const blocks: (() => MetricBlock)[] = [];
+  for (let end = to; end > series.first; end -= blockSamples) {
+    const range = { from: end - blockSamples, to: end };
+    blocks.push(() => series.block(range));
+  }
+  return blocks;
+}

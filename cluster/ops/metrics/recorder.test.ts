@@ -1,0 +1,85 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { MemberReport, ProcessState } from '../../api/ensemble.ts';
+import type { MetricNews } from '../../api/metrics.ts';
+import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
+import { StandInSupervisor } from '../../app/testing/stand-in.ts';
+import { openMetricsFeed } from './feed.ts';
+import { MetricRecorder } from './recorder.ts';
+
+let supervisor: StandInSupervisor;
+let recorder: MetricRecorder;
+
+beforeEach(() => {
+  supervisor = new StandInSupervisor();
+  recorder = new MetricRecorder(supervisor);
+});
+afterEach(() => recorder.close());
+
+/** A sample `second` seconds after the beginning, with what member 1 reports then. */
+function measure(second: number, change: Partial<MemberReport>, process: ProcessState = emptyMember.process) {
+  const member = {
+    ...emptyMember,
+    process,
+    report: { ...emptyReport, ...change },
+    reportedAtMs: second * 1_000,
+  };
+  supervisor.change({ members: [member] });
+  recorder.sample(second * 1_000);
+}
+
+function valuesOf(metric: string, series = recorder.seconds) {
+  const { columns } = series.block({ from: 0, to: series.count });
+  return columns.find((column) => column.metric === metric)?.values;
+}
+
+it('makes rates of counters, and knows none across a restart', () => {
+  measure(1, { life: 1, receivedBytes: 1_000, cpuMs: 100 });
+  measure(2, { life: 1, receivedBytes: 3_000, cpuMs: 350 });
+  measure(3, { life: 2, receivedBytes: 9_000, cpuMs: 9_000 });
+  measure(4, { life: 2, receivedBytes: 9_500, cpuMs: 9_000 });
+  expect(valuesOf('bytesIn')).toEqual([null, 2_000, null, 500]);
+  expect(valuesOf('cpu')).toEqual([null, 25, null, 0]);
+});
+
+it('says nothing of a member that does not run or is silent', () => {
+  measure(1, { znodes: 5 });
+  measure(2, { znodes: 5 }, { kind: 'paused', pid: 1 });
+  measure(3, { znodes: 6 });
+  recorder.sample(60_000);
+  expect(valuesOf('znodes')).toEqual([5, null, 6, null, null]);
+});
+
+it('folds half a minute into one sample: means, but the worst of delays', () => {
+  for (let second = 1; second <= 30; second += 1) {
+    measure(second, { znodes: second <= 15 ? 10 : 20, fsyncP99Ms: second === 7 ? 900 : 1 });
+  }
+  expect(valuesOf('znodes', recorder.coarse)).toEqual([15]);
+  expect(valuesOf('fsyncP99', recorder.coarse)).toEqual([900]);
+});
+
+it('sends the newest at once, the past in pieces, and what is new as it comes', async () => {
+  for (let second = 1; second <= 700; second += 1) measure(second, { znodes: second });
+  const sent: MetricNews[] = [];
+  const take = (content: { readonly view: string; readonly metrics?: MetricNews }) => {
+    if (content.metrics !== undefined) sent.push(content.metrics);
+    return true;
+  };
+  const feed = openMetricsFeed(recorder, { snapshot: take, delta: take, trouble: () => true });
+  const spans = () =>
+    sent.flatMap(({ blocks }) =>
+      blocks.map(({ stepMs, timesMs }) => [
+        stepMs / 1_000,
+        ...[timesMs[0], timesMs.at(-1)].map((ms) => (ms ?? 0) / 1_000),
+      ]),
+    );
+  expect(spans()).toEqual([[1, 401, 700]]);
+  await expect.poll(spans).toEqual([
+    [1, 401, 700],
+    [1, 101, 400],
+    [1, 1, 100],
+    [30, 30, 690],
+  ]);
+  measure(701, { znodes: 1 });
+  expect(spans().at(-1)).toEqual([1, 701, 701]);
+  feed.stop();
+});

@@ -1,0 +1,148 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { MemberReport } from '../../api/ensemble.ts';
+import type { RecordedMoment, RecordingPart } from '../../api/recording.ts';
+import type { TimelineEvent } from '../../api/timeline.ts';
+import { emptyMember, emptyReport } from '../../app/testing/idle-ensemble.ts';
+import { StandInSupervisor } from '../../app/testing/stand-in.ts';
+import { type Difference, withDifference } from '../../base/difference.ts';
+import { EnsembleRecorder, liveBounds } from './recorder.ts';
+
+const noonMs = 1_800_000_000_000;
+let supervisor: StandInSupervisor;
+let recorder: EnsembleRecorder;
+
+beforeEach(() => {
+  supervisor = new StandInSupervisor();
+  recorder = new EnsembleRecorder(supervisor, liveBounds);
+});
+
+/** Member 1 reports this, so long after noon. */
+function report(atMs: number, change: Partial<MemberReport> = {}): void {
+  const member = { ...emptyMember, report: { ...emptyReport, ...change }, reportedAtMs: noonMs + atMs };
+  supervisor.change({ members: [member] });
+  recorder.look(noonMs + atMs);
+}
+
+function momentsOf({ first, changes }: RecordingPart): readonly (readonly [number, RecordedMoment])[] {
+  let moment = first;
+  return changes.map(({ atMs, change }) => {
+    moment = withDifference(moment, change as Difference) as RecordedMoment;
+    return [atMs - noonMs, moment] as const;
+  });
+}
+
+async function partOf(number: number): Promise<RecordingPart> {
+  const part = await recorder.read(number);
+  if (part === null) throw new Error(`there is no part ${number}`);
+  return part;
+}
+
+const spans = () => recorder.outline().parts.map(({ fromMs, toMs }) => [fromMs - noonMs, toMs - noonMs]);
+
+describe('what is recorded', () => {
+  it('has each step of an election that takes some milliseconds', async () => {
+    report(0, { role: 'follower', term: 3 });
+    report(1, { role: 'preCandidate', term: 3 });
+    report(4, { role: 'candidate', term: 4, votedFor: 1 });
+    report(9, { role: 'leader', term: 4, votedFor: 1, leader: 1 });
+    const told = momentsOf(await partOf(1)).map(([atMs, { ensemble }]) => {
+      const { role, term } = ensemble.members[0]?.report ?? emptyReport;
+      return [atMs, role, term];
+    });
+    expect(told).toEqual([
+      [1, 'preCandidate', 3],
+      [4, 'candidate', 4],
+      [9, 'leader', 4],
+    ]);
+  });
+
+  it('takes what moves with every report less than once a second, and the log at once', async () => {
+    for (let atMs = 0; atMs <= 2_000; atMs += 200) report(atMs, { memoryBytes: atMs, cpuMs: atMs });
+    const idle = momentsOf(await partOf(1)).map(([atMs]) => atMs);
+    expect(idle).toEqual([800, 1_600]);
+    report(2_200, { memoryBytes: 9, commit: 7 });
+    const [, last] = momentsOf(await partOf(1)).at(-1) ?? [];
+    expect(last?.ensemble.members[0]?.report).toMatchObject({ commit: 7, memoryBytes: 1_600 });
+  });
+
+  it('writes down nothing while nothing changes, and knows that it lasted', async () => {
+    report(0);
+    for (let atMs = 250; atMs <= 10_000; atMs += 250) recorder.look(noonMs + atMs);
+    expect((await partOf(1)).changes).toEqual([]);
+    expect(spans()).toEqual([[0, 10_000]]);
+  });
+
+  it('brings the events of its time along', async () => {
+    const recorded = {
+      view: () => supervisor.view(),
+      onChange: () => () => undefined,
+      onEvent: (listener: (event: TimelineEvent) => void) =>
+        supervisor.onEvent((event) => listener({ ...event, atMs: Date.now() })),
+      workload: supervisor.workload,
+    };
+    recorder = new EnsembleRecorder(recorded, liveBounds);
+    recorder.begin();
+    supervisor.happen(2);
+    const [part] = recorder.outline().parts;
+    expect((await partOf(part?.part ?? 0)).events.map(({ sequence }) => sequence)).toEqual([1, 2]);
+    expect(recorder.outline().events.map(({ kind }) => kind)).toEqual(['healed', 'healed']);
+    await recorder.close();
+  });
+});
+
+describe('how much is kept', () => {
+  const passMinutes = (minutes: number) => {
+    for (let atMs = 0; atMs <= minutes * 60_000; atMs += 1_000) report(atMs, { commit: atMs });
+  };
+
+  it('is half an hour', async () => {
+    passMinutes(40);
+    await expect.poll(() => spans()[0]?.[0]).toBeGreaterThanOrEqual(9 * 60_000);
+    expect(spans()[0]?.[0]).toBeLessThanOrEqual(10 * 60_000);
+    expect([recorder.outline().begins, await recorder.read(1)]).toEqual(['room', null]);
+  });
+
+  it('is less when it takes too much room', async () => {
+    recorder = new EnsembleRecorder(supervisor, { ...liveBounds, bytesMax: 20_000 });
+    passMinutes(20);
+    const { parts } = await recorder.finish();
+    const bytes = parts.reduce((sum, { content }) => sum + content.length, 0);
+    expect(bytes).toBeLessThanOrEqual(20_000);
+    expect(parts.length).toBeGreaterThan(1);
+  });
+
+  it('is cut into parts that fit into a message, however fast everything changes', async () => {
+    for (let atMs = 0; atMs < 20_000; atMs += 2) report(atMs, { commit: atMs, last: atMs * 3 });
+    expect(spans().length).toBeGreaterThan(1);
+    for (const { part } of recorder.outline().parts)
+      expect(JSON.stringify(await partOf(part)).length).toBeLessThan(512 * 1024);
+  });
+});
+
+describe('time', () => {
+  it('leaves a hole where nobody looked: the machine slept', () => {
+    report(0);
+    report(1_000);
+    report(61_000);
+    report(62_000);
+    expect(spans()).toEqual([
+      [0, 1_000],
+      [61_000, 62_000],
+    ]);
+  });
+
+  it('begins anew when the clock is set back, and says so', () => {
+    report(3_600_000);
+    report(3_601_000);
+    report(0);
+    report(500);
+    expect([spans(), recorder.outline().begins]).toEqual([[[0, 500]], 'clock']);
+  });
+
+  it('never goes back for a clock that is kept in time', async () => {
+    report(1_000);
+    report(2_000, { term: 8 });
+    report(1_990, { term: 9 });
+    expect(momentsOf(await partOf(1)).map(([atMs]) => atMs)).toEqual([2_000, 2_000]);
+  });
+});

@@ -1,0 +1,48 @@
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { StandInSupervisor } from '../../app/testing/stand-in.ts';
+import { drillBounds, EnsembleRecorder } from './recorder.ts';
+import { readOutline, readPart, recordingBytes } from './recording-file.ts';
+
+let folder: string;
+let file: string;
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'muster-recording-'));
+  file = join(folder, 'recording.bin');
+  const supervisor = new StandInSupervisor();
+  const recorder = new EnsembleRecorder(supervisor, drillBounds);
+  for (let atMs = 0; atMs <= 70_000; atMs += 1_000) {
+    supervisor.change({ term: atMs });
+    recorder.look(atMs);
+  }
+  writeFileSync(file, recordingBytes(await recorder.finish()));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+it('brings back every part by itself', async () => {
+  const outline = await readOutline(file);
+  expect(outline).toMatchObject({ ok: true, value: { begins: 'start', parts: [{}, {}, { toMs: 70_000 }] } });
+  expect(await readPart(file, 3)).toMatchObject({ ok: true, value: { part: 3, fromMs: 60_000 } });
+  expect(await readPart(file, 4)).toEqual({ ok: false, error: 'missing' });
+});
+
+it('says that there is none, and that it is damaged, or of another version', async () => {
+  expect(await readOutline(join(folder, 'none'))).toEqual({ ok: false, error: 'missing' });
+  const whole = readFileSync(file);
+
+  const bent = Buffer.from(whole);
+  bent.writeUInt8(bent.readUInt8(bent.length - 20) ^ 1, bent.length - 20);
+  writeFileSync(file, bent);
+  expect([(await readPart(file, 1)).ok, await readPart(file, 3)]).toEqual([
+    true,
+    { ok: false, error: 'damaged' },
+  ]);
+
+  truncateSync(file, 40);
+  expect(await readOutline(file)).toEqual({ ok: false, error: 'damaged' });
+
+  writeFileSync(file, String(whole.toString('latin1')).replace('"format":1', '"format":9'), 'latin1');
+  expect(await readOutline(file)).toEqual({ ok: false, error: 'foreign' });
+});

@@ -1,0 +1,83 @@
+/**
+ * Forced recovery of an ensemble that runs. The one moment at which it happens is an entry in the survivor's
+ * log: killed before it, everything is as it was; killed after it, the next start finds the survivor as the only
+ * voter, and the record follows its log.
+ */
+import type { ApiError } from '../../api/errors.ts';
+import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../api/recovery.ts';
+import type { PermittedCut } from '../../api/workload.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { memberFolders } from '../../supervisor/data-folder.ts';
+import { notRecorded } from '../../supervisor/failures.ts';
+import { forgetLife } from '../../supervisor/life-record.ts';
+import { afterForcedRecovery } from './after-recovery.ts';
+import type { RecoveryEnvironment } from './environment.ts';
+import { planChanged, refusedRecovery } from './refusals.ts';
+import { untilLeading } from './until-leading.ts';
+
+/** Every directory is read again, and the survivor's is copied. */
+const recoverTimeoutMs = 600_000;
+
+type Outcome = Promise<Result<RecoveryOutcome, ApiError>>;
+
+/** Carries out the plan `id`, if `preview` still finds it. */
+export async function recoverByForce(
+  environment: RecoveryEnvironment,
+  {
+    id,
+    preview,
+  }: { readonly id: string; readonly preview: () => Promise<Result<RecoveryPreview, ApiError>> },
+): Outcome {
+  // Looked at before anybody is stopped: a plan for another situation costs nothing.
+  const looked = await preview();
+  if (!looked.ok) return looked;
+  const { plan, refusals } = looked.value;
+  if (plan?.id !== id) return fail(refusedRecovery(refusals[0] ?? planChanged(id)));
+  const { event } = environment;
+  const member = plan.survivor;
+  event({ kind: 'recoveryBegun', level: 'warn', member, facts: { plan: id } });
+  const fromMs = Date.now();
+  const outcome = await carryOut(environment, plan);
+  if (outcome.ok) {
+    environment.forgot({ ...keptBy(looked.value, member), fromMs, toMs: Date.now() });
+    const { archive, lost } = outcome.value;
+    event({ kind: 'recoveryFinished', level: 'info', member, facts: { archive, givenUp: lost.join(',') } });
+  } else event({ kind: 'recoveryFailed', level: 'error', member, facts: { reason: outcome.error.what } });
+  return outcome;
+}
+
+/** The transactions in a member's log. */
+function keptBy({ survey }: RecoveryPreview, member: number): Pick<PermittedCut, 'zxid' | 'termEnds'> {
+  const directory = survey.members.find((one) => one.member === member)?.directory;
+  return directory?.kind === 'readable'
+    ? { zxid: directory.state?.zxid ?? '0', termEnds: directory.termEnds }
+    : { zxid: '0' };
+}
+
+async function carryOut(environment: RecoveryEnvironment, { id, survivor }: RecoveryPlan): Outcome {
+  const { crew, offline, roster, changes, event } = environment;
+  const told = (step: string): void =>
+    event({ kind: 'recoveryStep', level: 'info', member: survivor, facts: { step } });
+  const stopped = crew.members.filter(({ isDown }) => !isDown);
+  const written = await crew.whileAllDown(() => {
+    told('stopped');
+    const job = { dataFolder: roster.path, plan: id };
+    return offline.run('recover', job, { timeoutMs: recoverTimeoutMs });
+  });
+  if (!written.ok) {
+    await Promise.all(stopped.map((member) => member.start()));
+    return written;
+  }
+  told('written');
+  // The plan took the directory as it is, be it an older copy.
+  forgetLife(memberFolders(roster.path, survivor).lifeFile);
+  const saved = roster.update(
+    afterForcedRecovery(roster.record, { outcome: written.value, nowMs: Date.now() }),
+  );
+  changes.forget();
+  const started = (await crew.get(survivor)?.start()) ?? ok(null);
+  if (!saved.ok) return fail(notRecorded(saved.error));
+  if (!started.ok) return started;
+  const leads = await untilLeading(environment, survivor);
+  return leads.ok ? written : leads;
+}

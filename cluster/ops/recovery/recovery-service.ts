@@ -1,0 +1,143 @@
+/** Recovery operations on the ensemble that this supervisor runs. One at a time; every step shows on the timeline. */
+import type { ApiError } from '../../api/errors.ts';
+import type { DirectoryAct } from '../../api/faults.ts';
+import {
+  type GivenWord,
+  givenWordsMax,
+  type RecoveryOutcome,
+  type RecoveryPreview,
+  type RecoverySurvey,
+  type Refounding,
+  type RefoundRequest,
+  type RefoundWish,
+} from '../../api/recovery.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { closing, unknownMember } from '../../supervisor/failures.ts';
+import { Shelf } from '../backup/backup-store.ts';
+import { noSuchBackup } from '../backup/refusals.ts';
+import type { JobInput } from '../jobs/jobs.ts';
+import { changeRunning } from '../membership/refusals.ts';
+import { listArchive, pruneArchive } from './archive.ts';
+import type { RecoveryEnvironment } from './environment.ts';
+import { recoverByForce } from './forced-recovery.ts';
+import { type FoundingSource, prepareRefounding, refound } from './refound.ts';
+import { alreadyRecovering, backInTime, onlyInDrills } from './refusals.ts';
+
+/** Every byte of every directory is read, and every store rebuilt: some seconds for a million znodes. */
+const planTimeoutMs = 120_000;
+
+/** Copying a large directory. */
+const directoryTimeoutMs = 600_000;
+
+export class RecoveryDesk {
+  readonly #environment: RecoveryEnvironment;
+  #isUnderWay = false;
+  /** What operators answer for, oldest first. */
+  #words: readonly GivenWord[] = [];
+
+  constructor(environment: RecoveryEnvironment) {
+    this.#environment = environment;
+  }
+
+  /** What every data directory holds, of members that run as well. */
+  async survey(): Promise<Result<RecoverySurvey, ApiError>> {
+    const preview = await this.#plan(null);
+    return preview.ok ? ok(preview.value.survey) : preview;
+  }
+
+  /** What going on from this survivor would keep, lose and commit, or what speaks against it. Null: the survey alone. */
+  plan(survivor: number | null): Promise<Result<RecoveryPreview, ApiError>> {
+    return this.#plan(survivor);
+  }
+
+  /** Carries out the plan of this id. Settles when the survivor leads, or is ready to with manual elections. */
+  run(plan: string): Promise<Result<RecoveryOutcome, ApiError>> {
+    const wish = { id: plan, preview: () => this.#plan('recommended') };
+    return this.#alone(() => recoverByForce(this.#environment, wish));
+  }
+
+  /** What founding the ensemble anew from a backup would mean, or what speaks against it. */
+  async planRefounding(wish: RefoundWish): Promise<Result<Refounding, ApiError>> {
+    const source = this.#foundingSource(wish);
+    return source.ok ? prepareRefounding(this.#environment, { ...source.value, plan: null }) : source;
+  }
+
+  /** Carries out that plan. Settles when somebody leads, or can with manual elections. */
+  async refound({ plan, ...wish }: RefoundRequest): Promise<Result<Refounding, ApiError>> {
+    const source = this.#foundingSource(wish);
+    if (!source.ok) return source;
+    return this.#alone(() => refound(this.#environment, { ...source.value, plan }));
+  }
+
+  readonly archive = {
+    list: () => listArchive(this.#environment.roster.path),
+    // Recoveries and membership changes write to the archive.
+    prune: (names: readonly string[]) =>
+      this.#alone(() => pruneArchive(this.#environment.roster.path, names)),
+  };
+
+  get words(): readonly GivenWord[] {
+    return this.#words;
+  }
+
+  /** Notes what somebody answers for, or takes it back. */
+  vouch({ about, given }: { readonly about: string; readonly given: boolean }): null {
+    const others = this.#words.filter((word) => word.about !== about);
+    this.#words = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(-givenWordsMax);
+    return null;
+  }
+
+  /** Says on the timeline that a founding which a supervisor before this one had begun was completed. */
+  announce(): void {
+    const facts = { interrupted: true };
+    this.#environment.event({ kind: 'refoundingFinished', level: 'warn', member: null, facts });
+  }
+
+  /** In the ensemble of a drill: what an operator with a shell could do to a member's files, wise or not. */
+  async actOnDirectory(act: DirectoryAct): Promise<Result<{ readonly what: string }, ApiError>> {
+    const { isClosing, drill, crew, offline, roster, event } = this.#environment;
+    const { member, act: kind } = act;
+    if (isClosing()) return fail(closing());
+    if (drill === null) return fail(onlyInDrills());
+    const missing = [member, act.from].find((id) => id !== null && crew.get(id) === null) ?? null;
+    if (missing !== null) return fail(unknownMember(missing));
+    const job = { dataFolder: roster.path, act };
+    const done = await crew.whileDown(member, () =>
+      offline.run('actOnDirectory', job, { timeoutMs: directoryTimeoutMs }),
+    );
+    if (done.ok)
+      event({ kind: 'directoryChanged', level: 'warn', member, facts: { act: kind, from: act.from } });
+    return done;
+  }
+
+  #foundingSource({ backup, epoch }: RefoundWish): Result<FoundingSource, ApiError> {
+    const { roster, drill } = this.#environment;
+    if (epoch === 'kept' && drill?.safeguards.epochBump !== 'off') return fail(backInTime());
+    const file = new Shelf(roster.path).find(backup);
+    return file === null ? fail(noSuchBackup(backup)) : ok({ file, epoch });
+  }
+
+  #plan(survivor: JobInput<'planRecovery'>['survivor']): Promise<Result<RecoveryPreview, ApiError>> {
+    const { offline, roster } = this.#environment;
+    return offline.run('planRecovery', { dataFolder: roster.path, survivor }, { timeoutMs: planTimeoutMs });
+  }
+
+  async #alone<Value>(act: () => Promise<Result<Value, ApiError>>): Promise<Result<Value, ApiError>> {
+    const refusal = this.#refusal();
+    if (refusal !== null) return fail(refusal);
+    this.#isUnderWay = true;
+    try {
+      return await act();
+    } finally {
+      this.#isUnderWay = false;
+    }
+  }
+
+  #refusal(): ApiError | null {
+    const { isClosing, changes } = this.#environment;
+    if (isClosing()) return closing();
+    if (this.#isUnderWay) return alreadyRecovering();
+    const change = changes.current;
+    return change?.state === 'running' ? changeRunning(change.kind, change.member) : null;
+  }
+}

@@ -1,0 +1,73 @@
+/** Founds the ensemble anew from a backup, when all its data directories are lost (`refounding.ts`). */
+import type { ApiError } from '../../api/errors.ts';
+import type { Refounding, RefoundWish } from '../../api/recovery.ts';
+import { fail, type Result } from '../../base/result.ts';
+import { notRecorded } from '../../supervisor/failures.ts';
+import type { RecoveryEnvironment } from './environment.ts';
+import { finishRefounding } from './refounding.ts';
+import { refoundingChanged, refusedRecovery } from './refusals.ts';
+import { untilLeading } from './until-leading.ts';
+
+/** The backup is read, and written into every directory. */
+const prepareTimeoutMs = 900_000;
+
+type Outcome = Promise<Result<Refounding, ApiError>>;
+
+export interface FoundingSource extends Pick<RefoundWish, 'epoch'> {
+  /** The backup. */
+  readonly file: string;
+}
+
+interface PlannedFounding extends FoundingSource {
+  readonly plan: string;
+}
+
+/** Carries out a plan, if it is still the one for the situation and the backup. */
+export async function refound(environment: RecoveryEnvironment, wish: PlannedFounding): Outcome {
+  // Looked at before anybody is stopped: what is refused costs nothing.
+  const looked = await prepareRefounding(environment, { ...wish, plan: null });
+  if (!looked.ok) return looked;
+  if (looked.value.plan !== wish.plan) return fail(refusedRecovery(refoundingChanged(wish.plan)));
+  const { event } = environment;
+  event({ kind: 'refoundingBegun', level: 'warn', member: null, facts: { zxid: looked.value.zxid } });
+  const outcome = await carryOut(environment, wish);
+  if (outcome.ok) {
+    const { zxid, znodes, term } = outcome.value;
+    event({ kind: 'refoundingFinished', level: 'info', member: null, facts: { zxid, znodes, term } });
+  } else {
+    const facts = { reason: outcome.error.what };
+    event({ kind: 'refoundingFailed', level: 'error', member: null, facts });
+  }
+  return outcome;
+}
+
+async function carryOut(environment: RecoveryEnvironment, wish: PlannedFounding): Outcome {
+  const { crew, roster, changes } = environment;
+  const stopped = crew.members.filter(({ isDown }) => !isDown);
+  const founded = await crew.whileAllDown(async () => {
+    const prepared = await prepareRefounding(environment, wish);
+    if (!prepared.ok) return prepared;
+    const installed = finishRefounding(roster.path);
+    if (!installed.ok) return fail(notRecorded(installed.error));
+    const saved = roster.update(installed.value ?? {});
+    return saved.ok ? prepared : fail(notRecorded(saved.error));
+  });
+  if (!founded.ok) {
+    await Promise.all(stopped.map((member) => member.start()));
+    return founded;
+  }
+  changes.forget();
+  const started = await Promise.all(crew.members.map((member) => member.start()));
+  const leads = await untilLeading(environment, null);
+  if (leads.ok) return founded;
+  return started.find((one) => !one.ok) ?? leads;
+}
+
+/** `plan` null: nothing is prepared, and members may run. */
+export function prepareRefounding(
+  { offline, roster, view }: RecoveryEnvironment,
+  wish: FoundingSource & { readonly plan: string | null },
+): Outcome {
+  const job = { ...wish, dataFolder: roster.path, termSeen: view().term };
+  return offline.run('prepareRefounding', job, { timeoutMs: prepareTimeoutMs });
+}

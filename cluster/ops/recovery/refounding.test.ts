@@ -1,0 +1,63 @@
+/** A new founding that was decided on happens, however often its supervisor is killed meanwhile. */
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { memberFolders, readRecord, saveRecord } from '../../supervisor/data-folder.ts';
+import { readEnsembleFile } from '../../supervisor/ensemble-file.ts';
+import { newRecord } from '../../supervisor/plan.ts';
+import { decideRefounding, finishRefounding, refoundingFolders } from './refounding.ts';
+
+let path: string;
+beforeEach(() => {
+  path = mkdtempSync(join(tmpdir(), 'muster-refounding-'));
+  for (const id of [1, 2, 3]) {
+    for (const [folder, content] of [
+      [memberFolders(path, id).data, 'old'],
+      [join(refoundingFolders(path).draft, String(id)), 'new'],
+    ] as const) {
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(join(folder, 'identity'), content);
+    }
+  }
+});
+afterEach(() => rmSync(path, { recursive: true, force: true }));
+
+const identities = () =>
+  [1, 2, 3].map((id) => readFileSync(join(memberFolders(path, id).data, 'identity'), 'utf8'));
+
+it('is of no meaning before it is decided on', () => {
+  expect(finishRefounding(path)).toEqual({ ok: true, value: null });
+  expect([identities(), existsSync(refoundingFolders(path).draft)]).toEqual([['old', 'old', 'old'], false]);
+});
+
+it('goes on where it was interrupted, and keeps what was there', () => {
+  const old = newRecord({ name: null, members: 3 });
+  expect(saveRecord(path, old).ok).toBe(true);
+  const record = newRecord({ name: null, members: 3 });
+  decideRefounding(path, record);
+  // Killed when the first directory was in place, and the second one's place was made.
+  const { ready } = refoundingFolders(path);
+  mkdirSync(join(path, 'archive'));
+  renameSync(memberFolders(path, 1).data, join(path, 'archive/one'));
+  renameSync(join(ready, '1'), memberFolders(path, 1).data);
+  renameSync(memberFolders(path, 2).data, join(path, 'archive/two'));
+
+  expect(finishRefounding(path)).toEqual({ ok: true, value: record });
+  expect(identities()).toEqual(['new', 'new', 'new']);
+  expect(readRecord(path)).toEqual({ ok: true, value: record });
+  const archived = readdirSync(join(path, 'archive'));
+  expect([archived.length, existsSync(ready)]).toEqual([4, false]);
+  const recordFile = archived.find((name) => name.endsWith('-ensemble.json')) ?? '';
+  expect(readEnsembleFile(join(path, 'archive', recordFile))).toEqual({ ok: true, value: old });
+  expect(finishRefounding(path)).toEqual({ ok: true, value: null });
+});

@@ -1,0 +1,27 @@
+/** Waits for a leader after a recovery. */
+import type { ApiError } from '../../api/errors.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { actionLate, closing } from '../../supervisor/failures.ts';
+import { nextLook } from '../membership/environment.ts';
+import type { RecoveryEnvironment } from './environment.ts';
+
+/** Members that load a large tree take a while before they vote. */
+const leadTimeoutMs = 60_000;
+
+/** `member` null: whoever it is. With manual elections the operator says when, and nobody is waited for. */
+export async function untilLeading(
+  environment: RecoveryEnvironment,
+  member: number | null,
+): Promise<Result<null, ApiError>> {
+  const { roster, view, isClosing } = environment;
+  if (roster.record.settings.elections === 'manual') return ok(null);
+  for (const startedMs = performance.now(); ; await nextLook(environment)) {
+    const { leader } = view();
+    if (leader !== null && (member === null || leader === member)) return ok(null);
+    if (isClosing()) return fail(closing());
+    if (performance.now() - startedMs > leadTimeoutMs) {
+      const who = member === null ? 'Nobody became' : `Member ${member} did not become`;
+      return fail(actionLate(`${who} leader`, leadTimeoutMs));
+    }
+  }
+}

@@ -1,0 +1,46 @@
+/** A data directory as it is shown to people and scripts, without its entries. */
+import type { DirectoryContent } from '../../../api/recovery.ts';
+import type { Seat } from '../../../base/membership.ts';
+import { decodeHardState } from '../../../raft/codec.ts';
+import type { Inspection } from '../../../wal/offline/inspect.ts';
+
+export function contentOf(inspection: Inspection): DirectoryContent {
+  const { identity, base, last, lives, snapshots, votingBound, fenced, torn, findings } = inspection;
+  const { membership, index, cause } = inspection.membership;
+  const vote = inspection.hardState === null ? null : decodeHardState(inspection.hardState);
+  return {
+    identity: {
+      cluster: identity.cluster.toString(16),
+      member: identity.member,
+      incarnation: identity.incarnation.toString(16),
+    },
+    lives,
+    term: termOf(inspection),
+    votedFor: vote?.ok === true ? (vote.value.votedFor?.id ?? null) : null,
+    first: base.index + 1,
+    last,
+    membership: {
+      index,
+      cause,
+      voters: named(membership.voters),
+      outgoing: named(membership.outgoing),
+      learners: named(membership.learners),
+      removed: named(membership.removed),
+    },
+    snapshots: snapshots.list().map((info) => ({ ...info, zxid: String(info.zxid) })),
+    votingBound,
+    fenced,
+    torn,
+    damage: [...findings],
+  };
+}
+
+/** The newest term that a directory knows of. */
+export function termOf({ hardState, last }: Inspection): number {
+  const read = hardState === null ? null : decodeHardState(hardState);
+  return Math.max(last.term, read?.ok === true ? read.value.term : 0);
+}
+
+function named(seats: readonly Seat[]): DirectoryContent['membership']['voters'] {
+  return seats.map(({ id, incarnation }) => ({ id, incarnation: incarnation.toString(16) }));
+}

@@ -1,0 +1,57 @@
+/** Acts on real files, as an operator with a shell would do them. */
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { DirectoryAct } from '../../../api/faults.ts';
+import { clusterId, incarnation, memberId } from '../../../base/ids.ts';
+import { createDisk } from '../../../node/disk.ts';
+import { memberFolders } from '../../../supervisor/data-folder.ts';
+import { readIdentity } from '../../../wal/identity.ts';
+import { initialise } from '../../../wal/initialise.ts';
+import { directoryJob } from './directory-job.ts';
+
+let dataFolder: string;
+beforeEach(() => {
+  dataFolder = mkdtempSync(join(tmpdir(), 'muster-directory-'));
+  for (const id of [1, 2]) {
+    const identity = { cluster: clusterId(7), member: memberId(id), incarnation: incarnation(id) };
+    initialise(createDisk(memberFolders(dataFolder, id).data), identity, null);
+  }
+});
+afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
+
+const act = (what: DirectoryAct['act'], from: number | null = null) =>
+  directoryJob({ dataFolder, act: { member: 2, act: what, from } });
+const data = () => memberFolders(dataFolder, 2).data;
+
+it('copies a directory as it is, identity and all', async () => {
+  expect(await act('copyFrom', 1)).toMatchObject({ ok: true });
+  expect(readIdentity(createDisk(data()))).toMatchObject({ ok: true, value: { member: 1 } });
+  expect(await act('copyFrom', 2)).toMatchObject({
+    ok: false,
+    error: { what: expect.stringContaining('nothing to copy') },
+  });
+});
+
+it('cuts and deletes files, and says which', async () => {
+  const [segment = ''] = readdirSync(join(data(), 'log'));
+  const before = statSync(join(data(), 'log', segment)).size;
+  expect(await act('truncateLog')).toMatchObject({
+    ok: true,
+    value: { what: expect.stringContaining(segment) },
+  });
+  expect(statSync(join(data(), 'log', segment)).size).toBe(Math.floor(before / 2));
+  expect(await act('deleteNewestLog')).toMatchObject({ ok: true });
+  expect(await act('deleteNewestLog')).toMatchObject({ ok: false });
+  expect(await act('deleteSnapshots')).toMatchObject({ ok: false });
+});
+
+it('archives what another act would destroy', async () => {
+  expect(await act('archive')).toMatchObject({
+    ok: true,
+    value: { what: expect.stringContaining('archive/') },
+  });
+  expect([existsSync(data()), readdirSync(join(dataFolder, 'archive')).length]).toEqual([false, 1]);
+  expect(await act('delete')).toMatchObject({ ok: false });
+});

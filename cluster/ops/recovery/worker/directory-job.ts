@@ -1,0 +1,93 @@
+/** What an operator with a shell could do to the directory of a member that does not run, wise or not. */
+import { cpSync, existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ApiError } from '../../../api/errors.ts';
+import type { DirectoryAct } from '../../../api/faults.ts';
+import { unreachable } from '../../../base/assert.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { createDisk } from '../../../node/disk.ts';
+import { archiveDirectory, archiveName, memberFolders } from '../../../supervisor/data-folder.ts';
+import { verifyWal } from '../../../wal/offline/verify.ts';
+import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
+
+/** The failure says what there is not to be changed. */
+type Done = Result<string, string>;
+
+export async function directoryJob({
+  dataFolder,
+  act,
+}: JobInput<'actOnDirectory'>): JobOutcome<'actOnDirectory'> {
+  const done = carryOut(dataFolder, act);
+  return done.ok ? ok({ what: done.value }) : fail(nothingThere(act.member, done.error));
+}
+
+function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
+  const { data } = memberFolders(path, member);
+  const itsDirectory = `The data directory of member ${member}`;
+  if (act !== 'copyFrom' && !existsSync(data)) return fail('it has no data directory');
+  switch (act) {
+    case 'archive': {
+      const archive = archiveName(member, Date.now());
+      archiveDirectory(path, member, archive);
+      return ok(`${itsDirectory} was moved to ${archive}.`);
+    }
+    case 'delete':
+      rmSync(data, { recursive: true });
+      return ok(`${itsDirectory} was deleted.`);
+    case 'copyFrom': {
+      const source = from === null ? null : memberFolders(path, from).data;
+      if (source === null || source === data || !existsSync(source)) return fail('there is nothing to copy');
+      rmSync(data, { recursive: true, force: true });
+      cpSync(source, data, { recursive: true });
+      return ok(`${itsDirectory} is a copy of that of member ${from} now.`);
+    }
+    case 'deleteNewestLog': {
+      const newest = filesIn(data, 'log').at(-1);
+      if (newest === undefined) return fail('it has no log');
+      rmSync(join(data, newest));
+      return ok(`${newest} of member ${member} was deleted.`);
+    }
+    case 'truncateLog':
+      return truncateLog(data, member);
+    case 'deleteSnapshots': {
+      const snapshots = filesIn(data, 'snapshots');
+      for (const file of snapshots) rmSync(join(data, file));
+      return snapshots.length === 0
+        ? fail('it has no snapshots')
+        : ok(`${snapshots.length} snapshots of member ${member} were deleted.`);
+    }
+    default:
+      return unreachable(act);
+  }
+}
+
+/** Where the log is damaged; a whole one loses the later half of its newest file that holds anything. */
+function truncateLog(data: string, member: number): Done {
+  const damage = verifyWal(createDisk(data)).findings.find(({ file }) => file.startsWith('log/'));
+  const newest = filesIn(data, 'log').findLast((file) => statSync(join(data, file)).size > 0);
+  const file = damage?.file ?? newest;
+  if (file === undefined) return fail('its log is empty');
+  const bytes = damage?.offset ?? Math.floor(statSync(join(data, file)).size / 2);
+  truncateSync(join(data, file), bytes);
+  return ok(`${file} of member ${member} ends at byte ${bytes} now.`);
+}
+
+/** Oldest first, relative to the data directory. */
+function filesIn(data: string, folder: string): readonly string[] {
+  const path = join(data, folder);
+  return existsSync(path)
+    ? readdirSync(path)
+        .sort()
+        .map((name) => `${folder}/${name}`)
+    : [];
+}
+
+function nothingThere(member: number, problem: string): ApiError {
+  return {
+    code: 'refused',
+    what: `The files of member ${member} were not changed: ${problem}.`,
+    meaning: 'Nothing was touched.',
+    todo: 'See what every directory holds: `muster recover`.',
+    facts: { member, reason: 'nothingThere' },
+  };
+}

@@ -1,0 +1,147 @@
+/**
+ * A forced recovery as the operator sees it: planned under an id that names exactly this situation, and
+ * carried out only under that id.
+ */
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import type { RecoveryOutcome, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import { incarnation, memberId, term } from '../../../base/ids.ts';
+import { removedSeatsMax, type Seat } from '../../../base/membership.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { createDisk } from '../../../node/disk.ts';
+import { decodeHardState, encodeHardState } from '../../../raft/codec.ts';
+import { archiveName } from '../../../supervisor/data-folder.ts';
+import type { EnsembleRecord } from '../../../supervisor/ensemble-file.ts';
+import { makeFolder } from '../../../supervisor/make-folder.ts';
+import { forceRecovery } from '../../../wal/offline/force-recovery.ts';
+import { planRecovery, type RecoveryPlan } from '../../../wal/offline/recovery-plan.ts';
+import { planChanged } from '../refusals.ts';
+import { againstRecovery, recommended } from './preconditions.ts';
+import { directoryName, type Survey, surveyFolder } from './survey.ts';
+
+export interface PlannedRecovery {
+  /** Names exactly this plan: another situation has another one. */
+  readonly id: string;
+  readonly survivor: number;
+  readonly folder: string;
+  readonly plan: RecoveryPlan;
+  /** Members that are given up. */
+  readonly lost: readonly number[];
+}
+
+/** What would be done, or what speaks against it. */
+export function planForced(survivor: number, survey: Survey): Result<PlannedRecovery, readonly Refusal[]> {
+  const refusals = againstRecovery(survivor, survey);
+  const folder = survey.members.find(({ member }) => member === survivor)?.folder;
+  if (refusals.length > 0 || folder === undefined) return fail(refusals);
+  const planned = planRecovery(survey.comparison, {
+    survivor: directoryName(survivor),
+    termOf: (bytes) => {
+      const read = decodeHardState(bytes);
+      return read.ok ? read.value.term : null;
+    },
+  });
+  if (!planned.ok) return fail([unplannable(survivor, planned.error.kind)]);
+  const plan = aboveUnseenTerms(withRecordedSeats(planned.value, survey.record), survey);
+  const lost = survey.members.map(({ member }) => member).filter((member) => member !== survivor);
+  return ok({ id: planId(plan, survey), survivor, folder, plan, lost });
+}
+
+/**
+ * Carries out the plan of this id, if it is the plan for the situation as it is now. Appends and changes
+ * nothing else: the ensemble's record is to be brought in step with `afterForcedRecovery`.
+ */
+export async function recoverFolder(
+  path: string,
+  {
+    plan: id,
+    record,
+    nowMs,
+  }: { readonly plan: string; readonly record: EnsembleRecord; readonly nowMs: number },
+): Promise<Result<RecoveryOutcome, Refusal>> {
+  const survey = surveyFolder(path, { record, isSupervised: false });
+  // Nobody else is ever accepted.
+  const planned = planForced(recommended(survey) ?? 0, survey);
+  if (!planned.ok) return fail(planned.error[0] ?? planChanged(id));
+  const { plan, folder, survivor, lost } = planned.value;
+  if (planned.value.id !== id) return fail(planChanged(id));
+  const archive = `${archiveName(survivor, nowMs)}-before-recovery`;
+  try {
+    makeFolder(join(path, archive));
+  } catch (failure) {
+    return fail(notArchived(survivor, failure instanceof Error ? failure.message : String(failure)));
+  }
+  const forced = await forceRecovery({
+    disk: createDisk(folder),
+    archive: createDisk(join(path, archive)),
+    plan,
+    hardState: encodeHardState({ term: plan.term, votedFor: null }),
+  });
+  return forced.ok ? ok({ survivor, archive, lost: [...lost], term: plan.term }) : forced;
+}
+
+/**
+ * Directories that cannot be read may have known later terms than any that can, and their clients later
+ * zxids: the new term is put above those as well, by more elections than anybody saw while one member
+ * was away (own choice; there are 2²¹ terms).
+ */
+export const unseenTerms = 1_000;
+
+function aboveUnseenTerms(plan: RecoveryPlan, { members }: Survey): RecoveryPlan {
+  const isSeen = members.every(({ finding }) => finding.kind === 'readable');
+  return isSeen ? plan : { ...plan, term: term(plan.term + unseenTerms) };
+}
+
+/** Seats that only the record knows of, such as one that was about to join, are given up as well. */
+function withRecordedSeats(plan: RecoveryPlan, { members, removed }: EnsembleRecord): RecoveryPlan {
+  const recorded: Seat[] = [
+    ...removed.map((tombstone) => ({ id: tombstone.member, incarnation: tombstone.incarnation })),
+    ...members,
+  ].map(({ id, incarnation: life }) => ({ id: memberId(id), incarnation: incarnation(life) }));
+  const isIn = (seats: readonly Seat[], { id, incarnation: life }: Seat): boolean =>
+    seats.some((seat) => seat.id === id && seat.incarnation === life);
+  const { membership, seat } = plan;
+  const more = recorded.filter((one) => !isIn([seat, ...membership.removed], one));
+  return {
+    ...plan,
+    membership: { ...membership, removed: [...more, ...membership.removed].slice(-removedSeatsMax) },
+  };
+}
+
+function planId({ last, membership, lost, mayCommit }: RecoveryPlan, survey: Survey): string {
+  // Without the term: members that look for a leader go through some, and that changes nothing.
+  return idOfPlan({ last, membership, lost, mayCommit }, survey);
+}
+
+/** Twelve hexadecimal digits of a hash over all that a plan rests on: what it is about, and every directory. */
+export function idOfPlan(content: unknown, { members }: Survey): string {
+  const facts = members.map(({ member, record, finding }) => {
+    if (finding.kind !== 'readable' && finding.kind !== 'foreign')
+      return { member, record, is: finding.kind };
+    const { identity, last: end, lives, votingBound, fenced } = finding.inspection;
+    const state = finding.kind === 'readable' && finding.state.ok ? finding.state.value.digest : null;
+    return { member, record, is: finding.kind, identity, end, lives, votingBound, fenced, state };
+  });
+  return createHash('sha256')
+    .update(JSON.stringify([content, facts]))
+    .digest('hex')
+    .slice(0, 12);
+}
+
+function unplannable(survivor: number, kind: string): Refusal {
+  return {
+    code: kind,
+    what: `No plan can be made from member ${survivor}: its directory holds nothing, or another ensemble's data.`,
+    meaning: 'There is nothing to go on from; nothing was changed.',
+    todo: 'Choose another survivor.',
+  };
+}
+
+function notArchived(member: number, problem: string): Refusal {
+  return {
+    code: 'notArchived',
+    what: `The archive for the directory of member ${member} could not be made: ${problem}.`,
+    meaning: 'Nothing is written before there is a way back; nothing was changed.',
+    todo: 'Check free space and permissions of the data folder, then plan anew.',
+  };
+}

@@ -1,0 +1,42 @@
+/** A log that begins with a tree: whoever replays it has that tree, in whatever epoch it is brought. */
+import { expect, it } from 'vitest';
+import { incarnation, memberId, term, zxid, zxidOf } from '../../../base/ids.ts';
+import { emptyMembership } from '../../../base/membership.ts';
+import { openAcl } from '../../../zk/acl.ts';
+import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
+import { nobody } from '../../../zk/owner.ts';
+import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
+import { createStore, type Store } from '../../../zk/store.ts';
+import { newborn } from '../../../zk/znode-fields.ts';
+import { foundingLog } from './founding-log.ts';
+
+const membership = {
+  ...emptyMembership,
+  voters: [1, 2].map((id) => ({ id: memberId(id), incarnation: incarnation(id) })),
+};
+
+function found(from: Store, at: number) {
+  const snapshot = snapshotOf(() => from.beginImage(), { zxid: from.zxid });
+  return foundingLog({ membership, term: term(at), snapshot, nowMs: 1_000 });
+}
+
+it.each([1, 7, 2_000])('in term %i every replay comes to the same store', (at) => {
+  const { entries, store } = found(createStore(), at);
+  expect(entries[0]).toMatchObject({ index: 1, term: 1, kind: 'membership' });
+  const replayed = createStore();
+  for (const entry of entries) replayed.apply(entry);
+  expect([replayed.digest(), replayed.zxid]).toEqual([store.digest(), store.zxid]);
+  expect(replayed.membership).toEqual(membership);
+  expect(replayed.zxid).toBeGreaterThan(zxidOf(term(at), 0));
+});
+
+it('a tree of ZooKeeper 3.4, which has no configuration yet, is a whole one', () => {
+  const old = new ForeignTree();
+  const fields = newborn({ zxid: zxid(5), timeMs: 1 }, nobody);
+  for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/app'])
+    old.znode({ path, data: null, acl: openAcl, fields });
+  const snapshot = snapshotOf(old.beginImage, { zxid: zxid(5) });
+  const { store } = foundingLog({ membership, term: term(1), snapshot, nowMs: 1_000 });
+  expect(store.stat('/app')).not.toBeNull();
+  expect(store.stat('/zookeeper/config')).not.toBeNull();
+});

@@ -1,0 +1,113 @@
+/** A survey and a plan as the console and the command line show them. */
+import type { RecoveryPlan, RecoveryPrecondition, RecoveryPreview } from '../../../api/recovery.ts';
+import { recoveryEntriesMax } from '../../../api/recovery.ts';
+import { logIndex } from '../../../base/ids.ts';
+import { viewOfEntry } from '../../../replica/log-reader.ts';
+import type { Inspection } from '../../../wal/offline/inspect.ts';
+import type { EntryRange } from '../../../wal/offline/recovery-plan.ts';
+import { type PlannedRecovery, planForced } from './force.ts';
+import { compareWithCommit } from './known-loss.ts';
+import { termAt } from './replay.ts';
+import { directoryName, type Survey } from './survey.ts';
+import { surveyView } from './survey-view.ts';
+
+/** `survivor` null: nobody is named yet, and there is only the survey. */
+export function previewOf(survivor: number | null, survey: Survey): RecoveryPreview {
+  const planned = survivor === null ? null : planForced(survivor, survey);
+  return {
+    survey: surveyView(survey),
+    plan: planned?.ok === true ? planView(planned.value, survey) : null,
+    refusals: planned?.ok === false ? [...planned.error] : [],
+  };
+}
+
+function planView(planned: PlannedRecovery, survey: Survey): RecoveryPlan {
+  const { id, survivor, lost, plan } = planned;
+  const unseen = survey.members.filter(
+    ({ member, finding }) => member !== survivor && finding.kind !== 'readable',
+  );
+  const inspection = inspectionOf(survey, directoryName(survivor));
+  const known = inspection === null ? [] : compareWithReports(inspection, survey);
+  const committedAtLeast = Math.max(plan.committedAtLeast, ...known.map(({ committed }) => committed));
+  const from = logIndex(Math.max(plan.mayCommit?.from ?? plan.last.index + 1, committedAtLeast + 1));
+  return {
+    id,
+    survivor,
+    preconditions: preconditionsOf(planned, survey),
+    kept: { first: 1, last: plan.last, committedAtLeast },
+    lostAtLeast: Math.max(0, ...known.map((bounds) => bounds.lost)),
+    committed: from > plan.last.index ? null : rangeView(inspection, { from, to: plan.last.index }),
+    lost: plan.lost.map((range) => ({
+      holder: range.holder,
+      ...rangeView(inspectionOf(survey, range.holder), range),
+    })),
+    unseen: unseen.map(({ member }) => member),
+    appended: { index: plan.last.index + 1, term: plan.term },
+    givenUp: [...lost],
+    seatsGivenUp: plan.membership.removed.length,
+    warnings: [...plan.warnings],
+    contradictions: survey.comparison.partings
+      .filter(({ difference }) => difference === 'content')
+      .map(({ names, index }) => ({
+        members: survey.members
+          .map(({ member }) => member)
+          .filter((member) => names.includes(directoryName(member))),
+        index,
+      })),
+  };
+}
+
+/** Members that an earlier recovery gave up reported on another history. */
+function compareWithReports(inspection: Inspection, { members }: Survey) {
+  const { base, last } = inspection;
+  const log = {
+    base: base.index,
+    last: last.index,
+    termAt: (index: number) => termAt(inspection, logIndex(index)),
+  };
+  return members.flatMap(({ record, reported }) =>
+    reported === null || record.standing === 'lost' ? [] : compareWithCommit(log, reported),
+  );
+}
+
+function preconditionsOf(
+  { survivor, lost }: PlannedRecovery,
+  { members, running }: Survey,
+): RecoveryPrecondition[] {
+  const states = members.flatMap(({ member, finding }) =>
+    lost.includes(member) ? [`${member} (${finding.kind})`] : [],
+  );
+  const toStop = running.length === 0 ? null : running.join(', ');
+  return [
+    {
+      kind: 'permanence',
+      state: 'yours',
+      what: `nobody but you can know that no copy of these directories exists any more: ${states.join(', ') || 'none'}`,
+    },
+    {
+      kind: 'fence',
+      state: toStop === null ? 'holds' : 'planned',
+      what:
+        toStop === null
+          ? 'no member runs, and directories that are given up are refused by name from then on'
+          : `members that run are stopped first: ${toStop}; directories that are given up are refused by name from then on`,
+    },
+    {
+      kind: 'backup',
+      state: 'planned',
+      what: `the directory of member ${survivor} is copied to the archive before anything is written`,
+    },
+  ];
+}
+
+function rangeView(inspection: Inspection | null, { from, to }: EntryRange) {
+  const first = Math.max(from, to - recoveryEntriesMax + 1);
+  const held = inspection?.entries(logIndex(first), to - first + 1) ?? [];
+  return { from, to, entries: held.map((entry) => viewOfEntry(entry, null)) };
+}
+
+/** The inspection behind a name in a comparison. */
+function inspectionOf({ members }: Survey, name: string): Inspection | null {
+  const finding = members.find(({ member }) => directoryName(member) === name)?.finding;
+  return finding?.kind === 'readable' ? finding.inspection : null;
+}

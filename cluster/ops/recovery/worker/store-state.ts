@@ -1,0 +1,52 @@
+/** The store that a directory stands for: its snapshot and everything in its log, committed or not. */
+import { MalformedInput } from '../../../base/bytes.ts';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import type { Inspection } from '../../../wal/offline/inspect.ts';
+import type { SnapshotInfo } from '../../../wal/snapshot-reader.ts';
+import { StoreLoader } from '../../../zk/store-loader.ts';
+import { digestOf, foundedState, type StoreState as ReplicatedState } from '../../../zk/store-state.ts';
+import { replayTo } from './replay.ts';
+
+export interface StoreState {
+  /** Decimal. */
+  readonly zxid: string;
+  /** 16 hexadecimal digits. */
+  readonly digest: string;
+  readonly znodes: number;
+  readonly sessions: number;
+}
+
+/** The failure says why the store cannot be rebuilt. */
+export function rebuildStore(inspection: Inspection): Result<StoreState, string> {
+  const newest = inspection.snapshots.list()[0] ?? null;
+  if (newest === null && inspection.base.index !== 0)
+    return fail(`no snapshot stands for the entries up to ${inspection.base.index}`);
+  const loaded = newest === null ? ok(foundedState()) : loadSnapshot(inspection, newest);
+  if (!loaded.ok) return loaded;
+  const state = loaded.value;
+  const replayed = replayTo(state, [inspection], { settled: null, upTo: null });
+  if (!replayed.ok) return replayed;
+  if (state.appliedIndex < inspection.last.index) return fail(`entry ${state.appliedIndex + 1} is missing`);
+  const { zxid, tree, sessions } = state;
+  return ok({ zxid: String(zxid), digest: digestOf(state), znodes: tree.count, sessions: sessions.count });
+}
+
+/** The replicated state in one of a directory's snapshots. */
+export function loadSnapshot(
+  { snapshots }: Pick<Inspection, 'snapshots'>,
+  { index }: Pick<SnapshotInfo, 'index'>,
+): Result<ReplicatedState, string> {
+  const opened = snapshots.open(index);
+  if (!opened.ok) return fail(opened.error.what);
+  const loader = new StoreLoader();
+  try {
+    for (const chunk of opened.value.chunks()) {
+      if (!chunk.ok) return fail(chunk.error.what);
+      loader.push(chunk.value);
+    }
+    return ok(loader.finish().state);
+  } catch (failure) {
+    if (failure instanceof MalformedInput) return fail(failure.message);
+    throw failure;
+  }
+}

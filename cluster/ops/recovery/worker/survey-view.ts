@@ -1,0 +1,64 @@
+/** A survey of an ensemble's directories as the console and the command line show it. */
+import type { RecoverySurvey, SurveyedDirectory } from '../../../api/recovery.ts';
+import { unreachable } from '../../../base/assert.ts';
+import { zxidOf } from '../../../base/ids.ts';
+import type { Inspection } from '../../../wal/offline/inspect.ts';
+import { termStarts } from '../../../wal/offline/term-starts.ts';
+import { contentOf } from './directory-content.ts';
+import { majorityThatStarts, recommended } from './preconditions.ts';
+import type { Finding, Survey } from './survey.ts';
+
+const termEndsMax = 32;
+
+export function surveyView(survey: Survey): RecoverySurvey {
+  const majority = majorityThatStarts(survey);
+  return {
+    recommended: recommended(survey),
+    majority: majority === null ? null : [...majority],
+    members: survey.members.map(({ member, folder, record, finding, livesSeen, files }) => ({
+      member,
+      folder,
+      standing: record.standing,
+      recordedIncarnation: record.incarnation.toString(16),
+      runs: survey.running.includes(member),
+      olderCopy: finding.kind === 'readable' && finding.inspection.lives < livesSeen,
+      files,
+      directory: directoryView(finding),
+    })),
+  };
+}
+
+function directoryView(finding: Finding): SurveyedDirectory {
+  switch (finding.kind) {
+    case 'absent':
+    case 'empty':
+    case 'unreadable':
+      return finding;
+    case 'foreign':
+      return { kind: finding.kind, ...contentOf(finding.inspection) };
+    case 'readable': {
+      const { state } = finding;
+      return {
+        kind: finding.kind,
+        ...contentOf(finding.inspection),
+        state: state.ok ? state.value : null,
+        termEnds: termEndsOf(finding.inspection),
+        problem: state.ok ? null : state.error,
+      };
+    }
+    default:
+      return unreachable(finding);
+  }
+}
+
+function termEndsOf(inspection: Inspection): string[] {
+  // Older snapshots name terms whose ends are no longer in the log.
+  const starts = [...termStarts(inspection)]
+    .filter(([term]) => term >= inspection.base.term)
+    .sort(([one], [other]) => one - other);
+  return starts
+    .map(([term, start], at) =>
+      String(zxidOf(term, Math.max(0, (starts[at + 1]?.[1] ?? inspection.last.index + 1) - start - 1))),
+    )
+    .slice(-termEndsMax);
+}

@@ -1,0 +1,123 @@
+/** Looks into every data directory of an ensemble, whether its members run or not. Changes nothing. */
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Result } from '../../../base/result.ts';
+import { createDisk } from '../../../node/disk.ts';
+import { dataDirectoryState, memberFolders } from '../../../supervisor/data-folder.ts';
+import type { EnsembleRecord, MemberRecord } from '../../../supervisor/ensemble-file.ts';
+import { livesSeen, type ReportedCommit, readLife } from '../../../supervisor/life-record.ts';
+import { runningProcess } from '../../../supervisor/process-record.ts';
+import type { WalError } from '../../../wal/error.ts';
+import { type Comparison, compareSurveys } from '../../../wal/offline/compare.ts';
+import { type Inspection, inspectWal } from '../../../wal/offline/inspect.ts';
+import { rebuildStore, type StoreState } from './store-state.ts';
+
+export type Finding =
+  | { readonly kind: 'absent' }
+  | { readonly kind: 'empty' }
+  | { readonly kind: 'unreadable'; readonly error: WalError }
+  /** Another directory than the one that belongs here. */
+  | { readonly kind: 'foreign'; readonly inspection: Inspection }
+  | {
+      readonly kind: 'readable';
+      readonly inspection: Inspection;
+      /** At its last entry. */
+      readonly state: Result<StoreState, string>;
+    };
+
+export interface Surveyed {
+  readonly member: number;
+  readonly folder: string;
+  /** What the ensemble's record has for it. */
+  readonly record: MemberRecord;
+  /** How often its directory was started when it was last at work; 0 when nobody knows. */
+  readonly livesSeen: number;
+  readonly reported: ReportedCommit | null;
+  /** What lies in its place; null: nothing. */
+  readonly files: { readonly sizeBytes: number; readonly changedAtMs: number } | null;
+  readonly finding: Finding;
+}
+
+export interface Survey {
+  readonly record: EnsembleRecord;
+  readonly members: readonly Surveyed[];
+  /** Members whose processes still run. */
+  readonly running: readonly number[];
+  /** Their supervisor asks, and stops them before anything is written. */
+  readonly isSupervised: boolean;
+  /** Of the directories that belong to the ensemble, by `directoryName`. */
+  readonly comparison: Comparison;
+}
+
+/** A member that runs may drop an old segment or snapshot while it is read: then it is read again. */
+const attemptsMax = 3;
+
+/** What a member's directory is called in a comparison. */
+export function directoryName(member: number): string {
+  return `member ${member}`;
+}
+
+export function surveyFolder(
+  path: string,
+  { record, isSupervised }: Pick<Survey, 'record' | 'isSupervised'>,
+): Survey {
+  const running = record.members
+    .map(({ id }) => id)
+    .filter((id) => runningProcess(memberFolders(path, id).processFile) !== null);
+  const members = record.members.map((member) => {
+    const { data, lifeFile } = memberFolders(path, member.id);
+    return {
+      member: member.id,
+      folder: data,
+      record: member,
+      livesSeen: livesSeen(lifeFile, member.incarnation),
+      reported: readLife(lifeFile, member.incarnation.toString(16))?.committed ?? null,
+      files: filesIn(data),
+      finding: look(path, { member, record, attempts: running.includes(member.id) ? attemptsMax : 1 }),
+    };
+  });
+  const belonging = members.filter(({ record: { standing } }) => standing !== 'lost');
+  const comparison = compareSurveys(
+    belonging.flatMap(({ member, finding }) =>
+      finding.kind === 'readable' || finding.kind === 'unreadable'
+        ? [{ name: directoryName(member), ...finding }]
+        : [],
+    ),
+  );
+  return { record, members, running, isSupervised, comparison };
+}
+
+/** A member that runs may delete a file meanwhile: it is left out. */
+function filesIn(folder: string): Surveyed['files'] {
+  if (statSync(folder, { throwIfNoEntry: false }) === undefined) return null;
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((name) => statSync(join(folder, name), { throwIfNoEntry: false }))
+    .filter((found) => found?.isFile() === true);
+  if (files.length === 0) return null;
+  return {
+    sizeBytes: files.reduce((sum, file) => sum + (file?.size ?? 0), 0),
+    changedAtMs: Math.max(...files.map((file) => Math.round(file?.mtimeMs ?? 0))),
+  };
+}
+
+function look(
+  path: string,
+  {
+    member,
+    record,
+    attempts,
+  }: { readonly member: MemberRecord; readonly record: EnsembleRecord; readonly attempts: number },
+): Finding {
+  const state = dataDirectoryState(path, member.id);
+  if (state === 'absent' || state === 'empty') return { kind: state };
+  const inspected = inspectWal(createDisk(memberFolders(path, member.id).data));
+  if (!inspected.ok && attempts > 1) return look(path, { member, record, attempts: attempts - 1 });
+  if (!inspected.ok) return { kind: 'unreadable', error: inspected.error };
+  const { identity } = inspected.value;
+  const isOurs =
+    identity.cluster === record.clusterId &&
+    identity.member === member.id &&
+    identity.incarnation === member.incarnation;
+  if (!isOurs) return { kind: 'foreign', inspection: inspected.value };
+  return { kind: 'readable', inspection: inspected.value, state: rebuildStore(inspected.value) };
+}

@@ -1,0 +1,82 @@
+/** Changes the ensemble's settings while it runs: on record first, then every member is told. */
+import type { ApiError } from '../../api/errors.ts';
+import {
+  type EnsembleSettings,
+  mergeSettings,
+  type SettingsWish,
+  settingsProblem,
+} from '../../api/settings.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { Roster } from '../../supervisor/ensemble-store.ts';
+import { closing, invalidInput, notRecorded } from '../../supervisor/failures.ts';
+import type { Crew } from '../../supervisor/member-processes.ts';
+import { ownerCredential } from '../../supervisor/owner-key.ts';
+import { preparedFor } from '../../supervisor/plan.ts';
+import type { NewEvent } from '../../supervisor/timeline.ts';
+import { tlsPortProblem } from '../../supervisor/tls-ports.ts';
+
+export interface SettingsDeskOptions {
+  readonly roster: Roster;
+  readonly crew: Crew;
+  readonly isClosing: () => boolean;
+  readonly event: (event: NewEvent) => void;
+  readonly changed: () => void;
+}
+
+export class SettingsDesk {
+  readonly #options: SettingsDeskOptions;
+
+  constructor(options: SettingsDeskOptions) {
+    this.#options = options;
+  }
+
+  /** For the scheme `digest`: proves to the members that their owner asks. */
+  get ownerCredential(): string {
+    return ownerCredential(this.#options.roster.record.secret);
+  }
+
+  /** What a member reads only at its start holds from its next one on (`api/settings`, `needsRestart`). */
+  async change(wish: SettingsWish): Promise<Result<null, ApiError>> {
+    const { roster, crew, event, changed, isClosing } = this.#options;
+    if (isClosing()) return fail(closing());
+    const before = roster.record.settings;
+    const settings = mergeSettings(before, wish);
+    const names = settingsThatDiffer(before, settings);
+    if (names.length === 0) return ok(null);
+    const problem =
+      settingsProblem(settings) ??
+      (names.includes('clients.tlsPortBase') ? tlsPortProblem(settings, roster.record.members) : null);
+    if (problem !== null) return fail(invalidInput(`${problem[0]?.toUpperCase()}${problem.slice(1)}.`));
+    const prepared = await preparedFor(roster.path, settings);
+    if (!prepared.ok) return fail(notRecorded(prepared.error));
+    // Making certificates takes a moment: after another change this one starts from what that one left.
+    if (isClosing() || roster.record.settings !== before) return this.change(wish);
+    const saved = roster.update({ settings });
+    if (!saved.ok) return fail(notRecorded(saved.error));
+    event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings: names.join(', ') } });
+    changed();
+    return crew.applySettings();
+  }
+}
+
+/** Names of what changed, such as `clients.quotas`. */
+export function settingsThatDiffer(before: EnsembleSettings, after: EnsembleSettings): readonly string[] {
+  const known = new Map(namesAndValues(before));
+  return namesAndValues(after).flatMap(([name, value]) => (known.get(name) === value ? [] : [name]));
+}
+
+function namesAndValues({
+  snapshots,
+  clients,
+  identities,
+  ...plain
+}: EnsembleSettings): readonly (readonly [string, string])[] {
+  const named = (prefix: string, group: object) =>
+    Object.entries(group).map(([name, value]) => [prefix + name, JSON.stringify(value)] as const);
+  return [
+    ...named('', plain),
+    ...named('snapshots.', snapshots),
+    ...named('clients.', clients),
+    ...named('identities.', identities),
+  ];
+}

@@ -1,0 +1,66 @@
+/**
+ * Locks, or elections, as ZooKeeper's recipe has them: a place in a queue of ephemeral znodes, and the first one holds.
+ * The lock's own znode is what it guards: a holder writes there under a token, the transaction that gave it its
+ * place, and never over a higher one.
+ */
+import { numberIn } from '../../../../check/workload/values.ts';
+import { textOf } from '../lasting-znodes.ts';
+import type { Worker } from '../worker.ts';
+import type { Activity } from './activity.ts';
+
+const sequenceDigits = 10;
+
+export interface LockOptions {
+  /** It must exist. */
+  readonly folder: string;
+  readonly names: readonly string[];
+  readonly holdMs: number;
+}
+
+export class Locks implements Activity {
+  readonly #options: LockOptions;
+  /** The place with which a client holds its lock, and since when. */
+  readonly #held = new Map<Worker, { readonly place: string; readonly sinceMs: number }>();
+
+  constructor(options: LockOptions) {
+    this.#options = options;
+  }
+
+  async turn(worker: Worker): Promise<void> {
+    const { folder, names, holdMs } = this.#options;
+    const lock = `${folder}/${names[worker.number % names.length]}`;
+    const listed = await worker.ephemeral.list(lock);
+    if (!listed.ok) {
+      if (listed.error.code === 'noNode') await worker.lasting.create(lock, { token: 0, holder: '' });
+      return;
+    }
+    // Found by its name: also a place whose creation was never answered.
+    const own = listed.value.find((name) => name.startsWith(`${worker.name}-`));
+    const [first] = [...listed.value].sort((a, b) => sequenceOf(a) - sequenceOf(b));
+    const held = this.#held.get(worker);
+    if (own === undefined) await worker.ephemeral.register(`${lock}/${worker.name}-`, {});
+    else if (own !== first) return;
+    else if (held?.place !== own) await this.#take(worker, { lock, place: own });
+    else if (performance.now() - held.sinceMs > holdMs) await worker.ephemeral.withdraw(`${lock}/${own}`);
+  }
+
+  async #take(
+    worker: Worker,
+    { lock, place }: { readonly lock: string; readonly place: string },
+  ): Promise<void> {
+    const queued = await worker.ephemeral.look(`${lock}/${place}`);
+    const guarded = await worker.lasting.readLatest(lock);
+    if (!queued.ok || !guarded.ok) return;
+    const token = queued.value.stat.czxid;
+    const { data, stat } = guarded.value;
+    // Somebody held it since: this client was away for longer than its session.
+    if (numberIn(textOf(data), 'token') > token) return;
+    const fields = { token, holder: worker.name };
+    const taken = await worker.lasting.set({ path: lock, fields, version: stat.version });
+    if (!taken.ok) return;
+    worker.session.note({ f: 'fenced', key: lock, token, zxid: taken.value.mzxid });
+    this.#held.set(worker, { place, sinceMs: performance.now() });
+  }
+}
+
+const sequenceOf = (name: string): number => Number(name.slice(-sequenceDigits));

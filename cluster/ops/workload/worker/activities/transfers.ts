@@ -1,0 +1,84 @@
+/**
+ * Accounts, and transfers between them in one transaction each: what the accounts hold together never changes.
+ * Audits read all of them and add up.
+ */
+import type { SeededRandom } from '../../../../base/seeded-random.ts';
+import { numberIn } from '../../../../check/workload/values.ts';
+import { textOf } from '../lasting-znodes.ts';
+import type { Worker } from '../worker.ts';
+import type { Activity } from './activity.ts';
+
+const openingBalance = 1_000;
+const amountMax = 50;
+/** One audit to so many transfers. */
+const transfersPerAudit = 4;
+
+export interface TransferOptions {
+  /** It must exist. */
+  readonly folder: string;
+  readonly owners: readonly string[];
+}
+
+export class Transfers implements Activity {
+  readonly #options: TransferOptions;
+  #opened = false;
+
+  constructor(options: TransferOptions) {
+    this.#options = options;
+  }
+
+  async turn(worker: Worker, random: SeededRandom): Promise<unknown> {
+    if (!this.#opened) return this.#open(worker);
+    if (random.below(transfersPerAudit + 1) === 0) return this.#audit(worker);
+    const { owners } = this.#options;
+    const from = random.pick(owners);
+    return this.#transfer(worker, {
+      from: this.#path(from),
+      to: this.#path(random.pick(owners.filter((owner) => owner !== from))),
+      amount: 1 + random.below(amountMax),
+    });
+  }
+
+  /** Nothing is transferred before all accounts are there. */
+  async #open(worker: Worker): Promise<void> {
+    const opened = await Promise.all(
+      this.#options.owners.map((owner) =>
+        worker.lasting.create(this.#path(owner), { owner, balance: openingBalance }),
+      ),
+    );
+    this.#opened ||= opened.every((one) => one.ok || one.error.code === 'nodeExists');
+  }
+
+  async #transfer(
+    worker: Worker,
+    { from, to, amount }: { readonly from: string; readonly to: string; readonly amount: number },
+  ): Promise<void> {
+    const [payer, payee] = await Promise.all([from, to].map((path) => worker.lasting.readLatest(path)));
+    if (!payer?.ok || !payee?.ok) {
+      // An older state came back, in which there were no accounts yet.
+      if (payer?.ok === false && payer.error.code === 'noNode') this.#opened = false;
+      return;
+    }
+    const change = (path: string, { data, stat }: typeof payer.value, difference: number) => {
+      const balance = numberIn(textOf(data), 'balance') + difference;
+      const owner = path.slice(path.lastIndexOf('/') + 1);
+      return { path, fields: { owner, balance }, version: stat.version };
+    };
+    await worker.lasting.setTogether([change(from, payer.value, -amount), change(to, payee.value, amount)]);
+  }
+
+  /** Counts only when no account changed between the first answer and the last. */
+  async #audit(worker: Worker): Promise<void> {
+    const { folder, owners } = this.#options;
+    const read = await Promise.all(owners.map((owner) => worker.lasting.readLatest(this.#path(owner))));
+    const asOf = read[0]?.zxid ?? 0;
+    const accounts = read.flatMap((one) => (one.ok && one.value.stat.mzxid <= asOf ? one.value : []));
+    if (accounts.length < owners.length) return;
+    const sum = accounts.reduce((total, { data }) => total + numberIn(textOf(data), 'balance'), 0);
+    worker.session.note({ f: 'audited', folder, sum, due: owners.length * openingBalance });
+  }
+
+  #path(owner: string): string {
+    return `${this.#options.folder}/${owner}`;
+  }
+}

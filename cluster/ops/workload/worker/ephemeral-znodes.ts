@@ -1,0 +1,64 @@
+/** What one client does with ephemeral znodes, its own and those of others, and how it follows them by watches. */
+import type { Outcome } from '../../../client/client.ts';
+import type { Stat } from '../../../zk/records.ts';
+import type { Fields, ReadZnode } from './lasting-znodes.ts';
+import type { MeasuredSession } from './measured-session.ts';
+
+export class EphemeralZnodes {
+  readonly #session: MeasuredSession;
+
+  constructor(session: MeasuredSession) {
+    this.#session = session;
+  }
+
+  /** Lasts as long as this session. A path that ends with `-` gets a number. */
+  async register(path: string, fields: Fields): Outcome<{ readonly path: string; readonly stat: Stat }> {
+    const mode = path.endsWith('-') ? 'ephemeralSequential' : 'ephemeral';
+    const made = await this.#session.measured('wrote', () =>
+      this.#session.zk.createWithStat({ path, data: bytesOf(fields), mode }),
+    );
+    if (made.ok) {
+      const { path: key, stat } = made.value;
+      this.#session.note({ f: 'appeared', key, zxid: stat.czxid });
+    }
+    return made;
+  }
+
+  update(path: string, fields: Fields): Outcome<Stat> {
+    return this.#session.measured('wrote', () => this.#session.zk.setData({ path, data: bytesOf(fields) }));
+  }
+
+  withdraw(path: string): Outcome<null> {
+    return this.#session.measured('wrote', () => this.#session.zk.delete({ path }));
+  }
+
+  /** Whose it is, behind a sync. */
+  async look(path: string): Outcome<ReadZnode> {
+    const calledAt = this.#session.history.events;
+    const answer = await this.#session.measured('read', () => this.#session.latest(path));
+    if (answer.ok) {
+      const owner = answer.value.stat.ephemeralOwner;
+      this.#session.note({ f: 'owned', key: path, owner }, calledAt);
+    }
+    return answer;
+  }
+
+  list(path: string): Outcome<readonly string[]> {
+    return this.#session.measured('read', () => this.#session.zk.getChildren(path));
+  }
+
+  /** Lists the children; `changed` is called once, when one comes or goes, or the watch is lost. */
+  async follow(path: string, changed: () => void): Outcome<readonly string[]> {
+    let since: number | null = null;
+    const told = (): void => {
+      const { known } = this.#session;
+      if (since !== null) this.#session.note({ f: 'watched', key: path, of: 'children', since, known });
+      changed();
+    };
+    const listed = await this.#session.measured('read', () => this.#session.zk.getChildren(path, told));
+    if (listed.ok) since = listed.zxid;
+    return listed;
+  }
+}
+
+const bytesOf = (fields: Fields): Uint8Array => Uint8Array.from(Buffer.from(JSON.stringify(fields)));

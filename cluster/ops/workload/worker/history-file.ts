@@ -1,0 +1,71 @@
+/** The history on its way to disk: nothing of it is kept in memory, and it has a bound. */
+import { closeSync, createReadStream, openSync, writeSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import type { HistoryEvent } from '../../../check/history.ts';
+import { HistoryReader, type Observed, type WrittenNote } from '../../../check/workload/records.ts';
+import { steadyWallMs } from './clock.ts';
+
+/** About half a million operations: past it nothing is begun that would have to be judged. */
+const historyBytesMax = 128 * 1024 * 1024;
+const writePeriodMs = 200;
+
+export class HistoryFile {
+  readonly #file: string;
+  readonly #bytesMax: number;
+  readonly #descriptor: number;
+  readonly #timer: NodeJS.Timeout;
+  #lines: string[] = [];
+  #bytes = 0;
+  #events = 0;
+
+  /** Replaces an earlier history. */
+  constructor(file: string, bytesMax = historyBytesMax) {
+    this.#file = file;
+    this.#bytesMax = bytesMax;
+    this.#descriptor = openSync(file, 'w', 0o600);
+    this.#timer = setInterval(() => this.#write(), writePeriodMs);
+  }
+
+  get isFull(): boolean {
+    return this.#bytes >= this.#bytesMax;
+  }
+
+  /** Events so far: a place in the history. */
+  get events(): number {
+    return this.#events;
+  }
+
+  event(event: Omit<HistoryEvent, 'timeMs'>): void {
+    this.#events += 1;
+    this.#take({ ...event, timeMs: steadyWallMs() });
+  }
+
+  /** What a client was shown. `calledAt`: the place at which it asked. */
+  note(
+    process: string,
+    { calledAt, observed }: { readonly calledAt: number; readonly observed: Observed },
+  ): void {
+    this.#take({ type: 'note', process, calledAt, timeMs: steadyWallMs(), observed });
+  }
+
+  /** Ends it, and reads it back for the judges. */
+  async finish(): Promise<HistoryReader> {
+    clearInterval(this.#timer);
+    this.#write();
+    closeSync(this.#descriptor);
+    const reader = new HistoryReader();
+    for await (const line of createInterface({ input: createReadStream(this.#file) })) reader.take(line);
+    return reader;
+  }
+
+  #take(record: HistoryEvent | WrittenNote): void {
+    const line = `${JSON.stringify(record)}\n`;
+    this.#bytes += line.length;
+    this.#lines.push(line);
+  }
+
+  #write(): void {
+    if (this.#lines.length > 0) writeSync(this.#descriptor, this.#lines.join(''));
+    this.#lines = [];
+  }
+}

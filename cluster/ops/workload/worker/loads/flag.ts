@@ -1,0 +1,34 @@
+/** The flag of a feature, in a znode: what it guards goes on only while its value is `on`. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ZkClient } from '../../../../client/client.ts';
+
+const lookPeriodMs = 250;
+
+export class Flag {
+  #isOn = false;
+  #stopped = false;
+
+  /** Null: always on. */
+  constructor(client: ZkClient, path: string | null) {
+    if (path === null) this.#isOn = true;
+    else void this.#follow(client, path);
+  }
+
+  /** As it was when it could last be read. */
+  get isOn(): boolean {
+    return this.#isOn && !this.#stopped;
+  }
+
+  stop(): void {
+    this.#stopped = true;
+  }
+
+  async #follow(client: ZkClient, path: string): Promise<void> {
+    while (!this.#stopped) {
+      const read = await client.getData(path);
+      if (read.ok) this.#isOn = Buffer.from(read.value.data).toString().trim() === 'on';
+      else if (read.error.code === 'noNode') this.#isOn = false;
+      await sleep(lookPeriodMs);
+    }
+  }
+}

@@ -1,0 +1,234 @@
+/** The ensemble's live workload: starts its process, keeps what it tells each second, and has it judged. */
+import { randomInt } from 'node:crypto';
+import { join } from 'node:path';
+import type { EnsembleView } from '../../api/ensemble.ts';
+import type { ApiError } from '../../api/errors.ts';
+import {
+  type PermittedCut,
+  type WorkloadRequest,
+  type WorkloadVerdict,
+  type WorkloadView,
+  workloadSecondsKept,
+} from '../../api/workload.ts';
+import { unreachable } from '../../base/assert.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { Stop } from '../../base/scope.ts';
+import { closing } from '../../supervisor/failures.ts';
+import type { NewEvent } from '../../supervisor/timeline.ts';
+import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
+import type { ClientsWord } from './messages.ts';
+import { alreadyRuns, noneRuns, notBegun, notJudged } from './refusals.ts';
+
+/** A process, an election and a first write, on a busy machine. */
+const beginTimeoutMs = 30_000;
+/** Beyond the deadline of the operations under way: members are read, and the history is judged. */
+const judgeTimeoutMs = 120_000;
+
+export interface WorkloadDeskOptions extends ClientsHost {
+  view(): EnsembleView;
+  onChange(listener: () => void): Stop;
+  isClosing(): boolean;
+  event(event: NewEvent): void;
+}
+
+/** What is waited for: a word of the process, or its end. */
+type Awaited = (said: Result<ClientsWord, string>) => void;
+
+const off: WorkloadView = {
+  state: 'off',
+  problem: null,
+  request: null,
+  seconds: [],
+  totals: { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 },
+  servers: null,
+  historyFile: null,
+};
+
+export class WorkloadDesk {
+  readonly #options: WorkloadDeskOptions;
+  readonly #listeners = new Set<() => void>();
+  #view = off;
+  #process: ClientsProcess | null = null;
+  #awaited: Awaited | null = null;
+  #forgotten: PermittedCut[] = [];
+
+  constructor(options: WorkloadDeskOptions) {
+    this.#options = options;
+  }
+
+  /** After a workload has ended: its last figures. */
+  view(): WorkloadView {
+    return this.#view;
+  }
+
+  /** Calls back after each change of `view()`: once a second while a workload runs. */
+  onChange(listener: () => void): Stop {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Settles when the ensemble takes its writes. */
+  async start(request: WorkloadRequest): Promise<Result<null, ApiError>> {
+    if (this.#options.isClosing()) return fail(closing());
+    if (this.#view.state !== 'off' && this.#view.state !== 'failed') return fail(alreadyRuns());
+    const { level } = this.#options.view().health;
+    if (level === 'noQuorum' || level === 'stopped') return fail(notBegun('no majority works'));
+    const historyFile = join(clientsFolder(this.#options.dataFolder), 'history.jsonl');
+    this.#enter({ ...off, state: 'starting', request, historyFile });
+    this.#forgotten = [];
+    const launched = await launchClients(this.#options, 'workload', {
+      said: (word) => this.#said(word),
+      ended: (how) => this.#ended(how),
+    });
+    if (!launched.ok) return this.#notBegun(launched.error);
+    this.#process = launched.value;
+    const begun = this.#next(beginTimeoutMs);
+    const seed = request.seed ?? String(randomInt(2 ** 32));
+    const { connect } = this.#options.view();
+    this.#process.tell({ kind: 'begin', request: { ...request, seed }, servers: connect, historyFile });
+    const unfollow = request.serverList === 'members' ? this.#followServers(connect) : () => undefined;
+    const said = await begun;
+    if (!said.ok || said.value.kind !== 'begun') {
+      unfollow();
+      return this.#notBegun(problemOf(said));
+    }
+    this.#enter({ ...this.#view, state: 'running', servers: this.#view.servers ?? connect });
+    const { profile, clients, operationsPerSecond } = request;
+    this.#tell('workloadStarted', { profile, clients, operationsPerSecond, seed });
+    return ok(null);
+  }
+
+  /** Tells the clients who belongs to the ensemble now. */
+  refresh(): Result<null, ApiError> {
+    if (this.#process === null) return fail(noneRuns());
+    this.#tellServers(this.#options.view().connect);
+    return ok(null);
+  }
+
+  /** A recovery or a restore took the ensemble back to an earlier transaction. */
+  forgot(cut: PermittedCut): void {
+    this.#forgotten.push(cut);
+  }
+
+  /** Ends the workload and judges it. `permitted`: what may be lost; none: whatever recoveries and restores gave up. */
+  async stop(permitted: readonly PermittedCut[] = []): Promise<Result<WorkloadVerdict, ApiError>> {
+    const process = this.#process;
+    if (process === null || this.#view.state !== 'running') return fail(noneRuns());
+    this.#enter({ ...this.#view, state: 'stopping' });
+    const judged = this.#next(judgeTimeoutMs + (this.#view.request?.deadlineMs ?? 0));
+    const members = this.#options
+      .view()
+      .members.filter((member) => member.process.kind === 'up')
+      .map(({ id, clientPort }) => ({ name: `member ${id}`, server: `127.0.0.1:${clientPort}` }));
+    const known = this.#forgotten;
+    process.tell({
+      ...{ kind: 'judge', members },
+      forgotten: [...known],
+      permitted: [...(permitted.length > 0 ? permitted : known)],
+    });
+    const said = await judged;
+    await this.#end();
+    if (!said.ok || said.value.kind !== 'verdict') {
+      this.#enter({ ...this.#view, state: 'off' });
+      return fail(notJudged(problemOf(said)));
+    }
+    const { verdict } = said.value;
+    const { acknowledged, unknown, refused, failed, lostCount } = verdict;
+    // Some answers came after the last second that was told.
+    const totals = { ...this.#view.totals, acknowledged, unknown, refused, failed };
+    this.#enter({ ...this.#view, state: 'off', totals });
+    this.#tell('workloadStopped', { acknowledged, lost: lostCount });
+    return ok(verdict);
+  }
+
+  /** Ends it without a verdict. */
+  async close(): Promise<void> {
+    await this.#end();
+    this.#listeners.clear();
+  }
+
+  #said(word: ClientsWord): void {
+    switch (word.kind) {
+      case 'second': {
+        const seconds = [...this.#view.seconds, word.second].slice(-workloadSecondsKept);
+        this.#enter({ ...this.#view, seconds, totals: word.totals });
+        break;
+      }
+      case 'begun':
+      case 'verdict':
+      case 'failed':
+        this.#awaited?.(ok(word));
+        if (word.kind === 'failed') this.#enter({ ...this.#view, problem: word.problem });
+        break;
+      default:
+        unreachable(word);
+    }
+  }
+
+  #ended(how: string): void {
+    this.#process = null;
+    this.#awaited?.(fail(`its process ended: ${how}`));
+    if (this.#view.state !== 'running') return;
+    const problem = this.#view.problem ?? `its process ended: ${how}`;
+    this.#enter({ ...this.#view, state: 'failed', problem });
+    this.#tell('workloadFailed', { problem }, 'warn');
+  }
+
+  async #notBegun(problem: string): Promise<Result<never, ApiError>> {
+    await this.#end();
+    this.#enter({ ...this.#view, state: 'failed', problem });
+    return fail(notBegun(problem));
+  }
+
+  async #end(): Promise<void> {
+    await this.#process?.end();
+    this.#process = null;
+  }
+
+  /** Tells the clients of members that come and go, until the process has ended. */
+  #followServers(first: string): Stop {
+    let known = first;
+    const unlisten = this.#options.onChange(() => {
+      if (this.#process === null) unlisten();
+      const { connect } = this.#options.view();
+      if (connect === known) return;
+      known = connect;
+      this.#tellServers(connect);
+    });
+    return unlisten;
+  }
+
+  #tellServers(servers: string): void {
+    this.#process?.tell({ kind: 'setServers', servers });
+    this.#enter({ ...this.#view, servers });
+  }
+
+  /** The next word that is no figure. */
+  #next(timeoutMs: number): Promise<Result<ClientsWord, string>> {
+    return new Promise((settle) => {
+      const timer = setTimeout(
+        () => this.#awaited?.(fail(`no answer within ${timeoutMs / 1_000} s`)),
+        timeoutMs,
+      );
+      this.#awaited = (said) => {
+        clearTimeout(timer);
+        this.#awaited = null;
+        settle(said);
+      };
+    });
+  }
+
+  #tell(kind: NewEvent['kind'], facts: NewEvent['facts'], level: NewEvent['level'] = 'info'): void {
+    this.#options.event({ kind, level, member: null, facts });
+  }
+
+  #enter(view: WorkloadView): void {
+    this.#view = view;
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+function problemOf(said: Result<ClientsWord, string>): string {
+  if (!said.ok) return said.error;
+  return said.value.kind === 'failed' ? said.value.problem : `it said "${said.value.kind}"`;
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { childrenOrderedMax } from '../../../api/tree-listing.ts';
+import { arrange, naturally } from './arrange-children.ts';
+
+const stat = (mzxid: number, dataLength: number) => ({
+  ...{ czxid: '1', mzxid: String(mzxid), pzxid: '1', ctimeMs: 0, mtimeMs: 0, version: 0, cversion: 0 },
+  ...{ aversion: 0, ephemeralOwner: '0', dataLength, numChildren: 0 },
+});
+const look = async (name: string) => ({ name, stat: stat(name.charCodeAt(0), 200 - name.charCodeAt(0)) });
+
+it('counts numbers in names by their value', () => {
+  expect(naturally(['v1', 'v10', 'v2'])).toEqual(['v1', 'v2', 'v10']);
+  expect(naturally(['a2b10', 'a2b9', 'a10'])).toEqual(['a2b9', 'a2b10', 'a10']);
+  expect(naturally(['n-0000000010', 'n-0000000009'].sort())).toEqual(['n-0000000009', 'n-0000000010']);
+  expect(naturally([])).toEqual([]);
+});
+
+it('orders by the last change or by size, and filters whatever the case', async () => {
+  const names = ['Ab', 'b', 'cB'];
+  const sorted = async (order: 'changed' | 'size', filter = '') =>
+    (await arrange(names, { order, filter, filterAt: 'anywhere' }, look)).names;
+  expect(await sorted('changed')).toEqual(['cB', 'b', 'Ab']);
+  expect(await sorted('size')).toEqual(['Ab', 'b', 'cB']);
+  expect(await sorted('changed', 'B')).toEqual(['cB', 'b', 'Ab']);
+  const start = await arrange(names, { order: 'name', filter: 'B', filterAt: 'start' }, look);
+  expect(start.names).toEqual(['b']);
+});
+
+it('says that very many come by name, whatever was asked', async () => {
+  const names = Array.from({ length: childrenOrderedMax + 1 }, (_, at) => `n${at}`);
+  expect((await arrange(names, { order: 'size', filter: '', filterAt: 'anywhere' }, look)).order).toBe(
+    'name',
+  );
+  expect((await arrange(names, { order: 'size', filter: 'n77', filterAt: 'anywhere' }, look)).order).toBe(
+    'size',
+  );
+});

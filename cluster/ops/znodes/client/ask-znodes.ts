@@ -1,0 +1,49 @@
+/** Asks for znodes through the session that the console's clients share, again where a broken connection did no harm. */
+import type { ApiError } from '../../../api/errors.ts';
+import { consoleOperationMs } from '../../../base/limits.ts';
+import { fail, type Result } from '../../../base/result.ts';
+import type { ZkClient } from '../../../client/client.ts';
+import type { ZkFailure } from '../../../client/failure.ts';
+import type { ServingEnsemble } from './quorum.ts';
+import type { SharedSession } from './shared-session.ts';
+import { noQuorum, znodeFailure } from './znode-failures.ts';
+
+/** Whether a write that changed nothing, or a read, is tried again on another connection. */
+const attemptsMax = 3;
+
+/** Runs one operation of the client at `path`, and says its failure in the API's words. */
+export type Ask = <Value>(
+  path: string,
+  operation: (client: ZkClient) => Promise<Result<Value, ZkFailure>>,
+) => Promise<Result<Value, ApiError>>;
+
+export function createAsk(ensemble: ServingEnsemble, session: SharedSession): Ask {
+  return async (path, operation) => {
+    if (!(await ensemble.untilServing())) return fail(noQuorum(path));
+    const release = session.hold();
+    try {
+      const outcome = await attempt(() => operation(session.client));
+      return outcome.ok ? outcome : fail(znodeFailure(outcome.error, ensemble.silence()));
+    } finally {
+      release();
+    }
+  };
+}
+
+async function attempt<Value>(
+  operation: () => Promise<Result<Value, ZkFailure>>,
+): Promise<Result<Value, ZkFailure>> {
+  const startedMs = performance.now();
+  let outcome = await operation();
+  for (let made = 1; made < attemptsMax && mayRepeat(outcome); made += 1) {
+    if (performance.now() - startedMs > consoleOperationMs) break;
+    outcome = await operation();
+  }
+  return outcome;
+}
+
+/** The connection broke, and nothing was done. */
+function mayRepeat(outcome: Result<unknown, ZkFailure>): boolean {
+  if (outcome.ok || outcome.error.outcome !== 'notDone') return false;
+  return outcome.error.code === 'connectionLoss' || outcome.error.code === 'sessionExpired';
+}

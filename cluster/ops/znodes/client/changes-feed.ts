@@ -1,0 +1,32 @@
+/** The live view of changes: a snapshot of all that are kept, then those that are new. */
+import type { ApiError } from '../../../api/errors.ts';
+import type { ChangesScope, ChangesWatch } from '../../../api/znode-changes.ts';
+import type { Result } from '../../../base/result.ts';
+import type { Stop } from '../../../base/scope.ts';
+import type { Znodes } from '../../../server/ports.ts';
+import type { Feed, FeedSink } from '../../../server/subscription.ts';
+
+export function openChangesFeed(
+  scope: ChangesScope,
+  { znodes, sink }: { readonly znodes: Znodes; readonly sink: FeedSink },
+): Feed {
+  let hasSnapshot = false;
+  let stopWatching: Stop = () => undefined;
+
+  function told(told: Result<ChangesWatch, ApiError>): void {
+    if (!told.ok) sink.trouble(told.error);
+    else if (hasSnapshot) sink.delta({ view: 'changes', watch: told.value });
+    else hasSnapshot = sink.snapshot({ view: 'changes', watch: told.value });
+  }
+
+  /** Whoever comes anew is told everything that is kept. */
+  function watch(): void {
+    hasSnapshot = false;
+    const before = stopWatching;
+    stopWatching = znodes.watchChanges(scope, told);
+    before();
+  }
+
+  watch();
+  return { resync: watch, stop: () => stopWatching() };
+}

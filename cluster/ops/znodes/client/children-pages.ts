@@ -1,0 +1,123 @@
+/**
+ * Pages of a znode's children. ZooKeeper only gives all names at once, so the last few lists are kept
+ * and reused while the parent's `cversion` says that nothing came or went.
+ */
+import type { CommandInput } from '../../../api/commands.ts';
+import type { ChildrenListing, ListedChild, ListingRequest } from '../../../api/tree-listing.ts';
+import type { ChildrenPage } from '../../../api/znode.ts';
+import { ok, type Result } from '../../../base/result.ts';
+import type { ZkClient } from '../../../client/client.ts';
+import type { ZkFailure } from '../../../client/failure.ts';
+import type { Stat } from '../../../zk/records.ts';
+import { type Arranged, arrange, isGood } from './arrange-children.ts';
+import { statView } from './znode-convert.ts';
+
+/** Lists kept, and names in all of them together: about 20 MB of short names. */
+const listsMax = 16;
+const namesMax = 500_000;
+
+interface List {
+  readonly stat: Stat;
+  readonly names: readonly string[];
+  /** As they were asked for last. */
+  readonly arranged: Arranged | null;
+}
+
+/** A page of a listing before anybody said what its znodes go with. */
+export type PlainListing = Omit<ChildrenListing, 'children'> & {
+  readonly children: readonly Omit<ListedChild, 'nature'>[];
+};
+
+export class ChildrenPages {
+  /** Least recently used first. */
+  readonly #lists = new Map<string, List>();
+
+  /** One page, as of now. */
+  async page(
+    client: ZkClient,
+    input: CommandInput<'znode.children'>,
+  ): Promise<Result<ChildrenPage, ZkFailure>> {
+    const { path, offset, limit, detail } = input;
+    const list = await this.#list(client, path);
+    if (!list.ok) return list;
+    const { names, stat } = list.value;
+    const shown = names.slice(offset, offset + limit);
+    const children = await Promise.all(
+      shown.map((name) => this.#child(client, { parent: path, name, detail })),
+    );
+    return ok({ path, stat: statView(stat), total: names.length, offset, children });
+  }
+
+  /** One page in the order asked for, with stats. */
+  async listing(client: ZkClient, input: ListingRequest): Promise<Result<PlainListing, ZkFailure>> {
+    const { path, limit, around } = input;
+    const list = await this.#list(client, path);
+    if (!list.ok) return list;
+    const { stat, names, arranged: known } = list.value;
+    const arranged = isGood(known, input)
+      ? known
+      : await arrange(names, input, (name) => this.#child(client, { parent: path, name, detail: 'stats' }));
+    this.#keep(path, { ...list.value, arranged });
+    const at = around === null ? -1 : arranged.names.indexOf(around);
+    const offset = at === -1 ? input.offset : at - (at % limit);
+    const shown = arranged.names.slice(offset, offset + limit);
+    const children = await Promise.all(
+      shown.map((name) => this.#child(client, { parent: path, name, detail: 'stats' })),
+    );
+    return ok({
+      path,
+      stat: statView(stat),
+      zxid: String(list.zxid ?? stat.pzxid),
+      total: arranged.names.length,
+      all: names.length,
+      offset,
+      order: arranged.order,
+      children,
+    });
+  }
+
+  async #list(
+    client: ZkClient,
+    path: string,
+  ): Promise<Result<List, ZkFailure> & { readonly zxid: Stat['pzxid'] | null }> {
+    const known = this.#lists.get(path);
+    if (known !== undefined) {
+      const stat = await client.exists(path);
+      if (!stat.ok) return stat;
+      if (stat.value !== null && sameList(stat.value, known.stat))
+        return { ...ok(this.#keep(path, { ...known, stat: stat.value })), zxid: stat.zxid };
+    }
+    const read = await client.getChildrenWithStat(path);
+    if (!read.ok) return read;
+    const { stat, names } = read.value;
+    return { ...ok(this.#keep(path, { stat, names: [...names].sort(), arranged: null })), zxid: read.zxid };
+  }
+
+  async #child(
+    client: ZkClient,
+    child: { readonly parent: string; readonly name: string; readonly detail: 'names' | 'stats' },
+  ): Promise<ChildrenPage['children'][number]> {
+    const { parent, name, detail } = child;
+    if (detail === 'names') return { name, stat: null };
+    const found = await client.exists(parent === '/' ? `/${name}` : `${parent}/${name}`);
+    return { name, stat: found.ok && found.value !== null ? statView(found.value) : null };
+  }
+
+  #keep(path: string, list: List): List {
+    this.#lists.delete(path);
+    this.#lists.set(path, list);
+    let names = [...this.#lists.values()].reduce((sum, kept) => sum + kept.names.length, 0);
+    for (const [oldest, kept] of this.#lists) {
+      if (this.#lists.size <= listsMax && names <= namesMax) break;
+      if (oldest === path) break;
+      this.#lists.delete(oldest);
+      names -= kept.names.length;
+    }
+    return list;
+  }
+}
+
+/** The same znode, and no child came or went. */
+function sameList(one: Stat, other: Stat): boolean {
+  return one.czxid === other.czxid && one.cversion === other.cversion && one.pzxid === other.pzxid;
+}

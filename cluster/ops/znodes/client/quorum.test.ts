@@ -1,0 +1,40 @@
+import { setImmediate } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
+import type { Health } from '../../../api/health.ts';
+import { StandInSupervisor } from '../../../app/testing/stand-in.ts';
+import { untilQuorum } from './quorum.ts';
+
+const level = (name: Health['level']): { readonly health: Health } => ({
+  health: { level: name, working: 0, total: 1, tolerance: 0, sinceMs: 0, reasons: [] },
+});
+
+describe('waiting for a majority', () => {
+  it('ends at once when there is one', async () => {
+    expect(await untilQuorum(new StandInSupervisor())).toBe(true);
+  });
+
+  it('outlasts an election', async () => {
+    const supervisor = new StandInSupervisor();
+    supervisor.change(level('noQuorum'));
+    const waiting = untilQuorum(supervisor);
+    supervisor.change(level('degraded'));
+    expect(await waiting).toBe(true);
+    expect(supervisor.listeners).toBe(0);
+  });
+
+  it('ends at once when too few processes run', async () => {
+    const supervisor = new StandInSupervisor();
+    const members = supervisor
+      .view()
+      .members.map((member) => ({ ...member, process: { kind: 'stopped' } as const }));
+    supervisor.change({ ...level('noQuorum'), members });
+    expect(await Promise.race([untilQuorum(supervisor), setImmediate('still waiting')])).toBe(false);
+  });
+
+  it('gives up when no election comes to an end', async () => {
+    const supervisor = new StandInSupervisor();
+    supervisor.change(level('noQuorum'));
+    expect(await untilQuorum(supervisor)).toBe(false);
+    expect(supervisor.listeners).toBe(0);
+  });
+});

@@ -1,0 +1,47 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { ZkClient } from '../../../client/client.ts';
+import { SharedSession } from './shared-session.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** A session of which only openings and closings are of interest. */
+function tracedSession(): { readonly session: SharedSession; readonly events: string[] } {
+  const events: string[] = [];
+  const open = (): ZkClient => {
+    events.push('open');
+    const close = async (): Promise<void> => void events.push('close');
+    return { close } as unknown as ZkClient;
+  };
+  return { events, session: new SharedSession({ open, idleMs: 1_000 }) };
+}
+
+it('is open from its first use until nobody needed it for a while', () => {
+  const { session, events } = tracedSession();
+  const [watch, read] = [session.hold(), session.hold()];
+  expect(events).toEqual([]);
+  expect(session.client).toBe(session.client);
+  read();
+  read();
+  vi.advanceTimersByTime(5_000);
+  expect(events).toEqual(['open']);
+  watch();
+  vi.advanceTimersByTime(900);
+  const again = session.hold();
+  vi.advanceTimersByTime(5_000);
+  again();
+  expect(events).toEqual(['open']);
+  vi.advanceTimersByTime(1_000);
+  expect(events).toEqual(['open', 'close']);
+  expect(session.current).toBeNull();
+});
+
+it('is closed to whoever comes after its end', async () => {
+  const { session, events } = tracedSession();
+  await session.end();
+  const late = session.hold();
+  expect(session.client).not.toBeNull();
+  late();
+  expect(events).toEqual(['open', 'close']);
+  expect(vi.getTimerCount()).toBe(0);
+});

@@ -1,0 +1,238 @@
+/**
+ * The ensemble's znodes for the console's clients, through one ordinary ZooKeeper session that they
+ * share while they need one. It outlives any member; every operation ends within `consoleOperationMs` twice over.
+ */
+import type { ChildrenWatch, ZnodeWatch } from '../../../api/znode.ts';
+import { consoleOperationMs, consoleSessionTimeoutMs } from '../../../base/limits.ts';
+import { fail, ok } from '../../../base/result.ts';
+import type { Stop, StopAsync } from '../../../base/scope.ts';
+import { createZkClient, openAcl } from '../../../client/client.ts';
+import type { ZkClientOptions } from '../../../client/client-options.ts';
+import type { ClientState } from '../../../client/session.ts';
+import type { Outcome, Znodes } from '../../../server/ports.ts';
+import { type Ask, createAsk } from './ask-znodes.ts';
+import { ChangeWatches } from './change-watches.ts';
+import { ChildrenPages } from './children-pages.ts';
+import { ConsoleIdentities } from './identities.ts';
+import { createIdentity, sessionNameOf } from './own-identity.ts';
+import type { ServingEnsemble } from './quorum.ts';
+import { Rereads } from './rereads.ts';
+import { SharedSession } from './shared-session.ts';
+import { watchValue } from './watch-loop.ts';
+import { decodeBytes, encodeBytes, statView } from './znode-convert.ts';
+import { noZnode } from './znode-failures.ts';
+
+/** Live values are read again at most this often. */
+const valuePeriodMs = 100;
+/** A list of children can have a hundred thousand names. */
+const childrenPeriodMs = 500;
+/** Commands of a script follow each other sooner. */
+const sessionIdleMs = 1_000;
+/** The session is given up with the process anyway; nothing waits longer for it. */
+const closeTimeoutMs = 500;
+
+export type ClientManner = Pick<
+  ZkClientOptions,
+  'chroot' | 'tls' | 'login' | 'sessionTimeoutMs' | 'connectTimeoutMs'
+>;
+
+export interface OwnedZnodes extends Znodes {
+  /** For what no command of the console asks. */
+  readonly ask: Ask;
+  /** Of the session; null: none is open now. */
+  readonly connection: ClientState | null;
+  readonly close: StopAsync;
+}
+
+/** Operations open the session, and wait for it within their deadline. */
+export function createZnodes(options: {
+  readonly ensemble: ServingEnsemble;
+  /** Proves that whoever runs the ensemble asks; null: somebody else runs it. */
+  readonly ownerCredential: (() => string) | null;
+  /** How its servers are spoken to; left out: as those that are looked after here. */
+  readonly manner?: ClientManner;
+  /** Whether the servers tell whom they take the session for; left out: they do. */
+  readonly tellsIdentities?: () => boolean;
+  /** `user:password`, proved from the first connection on. */
+  readonly credential?: string | null;
+}): OwnedZnodes {
+  const { ensemble } = options;
+  let connect = ensemble.connect();
+  const identities = new ConsoleIdentities(options.ownerCredential, options.credential ?? null);
+  const rereads = new Rereads();
+  const session = new SharedSession({
+    open: () => {
+      const client = createZkClient({
+        servers: connect,
+        sessionTimeoutMs: consoleSessionTimeoutMs,
+        ...options.manner,
+        requestTimeoutMs: consoleOperationMs,
+        onExpiry: 'renew',
+      });
+      identities.proveAll(client);
+      return client;
+    },
+    idleMs: sessionIdleMs,
+  });
+  const unlisten = ensemble.onChange(() => {
+    const now = ensemble.connect();
+    // While nobody serves, the list is empty: the old one is as good as any.
+    if (now === connect || now === '') return;
+    connect = now;
+    session.current?.setServers(connect);
+  });
+  const ask = createAsk(ensemble, session);
+  return {
+    get session() {
+      return sessionNameOf(session.current);
+    },
+    get connection() {
+      return session.current?.state ?? null;
+    },
+    ask,
+    ...createReads(ask),
+    ...createWrites(ask, { session, rereads }),
+    ...createWatches(ask, { session, rereads }),
+    ...createIdentity(ask, { session, identities, isTold: options.tellsIdentities ?? (() => true) }),
+    close: () => {
+      unlisten();
+      return closeSoon(session);
+    },
+  };
+}
+
+function createReads(ask: Ask): Pick<Znodes, 'get' | 'stat' | 'acl' | 'sync' | 'children' | 'listing'> {
+  const pages = new ChildrenPages();
+  return {
+    async get({ path }) {
+      const read = await ask(path, (client) => client.getData(path));
+      if (!read.ok) return read;
+      return ok({ path, stat: statView(read.value.stat), data: encodeBytes(read.value.data) });
+    },
+    async stat({ path }) {
+      const read = await ask(path, (client) => client.exists(path));
+      if (!read.ok) return read;
+      return read.value === null ? fail(noZnode(path)) : ok({ path, stat: statView(read.value) });
+    },
+    async acl({ path }) {
+      const read = await ask(path, (client) => client.getAcl(path));
+      if (!read.ok) return read;
+      return ok({ path, stat: statView(read.value.stat), acl: [...read.value.acl] });
+    },
+    sync: ({ path }) => ask(path, (client) => client.sync(path)),
+    children: (input) => ask(input.path, (client) => pages.page(client, input)),
+    listing: (input) => ask(input.path, (client) => pages.listing(client, input)),
+  };
+}
+
+function createWrites(
+  ask: Ask,
+  { session, rereads }: { readonly session: SharedSession; readonly rereads: Rereads },
+): Pick<Znodes, 'create' | 'set' | 'setAcl' | 'remove'> {
+  return {
+    async create({ path, data, mode, acl }) {
+      const bytes = decodeBytes(data);
+      const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
+      const made = await ask(path, async (client) => {
+        const answer = await client.create({ path, data: bytes, mode, acl: acl ?? openAcl });
+        // It goes with the session, which therefore stays open from now on.
+        if (isEphemeral && (answer.ok || answer.error.outcome === 'unknown')) session.hold();
+        return answer;
+      });
+      return made.ok ? ok({ path: made.value }) : made;
+    },
+    async set({ path, data, version }) {
+      const bytes = decodeBytes(data);
+      const set = await ask(path, (client) => client.setData({ path, data: bytes, version }));
+      return set.ok ? ok({ path, stat: statView(set.value) }) : set;
+    },
+    async setAcl({ path, acl, version }) {
+      const set = await ask(path, (client) => client.setAcl({ path, acl, version }));
+      if (!set.ok) return set;
+      rereads.run(path);
+      return ok({ path, stat: statView(set.value) });
+    },
+    remove: ({ path, version }) => ask(path, (client) => client.delete({ path, version })),
+  };
+}
+
+function createWatches(
+  ask: Ask,
+  { session, rereads }: { readonly session: SharedSession; readonly rereads: Rereads },
+): Pick<Znodes, 'watchZnode' | 'watchChildren' | 'watchChanges'> {
+  const changes = new ChangeWatches(ask);
+
+  /** Watches go with the session. */
+  function held(watch: Stop): Stop {
+    const release = session.hold();
+    return () => {
+      watch();
+      release();
+    };
+  }
+
+  async function readZnode(path: string, changed: () => void): Outcome<ZnodeWatch> {
+    const read = await ask(path, (client) => client.getData(path, changed));
+    if (read.ok) {
+      const { stat, data } = read.value;
+      return ok({ kind: 'present', value: { path, stat: statView(stat), data: encodeBytes(data) } });
+    }
+    return read.error.code === 'noNode' ? untilCreated(path, changed) : read;
+  }
+
+  async function readChildren(path: string, changed: () => void): Outcome<ChildrenWatch> {
+    const read = await ask(path, (client) => client.getChildrenWithStat(path, changed));
+    if (read.ok) {
+      const { stat, names } = read.value;
+      return ok({ kind: 'present', path, stat: statView(stat), total: names.length });
+    }
+    return read.error.code === 'noNode' ? untilCreated(path, changed) : read;
+  }
+
+  /** Only `exists` leaves a watch on what is not there. */
+  async function untilCreated(
+    path: string,
+    changed: () => void,
+  ): Outcome<{ readonly kind: 'absent'; readonly path: string }> {
+    const found = await ask(path, (client) => client.exists(path, changed));
+    if (!found.ok) return found;
+    // Created in between: the watch is on its data now, so nothing would tell of its children.
+    if (found.value !== null) changed();
+    return ok({ kind: 'absent', path });
+  }
+
+  return {
+    watchZnode(path, listener) {
+      let readAgain = (): void => undefined;
+      const read = (changed: () => void): Outcome<ZnodeWatch> => {
+        readAgain = changed;
+        return readZnode(path, changed);
+      };
+      const release = held(watchValue(read, { listener, periodMs: valuePeriodMs }));
+      const forget = rereads.add(path, () => readAgain());
+      return () => {
+        forget();
+        release();
+      };
+    },
+    watchChanges: (scope, listener) => {
+      const release = held(changes.add(scope, listener));
+      const unlisten = session.client.onState(({ kind }) => kind === 'connected' && changes.lookAgain());
+      return () => {
+        unlisten();
+        release();
+      };
+    },
+    watchChildren: (path, listener) =>
+      held(watchValue((changed) => readChildren(path, changed), { listener, periodMs: childrenPeriodMs })),
+  };
+}
+
+async function closeSoon(session: SharedSession): Promise<void> {
+  let timer: NodeJS.Timeout | null = null;
+  const late = new Promise<void>((settle) => {
+    timer = setTimeout(settle, closeTimeoutMs);
+  });
+  await Promise.race([session.end(), late]);
+  if (timer !== null) clearTimeout(timer);
+}

@@ -1,0 +1,135 @@
+/** Ensembles that somebody else runs, for all consoles of one process: those that are saved, and those that are open. */
+import type { CommandInput, CommandOutput } from '../api/commands.ts';
+import { fail, ok } from '../base/result.ts';
+import { connectConsole } from '../server/console-client.ts';
+import { apiFailure } from '../server/failures.ts';
+import { type Instance, readInstances } from '../server/instance-file.ts';
+import type { ConnectionSource, ConsoleConnections, Outcome } from '../server/ports.ts';
+import type { ConnectionBook } from './connection-store.ts';
+import { wayThere } from './connection-target.ts';
+import { noWay } from './refusals.ts';
+import { ForeignEnsemble } from './remote-ensemble.ts';
+import { type ForeignInstance, type ForeignPlace, openForeign } from './remote-instance.ts';
+
+const otherProcessMs = 5_000;
+
+export interface ConnectionDeskOptions extends ForeignPlace {
+  readonly book: ConnectionBook;
+}
+
+export class ConnectionDesk implements ConnectionSource {
+  readonly #options: ConnectionDeskOptions;
+  readonly #open = new Map<string, ForeignInstance>();
+
+  constructor(options: ConnectionDeskOptions) {
+    this.#options = options;
+  }
+
+  seenFrom(own: string | null): ConsoleConnections {
+    const { book } = this.#options;
+    return {
+      list: async () =>
+        ok(
+          book.all().map((connection) => ({
+            ...connection,
+            address: addressOf(this.#find(connection.id)),
+            isAsked: connection.id === own,
+          })),
+        ),
+      save: async ({ id, connection }) => {
+        const way = wayThere({ ...connection, tls: null, login: null }, null);
+        return way.ok ? book.save(id, connection) : way;
+      },
+      forget: async ({ id }) => {
+        const forgotten = book.forget(id);
+        return forgotten.ok ? this.#end(id) : forgotten;
+      },
+      attempt: (input) => attempt(input),
+      open: (input) => this.open(input),
+      close: (input) => this.#end(input.id),
+    };
+  }
+
+  /** The console of this connection, wherever it is open already. */
+  async open({
+    id,
+    password,
+    anew,
+  }: CommandInput<'connection.open'>): Outcome<CommandOutput<'connection.open'>> {
+    const address = addressOf(this.#find(id));
+    if (address !== null && !anew) return ok({ address });
+    const connection = this.#options.book.all().find((one) => one.id === id);
+    if (connection === undefined) return fail(noWay('This connection is no longer saved.'));
+    const way = wayThere(connection, password);
+    if (!way.ok) return way;
+    const connections = this.seenFrom(id);
+    if (!this.#open.has(id)) await this.#askToEnd(id);
+    const opened = await openForeign(this.#options, { connection, way: way.value, connections });
+    const before = this.#open.get(id);
+    this.#open.set(id, opened);
+    if (before !== undefined) this.#closeSoon(before);
+    return ok({ address: opened.console.openUrl });
+  }
+
+  /** Settles when it is not open here any more, or at once. */
+  untilClosed(id: string): Promise<void> {
+    return this.#open.get(id)?.closed ?? Promise.resolve();
+  }
+
+  /** Ends all that were opened here. */
+  async close(): Promise<void> {
+    const open = [...this.#open.values()];
+    this.#open.clear();
+    await Promise.all(open.map((instance) => instance.close()));
+  }
+
+  async #end(id: string): Outcome<null> {
+    const own = this.#open.get(id);
+    if (own === undefined) return this.#askToEnd(id);
+    this.#open.delete(id);
+    this.#closeSoon(own);
+    return ok(null);
+  }
+
+  /** The answer leaves first: it may be this very console that asked. */
+  #closeSoon(instance: ForeignInstance): void {
+    setImmediate(() => void instance.close().catch(this.#options.onDefect));
+  }
+
+  /** Another program of Muster has opened it. */
+  async #askToEnd(id: string): Outcome<null> {
+    const instance = this.#find(id);
+    if (instance === undefined || instance.pid === process.pid) return ok(null);
+    const { url, token } = instance;
+    const limits = { connectTimeoutMs: otherProcessMs, commandTimeoutMs: otherProcessMs };
+    const client = await connectConsole({ url, token, ...limits });
+    if (!client.ok)
+      return fail(apiFailure('operationFailed', `Its console does not answer: ${client.error.why}.`));
+    const ended = await client.value.command('connection.close', { id });
+    client.value.close();
+    return ended;
+  }
+
+  #find(id: string): Instance | undefined {
+    // While one is opened anew, the one before it is still there for a moment.
+    return readInstances(this.#options.instancesFolder).findLast(({ connection }) => connection === id);
+  }
+}
+
+function addressOf(instance: Instance | undefined): string | null {
+  return instance === undefined ? null : `${instance.url}#token=${instance.token}`;
+}
+
+async function attempt({
+  connection,
+  password,
+}: CommandInput<'connection.try'>): Outcome<CommandOutput<'connection.try'>> {
+  const way = wayThere(connection, password);
+  if (!way.ok) return way;
+  const ensemble = new ForeignEnsemble({ ...connection, id: '' }, way.value);
+  try {
+    return ok(await ensemble.attempt());
+  } finally {
+    await ensemble.close();
+  }
+}

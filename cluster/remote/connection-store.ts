@@ -1,0 +1,78 @@
+/** The connections that somebody has saved, in a file that only he can read. It holds no password. */
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { z } from 'zod';
+import { type ConnectionView, type ConnectionWish, connectionView } from '../api/connections.ts';
+import type { ApiError } from '../api/errors.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { apiFailure } from '../server/failures.ts';
+import { makeFolder } from '../supervisor/make-folder.ts';
+import { writeJson } from '../supervisor/write-json.ts';
+import { noWay } from './refusals.ts';
+
+const keptMax = 200;
+const book = z.object({ format: z.literal(1), connections: z.array(connectionView) });
+
+export class ConnectionBook {
+  readonly #file: string;
+
+  constructor(file: string) {
+    this.#file = file;
+  }
+
+  /** By name. Read anew each time: other consoles write it, too. */
+  all(): readonly ConnectionView[] {
+    const known = this.#read();
+    return known.ok ? known.value.toSorted((a, b) => a.name.localeCompare(b.name)) : [];
+  }
+
+  /** `id` null: a new one. */
+  save(id: string | null, wish: ConnectionWish): Result<ConnectionView, ApiError> {
+    const known = this.#read();
+    if (!known.ok) return known;
+    const others = known.value.filter((one) => one.id !== id);
+    if (others.some(({ name }) => name === wish.name))
+      return fail(noWay(`There is a connection "${wish.name}" already.`));
+    if (others.length >= keptMax)
+      return fail(apiFailure('tooMany', `${keptMax} connections are saved already.`));
+    const saved = { ...wish, id: id ?? randomBytes(6).toString('hex') };
+    return this.#write([...others, saved], saved);
+  }
+
+  forget(id: string): Result<null, ApiError> {
+    const known = this.#read();
+    return known.ok
+      ? this.#write(
+          known.value.filter((one) => one.id !== id),
+          null,
+        )
+      : known;
+  }
+
+  #read(): Result<readonly ConnectionView[], ApiError> {
+    let text: string;
+    try {
+      text = readFileSync(this.#file, 'utf8');
+    } catch (failure) {
+      if ((failure as NodeJS.ErrnoException).code === 'ENOENT') return ok([]);
+      return fail(apiFailure('operationFailed', `${this.#file} cannot be read: ${String(failure)}`));
+    }
+    try {
+      return ok(book.parse(JSON.parse(text)).connections);
+    } catch {
+      // Written over, it would be lost.
+      return fail(noWay(`${this.#file} is no list of connections that this version reads.`));
+    }
+  }
+
+  #write<Value>(connections: readonly ConnectionView[], outcome: Value): Result<Value, ApiError> {
+    try {
+      makeFolder(dirname(this.#file));
+      writeJson(this.#file, { format: 1, connections });
+      return ok(outcome);
+    } catch (failure) {
+      return fail(apiFailure('operationFailed', `${this.#file} cannot be written: ${String(failure)}`));
+    }
+  }
+}

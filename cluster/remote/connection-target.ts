@@ -1,0 +1,93 @@
+/** From a connection as it was written down to what a client needs of it. */
+
+import { X509Certificate } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { createSecureContext } from 'node:tls';
+import type { ConnectionWish } from '../api/connections.ts';
+import type { ApiError } from '../api/errors.ts';
+import { parseConnectString, type ServerAddress } from '../base/connect-string.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import type { ClientTls } from '../client/socket.ts';
+import type { ClientManner } from '../ops/znodes/client/znodes.ts';
+import { noWay } from './refusals.ts';
+
+export interface WayThere {
+  /** In the order of the connection string. */
+  readonly servers: readonly ServerAddress[];
+  /** Empty: the whole tree. */
+  readonly chroot: string;
+  readonly tls: ClientTls | null;
+  readonly manner: ClientManner;
+  /** `user:password` for the scheme `digest`; null: none. */
+  readonly credential: string | null;
+}
+
+/** As Apache's clients ask for it: servers elsewhere may take a while, and many allow no less. */
+const sessionTimeoutMs = 10_000;
+/** Two servers that swallow everything still leave time for the third within one operation. */
+const connectTimeoutMs = 2_000;
+
+export function wayThere(connection: ConnectionWish, password: string | null): Result<WayThere, ApiError> {
+  const target = parseConnectString(connection.servers);
+  if (!target.ok) return fail(noWay(`${target.error}.`));
+  const tls = connection.tls === null ? ok(null) : readTls(connection.tls);
+  if (!tls.ok) return tls;
+  const { login } = connection;
+  if (login !== null && password === null) return fail(noWay(`The password of ${login.user} is needed.`));
+  const known = login === null || password === null ? null : { ...login, password };
+  return ok({
+    ...target.value,
+    tls: tls.value,
+    manner: {
+      ...{ chroot: target.value.chroot, tls: tls.value, sessionTimeoutMs, connectTimeoutMs },
+      login: known?.scheme === 'sasl' ? { user: known.user, password: known.password } : null,
+    },
+    credential: known?.scheme === 'digest' ? `${known.user}:${known.password}` : null,
+  });
+}
+
+function readTls(wish: NonNullable<ConnectionWish['tls']>): Result<ClientTls, ApiError> {
+  const { caFile, certificateFile, keyFile, verifiesHost } = wish;
+  try {
+    return validateTls({
+      ca: caFile === null ? null : read(caFile),
+      own:
+        certificateFile === null
+          ? null
+          : { certificate: read(certificateFile), key: read(keyFile ?? certificateFile) },
+      verifiesHost,
+    });
+  } catch (failure) {
+    return fail(noWay(`A file for TLS cannot be read: ${String(failure)}.`));
+  }
+}
+
+/** `tls.connect` throws on an unusable certificate or key, and ignores an unusable CA file. */
+function validateTls(tls: ClientTls): Result<ClientTls, ApiError> {
+  try {
+    if (tls.ca !== null) new X509Certificate(tls.ca);
+    if (tls.own !== null) {
+      new X509Certificate(tls.own.certificate);
+      createSecureContext({ cert: tls.own.certificate, key: tls.own.key });
+    }
+    return ok(tls);
+  } catch (failure) {
+    return fail({
+      ...noWay(`The TLS certificate or key is invalid: ${String(failure)}.`),
+      meaning: 'The files must be in PEM format, with an unencrypted key that matches the certificate.',
+      todo: 'Convert PKCS#12 with `openssl pkcs12 -in client.p12 -nodes -out client.pem`. Convert JKS to PKCS#12 with `keytool -importkeystore`. Decrypt a key with `openssl pkey`.',
+    });
+  }
+}
+
+/** Paths are typed as in a terminal. */
+function read(file: string): string {
+  const path = file.startsWith('~/') ? join(homedir(), file.slice(2)) : file;
+  const stats = statSync(path);
+  // Reading a pipe or a device would block the supervisor.
+  if (!stats.isFile() || stats.size > 4 * 1024 * 1024)
+    throw new Error(`${path} is not a regular file of at most 4 MiB`);
+  return readFileSync(path, 'utf8');
+}

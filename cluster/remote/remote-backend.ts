@@ -1,0 +1,185 @@
+/**
+ * What a console can do with an ensemble that somebody else runs: everything about its znodes that an ordinary session
+ * may, and what its servers say of themselves. Commands that need members of Muster's own are refused by name.
+ */
+import { changesSomething } from '../api/access.ts';
+import {
+  type CommandInput,
+  type CommandName,
+  type CommandOutput,
+  isCommandName,
+  parseInput,
+} from '../api/commands.ts';
+import type { ZnodeNature } from '../api/tree-listing.ts';
+import type { View } from '../api/views.ts';
+import { consoleEnsemblePeriodMs } from '../base/limits.ts';
+import { fail, ok } from '../base/result.ts';
+import { openZnodesFeed } from '../ops/znodes/feeds.ts';
+import type { Backend } from '../server/backend.ts';
+import { elsewhereHandlers } from '../server/connection-handlers.ts';
+import { apiFailure } from '../server/failures.ts';
+import { createPace } from '../server/pace.ts';
+import type { ConsoleConnections, ConsoleNeighbours, Outcome } from '../server/ports.ts';
+import type { Feed, FeedSink } from '../server/subscription.ts';
+import { troubledFeed } from '../server/subscription.ts';
+import { notOurs } from './refusals.ts';
+import type { ForeignEnsemble } from './remote-ensemble.ts';
+import type { ForeignTree } from './remote-tree.ts';
+import { tooOld } from './server-versions.ts';
+
+export interface ForeignSources {
+  readonly ensemble: ForeignEnsemble;
+  readonly tree: ForeignTree;
+  readonly neighbours: ConsoleNeighbours;
+  readonly connections: ConsoleConnections;
+}
+
+type Handlers = {
+  readonly [Name in CommandName]?: (
+    input: CommandInput<Name>,
+    sources: ForeignSources,
+  ) => Outcome<CommandOutput<Name>>;
+};
+
+const handlers: Handlers = {
+  ...elsewhereHandlers,
+  'connection.protect': async (input, { ensemble }) => ensemble.protect(input),
+  // Whoever is connected asks this for a sign of life.
+  'timeline.read': async () => ok([]),
+  'words.read': async ({ member, word }, { ensemble }) => {
+    const answer = await ensemble.servers.ask(member, word);
+    if (answer.ok) return answer;
+    const { problem, words } = answer.error;
+    return fail({
+      ...apiFailure('refused', `Server ${member} cannot be asked: ${words}.`, { problem }),
+      meaning: 'It may run all the same: the others say more.',
+      todo: 'Look at the Overview.',
+    });
+  },
+  'znode.get': (input, { ensemble }) => ensemble.znodes.get(input),
+  'znode.stat': (input, { ensemble }) => ensemble.znodes.stat(input),
+  'znode.acl': (input, { ensemble }) => ensemble.znodes.acl(input),
+  'znode.acls': readAcls,
+  'znode.sync': (input, { ensemble }) => ensemble.znodes.sync(input),
+  'znode.children': (input, { ensemble }) => ensemble.znodes.children(input),
+  'znode.create': createZnode,
+  'znode.set': (input, { ensemble }) => ensemble.znodes.set(input),
+  'znode.setAcl': (input, { ensemble }) => ensemble.znodes.setAcl(input),
+  'znode.delete': (input, { ensemble }) => ensemble.znodes.remove(input),
+  'identity.read': (_input, { ensemble }) => ensemble.znodes.identity.read(),
+  'identity.add': ({ identity }, { ensemble }) => ensemble.znodes.identity.add(identity),
+  'identity.forget': (_input, { ensemble }) => ensemble.znodes.identity.forget(),
+  'tree.children': listChildren,
+  'tree.natures': readNatures,
+  'tree.search': (input, { tree }) => tree.search(input),
+  'tree.survey': ({ paths }, { tree }) => tree.survey(paths),
+  'tree.begin': async (input, { tree }) => tree.begin(input),
+  'tree.progress': async (input, { tree }) => tree.works.read(input),
+  'tree.giveUp': async ({ id }, { tree }) => tree.works.stop(id),
+};
+
+export function foreignBackend(sources: ForeignSources): Backend {
+  return {
+    purpose: 'foreign',
+    async execute({ name, input }) {
+      if (!isCommandName(name))
+        return fail(apiFailure('unknownCommand', `There is no command "${name}".`, { name }));
+      return run(name, { input, sources });
+    },
+    openFeed: (view, sink) => openFeed(view, { sources, sink }),
+  };
+}
+
+async function run<Name extends CommandName>(
+  name: Name,
+  { input, sources }: { readonly input: unknown; readonly sources: ForeignSources },
+): Outcome<CommandOutput<Name>> {
+  const handler: Handlers[Name] = handlers[name];
+  if (handler === undefined) return fail(notOurs(`There is no ${name} for this ensemble.`));
+  if (sources.ensemble.protection === 'readOnly' && changesSomething(name))
+    return fail(
+      apiFailure('readOnly', `${name} changes something, and this connection is read-only.`, { name }),
+    );
+  const parsed = parseInput(name, input);
+  return parsed.ok
+    ? handler(parsed.value, sources)
+    : fail(apiFailure('invalidInput', `Input of ${name}: ${parsed.error}`, { name }));
+}
+
+function openFeed(
+  view: View,
+  { sources, sink }: { readonly sources: ForeignSources; readonly sink: FeedSink },
+): Feed {
+  switch (view.kind) {
+    case 'foreign':
+      return openForeignFeed(sources.ensemble, sink);
+    case 'changes': {
+      const version = sources.ensemble.lacks('lastingWatches');
+      if (version !== null) return troubledFeed(sink, tooOld('lastingWatches', version));
+      return openZnodesFeed(view, { znodes: sources.ensemble.znodes, sink });
+    }
+    case 'znode':
+    case 'children':
+      return openZnodesFeed(view, { znodes: sources.ensemble.znodes, sink });
+    default:
+      return troubledFeed(sink, notOurs('There is no such view of this ensemble.'));
+  }
+}
+
+function openForeignFeed(ensemble: ForeignEnsemble, sink: FeedSink): Feed {
+  const content = () => ({ view: 'foreign', foreign: ensemble.view() }) as const;
+  sink.snapshot(content());
+  const pace = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
+  const unlisten = ensemble.onChange(pace.request);
+  return {
+    resync: () => sink.snapshot(content()),
+    stop() {
+      unlisten();
+      pace.stop();
+    },
+  };
+}
+
+async function createZnode(
+  input: CommandInput<'znode.create'>,
+  { ensemble }: ForeignSources,
+): Outcome<CommandOutput<'znode.create'>> {
+  const isLeftover = input.mode === 'container' || typeof input.mode === 'object';
+  const version = isLeftover ? ensemble.lacks('leftovers') : null;
+  return version === null ? ensemble.znodes.create(input) : fail(tooOld('leftovers', version));
+}
+
+/** Of the others no Stat tells what they go with. */
+function natureOf(ephemeralOwner: string | undefined): ZnodeNature | null {
+  if (ephemeralOwner === undefined || ephemeralOwner === '0') return null;
+  return { kind: 'ephemeral', ttlMs: null, owner: null };
+}
+
+async function listChildren(
+  input: CommandInput<'tree.children'>,
+  { ensemble }: ForeignSources,
+): Outcome<CommandOutput<'tree.children'>> {
+  const listing = await ensemble.znodes.listing(input);
+  if (!listing.ok) return listing;
+  const children = listing.value.children.map((child) => ({
+    ...child,
+    nature: natureOf(child.stat?.ephemeralOwner),
+  }));
+  return ok({ ...listing.value, children });
+}
+
+async function readNatures(
+  { paths }: CommandInput<'tree.natures'>,
+  { ensemble }: ForeignSources,
+): Outcome<CommandOutput<'tree.natures'>> {
+  const stats = await Promise.all(paths.map((path) => ensemble.znodes.stat({ path })));
+  return ok(stats.map((found) => (found.ok ? natureOf(found.value.stat.ephemeralOwner) : null)));
+}
+
+async function readAcls(
+  { paths }: CommandInput<'znode.acls'>,
+  { ensemble }: ForeignSources,
+): Outcome<CommandOutput<'znode.acls'>> {
+  const read = await Promise.all(paths.map((path) => ensemble.znodes.acl({ path })));
+  return ok(read.map((known) => (known.ok ? known.value.acl : null)));
+}

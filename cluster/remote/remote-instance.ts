@@ -1,0 +1,58 @@
+/** A console of its own for an ensemble that somebody else runs: nothing is started but a server on this machine. */
+import type { ConnectionView } from '../api/connections.ts';
+import { Scope } from '../base/scope.ts';
+import { publishInstance } from '../server/instance-file.ts';
+import { createNeighbours } from '../server/neighbours.ts';
+import type { ConsoleConnections } from '../server/ports.ts';
+import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
+import type { WayThere } from './connection-target.ts';
+import { foreignBackend } from './remote-backend.ts';
+import { ForeignEnsemble } from './remote-ensemble.ts';
+import { ForeignTree } from './remote-tree.ts';
+
+export interface ForeignPlace {
+  /** The built renderer. */
+  readonly assetsFolder: string;
+  readonly preferencesFile: string;
+  readonly instancesFolder: string;
+  readonly onDefect: (defect: unknown) => void;
+}
+
+export interface ForeignInstance {
+  readonly console: ConsoleServer;
+  readonly closed: Promise<void>;
+  close(): Promise<void>;
+}
+
+/** Rejects with the system's error when no port can be had. */
+export async function openForeign(
+  place: ForeignPlace,
+  parts: {
+    readonly connection: ConnectionView;
+    readonly way: WayThere;
+    readonly connections: ConsoleConnections;
+  },
+): Promise<ForeignInstance> {
+  const { connection, way, connections } = parts;
+  const { assetsFolder, instancesFolder, preferencesFile, onDefect } = place;
+  const scope = new Scope();
+  const closed = new Promise<void>((settle) => scope.add(settle));
+  const ensemble = new ForeignEnsemble(connection, way);
+  scope.add(() => ensemble.close());
+  const tree = new ForeignTree(ensemble.znodes.ask);
+  scope.add(() => tree.works.close());
+  const token = createToken();
+  const neighbours = createNeighbours(instancesFolder, null);
+  const console = await createConsoleServer({
+    backend: foreignBackend({ ensemble, tree, neighbours, connections }),
+    // Who was here before finds his favourites and drafts by it.
+    ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
+  });
+  scope.add(() => console.close());
+  const withdraw = publishInstance(instancesFolder, {
+    ...{ format: 1, pid: process.pid, dataFolder: connection.servers, url: console.url, token },
+    ...{ connect: connection.servers, startedAtMs: Date.now(), drill: null, connection: connection.id },
+  });
+  scope.add(withdraw);
+  return { console, closed, close: () => scope.close() };
+}

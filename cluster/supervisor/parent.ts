@@ -1,0 +1,76 @@
+/**
+ * A program's end of the channel to the supervisor that started it: `process.send` under
+ * `child_process.fork`, the parent port under Electron's `utilityProcess`.
+ */
+import type { Result } from '../base/result.ts';
+import { flushMarker } from './spawn-port.ts';
+
+export interface Parent<Outgoing extends object> {
+  /** Settles when the message has left this process, or when there is nobody to take it. */
+  send(message: Outgoing): Promise<void>;
+  /** Resolves when the process can exit without losing this message or an earlier one. */
+  sendLast(message: Outgoing): Promise<void>;
+}
+
+const flushTimeoutMs = 30_000;
+
+export interface ParentListener<Incoming> {
+  /** Checks what came; the failure says what is wrong with it. */
+  parse(value: unknown): Result<Incoming, string>;
+  message(message: Incoming): void;
+  /** A message outside the protocol; the text says what is wrong with it. */
+  notUnderstood(problem: string): void;
+  /** The supervisor is gone. */
+  gone(): void;
+}
+
+/** What Electron adds to `process` in a utility process. */
+interface ParentPort {
+  postMessage(message: unknown): void;
+  on(event: 'message', listener: (event: { readonly data: unknown }) => void): void;
+}
+
+/** Starts listening. Null when no supervisor started this process. */
+export function connectParent<Incoming, Outgoing extends object>(
+  listener: ParentListener<Incoming>,
+): Parent<Outgoing> | null {
+  const take = (value: unknown) => {
+    const parsed = listener.parse(value);
+    if (parsed.ok) listener.message(parsed.value);
+    else listener.notUnderstood(parsed.error);
+  };
+  const port = (process as { readonly parentPort?: ParentPort | null }).parentPort ?? null;
+  if (port !== null) return connectPort(port, take);
+  if (process.send === undefined) return null;
+  process.on('message', take);
+  process.on('disconnect', listener.gone);
+  return { send: sendToParent, sendLast: sendToParent };
+}
+
+/** Electron ends a utility process when its parent exits, so there is no disconnect event. */
+function connectPort(port: ParentPort, receive: (value: unknown) => void): Parent<object> {
+  const flushes: (() => void)[] = [];
+  port.on('message', ({ data }) => (data === flushMarker ? flushes.shift()?.() : receive(data)));
+  // Node treats an unhandled rejection as an uncaught exception; Electron only prints a warning.
+  process.on('unhandledRejection', (failure) => {
+    throw failure;
+  });
+  return {
+    send: async (message) => port.postMessage(message),
+    sendLast: (message) =>
+      new Promise((resolve) => {
+        flushes.push(resolve);
+        setTimeout(resolve, flushTimeoutMs);
+        port.postMessage(message);
+        port.postMessage(flushMarker);
+      }),
+  };
+}
+
+function sendToParent(message: object): Promise<void> {
+  return new Promise((settle) => {
+    if (!process.connected || process.send === undefined) settle();
+    // A failure means that the supervisor has just gone; `disconnect` follows.
+    else process.send(message, undefined, undefined, () => settle());
+  });
+}

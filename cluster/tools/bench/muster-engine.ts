@@ -1,0 +1,144 @@
+/** Muster for the bench: the supervisor in this process, members in processes of their own. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { createSupervisor, type Supervisor } from '../../app/supervisor.ts';
+import { unreachable } from '../../base/assert.ts';
+import type { Result } from '../../base/result.ts';
+import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
+import type { Engine, Ensemble, FaultKind, PreparedEnsemble } from './engine.ts';
+
+const healthyTimeoutMs = 120_000;
+const snapshotTimeoutMs = 300_000;
+const pollMs = 50;
+/** All clients of the bench come from this machine, and thousands of them take minutes. */
+const settings = {
+  clients: { connectionsPerAddressMax: 0, sessionTimeoutMaxMs: 600_000 },
+};
+
+export function musterEngine(options: { readonly memberModule: string }): Engine {
+  return {
+    name: 'muster',
+    prepare: async () => prepare(options.memberModule),
+  };
+}
+
+function prepare(memberModule: string): PreparedEnsemble {
+  const folder = mkdtempSync(join(tmpdir(), 'muster-bench-'));
+  let launched: Promise<Supervisor> | null = null;
+  return {
+    launch: async () => {
+      launched = start(folder, memberModule);
+      return ensembleOf(await launched);
+    },
+    close: async () => {
+      // A launch that failed has left nothing running.
+      const supervisor = await launched?.catch(() => null);
+      await supervisor?.close();
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+async function start(dataFolder: string, memberModule: string): Promise<Supervisor> {
+  const started = await createSupervisor({
+    dataFolder,
+    name: null,
+    members: 3,
+    clientPortBase: 0,
+    timing: null,
+    settings,
+    spawn: childProcessSpawn,
+    memberModule,
+    drill: null,
+  });
+  return unwrap(started);
+}
+
+function ensembleOf(supervisor: Supervisor): Ensemble {
+  const { members } = supervisor.view();
+  const ids = members.map(({ id }) => id);
+  return {
+    members: ids,
+    connect: (wanted) =>
+      members
+        .filter(({ id }) => wanted.includes(id))
+        .map(({ clientPort }) => `127.0.0.1:${clientPort}`)
+        .join(','),
+    port: (member) => members.find(({ id }) => id === member)?.clientPort ?? 0,
+    untilHealthy: async () => {
+      const { health } = await supervisor.untilHealthy(healthyTimeoutMs);
+      if (health.level !== 'healthy')
+        throw new Error(
+          `Muster did not become healthy within ${healthyTimeoutMs} ms: ${JSON.stringify(health)}`,
+        );
+    },
+    leader: async () => {
+      const { leader } = supervisor.view();
+      if (leader === null) throw new Error('Muster has no leader');
+      return leader;
+    },
+    pids: () =>
+      supervisor.view().members.flatMap(({ process }) => (process.kind === 'up' ? [process.pid] : [])),
+    pid: (member) => {
+      const process = supervisor.view().members.find(({ id }) => id === member)?.process;
+      return process?.kind === 'up' ? process.pid : 0;
+    },
+    snapshot: (member) => takeSnapshot(supervisor, member),
+    inject: async (fault, member) => {
+      unwrap(await inject(supervisor, fault, { member, ids }));
+    },
+    repair: async (fault, member) => {
+      unwrap(await repair(supervisor, fault, member));
+    },
+  };
+}
+
+/** Nobody waits as long for an answer as a large snapshot may take: what the member reports tells. */
+async function takeSnapshot(supervisor: Supervisor, member: number): Promise<void> {
+  const newest = (): number =>
+    supervisor.view().members.find(({ id }) => id === member)?.report?.snapshots[0]?.index ?? 0;
+  const before = newest();
+  void supervisor.act({ kind: 'snapshot', member });
+  const deadlineMs = performance.now() + snapshotTimeoutMs;
+  while (newest() === before) {
+    if (performance.now() > deadlineMs)
+      throw new Error(`member ${member} took no snapshot within ${snapshotTimeoutMs} ms`);
+    await sleep(pollMs);
+  }
+}
+
+function inject(
+  supervisor: Supervisor,
+  fault: FaultKind,
+  { member, ids }: { readonly member: number; readonly ids: readonly number[] },
+): ReturnType<Supervisor['operate']> {
+  switch (fault) {
+    case 'kill':
+    case 'pause':
+      return supervisor.operate(member, fault);
+    case 'partition':
+      return supervisor.faults.partition([[member], ids.filter((id) => id !== member)]);
+    default:
+      return unreachable(fault);
+  }
+}
+
+function repair(supervisor: Supervisor, fault: FaultKind, member: number): ReturnType<Supervisor['operate']> {
+  switch (fault) {
+    case 'kill':
+      return supervisor.operate(member, 'start');
+    case 'pause':
+      return supervisor.operate(member, 'resume');
+    case 'partition':
+      return supervisor.faults.healAll();
+    default:
+      return unreachable(fault);
+  }
+}
+
+function unwrap<Value>(result: Result<Value, { readonly what: string; readonly meaning: string }>): Value {
+  if (!result.ok) throw new Error(`${result.error.what} ${result.error.meaning}`);
+  return result.value;
+}

@@ -1,0 +1,44 @@
+/** The table that `npm run drills` prints, a row as each run ends. */
+import { spanText } from '../../base/span-text.ts';
+import { spanOrDash } from '../../cli/drill/words.ts';
+import type { JobResult } from './run-jobs.ts';
+
+const columns = [
+  ['drill', 6],
+  ['operator', 30],
+  ['as it should be', 17],
+  ['score', 7],
+  ['recovered', 11],
+  ['lost', 20],
+  ['took', 8],
+] as const;
+
+export const heading = lineOf(columns.map(([name]) => name));
+
+export function rowOf({ job, report, deviations, tookMs }: JobResult): string {
+  const { drill, kind, operator } = job;
+  const row = lineOf([
+    drill.id,
+    kind === 'autopilot' ? 'autopilot' : operator,
+    deviations.length === 0 ? 'yes' : 'NO',
+    String(report?.score.total ?? '-'),
+    spanOrDash(report?.moments.recoveredMs ?? null),
+    lossText(report),
+    spanText(tookMs),
+  ]);
+  return [row, ...deviations.map((deviation) => `       ${deviation}`)].join('\n');
+}
+
+function lossText(report: JobResult['report']): string {
+  if (report === null) return '-';
+  if (report.loss === null) return 'not judged';
+  const { lost, unavoidable } = report.loss;
+  return lost === 0 ? '0' : `${lost} of ${unavoidable} allowed`;
+}
+
+function lineOf(cells: readonly string[]): string {
+  return cells
+    .map((cell, at) => cell.padEnd(columns[at]?.[1] ?? 0))
+    .join('')
+    .trimEnd();
+}

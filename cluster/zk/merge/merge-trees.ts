@@ -1,0 +1,112 @@
+/**
+ * What brings a part of one tree into another by ordinary writes, in the order in which they can be done. Each
+ * is bound to what was there when it was planned: what changes meanwhile is not overwritten unseen.
+ */
+import { unreachable } from '../../base/assert.ts';
+import { isSpecialPath, parentPath, rootPath } from '../../base/path.ts';
+import { isSession } from '../owner.ts';
+import type { TreeWrite } from '../requests.ts';
+import type { Znode } from '../znode.ts';
+import { type ComparedZnode, type Comparison, compareTrees, type Part, placeOf } from './compare-trees.ts';
+import { QueueNumbers } from './sequence-counters.ts';
+import { correction, creation, plainCreation } from './znode-writes.ts';
+
+/** What happens to znodes that are there. */
+export type ExistingRule = 'keep' | 'overwrite' | 'replace';
+
+export interface MergeStep {
+  readonly path: string;
+  /** `kept`: they differ, and it stays as it is. */
+  readonly what: Comparison | 'kept';
+  /** Of one znode, to be done together. */
+  readonly writes: readonly TreeWrite[];
+  /** As it is now. */
+  readonly before: Znode | undefined;
+}
+
+export interface Merge {
+  readonly source: Part;
+  /** The tree as it is now, and where in it. */
+  readonly into: Part;
+  readonly existing: ExistingRule;
+  /** Called for each znode whose sequence counter will stay below the source's. */
+  readonly onCounterLost?: (path: string) => void;
+}
+
+const nothing: readonly TreeWrite[] = [];
+
+/** The znodes told are good until either tree changes. */
+export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): Generator<MergeStep, void> {
+  const surplus: (readonly [string, Znode | undefined])[] = [];
+  /** Paths of znodes that cannot go: something below them stays. */
+  const staying = new Set<string>();
+  /** An ephemeral znode that is there: it can have nothing below it. */
+  let held = ephemeralAbove(into);
+  const numbers = new QueueNumbers(source, into, (path) => onCounterLost?.(path));
+  if (held === null) yield* parentsOf({ source, into });
+  for (const compared of compareTrees(into, source)) {
+    const path = placeOf(into, compared.below);
+    if (compared.what === 'removed') {
+      surplus.push([path, compared.before]);
+      continue;
+    }
+    if (compared.before !== undefined) staying.add(parentPath(path));
+    if (held !== null && path.startsWith(`${held}/`)) {
+      yield { path, what: 'skipped', before: undefined, writes: nothing };
+      continue;
+    }
+    if (compared.before !== undefined && isSession(compared.before.owner)) held = path;
+    const step = stepOf(path, compared, existing);
+    const isNew = step.what === 'added';
+    const isRestored = isNew || (existing !== 'keep' && step.what !== 'skipped' && held !== path);
+    const counting = [
+      ...(isRestored ? numbers.ofParent(compared.below) : []),
+      ...(isNew ? numbers.after(compared.below) : []),
+    ];
+    yield counting.length === 0 ? step : { ...step, writes: [...step.writes, ...counting] };
+  }
+  // By the other rules nobody asks about what only this tree has.
+  if (existing !== 'replace') return;
+  // Children first.
+  for (const [path, before] of surplus.toReversed()) {
+    const goes = before !== undefined && !staying.has(path) && !isSpecialPath(path);
+    if (!goes) staying.add(parentPath(path));
+    const writes: readonly TreeWrite[] = goes ? [{ kind: 'delete', path, version: before.version }] : nothing;
+    yield { path, what: goes ? 'removed' : 'kept', before, writes };
+  }
+}
+
+function stepOf(path: string, { what, before, after }: ComparedZnode, existing: ExistingRule): MergeStep {
+  if (what === 'added' && after !== undefined) return { path, what, before, writes: creation(path, after) };
+  if (what !== 'changed' || before === undefined || after === undefined)
+    return { path, what, before, writes: nothing };
+  switch (existing) {
+    case 'keep':
+      return { path, what: 'kept', before, writes: nothing };
+    case 'overwrite':
+    case 'replace':
+      return { path, what, before, writes: correction(path, { before, after }) };
+    default:
+      return unreachable(existing);
+  }
+}
+
+function ephemeralAbove({ tree, path }: Part): string | null {
+  for (let above = parentPath(path); above !== rootPath; above = parentPath(above)) {
+    const znode = tree.get(above);
+    if (znode !== undefined && isSession(znode.owner)) return above;
+  }
+  return null;
+}
+
+/** Znodes above the place that are not there: as in the source, when it has them. */
+function* parentsOf({ source, into }: Pick<Merge, 'source' | 'into'>): Generator<MergeStep, void> {
+  const missing: string[] = [];
+  const isMissing = (path: string): boolean => path !== rootPath && into.tree.get(path) === undefined;
+  for (let path = parentPath(into.path); isMissing(path); path = parentPath(path)) missing.push(path);
+  for (const path of missing.toReversed()) {
+    const model = source.path === into.path ? source.tree.get(path) : undefined;
+    const writes = model === undefined ? [plainCreation(path)] : creation(path, model);
+    yield { path, what: 'added', before: undefined, writes };
+  }
+}

@@ -1,0 +1,69 @@
+// Every screen in Chinese, on a real ensemble: no sentence is left in English, and nothing keeps anybody out.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+const screens = [
+  '#/overview',
+  '#/znodes/zookeeper',
+  '#/log',
+  '#/sessions',
+  '#/metrics',
+  '#/faults',
+  '#/faults/links',
+  '#/drills/history',
+  '#/recovery/members',
+  '#/backups',
+  '#/connect',
+  '#/settings',
+  '#/settings/recovery',
+  '#/settings/instance',
+];
+
+/** Three words in a row with no Chinese around them; commands, names and what is marked as English may stay. */
+function englishSentences(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const found = new Set<string>();
+    while (texts.nextNode()) {
+      const text = texts.currentNode.textContent ?? '';
+      const around = texts.currentNode.parentElement;
+      const isOwn =
+        around?.closest('code, pre, script, style, [lang=en], [translate=no], .font-mono') === null;
+      if (isOwn && /[A-Za-z]{2,} [a-z]{2,} [a-z]{2,}/.test(text) && !/\p{Script=Han}/u.test(text))
+        found.add(text);
+    }
+    return [...found];
+  });
+}
+
+describe.skipIf(!hasChromium)('the console in Chinese', () => {
+  let live: LiveConsole;
+  let page: Page;
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    page = await live.page('#/overview', { locale: 'zh-CN' });
+    await page.getByRole('heading', { name: '集群', exact: true }).waitFor();
+  });
+  afterAll(() => live?.close());
+
+  it('has every sentence of every screen', async () => {
+    const left: string[] = [];
+    for (const hash of screens) {
+      await goTo(page, hash);
+      await page.waitForTimeout(500);
+      for (const text of await englishSentences(page)) left.push(`${hash}: ${text}`);
+    }
+    expect(left).toEqual([]);
+  });
+
+  it('says why something is refused, and what to do', async () => {
+    await live.muster('stop', '3');
+    await goTo(page, '#/recovery/members?member=1');
+    await page.getByRole('radio', { name: '移除' }).click();
+    await page.getByText(/若没有成员 1，其余 2 个投票成员中只有 1 个能工作/).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    expect(live.complaints).toEqual([]);
+  });
+});

@@ -1,0 +1,79 @@
+/** From one ensemble to others: one that runs here, and one that somebody else runs, browsed and written to. */
+import type { ChildProcess } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+describe.skipIf(!hasChromium)('more than one ensemble', () => {
+  let live: LiveConsole;
+  let other: ChildProcess;
+  let theirs: string;
+
+  beforeAll(async () => {
+    live = await LiveConsole.open(['--members', '1', '--name', 'orders']);
+    other = live.begin(
+      'up',
+      '--no-open',
+      '--json',
+      '--members',
+      '1',
+      '--client-port',
+      '0',
+      '--name',
+      'payments',
+    );
+    theirs = await connectStringOf(other);
+  });
+  afterAll(async () => {
+    const ended = new Promise((resolve) => other?.once('exit', resolve));
+    other?.kill('SIGTERM');
+    await ended;
+    await live?.close();
+  });
+
+  it('goes from one to the other on the same screen, and on when one ends', async () => {
+    const page = await live.page('#/connect');
+    await page.getByRole('button', { name: /Switch ensemble/ }).click();
+    await page.getByRole('menuitem', { name: /payments/ }).click();
+    await page.getByRole('button', { name: /^payments/ }).waitFor();
+    expect(new URL(page.url()).hash).toBe('#/connect');
+    expect(await page.title()).toBe('payments · Muster');
+    await page.getByRole('button', { name: /Switch ensemble/ }).click();
+    await page.getByRole('menuitem', { name: /orders/ }).click();
+    await page.getByRole('button', { name: /^orders/ }).waitFor();
+    expect(live.complaints).toEqual([]);
+  });
+
+  it('browses an ensemble that it does not run, and writes there only after a yes', async () => {
+    const page = await live.page('#/znodes');
+    await page.getByRole('button', { name: /Switch ensemble/ }).click();
+    await page.getByRole('menuitem', { name: /Connect to another ensemble/ }).click();
+    await page.getByLabel('Name').fill('theirs');
+    await page.getByLabel('Connection string').fill(theirs);
+    await page.getByRole('radio', { name: 'Staging' }).click();
+    await page.getByRole('button', { name: 'Try it' }).click();
+    await page.getByText(/It works: connected to/).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Save and open' }).click();
+    await page.getByRole('button', { name: /^theirs/ }).waitFor();
+    await page.getByText('The server serves').waitFor();
+    await page.getByRole('button', { name: 'Create child' }).click();
+    await page.getByRole('dialog').getByLabel('Name').fill('made');
+    await page.getByRole('dialog').getByRole('button', { name: 'Create', exact: true }).click();
+    await page.getByRole('button', { name: 'Write', exact: true }).click();
+    await page.getByRole('treeitem', { name: /made/ }).waitFor();
+    await goTo(page, '#/overview');
+    await page.getByRole('row', { name: /Standalone|Leader/ }).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Disconnect' }).click();
+    await page.getByRole('button', { name: /^(orders|payments)/ }).waitFor();
+    expect(live.complaints).toEqual([]);
+  });
+});
+
+async function connectStringOf(instance: ChildProcess): Promise<string> {
+  if (instance.stdout === null) throw new Error('no standard output');
+  for await (const line of createInterface(instance.stdout)) return JSON.parse(line).connect;
+  throw new Error('the instance ended before it was ready');
+}

@@ -1,0 +1,137 @@
+// Drills as a person does them, from the card to the report, with the screen alone.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+let live: LiveConsole;
+let page: Page;
+
+const dock = () => page.getByRole('complementary', { name: /^Drill / });
+/** Discs of the Overview, by what the member is. */
+const member = (state: string) => page.getByRole('button', { name: new RegExp(`^Member \\d: ${state}`) });
+
+/** From the card through the briefing into the drill's own console. */
+async function begin(title: string): Promise<void> {
+  await page.getByRole('link', { name: 'Drills', exact: true }).click();
+  await page.getByRole('listitem').filter({ hasText: title }).getByRole('link').click();
+  await page.getByText('More choices').click();
+  await page.getByLabel('Success has to last').selectOption('5 s');
+  await page.getByRole('button', { name: 'Start the drill' }).click();
+  await dock().waitFor();
+  await dock().getByText('Running').waitFor();
+}
+
+async function diagnose(members: readonly string[], cause: string): Promise<void> {
+  await dock().getByRole('button', { name: 'Declare incident' }).click();
+  for (const id of members)
+    await dock()
+      .getByRole('button', { name: `Member ${id}`, exact: true })
+      .click();
+  await dock().getByLabel('What is behind it').selectOption(cause);
+  await dock().getByRole('button', { name: 'Submit diagnosis' }).click();
+  await dock().getByText('Right', { exact: true }).waitFor();
+}
+
+/** Starts every member that ended, and answers which they were. */
+async function idsOf(state: string, count: number): Promise<readonly string[]> {
+  await expect.poll(() => member(state).count(), { timeout: 60_000 }).toBe(count);
+  const names = await member(state).evaluateAll((discs) =>
+    discs.map((disc) => disc.getAttribute('aria-label') ?? ''),
+  );
+  return names.map((name) => /\d+/.exec(name)?.[0] ?? '');
+}
+
+async function start(id: string): Promise<void> {
+  await page.getByRole('button', { name: new RegExp(`^Member ${id}:`) }).click();
+  await page.getByRole('menuitem', { name: /^Start New process/ }).click();
+}
+
+/** The drill's console ends; the page is back where it came from, at the report. */
+async function reportSays(title: string): Promise<void> {
+  await page.getByRole('toolbar', { name: 'Report' }).waitFor({ timeout: 180_000 });
+  await page.getByRole('heading', { name: title, level: 1 }).waitFor();
+  expect(new URL(page.url()).origin).toBe(new URL(live.address).origin);
+  await page.getByText('Passed', { exact: true }).first().waitFor();
+}
+
+describe.skipIf(!hasChromium)('drills on real ensembles', () => {
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    page = await live.page('#/drills', { colorScheme: 'light' });
+  });
+
+  afterAll(() => live.close());
+
+  it('leads from the crash of a leader to a report (D01)', async () => {
+    await begin('Leader crash');
+    const [id = ''] = await idsOf('Crashed', 1);
+    expect(await obstacles(page)).toEqual([]);
+    await diagnose([id], 'A process ended');
+    await start(id);
+    await dock().getByText(`start member ${id}`).waitFor();
+    await reportSays('Leader crash');
+    expect(await obstacles(page)).toEqual([]);
+  }, 300_000);
+
+  it('is found again from another tab, in the language that was chosen (D05)', async () => {
+    await begin('The rack is off');
+    const drill = page.url();
+    await page.close();
+    page = await live.page('#/drills');
+    live.setPreferences({ tourSeen: true, theme: 'dark' });
+    await page.getByRole('button', { name: 'Continue', exact: true }).click();
+    await dock().waitFor();
+    expect(new URL(page.url()).origin).toBe(new URL(drill).origin);
+    expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
+
+    const ids = await idsOf('Crashed', 3);
+    await diagnose(ids, 'A process ended');
+    for (const id of ids) await start(id);
+    await reportSays('The rack is off');
+    expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
+  }, 300_000);
+
+  it('takes a member with a damaged log in anew (D13)', async () => {
+    await begin('One does not come back');
+    const words = await page
+      .getByText(/^The data directory of member \d is damaged$/)
+      .first()
+      .textContent();
+    const id = /\d/.exec(words ?? '')?.[0] ?? '';
+    await diagnose([id], 'A log is damaged');
+    await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
+    await page
+      .getByRole('region', { name: 'Replace a member' })
+      .getByRole('button', { name: `Replace member ${id}` })
+      .click();
+    await reportSays('One does not come back');
+  }, 300_000);
+
+  it('goes on from the one survivor of a lost majority (D18)', async () => {
+    await begin('Nobody answers');
+    await expect.poll(() => page.getByText(/^The data directory of member \d is gone$/).count()).toBe(2);
+    const words = await page.getByText(/^The data directory of member \d is gone$/).allTextContents();
+    const lost = words.map((text) => /\d/.exec(text)?.[0] ?? '').sort();
+    await diagnose(lost, 'A data directory is gone');
+    await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
+
+    const steps = page.getByRole('region', { name: 'Go on from one survivor' });
+    for (const id of lost)
+      await steps.getByRole('checkbox', { name: `No copy of the directory of member ${id} exists` }).click();
+    await steps.getByRole('button', { name: 'Take a backup now' }).click();
+    await steps.getByText(/after the trouble began/).waitFor();
+    const survivor = ['1', '2', '3'].find((id) => !lost.includes(id)) ?? '';
+    await steps.getByRole('textbox', { name: /to confirm/ }).fill(`survivor ${survivor}`);
+    await steps.getByRole('button', { name: `Go on from member ${survivor}` }).click();
+    for (const id of lost) await steps.getByRole('button', { name: `Take member ${id} in anew` }).click();
+    await reportSays('Nobody answers');
+  }, 300_000);
+
+  it('keeps what was done in the history, and has nothing to complain about', async () => {
+    await goTo(page, '#/drills/history');
+    await page.getByRole('row', { name: /The rack is off/ }).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    expect(live.complaints).toEqual([]);
+  });
+});

@@ -1,0 +1,67 @@
+// Faults in Chromium on a real ensemble: one direction of a link is cut by keyboard, named by the health, and healed.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+let live: LiveConsole;
+let page: Page;
+
+const health = (sentence: RegExp) => page.locator('header').getByRole('button', { name: sentence });
+const way = (from: number, to: number, state: string) =>
+  page.getByRole('button', { name: new RegExp(`^From ${from} to ${to}: ${state}`) });
+
+describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    page = await live.page('#/faults/links');
+    await health(/Healthy: 3 of 3/).waitFor();
+  });
+
+  afterAll(() => live.close());
+
+  it('cuts one direction, reads in the health what that means, and heals it', async () => {
+    await way(1, 2, 'works').focus();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Enter');
+    await way(1, 3, 'cut').waitFor();
+    await way(3, 1, 'works').waitFor();
+    await health(/^(Degraded|Healthy)/).click();
+    await page.getByRole('link', { name: 'Link 1 → 3 is cut: 3 does not hear 1' }).waitFor();
+    await page.keyboard.press('Escape');
+    await page
+      .getByRole('region', { name: 'Broken now' })
+      .getByRole('button', { name: 'Heal everything' })
+      .click();
+    await page.getByText(/nothing is felt any more/).waitFor();
+    await way(1, 3, 'works').waitFor();
+  });
+
+  it('strikes whom it said it would', async () => {
+    await page.getByRole('tab', { name: 'Inject' }).click();
+    await page.getByRole('radio', { name: 'Pause' }).click();
+    await page.getByRole('combobox', { name: 'Target' }).selectOption('random');
+    const sentence = (await page.getByText(/^Freezes member \d: /).textContent()) ?? '';
+    const member = /\d/.exec(sentence)?.[0];
+    await page.getByRole('button', { name: 'Inject', exact: true }).click();
+    await page.getByText(new RegExp(`struck: ${member}`)).waitFor();
+    await page.getByRole('button', { name: /^Heal: Pause/ }).click();
+    await page.getByText('Nothing is broken on purpose.').waitFor();
+  });
+
+  it.each(['light', 'dark'] as const)('keeps nobody out, in %s', async (colorScheme) => {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    for (const hash of [
+      '#/overview',
+      '#/faults',
+      '#/faults/links',
+      '#/faults/schedule',
+      '#/faults/history',
+    ]) {
+      await goTo(page, hash);
+      await page.locator('main section').first().waitFor();
+      expect({ hash, found: await obstacles(page) }).toEqual({ hash, found: [] });
+    }
+    expect(live.complaints).toEqual([]);
+  });
+});

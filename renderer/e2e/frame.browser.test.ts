@@ -1,0 +1,127 @@
+/** Stories of somebody at the console, on a real ensemble: the first minutes, without a mouse, in Chinese, in trouble. */
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+const screens = [
+  ...['overview', 'znodes', 'log', 'sessions', 'metrics', 'faults'],
+  ...['drills', 'recovery', 'backups', 'connect', 'settings'],
+] as const;
+const sections = ['ensemble', 'recovery', 'appearance', 'shortcuts', 'instance'] as const;
+
+/** Sentences in Latin letters; what is marked as English, code, paths and the words of programs may be. */
+function latinSentences(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const found = new Set<string>();
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      const parent = node.parentElement;
+      const text = node.textContent?.trim() ?? '';
+      if (parent === null || parent.closest('[lang=en], code, pre, kbd, script, style, .font-mono') !== null)
+        continue;
+      if (/[A-Za-z]{2,}[,;:]? [a-z]{2,}[,;:]? [a-z]{2,}/.test(text)) found.add(text);
+    }
+    return [...found];
+  });
+}
+
+describe.skipIf(!hasChromium)('somebody at the console', () => {
+  let live: LiveConsole;
+  let page: Page;
+
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+  });
+
+  afterAll(async () => {
+    await live?.close();
+  });
+
+  afterEach(async () => {
+    await page.context().close();
+  });
+
+  it('is led around once, and makes a first znode', async () => {
+    page = await live.page('#/overview', { firstTime: true });
+    const tour = page.getByRole('region', { name: 'Tour' });
+    await tour.getByRole('button', { name: 'Next' }).click();
+    await tour.getByRole('button', { name: 'Next' }).click();
+    await tour.getByRole('button', { name: 'Begin with drill D01' }).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await tour.getByRole('button', { name: 'Leave the tour' }).click();
+    await page.reload();
+    await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
+    expect(await tour.count()).toBe(0);
+
+    await goTo(page, '#/znodes/first');
+    await page.getByRole('button', { name: 'Create it' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Create', exact: true }).click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect(await live.muster('get', '/first')).toBeDefined();
+  });
+
+  it('gets everywhere and mends a member without a mouse', async () => {
+    page = await live.page();
+    for (const [key, screen] of Object.entries({ z: 'znodes', f: 'faults', s: 'settings', o: 'overview' })) {
+      await page.keyboard.press('g');
+      await page.keyboard.press(key);
+      await expect.poll(() => page.evaluate(() => location.hash)).toContain(`#/${screen}`);
+    }
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Search and run anything' }).waitFor();
+    await page.keyboard.type('kill 3');
+    await page.getByRole('option', { name: 'Kill member 3', selected: true }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('dialog', { name: 'Kill member 3?' }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByText('Degraded: 2 of 3, can lose 0').waitFor();
+    await page.keyboard.press('h');
+    await page.getByRole('button', { name: 'Start member 3' }).focus();
+    await page.keyboard.press('Enter');
+    await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
+  });
+
+  it('reads Chinese on every screen', async () => {
+    page = await live.page('#/overview', { locale: 'zh-CN' });
+    const found: string[] = [];
+    const hashes = [
+      ...screens.map((screen) => `#/${screen}`),
+      ...sections.map((section) => `#/settings/${section}`),
+    ];
+    for (const hash of hashes) {
+      await goTo(page, hash);
+      await page.waitForTimeout(1_500);
+      found.push(...(await latinSentences(page)).map((text) => `${hash}: ${text}`));
+    }
+    expect(found).toEqual([]);
+  });
+
+  it('changes nothing from a read-only console, whatever the page tries', async () => {
+    page = await live.page();
+    await page.getByRole('switch', { name: 'Read-only' }).click();
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Search and run anything' }).waitFor();
+    await page.keyboard.type('kill 1');
+    const line = page.getByRole('option', { name: /Kill member 1/ });
+    expect(await line.getAttribute('aria-disabled')).toBe('true');
+    await page.keyboard.press('Escape');
+    expect(await obstacles(page)).toEqual([]);
+    await page.getByRole('switch', { name: 'Read-only' }).click();
+  });
+
+  it('sees the ensemble die, brings it back, and is told when the instance goes', async () => {
+    page = await live.page();
+    for (const member of ['1', '2', '3']) await live.muster('kill', member);
+    await page.getByText('Stopped: none of 3 members runs').waitFor();
+    await page.keyboard.press('h');
+    for (const member of [1, 2, 3]) {
+      const start = page.getByRole('button', { name: `Start member ${member}` });
+      if ((await start.count()) === 0) await page.keyboard.press('h');
+      await start.click();
+    }
+    await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
+    await live.stopInstance();
+    await page.getByText(/The instance stopped. What is shown is/).waitFor();
+  });
+});

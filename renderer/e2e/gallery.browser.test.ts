@@ -1,0 +1,63 @@
+/** The page of all components, in every theme: nothing on it may keep anybody out. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { createServer, type ViteDevServer } from 'vite';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { rendererConfig, repositoryRoot } from '../../build/make.js';
+import { hasChromium, launchChromium, obstacles } from '../testing/chromium.ts';
+
+const folder = join(repositoryRoot, 'renderer');
+
+it('shows every component there is', () => {
+  const shown = readdirSync(join(folder, 'gallery'))
+    .filter((file) => file.endsWith('.tsx'))
+    .map((file) => readFileSync(join(folder, 'gallery', file), 'utf8'))
+    .join('\n');
+  const components = readdirSync(join(folder, 'ui')).filter((file) => file.endsWith('.tsx'));
+  // These are parts of others.
+  const parts = ['chart-legend.tsx', 'hex-row.tsx', 'scroll-region.tsx'];
+  const hidden = components.filter((file) => !parts.includes(file) && !shown.includes(`/ui/${file}'`));
+  expect(hidden).toEqual([]);
+});
+
+describe.skipIf(!hasChromium)('the gallery in Chromium', () => {
+  let server: ViteDevServer;
+  let browser: Browser;
+
+  beforeAll(async () => {
+    server = await createServer({
+      ...(await rendererConfig(join(repositoryRoot, 'dist/gallery'))),
+      configFile: false,
+      logLevel: 'error',
+      cacheDir: join(repositoryRoot, '.cache/gallery'),
+      server: { host: '127.0.0.1', port: 0, fs: { allow: [repositoryRoot] } },
+    });
+    await server.listen();
+    browser = await launchChromium();
+  });
+
+  afterAll(async () => {
+    await browser?.close();
+    await server?.close();
+  });
+
+  for (const colorScheme of ['light', 'dark'] as const) {
+    for (const contrast of ['no-preference', 'more'] as const) {
+      it(`has no obstacle in the ${colorScheme} theme, contrast ${contrast}`, async () => {
+        const context = await browser.newContext({ colorScheme, contrast, reducedMotion: 'reduce' });
+        const page = await context.newPage();
+        await page.goto(`${server.resolvedUrls?.local[0]}gallery/`);
+        await page.getByRole('heading', { name: 'Components' }).waitFor();
+        expect(await page.locator('html').getAttribute('data-contrast')).toBe(
+          contrast === 'more' ? 'high' : 'normal',
+        );
+        expect(await obstacles(page)).toEqual([]);
+        await page.getByRole('button', { name: 'Dialog', exact: true }).click();
+        await page.getByRole('dialog').waitFor();
+        expect(await obstacles(page)).toEqual([]);
+        await context.close();
+      });
+    }
+  }
+});

@@ -1,0 +1,79 @@
+// Somebody deleted /config: it is back after a few clicks, as it was right before, and nobody else loses a write.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { LiveConsole } from '../testing/live-console.ts';
+
+const lines = [
+  '/config=payments=',
+  '/config/payments=limits={"revision":7}',
+  '/config/payments=fees={"revision":19}',
+];
+const limits = '/config/payments/limits';
+
+let live: LiveConsole;
+let page: Page;
+let folder: string;
+
+describe.skipIf(!hasChromium)('a subtree that was deleted by mistake', () => {
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    folder = mkdtempSync(join(tmpdir(), 'muster-going-back-'));
+    const file = join(folder, 'znodes.txt');
+    writeFileSync(file, `${lines.join('\n')}\n`);
+    await live.muster('import', file, '/');
+    await live.muster('workload', 'start', '--clients', '3', '--rate', '20');
+    await live.muster('set', limits, '{"revision":8}');
+    page = await live.page('#/backups');
+  });
+
+  afterAll(async () => {
+    await live.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  it('comes back as it was right before, while clients work', async () => {
+    for (const path of [limits, '/config/payments/fees', '/config/payments', '/config'])
+      await live.muster('rm', path);
+    await page.getByRole('button', { name: 'Go back…' }).click();
+    await page.getByRole('textbox', { name: 'At or below' }).fill('/config');
+    await page.getByRole('textbox', { name: 'At or below' }).press('Enter');
+    // Typed one after the other they may be several acts: the oldest has everything before it.
+    await page
+      .getByRole('button', { name: /\/config.* deleted/ })
+      .last()
+      .click();
+    await page.getByRole('textbox', { name: 'What comes back' }).fill('/config');
+    await page.getByRole('textbox', { name: 'What comes back' }).press('Enter');
+    await page.getByRole('region', { name: '2. See what comes back' }).getByText('4 added').waitFor();
+    await page.getByRole('treeitem', { name: /limits/ }).click();
+    await page.getByRole('region', { name: limits }).getByText('{"revision":8}').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Bring /config back' }).click();
+    await page.getByText('It is back').waitFor();
+    expect(await live.muster('get', limits)).toContain('{"revision":8}');
+  });
+
+  it('shows what a backup lacks, and what deleting it would cost', async () => {
+    await page.getByRole('link', { name: 'All backups' }).click();
+    await page.getByRole('button', { name: 'Take a backup' }).click();
+    await page.getByRole('heading', { name: 'The chosen backup' }).waitFor();
+    await live.muster('set', limits, '{"revision":9}');
+    await page.getByRole('button', { name: 'Compare' }).click();
+    await page.getByRole('button', { name: 'Show what differs' }).click();
+    await page.getByRole('treeitem', { name: /limits/ }).click();
+    await page.getByRole('region', { name: limits }).getByText('{"revision":9}').waitFor();
+    await page.getByRole('button', { name: 'Delete', exact: true }).click();
+    await page.getByText(/is deleted for good/).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+  });
+
+  it('costs no client a write', async () => {
+    const { verdict } = JSON.parse(await live.muster('workload', 'stop', '--json'));
+    expect(verdict).toMatchObject({ lostCount: 0, phantom: 0, broken: [] });
+    expect(live.complaints).toEqual([]);
+  });
+});

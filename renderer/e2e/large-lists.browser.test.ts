@@ -1,0 +1,96 @@
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { ScriptedServer } from '../bridge/testing/scripted-server.ts';
+import { noon, sampleEvent, samplePage } from '../store/testing/samples.ts';
+import { hasChromium, launchChromium, skipTour } from '../testing/chromium.ts';
+import { goTo } from '../testing/live-console.ts';
+import { openScriptedSite, type ScriptedSite } from '../testing/scripted-site.ts';
+import { sessionList } from '../testing/session-list.ts';
+
+const jumps = 60;
+
+const entries = 1_000_000;
+const sessions = 10_000;
+
+/** A server whose lists are as long as lists get: real members would take minutes to have them. */
+function fill(server: ScriptedServer): void {
+  server.logs = [1, 2, 3].map((member) => ({
+    ...samplePage(member, { first: entries - 199, last: entries, commit: entries, applied: entries }),
+    first: 1,
+  }));
+  server.answers.set('session.list', sessionList(sessions));
+  server.znodes.write('/services', '');
+  server.znodes.fill('/services', 100_000);
+}
+
+/** Jumps all over the list. Returns the most rows that were in the page at once: only visible ones should be. */
+function mostRowsDrawn(page: Page, role: 'grid' | 'tree'): Promise<number> {
+  return page.getByRole(role).evaluate(async (list, count) => {
+    let most = 0;
+    for (let jump = 0; jump < count; jump += 1) {
+      list.scrollTop = (list.scrollHeight * ((jump * 37) % count)) / count;
+      await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+      most = Math.max(most, list.querySelectorAll('[role=row], [role=treeitem]').length);
+    }
+    return most;
+  }, jumps);
+}
+
+describe.skipIf(!hasChromium)('lists as long as they get', () => {
+  let site: ScriptedSite;
+  let browser: Browser;
+  let page: Page;
+
+  beforeAll(async () => {
+    site = await openScriptedSite();
+    fill(site.server);
+    browser = await launchChromium();
+    page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+    await skipTour(page.context());
+    await page.goto(site.address);
+    await page.locator('main').waitFor();
+  });
+  afterAll(async () => {
+    await browser.close();
+    site.close();
+  });
+
+  it('a hundred thousand children scroll', async () => {
+    await goTo(page, '#/znodes/services/n0000000');
+    await page.getByRole('treeitem', { name: 'n0000000' }).waitFor();
+    expect(await mostRowsDrawn(page, 'tree')).toBeLessThan(100);
+  });
+
+  it('a burst of 15,000 events leaves the page small and current', async () => {
+    await goTo(page, '#/overview');
+    for (let first = 100; first < 15_100; first += 500) {
+      site.server.events = Array.from({ length: 500 }, (_, at) =>
+        sampleEvent(first + at, { atMs: noon + first + at }),
+      );
+      site.server.publish({ name: `after ${first}` });
+    }
+    await expect.poll(() => page.title()).toContain('after 14600');
+    expect(await page.locator('*').count()).toBeLessThan(3_000);
+  });
+
+  it('a million entries scroll, and both ends are there', async () => {
+    await goTo(page, '#/log');
+    const grid = page.getByRole('grid');
+    await grid.getByRole('rowheader', { name: '1,000,000' }).waitFor();
+    expect(await mostRowsDrawn(page, 'grid')).toBeLessThan(100);
+    await grid.focus();
+    await page.keyboard.press('Home');
+    await grid.getByRole('rowheader', { name: '1', exact: true }).waitFor();
+    await page.keyboard.press('End');
+    await grid.getByRole('rowheader', { name: '1,000,000' }).waitFor();
+  });
+
+  it('ten thousand sessions scroll, and sort while one waits', async () => {
+    await goTo(page, '#/sessions');
+    await page.getByText('10,000 sessions').waitFor();
+    expect(await mostRowsDrawn(page, 'grid')).toBeLessThan(100);
+    await page.getByRole('columnheader', { name: 'Ephemerals' }).getByRole('button').click();
+    await page.getByRole('searchbox', { name: 'Search by id, address or login' }).fill('0x10000270f');
+    await page.getByRole('row', { name: /0x10000270f/ }).waitFor();
+  });
+});

@@ -1,0 +1,77 @@
+// Somebody who has never done it brings an ensemble back that lost its majority: with the screen alone, without harm.
+import { rmSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { LiveConsole } from '../testing/live-console.ts';
+
+let live: LiveConsole;
+let page: Page;
+
+const button = (name: string | RegExp) => page.getByRole('button', { name });
+
+/** Where a member keeps its data. */
+async function directoryOf(member: number): Promise<string> {
+  const { ensemble } = JSON.parse(await live.muster('status', '--json'));
+  return ensemble.members.find(({ id }: { readonly id: number }) => id === member).dataFolder;
+}
+
+/** It counts once the server has it. */
+async function giveWord(name: string | RegExp): Promise<void> {
+  await page.getByRole('checkbox', { name }).click();
+  await page.getByRole('checkbox', { name, checked: true }).waitFor();
+}
+
+describe.skipIf(!hasChromium)('a majority that is lost', () => {
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    await live.muster('workload', 'start', '--clients', '3', '--rate', '20');
+    page = await live.page('#/recovery');
+  });
+
+  afterAll(() => live.close());
+
+  it('is not forced while it can be started', async () => {
+    await page.getByRole('heading', { name: 'Nothing has to be recovered' }).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    for (const member of ['2', '3']) await live.muster('kill', member);
+    await page.getByRole('heading', { name: /Nothing is lost: members 1, 2, 3 have their data/ }).waitFor();
+    await page.getByRole('link', { name: /^Go on from one survivor/ }).click();
+    const refusal = page.getByRole('alert').filter({ hasText: 'nothing has to be lost here' });
+    await refusal.waitFor();
+    expect(await button(/Go on from member/).count()).toBe(0);
+    expect(await obstacles(page)).toEqual([]);
+  });
+
+  it('is forced step by step when its directories are gone, and ends with three voters', async () => {
+    const directories = [await directoryOf(2), await directoryOf(3)];
+    for (const directory of directories) rmSync(directory, { recursive: true });
+    await page.reload();
+    await page.getByRole('heading', { name: /A majority is gone: 1 of 3/ }).waitFor();
+    for (const member of [2, 3]) await giveWord(new RegExp(`directory of member ${member} exists`));
+    await button('Take a backup now').click();
+    await page.getByText(/after the trouble began/).waitFor();
+    // The operator's word and the backup are the server's facts, not this page's.
+    await page.reload();
+    await page.getByRole('textbox', { name: /Type "survivor 1"/ }).fill('survivor 1');
+    expect(await obstacles(page)).toEqual([]);
+    await button('Go on from member 1').click();
+    for (const member of [2, 3]) {
+      await button(`Take member ${member} in anew`).click();
+      await button(`Take member ${member} in anew`).waitFor({ state: 'detached' });
+    }
+    await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
+    await page.getByText('All voters hold the same data', { exact: false }).waitFor();
+    await button('Try a write').click();
+    await page.getByText(/A majority confirmed it in/).waitFor();
+    await giveWord('The clients that matter were looked at');
+    expect(await obstacles(page)).toEqual([]);
+  });
+
+  it('loses nothing that could be kept', async () => {
+    const { verdict } = JSON.parse(await live.muster('workload', 'stop', '--json'));
+    // What the dead alone had confirmed is gone; nothing else is.
+    expect(verdict).toMatchObject({ lostCount: verdict.lostByCut, phantom: 0, broken: [] });
+    expect(live.complaints).toEqual([]);
+  });
+});

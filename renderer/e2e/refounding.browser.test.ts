@@ -1,0 +1,39 @@
+// Every data directory is gone: the ensemble is founded anew from a backup, with the screen alone.
+import { rmSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { LiveConsole } from '../testing/live-console.ts';
+
+let live: LiveConsole;
+
+describe.skipIf(!hasChromium)('an ensemble without a single directory', () => {
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    await live.muster('create', '/kept', 'by the backup');
+    await live.muster('backup', 'take');
+  });
+  afterAll(() => live?.close());
+
+  it('is founded anew from its backup, after somebody answered for what is lost', async () => {
+    const page = await live.page('#/overview');
+    const { ensemble } = JSON.parse(await live.muster('status', '--json'));
+    for (const { id } of ensemble.members) await live.muster('kill', String(id));
+    for (const { dataFolder } of ensemble.members) rmSync(dataFolder, { recursive: true });
+    await page.getByRole('link', { name: 'Recovery' }).click();
+
+    const confirm = page.getByRole('textbox', { name: /begin anew/ });
+    const go = page.getByRole('button', { name: 'Begin anew from this backup' });
+    for (const { id } of ensemble.members) {
+      const word = new RegExp(`directory of member ${id} exists`);
+      await page.getByRole('checkbox', { name: word }).click();
+      await page.getByRole('checkbox', { name: word, checked: true }).waitFor();
+    }
+    await confirm.fill('begin anew');
+    expect(await obstacles(page)).toEqual([]);
+    await go.click();
+    await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
+    await page.getByRole('checkbox', { name: 'The clients that matter were looked at' }).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    expect(await live.muster('get', '/kept')).toContain('by the backup');
+  });
+});

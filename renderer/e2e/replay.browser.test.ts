@@ -1,0 +1,89 @@
+// A leader is killed; afterwards the election is gone back to, played slowly, and left again. So is a whole drill.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+let live: LiveConsole;
+let page: Page;
+
+const member = (words: string) => page.getByRole('img', { name: new RegExp(`^Member ${words}$`) });
+const past = () => page.getByRole('region', { name: 'The past' });
+const step = (words: RegExp) =>
+  page.getByRole('region', { name: 'What happened' }).getByRole('button', { name: words });
+
+/** The line of the timeline that says so leads to its moment. */
+async function goToLine(words: string): Promise<void> {
+  const line = page.getByRole('log').getByText(words, { exact: true }).locator('..');
+  await line.getByRole('link').first().click();
+}
+
+describe.skipIf(!hasChromium)('an episode that is over', () => {
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    page = await live.page('#/overview', { colorScheme: 'dark' });
+  });
+
+  afterAll(() => live.close());
+
+  it('is seen again: who fell, who asked, who voted, who led', async () => {
+    const disc = page.getByRole('button', { name: /^Member \d: Leader$/ });
+    const killed = /\d/.exec((await disc.getAttribute('aria-label')) ?? '')?.[0] ?? '';
+    await live.muster('kill', killed);
+    await page.getByRole('button', { name: `Member ${killed}: Crashed` }).waitFor();
+    await disc.waitFor();
+
+    await goToLine(`Member ${killed} was killed`);
+    await past()
+      .getByText(/No (leader|quorum)|Degraded/)
+      .waitFor();
+    await member(`${killed}: Crashed`).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+
+    await page.getByLabel('Speed').selectOption('0.1');
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await member('\\d: Leader').waitFor();
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await step(/votes for/)
+      .first()
+      .waitFor();
+    await step(/^[\d:.]+ ?Leader \d elected/)
+      .first()
+      .waitFor();
+  }, 300_000);
+
+  it('changes nothing, and is left with one key', async () => {
+    expect(
+      await page
+        .getByRole('main')
+        .getByRole('button', { name: /^Actions for/ })
+        .count(),
+    ).toBe(0);
+    expect(page.url()).toMatch(/overview\?at=\d+$/);
+    await page.getByRole('slider', { name: 'Moment' }).focus();
+    await page.keyboard.press('l');
+    await page.getByRole('button', { name: /^Member \d: Leader$/ }).waitFor();
+    expect(page.url()).not.toContain('at=');
+  });
+
+  it('of a drill is played from its report, when its ensemble is long gone', async () => {
+    await live.muster('drill', 'run', 'D01', '--operator', 'reference');
+    await goTo(page, '#/drills/history');
+    await page
+      .getByRole('row', { name: /Leader crash/ })
+      .first()
+      .click();
+    await page.getByRole('radio', { name: 'Replay' }).click();
+    await page.getByRole('region', { name: 'Recording of the drill' }).waitFor();
+    await member('\\d: Leader').waitFor();
+    await step(/is killed/)
+      .first()
+      .click();
+    await step(/The incident is declared/)
+      .first()
+      .click();
+    await member('\\d: Crashed').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    expect(live.complaints).toEqual([]);
+  }, 300_000);
+});

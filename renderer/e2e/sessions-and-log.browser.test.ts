@@ -1,0 +1,76 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+import { connectWorker } from '../testing/worker-client.js';
+
+describe.skipIf(!hasChromium)('sessions and the log', () => {
+  let live: LiveConsole;
+
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+  });
+  afterAll(() => live.close());
+
+  async function connectString(): Promise<string> {
+    const status: unknown = JSON.parse(await live.muster('status', '--json'));
+    const { ensemble } = status as { readonly ensemble: { readonly connect: string } };
+    return ensemble.connect;
+  }
+
+  /** Of the newest entry in sight. */
+  async function newestIndex(page: Page): Promise<number> {
+    const row = page.getByRole('grid').getByRole('rowheader').last();
+    return Number((await row.textContent())?.replaceAll(',', ''));
+  }
+
+  it('show a client with its znode and watch, and what follows when its session is expired', async () => {
+    const worker = await connectWorker(await connectString(), { owns: '/worker', awaits: '/leader' });
+    const id = worker.session;
+    const page = await live.page('#/sessions');
+    await page.getByRole('row', { name: new RegExp(`${id}.*connected`) }).click();
+    const panel = page.getByRole('complementary', { name: `Session ${id}` });
+    await panel.getByRole('link', { name: '/worker', exact: true }).waitFor();
+    await panel.getByText('creation').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+
+    await page.getByRole('tab', { name: 'Watches by path' }).click();
+    await page.getByRole('row', { name: new RegExp(`/leader.*${id} creation`) }).waitFor();
+
+    await goTo(page, `#/sessions/${id}`);
+    await panel.getByRole('button', { name: 'Expire session…' }).click();
+    const dialog = page.getByRole('dialog', { name: `Expire session ${id}?` });
+    await dialog.getByText('/worker').waitFor();
+    await dialog.getByRole('button', { name: 'Expire session' }).click();
+    await page.getByText(/This session is over/).waitFor();
+    worker.close();
+
+    await goTo(page, `#/log?session=${id}`);
+    await page.getByRole('row', { name: /Expire session/ }).click();
+    await page.getByRole('complementary').getByText('Applied as asked.').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await goTo(page, '#/znodes/worker');
+    await page.getByText('There is no znode here').waitFor();
+  });
+
+  it('go on through an election while one follows', async () => {
+    const page = await live.page('#/log', { colorScheme: 'dark' });
+    await page.getByRole('grid').getByRole('row').nth(2).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    const before = await newestIndex(page);
+    await live.muster('transfer');
+    await page.waitForFunction((index) => {
+      const rows = [...document.querySelectorAll('[role=rowheader]')];
+      return Number(rows.at(-1)?.textContent?.replaceAll(',', '')) > index;
+    }, before);
+    await page
+      .getByRole('row', { name: /Term opened/ })
+      .last()
+      .click();
+    await page
+      .getByRole('complementary')
+      .getByText(/^Committed\./)
+      .waitFor();
+    expect(live.complaints).toEqual([]);
+  });
+});

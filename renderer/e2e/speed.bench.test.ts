@@ -1,0 +1,147 @@
+// `npm run bench-console`: the console's speed and memory against their budgets, in Chromium with a scripted server.
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { noon, sampleEntry, sampleEvent, samplePage } from '../store/testing/samples.ts';
+import { launchChromium } from '../testing/chromium.ts';
+import { heapBytes, type PageWork, workOf } from '../testing/page-work.ts';
+import { openScriptedSite, type ScriptedSite } from '../testing/scripted-site.ts';
+import { sessionList } from '../testing/session-list.ts';
+
+/** Minutes for which memory is watched. */
+const minutes = Number(process.env['MUSTER_BENCH_MINUTES'] ?? 1);
+
+const rows: { readonly what: string; readonly result: string; readonly budget: string }[] = [];
+
+describe('the speed of the console', () => {
+  let site: ScriptedSite;
+  let browser: Browser;
+  let page: Page;
+
+  beforeAll(async () => {
+    browser = await launchChromium();
+  });
+  afterAll(async () => {
+    await browser?.close();
+    console.table(rows);
+  });
+  beforeEach(async () => {
+    site = await openScriptedSite();
+    page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
+    page.setDefaultTimeout(60_000);
+  });
+  afterEach(async () => {
+    await page.context().close();
+    site.close();
+  });
+
+  async function open(hash: string): Promise<void> {
+    await page.goto(site.address);
+    await page.locator('main').waitFor();
+    await page.evaluate((to) => {
+      location.hash = to;
+    }, hash);
+  }
+
+  function judge(what: string, result: number, { budget, unit }: { budget: number; unit: string }): void {
+    rows.push({ what, result: `${result.toFixed(1)} ${unit}`, budget: `${budget} ${unit}` });
+    expect.soft(result, what).toBeLessThan(budget);
+  }
+
+  /** Sixty frames in each second, none of them long. On a busy machine fewer are drawn, each with no more work. */
+  function judgeScrolling(what: string, { perFrameMs, longestMs, framesPerSecond }: PageWork): void {
+    judge(`${what}: work for a frame`, perFrameMs, { budget: 16.7, unit: 'ms' });
+    judge(`${what}: longest work`, longestMs, { budget: 50, unit: 'ms' });
+    rows.push({ what: `${what}: frames`, result: `${framesPerSecond.toFixed(0)}/s`, budget: '60/s' });
+  }
+
+  /** Scrolls for some seconds, a good part of a page with each frame. */
+  function scroll(role: 'tree' | 'grid'): Promise<void> {
+    return page.getByRole(role).evaluate(async (element, untilMs) => {
+      for (const startedMs = performance.now(); performance.now() - startedMs < untilMs; ) {
+        element.scrollTop += 500;
+        await new Promise(requestAnimationFrame);
+      }
+    }, 4_000);
+  }
+
+  it('scrolls through a hundred thousand children', async () => {
+    site.server.znodes.write('/services', '');
+    site.server.znodes.fill('/services', 100_000);
+    await open('#/znodes/services/n0000000');
+    await page.getByRole('treeitem', { name: 'n0000000' }).waitFor();
+    judgeScrolling('100,000 children', await workOf({ browser, page }, () => scroll('tree')));
+  });
+
+  it('scrolls through a million log entries', async () => {
+    const last = 1_000_000;
+    const marks = { first: 1, last, commit: last, applied: last };
+    site.server.logs = [1, 2, 3].map((member) => ({
+      ...samplePage(member, { first: last - 199, last }),
+      ...marks,
+    }));
+    site.server.readLog = ({ member, from, count }) => {
+      const start = from ?? last - count + 1;
+      const length = Math.max(0, Math.min(count, last - start + 1));
+      return { member, ...marks, entries: Array.from({ length }, (_, at) => sampleEntry(start + at)) };
+    };
+    await open('#/log?index=500000');
+    await page.getByText('/orders/item-500000').first().waitFor();
+    judgeScrolling('1,000,000 log entries', await workOf({ browser, page }, () => scroll('grid')));
+  });
+
+  it('scrolls through ten thousand sessions', async () => {
+    site.server.answers.set('session.list', sessionList(10_000));
+    await open('#/sessions');
+    await page.getByText('10,000 sessions').waitFor();
+    const { perFrameMs } = await workOf({ browser, page }, () => scroll('grid'));
+    judge('10,000 sessions: work for a frame', perFrameMs, { budget: 200, unit: 'ms' });
+  });
+
+  /** So many events in each of these tenths of a second. */
+  async function happen(perTenth: number, tenths: number): Promise<void> {
+    for (let tenth = 0; tenth < tenths; tenth += 1) {
+      const last = site.server.events.at(-1)?.sequence ?? 0;
+      site.server.events = Array.from({ length: perTenth }, (_, at) =>
+        sampleEvent(last + 1 + at, { atMs: noon + last + at }),
+      );
+      site.server.publish();
+      await page.waitForTimeout(100);
+    }
+  }
+
+  it('shows 5,000 events a second', async () => {
+    await open('#/overview');
+    const { perSecondMs, longestMs } = await workOf({ browser, page }, () => happen(500, 30));
+    judge('5,000 events a second: work in a second', perSecondMs, { budget: 500, unit: 'ms' });
+    judge('5,000 events a second: longest work', longestMs, { budget: 50, unit: 'ms' });
+  });
+
+  it(
+    'needs no more memory the longer it is open',
+    async () => {
+      await open('#/overview');
+      const devTools = await page.context().newCDPSession(page);
+      await happen(500, 30);
+      const before = await heapBytes(devTools);
+      await happen(500, minutes * 600);
+      const grownMiB = ((await heapBytes(devTools)) - before) / 1024 / 1024;
+      rows.push({ what: 'memory grown', result: `${grownMiB.toFixed(1)} MiB`, budget: '5 MiB' });
+      expect(grownMiB).toBeLessThan(5);
+    },
+    180_000 + minutes * 120_000,
+  );
+
+  it('is there soon, and is not large', async () => {
+    const startedMs = performance.now();
+    await page.goto(site.address);
+    await page.getByRole('button', { name: /Healthy/ }).waitFor();
+    const tookMs = performance.now() - startedMs;
+    const bytes = await page.evaluate(() =>
+      performance
+        .getEntriesByType('resource')
+        .reduce((sum, entry) => sum + (entry as PerformanceResourceTiming).encodedBodySize, 0),
+    );
+    judge('loaded at first', bytes / 1024, { budget: 1_000, unit: 'KiB' });
+    judge('first page', tookMs, { budget: 1_000, unit: 'ms' });
+  });
+});

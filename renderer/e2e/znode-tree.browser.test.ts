@@ -1,0 +1,116 @@
+/** Looking through a large tree, and working on many znodes of it, as a person does: in Chromium, on a real ensemble. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+let live: LiveConsole;
+let folder: string;
+
+/** As zkui writes them: folder, name and value. */
+async function fill(name: string, lines: readonly string[]): Promise<void> {
+  const file = join(folder, name);
+  writeFileSync(file, `${lines.join('\n')}\n`);
+  await live.muster('import', file, '/', '--json');
+}
+
+const services = Array.from({ length: 400 }, (_, at) => {
+  const currency = at % 100 === 7 ? 'CHF' : 'EUR';
+  return `/services=svc${at}={"port":${8_000 + at},"currency":"${currency}"}`;
+});
+
+describe.skipIf(!hasChromium)('a large tree', () => {
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'muster-tree-'));
+    live = await LiveConsole.open();
+    await fill('services.txt', services);
+  });
+  afterAll(async () => {
+    await live?.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  it('is searched by value; what was deleted by mistake is found in the backup, and comes back', async () => {
+    const page = await live.page('#/znodes/services');
+    await page.getByRole('tab', { name: 'Search' }).click();
+    const search = async () => {
+      await page.getByRole('textbox', { name: 'Search the whole tree' }).fill('chf');
+      await page.keyboard.press('Enter');
+    };
+    await search();
+    const results = page.getByRole('listbox', { name: 'Search results' });
+    await page.getByText(/^4 found, 40\d of 40\d looked at$/).waitFor();
+    expect(await obstacles(page)).toEqual([]);
+
+    await results.focus();
+    for (const key of [' ', 'ArrowDown', ' ']) await page.keyboard.press(key);
+    await page.getByRole('button', { name: 'Delete…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Delete 2 subtrees with everything below?' });
+    await dialog.getByRole('checkbox', { name: 'Take a backup before' }).click();
+    expect(await obstacles(page)).toEqual([]);
+    await dialog.getByRole('textbox').fill('2');
+    await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
+    await page.getByText('2 znodes deleted').waitFor();
+
+    await search();
+    await page.getByText(/^2 found/).waitFor();
+    await page.getByText('More options').click();
+    const moments = page.getByRole('combobox', { name: 'Look in' });
+    await expect.poll(() => moments.locator('option').count()).toBeGreaterThan(1);
+    await moments.selectOption({ index: 1 });
+    await search();
+    await page.getByText(/^4 found/).waitFor();
+    await page.getByText('As the tree was in the backup').waitFor();
+
+    await page.getByRole('button', { name: 'Bring them back' }).click();
+    await page.getByText(/^They are back/).waitFor();
+    expect(await live.muster('get', '/services/svc7')).toContain('CHF');
+  });
+
+  it('takes in a file with a conflict only as it was told to, and shows the difference before', async () => {
+    const page = await live.page('#/znodes/services', { colorScheme: 'dark' });
+    const file = join(folder, 'conflict.txt');
+    writeFileSync(file, '/services=svc1=mine\n/services=extra=fresh\n');
+    await page.getByRole('button', { name: 'Import a file…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Import a file' });
+    await dialog.getByLabel('Choose a file, or drop it here').setInputFiles(file);
+    await dialog.getByText('Kept as it is 1').waitFor();
+    await dialog.getByRole('button', { name: 'Write 1 znode' }).waitFor();
+    await dialog.getByRole('radio', { name: 'Overwrite' }).click();
+    await dialog.getByText('Changed 1').waitFor();
+    await dialog.getByRole('row', { name: /svc1/ }).click();
+    await dialog.getByRole('region', { name: 'Change of /services/svc1' }).getByText('mine').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await dialog.getByRole('button', { name: 'Write 2 znodes' }).click();
+    await page.getByText('Compared: it is the same as the source.').waitFor();
+    expect(await live.muster('get', '/services/svc1')).toContain('mine');
+  });
+
+  it('completes a path from the server, and reveals what is far down', async () => {
+    const page = await live.page('#/znodes');
+    const path = page.getByRole('combobox', { name: 'Path' });
+    await path.fill('/serv');
+    await page.getByRole('option', { name: /services/ }).waitFor();
+    await path.press('Tab');
+    await path.pressSequentially('svc39');
+    await page.getByRole('option', { name: 'svc399' }).waitFor();
+    await path.fill('/services/svc399');
+    await path.press('Enter');
+    await page.getByRole('treeitem', { name: /svc399/ }).waitFor();
+  });
+
+  it('has no obstacle in its menus, by keyboard', async () => {
+    const page = await live.page('#/znodes/services/svc1', { locale: 'zh-CN' });
+    await page.getByRole('treeitem', { name: /svc1/ }).first().waitFor();
+    await page.getByRole('tree').focus();
+    await page.keyboard.press('Shift+F10');
+    await page.getByRole('menu').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await page.getByRole('menu').waitFor({ state: 'detached' });
+    expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree');
+    await goTo(page, '#/znodes');
+  });
+});

@@ -1,0 +1,97 @@
+// Values of znodes in Chromium on a real ensemble: somebody else writes meanwhile, and nobody's work is lost.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { goTo, LiveConsole } from '../testing/live-console.ts';
+
+let live: LiveConsole;
+let page: Page;
+
+const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const tab = (name: string) => page.getByRole('tab', { name });
+const dataOf = async (path: string) => String(await live.muster('get', path)).trimEnd();
+
+describe.skipIf(!hasChromium)('the value of a znode', () => {
+  beforeAll(async () => {
+    live = await LiveConsole.open();
+    await live.muster('create', '/deploy', 'replicas: 3\ntag: 1.2.3\nlog: info\n');
+    page = await live.page('#/znodes/deploy');
+  });
+
+  afterAll(() => live.close());
+
+  it('keeps an edit through a foreign write, and merges both', async () => {
+    await button('Edit').click();
+    await page
+      .getByRole('textbox', { name: 'New data as text' })
+      .fill('replicas: 5\ntag: 1.2.3\nlog: debug\n');
+    await button('Review change').click();
+    await live.muster('set', '/deploy', 'replicas: 3\ntag: 1.3.0\nlog: warn\n');
+    await button('Write if still version 0').click();
+    await page.getByText(/somebody else wrote version 1 first/).waitFor();
+    expect(await dataOf('/deploy')).toContain('log: warn');
+
+    expect(await button('Review the merged result').isDisabled()).toBe(true);
+    const conflict = page.getByRole('group', { name: /Both changed this/ });
+    await conflict.getByRole('radio', { name: 'Yours' }).click();
+    await button('Review the merged result').click();
+    await button('Write if still version 1').click();
+    await expect.poll(() => dataOf('/deploy')).toBe('replicas: 5\ntag: 1.3.0\nlog: debug');
+  });
+
+  it('keeps an unsaved edit through a reload', async () => {
+    await button('Edit').click();
+    await page.getByRole('textbox', { name: 'New data as text' }).fill('half a thought');
+    page.once('dialog', (dialog) => void dialog.accept());
+    await page.waitForTimeout(500);
+    await page.reload();
+    await page.getByText('half a thought').waitFor();
+    await button('Discard').click();
+    await page.getByText('tag: 1.3.0').waitFor();
+  });
+
+  it('goes back to an earlier version through the same review', async () => {
+    await tab('History').click();
+    await page.getByRole('row', { name: /Created/ }).click();
+    await button('Bring this version back…').click();
+    await button('Write if still version 2').click();
+    await expect.poll(() => dataOf('/deploy')).toBe('replicas: 3\ntag: 1.2.3\nlog: info');
+  });
+
+  it('locks itself out, explains it, and gets in again as the owner', async () => {
+    await tab('ACL').click();
+    await button('Edit the ACL').click();
+    await page.getByRole('combobox', { name: 'Who' }).selectOption('digest');
+    const entry = page.getByRole('group', { name: 'Entry 1' });
+    await entry.getByRole('textbox', { name: 'User' }).fill('ann');
+    await entry.getByLabel('Password').fill('secret');
+    await page.getByText('The console itself could no longer read it.').waitFor();
+    await button(/Write if still ACL version/).click();
+    await page.getByText('The permission "Read" on /deploy is missing.').waitFor();
+    await page.getByText('digest:ann').waitFor();
+    expect(await obstacles(page)).toEqual([]);
+    await button('Act as the owner').click();
+    await page.getByRole('cell', { name: /digest:ann/ }).waitFor();
+    await button('Log out').click();
+  });
+
+  it('has no obstacles, in any of its views', async () => {
+    await live.muster('create', '/open', '{"a":1}');
+    await goTo(page, '#/znodes/open');
+    for (const name of ['Data', 'ACL', 'History', 'Changes']) {
+      await tab(name).click();
+      await page.waitForTimeout(300);
+      for (const colorScheme of ['dark', 'light'] as const) {
+        await page.emulateMedia({ colorScheme });
+        expect([name, colorScheme, await obstacles(page)]).toEqual([name, colorScheme, []]);
+      }
+    }
+    await tab('Data').click();
+    await button('Edit').click();
+    expect(await obstacles(page)).toEqual([]);
+    await button('Discard').click();
+    await button('Create child').click();
+    expect(await obstacles(page)).toEqual([]);
+    expect(live.complaints).toEqual([]);
+  });
+});

@@ -1,0 +1,22 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { repositoryRoot } from '../../build/make.js';
+
+function texts(folder: string): string {
+  const path = join(repositoryRoot, 'renderer', folder);
+  return readdirSync(path)
+    .filter((file) => file.endsWith('.tsx'))
+    .map((file) => readFileSync(join(path, file), 'utf8'))
+    .join('\n');
+}
+
+it('shows every component there is, by itself or as a part of another', () => {
+  const shown = texts('gallery');
+  const parts = texts('ui');
+  const components = readdirSync(join(repositoryRoot, 'renderer/ui')).filter((file) => file.endsWith('.tsx'));
+  const hidden = components.filter(
+    (file) => !shown.includes(`/ui/${file}'`) && !parts.includes(`'./${file}'`),
+  );
+  expect(hidden).toEqual([]);
+});
