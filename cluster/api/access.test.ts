@@ -1,17 +1,16 @@
 import { expect, it } from 'vitest';
-import { changesSomething } from './access.ts';
-import { type CommandName, commands } from './commands.ts';
+import { type CommandName, commands, isWriteCommand } from './commands.ts';
 
 const names = Object.keys(commands) as CommandName[];
 
 it('takes for reading only what does not touch members, links, settings or znodes', () => {
   const acting =
     /^(member|partition|heal|settings|autopilot|site|directory)\b|^fault\.(heal|inject)|\.(run|begin|set|create|delete|restore|import|export|start|expire)$/;
-  expect(names.filter((name) => acting.test(name) && !changesSomething(name))).toEqual([]);
+  expect(names.filter((name) => acting.test(name) && !isWriteCommand(name))).toEqual([]);
 });
 
 it('lets a client that only reads see everything', () => {
-  const seen = names.filter((name) => !changesSomething(name));
+  const seen = names.filter((name) => !isWriteCommand(name));
   expect(seen).toEqual(
     expect.arrayContaining([
       'ensemble.read',

@@ -13,9 +13,17 @@ export function listingOf(entries: readonly ArchiveEntry[]): ArchiveListing {
 }
 
 export const archiveCommands = {
-  'archive.list': { input: z.object({}), output: archiveListing },
-  /** Deletes the named entries permanently, and returns them. */
+  'archive.list': {
+    description: 'Lists the archived data directories.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: z.object({}),
+    output: archiveListing,
+  },
   'archive.prune': {
+    description: 'Permanently deletes the named archive entries and returns them.',
+    access: 'write',
+    timeoutMinutes: 10,
     input: z.object({ names: z.array(z.string().max(255)).max(10_000) }),
     output: archiveListing,
   },

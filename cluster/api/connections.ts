@@ -117,30 +117,48 @@ const onConnection = z.object({ id: connectionView.shape.id });
 const password = z.string().max(1_024).nullable();
 
 export const connectionCommands = {
-  /** By name. `address`: of the console at which it is open, with its token; null: it is not. */
   'connection.list': {
+    description: 'Lists saved connections by name, with the console address of each open one.',
+    access: 'read',
     input: z.object({}),
     output: z.array(connectionView.extend({ address: z.string().nullable(), isAsked: z.boolean() })),
   },
-  /** `id` null: a new one. One that is open goes on as it was opened. */
   'connection.save': {
+    description: 'Saves a connection; a null id creates one. An open connection is not affected.',
+    access: 'read',
     input: z.object({ id: connectionView.shape.id.nullable(), connection: connectionWish }),
     output: connectionView,
   },
-  /** Ends its console, too. */
-  'connection.forget': { input: onConnection, output: z.null() },
-  /** Asks every server once, and opens a session for a moment. Keeps nothing. */
-  'connection.try': { input: z.object({ connection: connectionWish, password }), output: foreignView },
-  /**
-   * Gives it a console of its own, or finds the one it has; `anew`: ends that one, for another password or what was
-   * changed since. The password is kept in memory alone.
-   */
+  'connection.forget': {
+    description: 'Deletes a saved connection and closes its console.',
+    access: 'read',
+    input: onConnection,
+    output: z.null(),
+  },
+  'connection.try': {
+    description: 'Tests a connection without saving it.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: z.object({ connection: connectionWish, password }),
+    output: foreignView,
+  },
   'connection.open': {
+    description:
+      'Opens a connection’s console or returns the open one. `anew` reopens it. The password stays in memory.',
+    access: 'read',
     input: onConnection.extend({ password, anew: z.boolean().default(false) }),
     output: z.object({ address: z.string() }),
   },
-  /** Ends that console, and the session with it. */
-  'connection.close': { input: onConnection, output: z.null() },
-  /** Only at the console of such an ensemble. `name`: typed by who lowers the protection of a production. */
-  'connection.protect': { input: z.object({ protection, name: z.string() }), output: z.null() },
+  'connection.close': {
+    description: 'Closes a connection’s console and session.',
+    access: 'read',
+    input: onConnection,
+    output: z.null(),
+  },
+  'connection.protect': {
+    description: 'Sets this connection’s write protection. Lowering it for production requires its name.',
+    access: 'read',
+    input: z.object({ protection, name: z.string() }),
+    output: z.null(),
+  },
 } as const;

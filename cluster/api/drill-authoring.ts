@@ -36,22 +36,36 @@ export type OwnDrill = z.infer<typeof ownDrill>;
 const text = z.string().max(drillLengthMax);
 
 export const drillAuthoringCommands = {
-  /** The user's own files, by name. */
-  'drill.files': { input: z.object({}), output: z.object({ folder: z.string(), files: z.array(ownDrill) }) },
-  /** What is written in a file, or in the one of a drill, such as one that comes with Muster. */
+  'drill.files': {
+    description: 'Lists the user’s drill files by name.',
+    access: 'read',
+    input: z.object({}),
+    output: z.object({ folder: z.string(), files: z.array(ownDrill) }),
+  },
   'drill.source': {
+    description: 'Returns the text of a drill file or of a listed drill.',
+    access: 'read',
     input: z.union([z.object({ file: drillFileName }), z.object({ drill: z.string().max(100) })]),
     output: z.object({ text: z.string() }),
   },
-  /** Whether a text is a drill; `file` is where it will be kept, whose present content does not count. */
   'drill.check': {
+    description: 'Validates a drill’s text, ignoring the current content of `file`.',
+    access: 'read',
     input: z.object({ file: drillFileName.nullable(), text }),
     output: z.array(drillProblem),
   },
-  /** Keeps a text, also one that is no drill yet. Another file of this name is replaced only when that is asked for. */
   'drill.save': {
+    description: 'Saves a drill file, valid or not. An existing file requires `replace`.',
+    access: 'write',
+    isScored: false,
     input: z.object({ file: drillFileName, text, replace: z.boolean() }),
     output: z.object({ problems: z.array(drillProblem) }),
   },
-  'drill.delete': { input: z.object({ file: drillFileName }), output: z.null() },
+  'drill.delete': {
+    description: 'Deletes a drill file.',
+    access: 'write',
+    isScored: false,
+    input: z.object({ file: drillFileName }),
+    output: z.null(),
+  },
 } as const;

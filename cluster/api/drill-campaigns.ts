@@ -23,13 +23,24 @@ export const campaignView = z.object({
 export type CampaignView = z.infer<typeof campaignView>;
 
 export const campaignCommands = {
-  /** Newest first. */
-  'drill.campaigns': { input: z.object({}), output: z.array(campaignView) },
-  /** Harder drills weigh more. Its runs are begun like any others. */
+  'drill.campaigns': {
+    description: 'Lists campaigns, newest first.',
+    access: 'read',
+    input: z.object({}),
+    output: z.array(campaignView),
+  },
   'drill.beginCampaign': {
+    description: 'Creates a campaign. Harder drills weigh more in its score.',
+    access: 'write',
+    isScored: false,
     input: z.object({ title: z.string().trim().min(1).max(100), drills: z.array(drillId).min(1).max(100) }),
     output: campaignView,
   },
-  /** Forgets it; its runs stay. */
-  'drill.deleteCampaign': { input: z.object({ id: z.string().max(100) }), output: z.null() },
+  'drill.deleteCampaign': {
+    description: 'Deletes a campaign and keeps its runs.',
+    access: 'write',
+    isScored: false,
+    input: z.object({ id: z.string().max(100) }),
+    output: z.null(),
+  },
 } as const;

@@ -43,13 +43,23 @@ const drillRequest = z.object({
 const nothing = { input: z.object({}), output: z.null() } as const;
 
 export const drillCommands = {
-  'drill.list': { input: z.object({}), output: z.array(drillSummary) },
+  'drill.list': {
+    description: 'Lists the drills.',
+    access: 'read',
+    input: z.object({}),
+    output: z.array(drillSummary),
+  },
   'drill.show': {
+    description: 'Returns a drill’s briefing.',
+    access: 'read',
     input: z.object({ drill: z.string().max(100), spoilers: z.boolean().default(false) }),
     output: drillBriefing,
   },
-  /** Founds an ensemble of its own, with a console of its own: all that the operator does is done there. */
   'drill.start': {
+    description: 'Starts a drill in a separate ensemble with its own console.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 2,
     input: drillRequest,
     output: z.object({
       run: z.string(),
@@ -58,22 +68,54 @@ export const drillCommands = {
       dataFolder: z.string(),
     }),
   },
-  /** The run that this ensemble exists for, or the last one that was started here; null: neither. */
-  'drill.read': { input: z.object({}), output: drillRunView.nullable() },
-  /** "There is an incident": the time until then is the time to detect it. */
-  'drill.declare': nothing,
-  'drill.diagnose': { input: diagnosis, output: z.object({ right: z.boolean(), partly: z.boolean() }) },
-  /** The next hint, at its price. */
-  'drill.hint': { input: z.object({}), output: z.object({ hint: localText, left: z.number() }) },
-  'drill.abort': nothing,
-  /** Newest first; null: of all drills. */
+  'drill.read': {
+    description: 'Returns the current or last drill run, or null.',
+    access: 'read',
+    input: z.object({}),
+    output: drillRunView.nullable(),
+  },
+  'drill.declare': {
+    description: 'Declares an incident, which records the time to detect.',
+    access: 'write',
+    isScored: false,
+    ...nothing,
+  },
+  'drill.diagnose': {
+    description: 'Submits a diagnosis.',
+    access: 'write',
+    isScored: false,
+    input: diagnosis,
+    output: z.object({ right: z.boolean(), partly: z.boolean() }),
+  },
+  'drill.hint': {
+    description: 'Reveals the next hint, at a penalty.',
+    access: 'write',
+    isScored: false,
+    input: z.object({}),
+    output: z.object({ hint: localText, left: z.number() }),
+  },
+  'drill.abort': {
+    description: 'Aborts the drill run.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 1,
+    ...nothing,
+  },
   'drill.history': {
+    description: 'Lists past runs of one drill or of all, newest first.',
+    access: 'read',
     input: z.object({ drill: z.string().max(100).nullable().default(null) }),
     output: z.array(pastRun),
   },
-  'drill.report': { input: z.object({ run: z.string().max(200) }), output: drillReport },
-  /** The report as a page or a text that needs nothing else; also of a run that another version judged. */
+  'drill.report': {
+    description: 'Returns a run’s report.',
+    access: 'read',
+    input: z.object({ run: z.string().max(200) }),
+    output: drillReport,
+  },
   'drill.document': {
+    description: 'Returns a report as self-contained HTML or Markdown, also for runs of other versions.',
+    access: 'read',
     input: z.object({
       run: z.string().max(200),
       /** Told beside it, step by step; null: nothing is. */

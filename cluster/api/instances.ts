@@ -18,6 +18,10 @@ export const runningInstance = z.object({
 export type RunningInstance = z.infer<typeof runningInstance>;
 
 export const instanceCommands = {
-  /** The oldest first. */
-  'instance.list': { input: z.object({}), output: z.array(runningInstance) },
+  'instance.list': {
+    description: 'Lists the instances running on this machine, oldest first.',
+    access: 'read',
+    input: z.object({}),
+    output: z.array(runningInstance),
+  },
 } as const;

@@ -28,6 +28,8 @@ export const wordAnswerMax = 512 * 1024;
 
 export const wordCommands = {
   'words.read': {
+    description: 'Sends a four-letter word to a member.',
+    access: 'read',
     input: z.object({ member, word: z.enum(askingWords) }),
     output: z.object({
       /** As the member wrote it. */

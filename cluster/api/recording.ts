@@ -66,10 +66,14 @@ const run = z.string().max(200).nullable().default(null);
 
 export const recordingCommands = {
   'recording.show': {
+    description: 'Returns the outline of this ensemble’s recording, or of a drill run’s.',
+    access: 'read',
     input: z.object({ run }),
     output: z.union([z.object({ kind: z.literal('recorded'), outline: recordingOutline }), unrecorded]),
   },
   'recording.read': {
+    description: 'Returns one part of a recording.',
+    access: 'read',
     input: z.object({ run, part: z.number().int().nonnegative() }),
     output: z.union([z.object({ kind: z.literal('recorded'), part: recordingPart }), unrecorded]),
   },

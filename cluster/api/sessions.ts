@@ -111,22 +111,31 @@ export const watchList = z.object({
 export type WatchList = z.infer<typeof watchList>;
 
 export const sessionCommands = {
-  /** After this session; null: from the first one on. */
   'session.list': {
+    description: 'Lists sessions, starting after the given id.',
+    access: 'read',
     input: z.object({
       after: decimalId.nullable().default(null),
       count: z.number().int().min(1).max(sessionsListedMax).default(sessionsListedMax),
     }),
     output: sessionList,
   },
-  'session.show': { input: z.object({ session: decimalId }), output: sessionDetail },
-  /** As if its client had been silent for its timeout. Settles when it is over. */
+  'session.show': {
+    description: 'Returns a session with its ephemeral znodes and watches.',
+    access: 'read',
+    input: z.object({ session: decimalId }),
+    output: sessionDetail,
+  },
   'session.expire': {
+    description: 'Expires a session and waits until it is closed.',
+    access: 'write',
+    timeoutMinutes: 1,
     input: z.object({ session: decimalId }),
     output: z.object({ ephemerals: z.number(), tookMs: z.number() }),
   },
-  /** Who waits for what, by path. `text`: only paths that hold it. */
   'watch.list': {
+    description: 'Lists watches by path, for paths that contain `text`.',
+    access: 'read',
     input: z.object({
       text: z.string().max(1_000).default(''),
       member: member.nullable().default(null),

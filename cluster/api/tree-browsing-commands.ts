@@ -22,47 +22,80 @@ export const uploadBytesMax = 512 * 1024 * 1024;
 const work = z.object({ id: z.number() });
 
 export const treeBrowsingCommands = {
-  /** One page of children with their stats and natures. */
-  'tree.children': { input: listingRequest, output: childrenListing },
-  /** What znodes go with; null for those that are not there. */
+  'tree.children': {
+    description: 'Returns a page of children with their stats and types.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: listingRequest,
+    output: childrenListing,
+  },
   'tree.natures': {
+    description: 'Returns the type, TTL and owner of znodes; null for a missing one.',
+    access: 'read',
     input: z.object({ paths: z.array(znodePath).max(1_000) }),
     output: z.array(znodeNature.nullable()),
   },
-  /** Begins a search; it ends when nobody reads it any more. */
-  'tree.search': { input: searchRequest, output: work },
-  /** What deleting these would remove. Touches nothing. */
+  'tree.search': {
+    description: 'Starts a search. It is cancelled when its progress is no longer polled.',
+    access: 'read',
+    input: searchRequest,
+    output: work,
+  },
   'tree.survey': {
+    description: 'Previews a recursive delete.',
+    access: 'read',
+    timeoutMinutes: 10,
     input: z.object({ paths: z.array(znodePath).min(1).max(rootsMax) }),
     output: subtreeSurvey,
   },
-  /** What a copy would do. Touches nothing. */
-  'tree.planCopy': { input: copyRequest, output: restorePlan },
-  'tree.begin': { input: treeWork, output: work },
-  /** How far it is. `after`: hits that are known already. */
+  'tree.planCopy': {
+    description: 'Previews a copy.',
+    access: 'read',
+    timeoutMinutes: 10,
+    input: copyRequest,
+    output: restorePlan,
+  },
+  'tree.begin': {
+    description: 'Starts a recursive delete, a copy, a move or an import.',
+    access: 'write',
+    input: treeWork,
+    output: work,
+  },
   'tree.progress': {
+    description: 'Returns the progress of a tree operation, omitting the first `after` hits.',
+    access: 'read',
     input: work.extend({ after: z.number().int().min(0).max(hitsListedMax) }),
     output: workView,
   },
-  /** What was done by then stays done. */
-  'tree.giveUp': { input: work, output: z.null() },
+  'tree.giveUp': {
+    description: 'Cancels a tree operation. Completed writes remain.',
+    access: 'read',
+    input: work,
+    output: z.null(),
+  },
 
-  /** A new, empty file for a tree that travels, gone after a while. `name`: for who looks into the folder. */
   'tree.openFile': {
+    description: 'Creates a temporary file for an upload or a download.',
+    access: 'read',
     input: z.object({ name: z.string().max(200) }),
     output: z.object({ file: absoluteFile }),
   },
-  /** `tree.export` into such a file, to be read from there. */
   'tree.pack': {
+    description: 'Exports a subtree to a temporary file for download.',
+    access: 'read',
+    timeoutMinutes: 20,
     input: exportRequest.omit({ file: true }).extend({ name: z.string().max(200) }),
     output: exportOutcome.extend({ file: absoluteFile }),
   },
-  /** Adds to its end; `at` is where that must be. */
   'tree.writeFile': {
+    description: 'Appends to a temporary file, whose length must be `at`.',
+    access: 'read',
     input: z.object({ file: absoluteFile, at: z.number().int().nonnegative(), data: encodedBytes }),
     output: z.null(),
   },
   'tree.readFile': {
+    description: 'Reads part of a temporary file.',
+    access: 'read',
     input: z.object({ file: absoluteFile, at: z.number().int().nonnegative() }),
     output: z.object({ data: encodedBytes, sizeBytes: z.number() }),
   },

@@ -21,25 +21,98 @@ import {
 } from './backups.ts';
 
 export const backupCommands = {
-  'backup.list': { input: z.object({}), output: backupList },
-  /** Everything acknowledged before is in it. `to`: a copy goes there as well. */
-  'backup.take': { input: z.object({ to: absoluteFile.nullable().default(null) }), output: backupView },
-  /** Reads every byte, and brings the tree back into a store of its own. */
-  'backup.verify': { input: z.object({ backup: backupPlace }), output: backupCheck },
-  /** Copies a backup to another place; a file that is there is replaced. */
-  'backup.copy': { input: z.object({ backup: backupName, to: absoluteFile }), output: z.null() },
-  'backup.delete': { input: z.object({ backup: backupName }), output: z.null() },
-  /** How to get from one tree to the other. */
-  'backup.compare': { input: compareRequest, output: treeDifference },
-  /** What a restore would do. Touches nothing. */
-  'backup.plan': { input: restoreRequest, output: restorePlan },
-  'backup.restore': { input: restoreRequest, output: restoreOutcome },
-  /** Changes the schedule, or null: only tells it. */
-  'backup.schedule': { input: z.object({ schedule: backupSchedule.nullable() }), output: backupSchedule },
-  /** Makes a backup of what a real ZooKeeper server has on disk. */
-  'backup.import': { input: serverFiles, output: serverImport },
-  'tree.export': { input: exportRequest, output: exportOutcome },
-  /** What an import would do. Touches nothing. */
-  'tree.plan': { input: importRequest, output: restorePlan },
-  'tree.import': { input: importRequest, output: restoreOutcome },
+  'backup.list': {
+    description: 'Lists the backups.',
+    access: 'read',
+    timeoutMinutes: 1,
+    input: z.object({}),
+    output: backupList,
+  },
+  'backup.take': {
+    description: 'Backs up all acknowledged writes, with an optional copy at `to`.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 20,
+    input: z.object({ to: absoluteFile.nullable().default(null) }),
+    output: backupView,
+  },
+  'backup.verify': {
+    description: 'Verifies a backup by loading it into a temporary store.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: z.object({ backup: backupPlace }),
+    output: backupCheck,
+  },
+  'backup.copy': {
+    description: 'Copies a backup to a path, replacing any file there.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 20,
+    input: z.object({ backup: backupName, to: absoluteFile }),
+    output: z.null(),
+  },
+  'backup.delete': {
+    description: 'Deletes a backup.',
+    access: 'write',
+    timeoutMinutes: 1,
+    input: z.object({ backup: backupName }),
+    output: z.null(),
+  },
+  'backup.compare': {
+    description: 'Compares two trees.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: compareRequest,
+    output: treeDifference,
+  },
+  'backup.plan': {
+    description: 'Previews a restore.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: restoreRequest,
+    output: restorePlan,
+  },
+  'backup.restore': {
+    description: 'Restores the tree or a subtree from a backup or to a point in time.',
+    access: 'write',
+    timeoutMinutes: 30,
+    input: restoreRequest,
+    output: restoreOutcome,
+  },
+  'backup.schedule': {
+    description: 'Sets the backup schedule, or only returns it if the input is null.',
+    access: 'write',
+    timeoutMinutes: 1,
+    input: z.object({ schedule: backupSchedule.nullable() }),
+    output: backupSchedule,
+  },
+  'backup.import': {
+    description: 'Creates a backup from an Apache ZooKeeper data directory.',
+    access: 'write',
+    timeoutMinutes: 30,
+    input: serverFiles,
+    output: serverImport,
+  },
+  'tree.export': {
+    description: 'Exports a subtree to a file.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 20,
+    input: exportRequest,
+    output: exportOutcome,
+  },
+  'tree.plan': {
+    description: 'Previews an import.',
+    access: 'read',
+    timeoutMinutes: 20,
+    input: importRequest,
+    output: restorePlan,
+  },
+  'tree.import': {
+    description: 'Imports a subtree from a file.',
+    access: 'write',
+    timeoutMinutes: 30,
+    input: importRequest,
+    output: restoreOutcome,
+  },
 } as const;

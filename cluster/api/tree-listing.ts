@@ -62,3 +62,8 @@ export const childrenListing = z.object({
   children: z.array(listedChild),
 });
 export type ChildrenListing = z.infer<typeof childrenListing>;
+
+/** A page of a listing without the znodes' types. */
+export type PlainListing = Omit<ChildrenListing, 'children'> & {
+  readonly children: readonly Omit<ListedChild, 'nature'>[];
+};

@@ -60,8 +60,9 @@ export const consoleIdentity = z.object({
 export type ConsoleIdentity = z.infer<typeof consoleIdentity>;
 
 export const znodeCommands = {
-  /** `version` is the ACL's own, `aversion`; -1 matches any. */
   'znode.setAcl': {
+    description: 'Sets a znode’s ACL. `version` is the ACL version; -1 matches any.',
+    access: 'write',
     input: z.object({
       path: znodePath,
       acl: z.array(znodeAcl).min(1).max(aclEntriesMax),
@@ -69,27 +70,37 @@ export const znodeCommands = {
     }),
     output: z.object({ path: z.string(), stat: znodeStat }),
   },
-  /**
-   * In the order of `paths`; null: there is no such znode. For whoever runs the ensemble, so no ACL hides itself;
-   * hashes of passwords are left out.
-   */
   'znode.acls': {
+    description:
+      'Returns the ACLs of several znodes as the owner, without password hashes; null for a missing one.',
+    access: 'read',
     input: z.object({ paths: z.array(znodePath).min(1).max(aclsReadMax) }),
     output: z.array(z.array(znodeAcl).nullable()),
   },
-  /** Replays the ensemble's log as far as files hold it, in a process of its own. */
   'znode.history': {
+    description: 'Lists a znode’s changes, as far back as logs and backups reach.',
+    access: 'read',
+    timeoutMinutes: 10,
     input: z.object({ path: znodePath, count: z.number().int().min(1).max(historyChangesMax) }),
     output: znodeHistory,
   },
-  /** The znode's data right after this transaction; null: it was not there. */
   'znode.past': {
+    description: 'Returns a znode’s data after a transaction; null if it did not exist.',
+    access: 'read',
+    timeoutMinutes: 10,
     input: z.object({ path: znodePath, zxid: decimalId }),
     output: z.object({ version: z.number(), data: encodedBytes }).nullable(),
   },
-  'identity.read': { input: z.object({}), output: consoleIdentity },
-  /** For every page of the console, until the instance stops or it is forgotten. */
+  'identity.read': {
+    description: 'Returns the identities of the console’s session.',
+    access: 'read',
+    input: z.object({}),
+    output: consoleIdentity,
+  },
   'identity.add': {
+    description: 'Authenticates the console’s session, which all its pages share.',
+    access: 'read',
+    isScored: true,
     input: z.object({
       identity: z.discriminatedUnion('kind', [
         z.object({
@@ -103,6 +114,11 @@ export const znodeCommands = {
     }),
     output: consoleIdentity,
   },
-  /** The session stays, with its ephemeral znodes; everything that was proved is forgotten. */
-  'identity.forget': { input: z.object({}), output: consoleIdentity },
+  'identity.forget': {
+    description: 'Drops the console’s credentials. The session and its ephemeral znodes remain.',
+    access: 'read',
+    isScored: true,
+    input: z.object({}),
+    output: consoleIdentity,
+  },
 } as const;

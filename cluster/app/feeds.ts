@@ -11,6 +11,7 @@ import type { EnsembleRecorder } from '../ops/recording/recorder.ts';
 import { openWorkloadFeed } from '../ops/workload/feed.ts';
 import { openZnodesFeed } from '../ops/znodes/feeds.ts';
 import { apiFailure } from '../server/failures.ts';
+import type { Handlers } from '../server/handlers.ts';
 import { createPace } from '../server/pace.ts';
 import type {
   ConsoleConnections,
@@ -25,6 +26,7 @@ import { troubledFeed } from '../server/subscription.ts';
 
 /** What feeds draw from. */
 export interface Sources {
+  readonly handlers: Handlers;
   readonly supervisor: ConsoleSupervisor;
   readonly znodes: Znodes;
   readonly drills: ConsoleDrills;

@@ -17,6 +17,7 @@ import { type ConsoleServer, createConsoleServer, createToken } from '../server/
 import type { SupervisorOptions } from '../supervisor/supervisor-options.ts';
 import { ensembleBackend } from './ensemble-backend.ts';
 import type { Sources } from './feeds.ts';
+import { createHandlers } from './handlers.ts';
 import { createSupervisor, type Supervisor } from './supervisor.ts';
 
 export interface InstanceOptions extends SupervisorOptions {
@@ -121,9 +122,8 @@ async function openConsole(
     const neighbours = createNeighbours(folder, { dataFolder, supervisor });
     const connections = options.connections.seenFrom(null);
     const overseer = run?.overseer ?? null;
-    const sources: Sources = {
-      ...{ supervisor, znodes, drills, metrics, recorder, neighbours, connections, overseer },
-    };
+    const parts = { supervisor, znodes, drills, metrics, recorder, neighbours, connections, overseer };
+    const sources: Sources = { ...parts, handlers: createHandlers(supervisor, parts) };
     scope.add(() => drills.close());
     if (run === null) scope.add(() => options.connections.close());
     const server = await createConsoleServer({

@@ -172,3 +172,10 @@ export const adminTransferPeriodMs = 5_000;
 
 /** Bytes of log kept behind a snapshot for members that lag; past it, the snapshot is less to send (own choice). */
 export const logKeptBytesMax = 64 * 1024 * 1024;
+
+/** Children in one page. */
+export const childrenPageMax = 1_000;
+/** Log entries in one page. */
+export const logPageEntriesMax = 1_000;
+/** Timeline events in one answer; the newest are kept. */
+export const timelineEventsMax = 1_000;

@@ -3,10 +3,9 @@ import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
 import { type ArchiveListing, listingOf } from '../api/archive.ts';
 import { fail, ok } from '../base/result.ts';
-import { withTrees } from './backups.ts';
 import { parseDuration, parseWhole } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withReachOptions } from './reach.ts';
+import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { table } from './table.ts';
 import { sizeText } from './tree-words.ts';
 
@@ -36,7 +35,7 @@ export function addArchiveCommands(program: Command): void {
 }
 
 function list(options: ReachOptions): Promise<void> {
-  return withTrees(options, async ({ ask }) => {
+  return withInstance(options, async ({ ask }) => {
     const listed = await ask('archive.list', {});
     if (!listed.ok) return listed;
     const human = listed.value.entries.length === 0 ? 'The archive is empty.' : listingText(listed.value);
@@ -46,7 +45,7 @@ function list(options: ReachOptions): Promise<void> {
 }
 
 function prune(options: PruneOptions): Promise<void> {
-  return withTrees(options, async ({ ask }) => {
+  return withInstance(options, async ({ ask }) => {
     const listed = await ask('archive.list', {});
     if (!listed.ok) return listed;
     const cutoffMs = Date.now() - (options.olderThan ?? 0);

@@ -4,10 +4,10 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import type { ServerImport, TreeSource } from '../api/backups.ts';
 import { parseId } from '../base/ids.ts';
-import { fail, ok, type Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
 import { parseDuration, parseWhole, parseZxid } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { backupTable, backupText, differenceText, scheduleText } from './tree-words.ts';
 
 interface CompareOptions extends ReachOptions {
@@ -94,7 +94,7 @@ Example:
   $ muster backup import /var/lib/zookeeper`;
 
 async function take(options: ReachOptions & { readonly to?: string }): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const taken = await ask('backup.take', { to: options.to ?? null });
     if (!taken.ok) return taken;
     printResult(formatOf(options), { human: backupText(taken.value), json: { backup: taken.value } });
@@ -103,7 +103,7 @@ async function take(options: ReachOptions & { readonly to?: string }): Promise<v
 }
 
 async function list(options: ReachOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const listed = await ask('backup.list', {});
     if (!listed.ok) return listed;
     printResult(formatOf(options), { human: backupTable(listed.value), json: listed.value });
@@ -114,7 +114,7 @@ async function list(options: ReachOptions): Promise<void> {
 const wordsOfParts = 'whole, but too large to come back at once: restore parts of it, with --path';
 
 async function verify(place: string | undefined, options: ReachOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const listed = place === undefined ? await ask('backup.list', {}) : null;
     if (listed?.ok === false) return listed;
     const places = listed?.value.backups.map(({ name }) => name) ?? [placeOf(place ?? '')];
@@ -141,7 +141,7 @@ async function verify(place: string | undefined, options: ReachOptions): Promise
 }
 
 async function compare(from: string, to: string, options: CompareOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const answer = await ask('backup.compare', {
       from: sourceOf(from),
       to: sourceOf(to),
@@ -154,7 +154,7 @@ async function compare(from: string, to: string, options: CompareOptions): Promi
 }
 
 async function remove(backup: string, options: ReachOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const removed = await ask('backup.delete', { backup });
     if (!removed.ok) return removed;
     printResult(formatOf(options), { human: `${backup} is deleted.`, json: { backup } });
@@ -163,7 +163,7 @@ async function remove(backup: string, options: ReachOptions): Promise<void> {
 }
 
 async function schedule(options: ScheduleOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const present = await ask('backup.schedule', { schedule: null });
     if (!present.ok) return present;
     const { everyMs, kept } = present.value;
@@ -180,7 +180,7 @@ async function schedule(options: ScheduleOptions): Promise<void> {
 }
 
 async function importServer(place: string, options: ImportOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const found = await ask('backup.import', {
       place,
       logs: options.logs ?? null,
@@ -212,14 +212,6 @@ function digestDiffers({ backup }: ServerImport): CliFailure {
     todo: 'Compare with the files of another server of that ensemble before relying on this one.',
     facts: { backup: backup.name },
   };
-}
-
-/** Work on whole trees takes as long as they are large, and ends by a deadline of its own. */
-export function withTrees(
-  options: ReachOptions,
-  act: (reached: Reached) => Promise<Result<null, CliFailure>>,
-): Promise<void> {
-  return withInstance(options, act, { patienceMs: 20 * 60_000 });
 }
 
 /** A file that is there is meant before a backup of that name. */

@@ -6,9 +6,6 @@ import { parseMember } from './members.ts';
 import { formatOf, printResult } from './outcome.ts';
 import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 
-/** Copying a large directory. */
-const patienceMs = 600_000;
-
 const help = `
   archive           move it aside, into the archive
   delete            delete it
@@ -30,15 +27,11 @@ export function addDirectoryCommand(program: Command): void {
     .option('--from <member>', 'with copyFrom: whose directory', parseMember)
     .addHelpText('after', help)
     .action((act: DirectoryAct['act'], member: number, options: ReachOptions & { readonly from?: number }) =>
-      withInstance(
-        options,
-        async ({ ask }) => {
-          const done = await ask('directory.act', { member, act, from: options.from ?? null });
-          if (!done.ok) return done;
-          printResult(formatOf(options), { human: done.value.what, json: done.value });
-          return ok(null);
-        },
-        { patienceMs },
-      ),
+      withInstance(options, async ({ ask }) => {
+        const done = await ask('directory.act', { member, act, from: options.from ?? null });
+        if (!done.ok) return done;
+        printResult(formatOf(options), { human: done.value.what, json: done.value });
+        return ok(null);
+      }),
     );
 }

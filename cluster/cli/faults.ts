@@ -18,9 +18,6 @@ import { exitCodes, formatOf, printResult } from './outcome.ts';
 import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { table } from './table.ts';
 
-/** Members load what they know when they are started again, and a change of members takes its time. */
-const patienceMs = 180_000;
-
 export function addFaultCommands(program: Command): void {
   const command = program.command('fault').description('break things on purpose, and heal them exactly');
   addList(command);
@@ -105,19 +102,15 @@ function addInject(command: Command): void {
     .action(async (kind: string, target: string, settings: readonly string[], options: InjectOptions) => {
       const fault = parseFault(kind, settings);
       const { for: durationMs = null, probability = 1, seed = null } = options;
-      await withInstance(
-        options,
-        async ({ ask }) => {
-          const struck = await ask('fault.inject', { fault, target, durationMs, probability, seed });
-          if (!struck.ok) return struck;
-          printResult(formatOf(options), {
-            human: injectedText(struck.value),
-            json: { fault: struck.value },
-          });
-          return ok(null);
-        },
-        { patienceMs },
-      );
+      await withInstance(options, async ({ ask }) => {
+        const struck = await ask('fault.inject', { fault, target, durationMs, probability, seed });
+        if (!struck.ok) return struck;
+        printResult(formatOf(options), {
+          human: injectedText(struck.value),
+          json: { fault: struck.value },
+        });
+        return ok(null);
+      });
     });
 }
 
@@ -141,18 +134,14 @@ function injectedText({ id, request, members, state, done, undo }: FaultRecord):
 }
 
 function heal(id: string | null, options: ReachOptions): Promise<void> {
-  return withInstance(
-    options,
-    async ({ ask }) => {
-      const healed = await ask('fault.heal', { id });
-      if (!healed.ok) return healed;
-      printResult(formatOf(options), { human: healedText(healed.value), json: { report: healed.value } });
-      const { stuck, probes } = healed.value;
-      if (stuck.length > 0 || probes.some((probe) => !probe.ok)) process.exitCode = exitCodes.refused;
-      return ok(null);
-    },
-    { patienceMs },
-  );
+  return withInstance(options, async ({ ask }) => {
+    const healed = await ask('fault.heal', { id });
+    if (!healed.ok) return healed;
+    printResult(formatOf(options), { human: healedText(healed.value), json: { report: healed.value } });
+    const { stuck, probes } = healed.value;
+    if (stuck.length > 0 || probes.some((probe) => !probe.ok)) process.exitCode = exitCodes.refused;
+    return ok(null);
+  });
 }
 
 /** What ended a process was no fault; what depends on it could not be looked at. */
@@ -191,18 +180,14 @@ function addRepair(program: Command): void {
     .argument('[member]', 'where; everywhere when left out', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster repair links 2')
     .action(async (what: SiteRepair['what'], member: number | undefined, options: ReachOptions) => {
-      await withInstance(
-        options,
-        async ({ ask }) => {
-          const repaired = await ask('site.repair', { what, member: member ?? null });
-          if (!repaired.ok) return repaired;
-          const { mended } = repaired.value;
-          const human = mended.length === 0 ? nothingMended(what) : `Mended: ${mended.join(', ')}.`;
-          printResult(formatOf(options), { human, json: { mended } });
-          return ok(null);
-        },
-        { patienceMs },
-      );
+      await withInstance(options, async ({ ask }) => {
+        const repaired = await ask('site.repair', { what, member: member ?? null });
+        if (!repaired.ok) return repaired;
+        const { mended } = repaired.value;
+        const human = mended.length === 0 ? nothingMended(what) : `Mended: ${mended.join(', ')}.`;
+        printResult(formatOf(options), { human, json: { mended } });
+        return ok(null);
+      });
     });
 }
 

@@ -1,7 +1,8 @@
 /** `log`: a member's replicated log, decoded. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { type CommandInput, logPageEntriesMax } from '../api/commands.ts';
+import type { CommandInput } from '../api/commands.ts';
 import { type LogEntryView, type LogPage, logFoundMax } from '../api/log.ts';
+import { logPageEntriesMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { parseMember } from './members.ts';
 import { type CliFailure, formatOf, printResult } from './outcome.ts';

@@ -25,8 +25,6 @@ import {
 
 /** The instance is on this machine, which may be very busy: past this it hangs. */
 const connectTimeoutMs = 10_000;
-/** Longer than the instance takes for anything but heavy work on files. */
-const answerTimeoutMs = 15_000;
 
 export interface ReachOptions extends FormatOptions {
   readonly data?: string;
@@ -49,8 +47,6 @@ export interface Reached {
 }
 
 export interface ReachWish {
-  /** How long an answer may take, for what is heavy; milliseconds. */
-  readonly patienceMs?: number;
   /** The command is for drills: one that runs is meant, whatever else does. */
   readonly ofDrill?: boolean;
   /** What is done when no instance runs, instead of saying so. */
@@ -61,9 +57,9 @@ export interface ReachWish {
 export async function withInstance(
   options: ReachOptions,
   act: (reached: Reached) => Promise<Result<null, CliFailure>>,
-  { patienceMs = answerTimeoutMs, ofDrill = false, otherwise }: ReachWish = {},
+  { ofDrill = false, otherwise }: ReachWish = {},
 ): Promise<void> {
-  const connected = await reach(options, { patienceMs, ofDrill });
+  const connected = await reach(options, { ofDrill });
   if (!connected.ok) {
     const isNone = connected.error.exit === exitCodes.noInstance && otherwise !== undefined;
     const outcome = isNone ? await otherwise() : connected;
@@ -78,7 +74,7 @@ export async function withInstance(
 
 async function reach(
   options: ReachOptions,
-  { patienceMs, ofDrill }: { readonly patienceMs: number; readonly ofDrill: boolean },
+  { ofDrill }: { readonly ofDrill: boolean },
 ): Promise<Result<{ readonly client: ConsoleClient; readonly instance: Instance }, CliFailure>> {
   const surroundings = ownSurroundings();
   const folder = instancesFolder(surroundings);
@@ -87,7 +83,7 @@ async function reach(
   if (!chosen.ok) return fail(notChosen(chosen.error));
   const instance = chosen.value;
   const { url, token } = instance;
-  const client = await connectConsole({ url, token, connectTimeoutMs, commandTimeoutMs: patienceMs });
+  const client = await connectConsole({ url, token, connectTimeoutMs });
   if (client.ok) return ok({ client: client.value, instance });
   if (client.error.kind === 'gone') withdrawInstance(folder, instance);
   return fail(notAnswering(instance, client.error.why));

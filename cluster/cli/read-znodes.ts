@@ -1,7 +1,7 @@
 /** `ls get stat`: looking at znodes. */
 import type { Command } from 'commander';
-import { childrenPageMax } from '../api/commands.ts';
 import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
+import { childrenPageMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { type CliFailure, formatOf, printLine, printResult } from './outcome.ts';
 import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';

@@ -50,9 +50,6 @@ Example:
   $ muster recover --survivor 1
   $ muster recover --survivor 1 --confirm 3f9c0a12b7de`;
 
-/** Copying a large directory, and reading all of them twice. */
-const patienceMs = 900_000;
-
 /** Who looks and acts: the running instance, or this command on the files. */
 interface Recoverer {
   readonly isUp: boolean;
@@ -67,7 +64,6 @@ async function recover(options: RecoverOptions): Promise<void> {
     return;
   }
   await withInstance(options, (reached) => recoverWith(inInstance(reached), options), {
-    patienceMs,
     otherwise: async () => {
       const folder = lockOffline(options);
       if (!folder.ok) return folder;

@@ -7,9 +7,6 @@ import { placeOf } from './backups.ts';
 import { formatOf, printResult } from './outcome.ts';
 import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 
-/** The backup is read twice and written into every directory, and members load it. */
-const patienceMs = 1_800_000;
-
 interface RefoundOptions extends ReachOptions {
   readonly confirm?: string;
   readonly dryRun?: true;
@@ -40,24 +37,20 @@ export function addRefoundCommand(program: Command): void {
     .action((backup: string, options: RefoundOptions) => {
       const wish: RefoundWish = { backup: placeOf(backup), epoch: options.keepEpoch ? 'kept' : 'new' };
       const plan = options.dryRun === true ? undefined : options.confirm;
-      return withInstance(
-        options,
-        async ({ ask }) => {
-          if (plan === undefined) {
-            const planned = await ask('recovery.planRefounding', wish);
-            if (!planned.ok) return planned;
-            const human = planLines(planned.value).join('\n');
-            printResult(formatOf(options), { human, json: { dryRun: true, plan: planned.value } });
-            return ok(null);
-          }
-          const done = await ask('recovery.refound', { ...wish, plan });
-          if (!done.ok) return done;
-          const human = doneLines(done.value).join('\n');
-          printResult(formatOf(options), { human, json: { refounded: done.value } });
+      return withInstance(options, async ({ ask }) => {
+        if (plan === undefined) {
+          const planned = await ask('recovery.planRefounding', wish);
+          if (!planned.ok) return planned;
+          const human = planLines(planned.value).join('\n');
+          printResult(formatOf(options), { human, json: { dryRun: true, plan: planned.value } });
           return ok(null);
-        },
-        { patienceMs },
-      );
+        }
+        const done = await ask('recovery.refound', { ...wish, plan });
+        if (!done.ok) return done;
+        const human = doneLines(done.value).join('\n');
+        printResult(formatOf(options), { human, json: { refounded: done.value } });
+        return ok(null);
+      });
     });
 }
 

@@ -9,10 +9,10 @@ import {
   type RestoreRequest,
 } from '../api/backups.ts';
 import { fail, ok } from '../base/result.ts';
-import { placeOf, withTrees } from './backups.ts';
+import { placeOf } from './backups.ts';
 import { parseZxid } from './option-values.ts';
 import { formatOf, printResult, usageFailure } from './outcome.ts';
-import { type ReachOptions, withReachOptions } from './reach.ts';
+import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { differenceText, hexOf, sizeText } from './tree-words.ts';
 
 interface MergeOptions extends ReachOptions {
@@ -91,7 +91,7 @@ function withMergeOptions(command: Command, existing: ExistingRule): Command {
 
 async function restore(backup: string | undefined, options: RestoreOptions): Promise<void> {
   const upTo = momentOf(options);
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     if (backup === undefined && upTo === null)
       return fail(
         usageFailure(
@@ -113,7 +113,7 @@ async function restore(backup: string | undefined, options: RestoreOptions): Pro
 }
 
 async function importTree(file: string, path: string | undefined, options: MergeOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const { existing, confirm = null } = options;
     const request = { file: resolve(file), path: path ?? null, existing, confirm };
     const answer = await ask(options.dryRun === true ? 'tree.plan' : 'tree.import', request);
@@ -123,7 +123,7 @@ async function importTree(file: string, path: string | undefined, options: Merge
 }
 
 async function exportTree(path: string, file: string, options: ExportOptions): Promise<void> {
-  await withTrees(options, async ({ ask }) => {
+  await withInstance(options, async ({ ask }) => {
     const backup = options.backup === undefined ? null : placeOf(options.backup);
     const target = resolve(file);
     const written = await ask('tree.export', {

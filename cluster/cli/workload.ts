@@ -25,8 +25,6 @@ interface StartOptions extends ReachOptions {
   readonly follow?: true;
 }
 
-/** A process is started; in the end the last answers are waited for, members are read, the history is judged. */
-const patienceMs = 180_000;
 const followPeriodMs = 500;
 const count = parseWhole({ min: 1 });
 
@@ -41,9 +39,7 @@ export function addWorkloadCommands(program: Command): void {
       'after',
       `\nExit code 1 when a promise was broken, or nobody can tell whether writes are lost.\n\nExample:\n  $ muster workload stop`,
     )
-    .action((options: ReachOptions) =>
-      withInstance(options, (reached) => stop(reached, options), { patienceMs }),
-    );
+    .action((options: ReachOptions) => withInstance(options, (reached) => stop(reached, options)));
   withReachOptions(workload.command('status'))
     .description('show what the clients get, second by second')
     .addHelpText('after', '\nExample:\n  $ muster workload status')
@@ -68,9 +64,7 @@ function addStart(workload: Command): void {
     .option('--stale-servers', 'clients keep the list of servers they begin with, until `workload refresh`')
     .option('--follow', 'print a line each second until Ctrl-C; the workload goes on')
     .addHelpText('after', '\nExample:\n  $ muster workload start --profile mixed --rate 100 --follow')
-    .action((options: StartOptions) =>
-      withInstance(options, (reached) => start(reached, options), { patienceMs }),
-    );
+    .action((options: StartOptions) => withInstance(options, (reached) => start(reached, options)));
 }
 
 type Done = Promise<Result<null, CliFailure>>;

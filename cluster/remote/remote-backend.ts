@@ -2,22 +2,24 @@
  * What a console can do with an ensemble that somebody else runs: everything about its znodes that an ordinary session
  * may, and what its servers say of themselves. Commands that need members of Muster's own are refused by name.
  */
-import { changesSomething } from '../api/access.ts';
 import {
   type CommandInput,
   type CommandName,
   type CommandOutput,
   isCommandName,
+  isWriteCommand,
   parseInput,
 } from '../api/commands.ts';
 import type { ZnodeNature } from '../api/tree-listing.ts';
 import type { View } from '../api/views.ts';
 import { consoleEnsemblePeriodMs } from '../base/limits.ts';
 import { fail, ok } from '../base/result.ts';
+import { znodeHandlers } from '../ops/znodes/client/handlers.ts';
 import { openZnodesFeed } from '../ops/znodes/feeds.ts';
 import type { Backend } from '../server/backend.ts';
-import { elsewhereHandlers } from '../server/connection-handlers.ts';
+import { connectionHandlers } from '../server/connection-handlers.ts';
 import { apiFailure } from '../server/failures.ts';
+import type { Handlers } from '../server/handlers.ts';
 import { createPace } from '../server/pace.ts';
 import type { ConsoleConnections, ConsoleNeighbours, Outcome } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
@@ -34,49 +36,35 @@ export interface ForeignSources {
   readonly connections: ConsoleConnections;
 }
 
-type Handlers = {
-  readonly [Name in CommandName]?: (
-    input: CommandInput<Name>,
-    sources: ForeignSources,
-  ) => Outcome<CommandOutput<Name>>;
-};
-
-const handlers: Handlers = {
-  ...elsewhereHandlers,
-  'connection.protect': async (input, { ensemble }) => ensemble.protect(input),
-  // Whoever is connected asks this for a sign of life.
-  'timeline.read': async () => ok([]),
-  'words.read': async ({ member, word }, { ensemble }) => {
-    const answer = await ensemble.servers.ask(member, word);
-    if (answer.ok) return answer;
-    const { problem, words } = answer.error;
-    return fail({
-      ...apiFailure('refused', `Server ${member} cannot be asked: ${words}.`, { problem }),
-      meaning: 'It may run all the same: the others say more.',
-      todo: 'Look at the Overview.',
-    });
-  },
-  'znode.get': (input, { ensemble }) => ensemble.znodes.get(input),
-  'znode.stat': (input, { ensemble }) => ensemble.znodes.stat(input),
-  'znode.acl': (input, { ensemble }) => ensemble.znodes.acl(input),
-  'znode.acls': readAcls,
-  'znode.sync': (input, { ensemble }) => ensemble.znodes.sync(input),
-  'znode.children': (input, { ensemble }) => ensemble.znodes.children(input),
-  'znode.create': createZnode,
-  'znode.set': (input, { ensemble }) => ensemble.znodes.set(input),
-  'znode.setAcl': (input, { ensemble }) => ensemble.znodes.setAcl(input),
-  'znode.delete': (input, { ensemble }) => ensemble.znodes.remove(input),
-  'identity.read': (_input, { ensemble }) => ensemble.znodes.identity.read(),
-  'identity.add': ({ identity }, { ensemble }) => ensemble.znodes.identity.add(identity),
-  'identity.forget': (_input, { ensemble }) => ensemble.znodes.identity.forget(),
-  'tree.children': listChildren,
-  'tree.natures': readNatures,
-  'tree.search': (input, { tree }) => tree.search(input),
-  'tree.survey': ({ paths }, { tree }) => tree.survey(paths),
-  'tree.begin': async (input, { tree }) => tree.begin(input),
-  'tree.progress': async (input, { tree }) => tree.works.read(input),
-  'tree.giveUp': async ({ id }, { tree }) => tree.works.stop(id),
-};
+function remoteHandlers(sources: ForeignSources): Handlers {
+  const { ensemble, tree, connections, neighbours } = sources;
+  return {
+    ...connectionHandlers(connections, neighbours),
+    ...znodeHandlers(ensemble.znodes),
+    'connection.protect': async (input) => ensemble.protect(input),
+    // Whoever is connected asks this for a sign of life.
+    'timeline.read': async () => ok([]),
+    'words.read': async ({ member, word }) => {
+      const answer = await ensemble.servers.ask(member, word);
+      if (answer.ok) return answer;
+      const { problem, words } = answer.error;
+      return fail({
+        ...apiFailure('refused', `Server ${member} cannot be asked: ${words}.`, { problem }),
+        meaning: 'It may run all the same: the others say more.',
+        todo: 'Look at the Overview.',
+      });
+    },
+    'znode.acls': (input) => readAcls(input, sources),
+    'znode.create': (input) => createZnode(input, sources),
+    'tree.children': (input) => listChildren(input, sources),
+    'tree.natures': (input) => readNatures(input, sources),
+    'tree.search': (input) => tree.search(input),
+    'tree.survey': ({ paths }) => tree.survey(paths),
+    'tree.begin': async (input) => tree.begin(input),
+    'tree.progress': async (input) => tree.works.read(input),
+    'tree.giveUp': async ({ id }) => tree.works.stop(id),
+  };
+}
 
 export function foreignBackend(sources: ForeignSources): Backend {
   return {
@@ -94,15 +82,15 @@ async function run<Name extends CommandName>(
   name: Name,
   { input, sources }: { readonly input: unknown; readonly sources: ForeignSources },
 ): Outcome<CommandOutput<Name>> {
-  const handler: Handlers[Name] = handlers[name];
+  const handler: Handlers[Name] = remoteHandlers(sources)[name];
   if (handler === undefined) return fail(notOurs(`There is no ${name} for this ensemble.`));
-  if (sources.ensemble.protection === 'readOnly' && changesSomething(name))
+  if (sources.ensemble.protection === 'readOnly' && isWriteCommand(name))
     return fail(
       apiFailure('readOnly', `${name} changes something, and this connection is read-only.`, { name }),
     );
   const parsed = parseInput(name, input);
   return parsed.ok
-    ? handler(parsed.value, sources)
+    ? handler(parsed.value)
     : fail(apiFailure('invalidInput', `Input of ${name}: ${parsed.error}`, { name }));
 }
 

@@ -1,6 +1,5 @@
 /** What a client that has shown the token can do: run commands and hold subscriptions, each bounded. */
-import { changesSomething } from '../api/access.ts';
-import { isCommandName } from '../api/commands.ts';
+import { isCommandName, isWriteCommand } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { ClientMessage } from '../api/messages.ts';
 import { unreachable } from '../base/assert.ts';
@@ -93,7 +92,7 @@ export function createClientSession(options: {
 }
 
 function refuseChange(name: string): ApiError | null {
-  if (!isCommandName(name) || !changesSomething(name)) return null;
+  if (!isCommandName(name) || !isWriteCommand(name)) return null;
   return apiFailure('readOnly', `${name} changes something, and this client only reads.`, { name });
 }
 

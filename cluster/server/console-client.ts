@@ -1,6 +1,12 @@
 /** A client of the console API for Node: what the CLI is made of. It speaks as the renderer does. */
 import { WebSocket } from 'ws';
-import { type CommandInput, type CommandName, type CommandOutput, parseOutput } from '../api/commands.ts';
+import {
+  type CommandInput,
+  type CommandName,
+  type CommandOutput,
+  commandTimeoutMs,
+  parseOutput,
+} from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
 import {
   type ClientMessage,
@@ -27,7 +33,8 @@ export interface ConsoleClientOptions {
   readonly url: string;
   readonly token: string;
   readonly connectTimeoutMs: number;
-  readonly commandTimeoutMs: number;
+  /** Overrides the timeout that each command declares. */
+  readonly commandTimeoutMs?: number;
 }
 
 /** A page of log entries or children with long paths is larger than anything a client sends. */
@@ -90,21 +97,25 @@ export function connectConsole(
 
 function createClient(
   socket: WebSocket,
-  options: { readonly waiting: Map<number, (answer: Answer) => void>; readonly commandTimeoutMs: number },
+  options: {
+    readonly waiting: Map<number, (answer: Answer) => void>;
+    readonly commandTimeoutMs: number | undefined;
+  },
 ): ConsoleClient {
-  const { waiting, commandTimeoutMs } = options;
+  const { waiting } = options;
   let lastId = 0;
 
   function ask(name: CommandName, input: unknown): Promise<Answer> {
     // Nobody would answer, and nothing would say that the connection ended: it has said so already.
     if (socket.readyState !== WebSocket.OPEN) return Promise.resolve(connectionEnded('it was closed before'));
+    const timeoutMs = options.commandTimeoutMs ?? commandTimeoutMs(name);
     lastId += 1;
     const id = lastId;
     return new Promise((settle) => {
       const timer = setTimeout(() => {
         waiting.delete(id);
-        settle(fail(apiFailure('deadline', `No answer to ${name} within ${commandTimeoutMs} ms.`)));
-      }, commandTimeoutMs);
+        settle(fail(apiFailure('deadline', `No answer to ${name} within ${timeoutMs} ms.`)));
+      }, timeoutMs);
       waiting.set(id, (answer) => {
         clearTimeout(timer);
         waiting.delete(id);

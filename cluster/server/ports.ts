@@ -1,39 +1,18 @@
 /** What the console server needs of the parts behind it: narrow, so that a test can stand in for them. */
 
-import type { AutopilotView } from '../api/autopilot.ts';
-import type {
-  ActionOutcome,
-  ActionPlan,
-  ActionRequest,
-  ChangePlan,
-  ChangeRequest,
-  EnsembleChange,
-} from '../api/changes.ts';
+import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../api/commands.ts';
 import type { DrillRunView } from '../api/drills.ts';
 import type { EnsembleView } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
-import type { FaultPlan, FaultSchedule, LinkWay, ScheduleView } from '../api/fault-plans.ts';
-import type { DirectoryAct, FaultRecord, FaultRequest, HealReport, SiteRepair } from '../api/faults.ts';
 import type { LogPage } from '../api/log.ts';
-import type {
-  GivenWord,
-  RecoveryOutcome,
-  RecoveryPreview,
-  RecoverySurvey,
-  Refounding,
-  RefoundRequest,
-  RefoundWish,
-} from '../api/recovery.ts';
-import type { SettingsWish } from '../api/settings.ts';
 import type { TimelineEvent } from '../api/timeline.ts';
-import type { ListingRequest, ZnodeNature } from '../api/tree-listing.ts';
-import type { PermittedCut, WorkloadRequest, WorkloadVerdict, WorkloadView } from '../api/workload.ts';
+import type { ListingRequest, PlainListing } from '../api/tree-listing.ts';
+import type { WorkloadView } from '../api/workload.ts';
 import type { ChildrenWatch, ZnodeWatch } from '../api/znode.ts';
 import type { ChangesScope, ChangesWatch } from '../api/znode-changes.ts';
 import type { Result } from '../base/result.ts';
 import type { Stop } from '../base/scope.ts';
-import type { PlainListing } from '../ops/znodes/client/children-pages.ts';
 
 /** What every operation behind the console answers; it settles within a deadline of its own. */
 export type Outcome<Value> = Promise<Result<Value, ApiError>>;
@@ -49,106 +28,11 @@ export interface ConsoleSupervisor {
   events(after: number): readonly TimelineEvent[];
   onEvent(listener: (event: TimelineEvent) => void): Stop;
   operate(member: number, operation: MemberOperation): Outcome<null>;
-  readonly faults: ConsoleFaults;
-  readonly changes: ConsoleChanges;
-  readonly recovery: ConsoleRecovery;
   readonly workload: ConsoleWorkload;
-  readonly backups: ConsoleBackups;
-  readonly work: ConsoleWork;
-  readonly settings: { change(wish: SettingsWish): Outcome<null> };
-  readonly autopilot: { set(input: CommandInput<'autopilot.set'>): Result<AutopilotView, ApiError> };
   /** Who it would be asked of, and what speaks against it. */
   planAction(request: ActionRequest): ActionPlan;
   act(request: ActionRequest): Outcome<ActionOutcome>;
   readLog(input: CommandInput<'log.read'>): Outcome<LogPage>;
-  readonly looks: ConsoleLooks;
-}
-
-/** Looks at what members hold, each bounded. */
-export interface ConsoleLooks {
-  searchLog(input: CommandInput<'log.search'>): Answer<'log.search'>;
-  findInLog(input: CommandInput<'log.find'>): Answer<'log.find'>;
-  /** `own`: the console's own session, or null. */
-  listSessions(input: CommandInput<'session.list'>, own: string | null): Answer<'session.list'>;
-  showSession(input: CommandInput<'session.show'>, own: string | null): Answer<'session.show'>;
-  expireSession(input: CommandInput<'session.expire'>): Answer<'session.expire'>;
-  listWatches(input: CommandInput<'watch.list'>): Answer<'watch.list'>;
-  /** Null for those that are not there. */
-  describeZnodes(paths: readonly string[]): Outcome<readonly (ZnodeNature | null)[]>;
-  readAcls(input: CommandInput<'znode.acls'>): Answer<'znode.acls'>;
-}
-
-/** What is broken on purpose. */
-export interface ConsoleFaults {
-  list(): readonly FaultRecord[];
-  plan(request: FaultRequest): FaultPlan;
-  inject(request: FaultRequest): Outcome<FaultRecord>;
-  /** Exactly these; all others carry again. */
-  cutLinks(links: readonly LinkWay[]): Outcome<null>;
-  heal(id: string | null): Outcome<HealReport>;
-  healAll(): Outcome<null>;
-  partition(groups: readonly (readonly number[])[]): Outcome<null>;
-  repair(request: SiteRepair): Outcome<CommandOutput<'site.repair'>>;
-  readonly schedule: ConsoleFaultSchedule;
-}
-
-/** Faults that come one after the other. */
-export interface ConsoleFaultSchedule {
-  /** Null: there was none. */
-  view(): ScheduleView | null;
-  start(schedule: FaultSchedule): Result<ScheduleView, ApiError>;
-  /** Settles when its fault is healed. */
-  stop(): Promise<ScheduleView | null>;
-}
-
-/** Backups, and trees that travel. Work on large ones takes its time. */
-export interface ConsoleBackups {
-  list(): Answer<'backup.list'>;
-  take(input: { readonly why: 'asked'; readonly to: string | null }): Answer<'backup.take'>;
-  verify(backup: string): Answer<'backup.verify'>;
-  copy(input: CommandInput<'backup.copy'>): Answer<'backup.copy'>;
-  remove(backup: string): Answer<'backup.delete'>;
-  compare(input: CommandInput<'backup.compare'>): Answer<'backup.compare'>;
-  actsIn(input: CommandInput<'moment.list'>): Answer<'moment.list'>;
-  znodeThen(input: CommandInput<'moment.get'>): Answer<'moment.get'>;
-  /** Null: it stays as it is. */
-  schedule(wish: CommandInput<'backup.schedule'>['schedule']): Answer<'backup.schedule'>;
-  import(input: CommandInput<'backup.import'>): Answer<'backup.import'>;
-  export(input: CommandInput<'tree.export'>): Answer<'tree.export'>;
-  pack(input: CommandInput<'tree.pack'>): Answer<'tree.pack'>;
-  readonly tree: ConsoleTree;
-  history(input: CommandInput<'znode.history'>): Answer<'znode.history'>;
-  past(input: CommandInput<'znode.past'>): Answer<'znode.past'>;
-  readonly restorer: {
-    plan(input: CommandInput<'backup.plan'>): Answer<'backup.plan'>;
-    restore(input: CommandInput<'backup.restore'>): Answer<'backup.restore'>;
-    planImport(input: CommandInput<'tree.plan'>): Answer<'tree.plan'>;
-    import(input: CommandInput<'tree.import'>): Answer<'tree.import'>;
-  };
-}
-
-/** The whole tree, for who looks through it. */
-export interface ConsoleTree {
-  search(input: CommandInput<'tree.search'>): Answer<'tree.search'>;
-  survey(paths: readonly string[]): Answer<'tree.survey'>;
-  planCopy(input: CommandInput<'tree.planCopy'>): Answer<'tree.planCopy'>;
-  begin(input: CommandInput<'tree.begin'>): Result<CommandOutput<'tree.begin'>, ApiError>;
-  readonly works: {
-    read(input: CommandInput<'tree.progress'>): Result<CommandOutput<'tree.progress'>, ApiError>;
-    stop(id: number): Result<null, ApiError>;
-  };
-  /** Trees on their way to and from a browser. */
-  readonly files: {
-    open(name: string): Answer<'tree.openFile'>;
-    write(file: string, part: { readonly at: number; readonly data: Uint8Array }): Outcome<null>;
-    read(file: string, at: number): Outcome<{ readonly data: Uint8Array; readonly sizeBytes: number }>;
-  };
-}
-
-/** Heavy work on files. */
-export interface ConsoleWork {
-  list(): CommandOutput<'work.list'>;
-  callOff(id: string): Result<null, ApiError>;
 }
 
 type Answer<Name extends CommandName> = Outcome<CommandOutput<Name>>;
@@ -158,34 +42,6 @@ export interface ConsoleWorkload {
   view(): WorkloadView;
   /** Calls back after each change of `view()`. */
   onChange(listener: () => void): Stop;
-  start(request: WorkloadRequest): Outcome<null>;
-  refresh(): Result<null, ApiError>;
-  stop(cuts: readonly PermittedCut[]): Outcome<WorkloadVerdict>;
-}
-
-/** Changes of members: what they would do, and their beginning; how they go on shows in the view. */
-export interface ConsoleChanges {
-  /** Null: of the unfinished change, the rest. */
-  plan(request: ChangeRequest | null): Result<ChangePlan, ApiError>;
-  beginSoon(request: ChangeRequest): Outcome<EnsembleChange>;
-  resume(): Result<EnsembleChange, ApiError>;
-  abandon(): Result<EnsembleChange, ApiError>;
-}
-
-/** Bringing an ensemble back that lost its majority for good. */
-export interface ConsoleRecovery {
-  survey(): Outcome<RecoverySurvey>;
-  plan(survivor: number | null): Outcome<RecoveryPreview>;
-  run(plan: string): Outcome<RecoveryOutcome>;
-  planRefounding(wish: RefoundWish): Outcome<Refounding>;
-  refound(request: RefoundRequest): Outcome<Refounding>;
-  readonly words: readonly GivenWord[];
-  vouch(word: CommandInput<'recovery.vouch'>): null;
-  readonly archive: {
-    list(): Answer<'archive.list'>;
-    prune(names: readonly string[]): Answer<'archive.prune'>;
-  };
-  actOnDirectory(act: DirectoryAct): Outcome<{ readonly what: string }>;
 }
 
 /** Receives the current value, then each later one, or why there is none now. */

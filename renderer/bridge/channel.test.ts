@@ -108,7 +108,7 @@ describe('commands', () => {
     await surroundings.pass(0);
     surroundings.hangs = true;
     const answer = channel.command('member.kill', { member: 2 });
-    await surroundings.pass(8_000);
+    await surroundings.pass(15_000);
     expect(await answer).toMatchObject({ ok: false, error: { code: 'deadline' } });
   });
 });

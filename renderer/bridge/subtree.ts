@@ -1,5 +1,6 @@
 /** Goes through a subtree with the operations that ZooKeeper has: one directory at a time. */
-import { childrenPageMax } from '../../cluster/api/commands.ts';
+
+import { childrenPageMax } from '../../cluster/base/limits.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import { childPath } from '../format/znode-path.ts';

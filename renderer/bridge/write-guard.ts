@@ -1,6 +1,7 @@
 /** Asks a person before each write where the connection wants it; writes that come together are asked about once. */
-import { changesSomething } from '../../cluster/api/access.ts';
+
 import type { CommandName } from '../../cluster/api/commands.ts';
+import { isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Store } from '../store/store.ts';
 
 /** Who has a lot to do is not asked for so long. */
@@ -19,7 +20,7 @@ export class WriteGuard {
 
   /** True at once: nobody has to be asked. */
   approve(command: CommandName, input: unknown): true | Promise<boolean> {
-    const isAsked = this.#store.getState().foreign?.protection === 'confirm' && changesSomething(command);
+    const isAsked = this.#store.getState().foreign?.protection === 'confirm' && isWriteCommand(command);
     if (!isAsked || this.#now() < this.#trustedUntilMs) return true;
     return new Promise((settle) => {
       this.#waiting.push(settle);

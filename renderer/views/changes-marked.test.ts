@@ -9,8 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
-import { changesSomething } from '../../cluster/api/access.ts';
-import { type CommandName, commands } from '../../cluster/api/commands.ts';
+import { type CommandName, commands, isWriteCommand } from '../../cluster/api/commands.ts';
 import type { Operations } from '../bridge/operations.ts';
 
 interface Node {
@@ -19,7 +18,7 @@ interface Node {
   readonly [part: string]: unknown;
 }
 
-const changing = new Set<string>((Object.keys(commands) as CommandName[]).filter(changesSomething));
+const changing = new Set<string>((Object.keys(commands) as CommandName[]).filter(isWriteCommand));
 /** What operations do by themselves, beside those that are named after a command. */
 const operations = new Set<keyof Operations & string>([
   ...(['createZnode', 'deleteZnode', 'commitDraft', 'setAcls', 'beginWork'] as const),

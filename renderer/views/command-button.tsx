@@ -1,8 +1,8 @@
 /** A button that gives a command, and says beside itself what came of it. */
 import { Check, LoaderCircle } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { changesSomething } from '../../cluster/api/access.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
+import { isWriteCommand } from '../../cluster/api/commands.ts';
 import { useTranslate } from '../i18n/language-context.tsx';
 import { selectIsLive } from '../store/selectors.ts';
 import { useSelect } from '../store/store-context.tsx';
@@ -28,7 +28,7 @@ export function CommandButton<Name extends CommandName>(props: {
       <div className="flex items-center gap-2">
         <Button
           tone={props.tone ?? 'plain'}
-          changes={changesSomething(props.name)}
+          changes={isWriteCommand(props.name)}
           disabled={!live || running || props.disabled === true}
           icon={
             running ? (

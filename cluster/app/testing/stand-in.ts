@@ -17,16 +17,10 @@ import type {
   ConnectionSource,
   ConsoleConnections,
   ConsoleDrills,
-  ConsoleFaults,
-  ConsoleLooks,
   ConsoleNeighbours,
   ConsoleSupervisor,
 } from '../../server/ports.ts';
 import { emptyChange, emptyEntry, emptyMember, emptyReport, emptyView } from './idle-ensemble.ts';
-import { refusingBackups } from './refusing-parts.ts';
-
-const withoutLooks = async () => fail(apiFailure('refused', 'The stand-in holds nothing to look at.'));
-const withoutFiles = async () => fail(apiFailure('refused', 'The stand-in has no files.'));
 
 /** An ensemble of one member that does what the test says. */
 export class StandInSupervisor implements ConsoleSupervisor {
@@ -96,43 +90,6 @@ export class StandInSupervisor implements ConsoleSupervisor {
     return ok(null);
   }
 
-  readonly looks: ConsoleLooks = {
-    readAcls: withoutLooks,
-    searchLog: withoutLooks,
-    findInLog: withoutLooks,
-    listSessions: withoutLooks,
-    showSession: withoutLooks,
-    expireSession: withoutLooks,
-    listWatches: withoutLooks,
-    describeZnodes: withoutLooks,
-  };
-  readonly drill = null;
-  readonly faults: ConsoleFaults = {
-    list: () => [],
-    inject: async () => fail(apiFailure('refused', 'The stand-in breaks nothing.')),
-    heal: async () => ok({ healed: [], stuck: [], probes: [] }),
-    healAll: () => {
-      throw new Error('a defect on purpose');
-    },
-    partition: async (groups) => {
-      this.operations.push(`partition ${groups.join('/')}`);
-      return ok(null);
-    },
-    repair: async () => ok({ mended: [] }),
-    plan: (request) => ({ request, members: [1], links: [], refusal: null }),
-    cutLinks: async (links) => {
-      this.operations.push(`cut ${links.map(({ from, to }) => `${from}>${to}`).join()}`);
-      return ok(null);
-    },
-    schedule: {
-      view: () => null,
-      start: () => fail(apiFailure('refused', 'The stand-in breaks nothing.')),
-      stop: async () => null,
-    },
-  };
-
-  readonly autopilot = { set: () => ok(emptyView.autopilot) };
-
   readonly changes = {
     plan: () => ok<ChangePlan>({ kind: 'replace', member: 1, steps: [], refusals: [] }),
     beginSoon: async (request: ChangeRequest) => {
@@ -143,30 +100,9 @@ export class StandInSupervisor implements ConsoleSupervisor {
     abandon: () => fail(apiFailure('refused', 'The stand-in has no unfinished change.')),
   };
 
-  readonly backups = refusingBackups;
-
-  readonly recovery = {
-    survey: withoutFiles,
-    plan: withoutFiles,
-    run: withoutFiles,
-    planRefounding: withoutFiles,
-    refound: withoutFiles,
-    actOnDirectory: withoutFiles,
-    words: [],
-    vouch: () => null,
-    archive: { list: refusingBackups.list, prune: refusingBackups.remove },
-  };
-
-  readonly work = { list: () => [], callOff: () => ok(null) };
-
-  readonly settings = { change: async () => ok(null) };
-
   readonly workload = {
     view: () => noWorkload,
     onChange: () => () => undefined,
-    start: async () => ok(null),
-    refresh: () => ok(null),
-    stop: async () => fail(apiFailure('wrongState', 'The stand-in has no workload.')),
   };
 
   planAction({ kind }: ActionRequest): ActionPlan {

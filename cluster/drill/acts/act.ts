@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { restoreRequest } from '../../api/backups.ts';
 import { actionRequest, changeRequest } from '../../api/changes.ts';
+import { isScoredCommand } from '../../api/commands.ts';
 import type { LocalText } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { directoryAct, siteRepair } from '../../api/faults.ts';
@@ -58,10 +59,6 @@ export const beyondOperators: ReadonlySet<string> = new Set([
   'drill.start',
 ]);
 
-/** Everything that only looks, or only adds something beside the ensemble. */
-const looks =
-  /^(drill\..*|connection\..*|.*\.(read|search|find|get|stat|sync|acl|acls|children|history|past|list|plan|planRefounding|survey|show|status|take|verify|compare|export|copy|vouch)|tree\.(natures|planCopy|progress|giveUp|pack|openFile|writeFile|readFile))$/;
-
 const words: ReadonlyMap<string, (input: unknown) => Said | null> = new Map([
   ['member.start', about(onMember, (input) => plain('start', '启动', input.member))],
   ['member.resume', about(onMember, (input) => plain('resume', '恢复运行', input.member))],
@@ -90,14 +87,9 @@ const words: ReadonlyMap<string, (input: unknown) => Said | null> = new Map([
   ['tree.begin', about(treeWork, treeWords)],
 ]);
 
-/** Whether a command only looks. */
-export function isLook(command: string): boolean {
-  return looks.test(command);
-}
-
 /** Null: the command changes nothing. `ensemble` is as it was right before. */
 export function actOf({ command, input }: GivenCommand, ensemble: EnsembleView): Act | null {
-  if (isLook(command)) return null;
+  if (!isScoredCommand(command)) return null;
   const { text, members, disturbs } = words.get(command)?.(input) ?? otherwise(command, input);
   return { text, members, disturbed: disturbs ? members.filter((id) => works(ensemble, id)) : [] };
 }

@@ -3,10 +3,10 @@
  * there are and what each takes, which commands and what goes into them.
  */
 import { z } from 'zod';
+import { commandDescription } from '../../api/commands.ts';
 import { drillFile } from '../drill-file.ts';
 import { probes } from '../probes/table.ts';
 import { commandsInDrills } from '../read/command-problems.ts';
-import { commandWords } from './command-words.ts';
 import { fieldWords } from './field-words.ts';
 
 /** Draft 7: what editors for YAML know best. */
@@ -102,7 +102,7 @@ const probeChoice: JsonSchema = {
 };
 const commandChoice: JsonSchema = {
   enum: commandsInDrills.map(([name]) => name),
-  enumDescriptions: commandsInDrills.map(([name]) => commandWords(name)),
+  enumDescriptions: commandsInDrills.map(([name]) => commandDescription(name)),
 };
 
 /** What `with` must hold for one probe or command. */

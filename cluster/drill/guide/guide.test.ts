@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { commandDescription } from '../../api/commands.ts';
 import { commandsInDrills } from '../read/command-problems.ts';
 import { problemText } from '../read/problem.ts';
 import { readDrill } from '../read/read-drill.ts';
-import { commandWords } from './command-words.ts';
 import { drillSchema, type JsonSchema, schemaText } from './drill-schema.ts';
 import { drillReference } from './reference.ts';
 
@@ -33,7 +33,7 @@ it('explains every field and command, by field-words.ts and command-words.ts', (
   };
   visit(drillSchema(), '');
   expect([...silent]).toEqual([]);
-  expect(commandsInDrills.filter(([name]) => commandWords(name) === '')).toEqual([]);
+  expect(commandsInDrills.filter(([name]) => commandDescription(name) === '')).toEqual([]);
 });
 
 it('shows only examples that work', () => {

@@ -2,15 +2,15 @@
 import { z } from 'zod';
 import { autopilotPolicy } from '../../api/autopilot.ts';
 import { causeWords } from '../../api/cause-words.ts';
+import { commandDescription, isScoredCommand } from '../../api/commands.ts';
 import { causesByLayer, textIn, type UnsafeKind } from '../../api/drills.ts';
 import { fault } from '../../api/faults.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
-import { beyondOperators, isLook } from '../acts/act.ts';
+import { beyondOperators } from '../acts/act.ts';
 import { unsafeRules } from '../acts/unsafe-rules.ts';
 import type { Probe, ValueKind } from '../probes/probe.ts';
 import { probeGroups } from '../probes/table.ts';
 import { commandsInDrills } from '../read/command-problems.ts';
-import { commandWords } from './command-words.ts';
 import { fieldWords } from './field-words.ts';
 
 /** Markdown. */
@@ -79,8 +79,8 @@ function probeRow([name, { words, value, unit, arguments: args }]: readonly [
 }
 
 function commandRow([name, { input }]: readonly [string, { readonly input: z.ZodType }]): readonly string[] {
-  const who = beyondOperators.has(name) ? 'not for operators: ' : isLook(name) ? 'looks: ' : '';
-  return [code(name), fieldsOf(input, name), `${who}${commandWords(name)}`];
+  const who = beyondOperators.has(name) ? 'not for operators: ' : !isScoredCommand(name) ? 'looks: ' : '';
+  return [code(name), fieldsOf(input, name), `${who}${commandDescription(name)}`];
 }
 
 function faultRow(option: (typeof fault.options)[number]): readonly string[] {

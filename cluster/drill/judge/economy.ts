@@ -1,5 +1,6 @@
 /** What an operator did beyond what the drill's reference does. */
-import { isLook } from '../acts/act.ts';
+
+import { isScoredCommand } from '../../api/commands.ts';
 import type { RunRecord } from './run-record.ts';
 
 /** More changes than the reference makes, and the healthy members it would have left alone. */
@@ -14,7 +15,7 @@ export function needlessActs({
   readonly blast: readonly number[];
 } {
   const script = autopilot ? (drill.autopilot?.steps ?? []) : drill.operators.reference;
-  const commands = script.filter((step) => 'command' in step && !isLook(step.command));
+  const commands = script.filter((step) => 'command' in step && isScoredCommand(step.command));
   const touched = new Set(
     [...cast].filter(([name]) => JSON.stringify(commands).includes(`"$${name}"`)).map(([, id]) => id),
   );

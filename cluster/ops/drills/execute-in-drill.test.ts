@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { ensembleHandlers } from '../../app/handlers.ts';
 import { noConnections, noDrills, noNeighbours, StandInSupervisor } from '../../app/testing/stand-in.ts';
 import { StandInZnodes } from '../../app/testing/stand-in-znodes.ts';
 import { MetricRecorder } from '../metrics/recorder.ts';
@@ -16,6 +17,7 @@ it('takes no path of a file, whatever names in it have become', async () => {
     connections: noConnections,
     recorder: new EnsembleRecorder(supervisor, liveBounds),
     overseer: null,
+    handlers: ensembleHandlers(supervisor),
   };
   const codeOf = async (command: string, input: unknown) => {
     const done = await executeInDrill({ command, input }, sources);

@@ -1,7 +1,6 @@
 /** The timeline, live: resumes after the last event a client saw, and says how many it missed. */
-import { timelineEventsMax } from '../../api/commands.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
-import { consoleTimelinePeriodMs } from '../../base/limits.ts';
+import { consoleTimelinePeriodMs, timelineEventsMax } from '../../base/limits.ts';
 import { createPace } from '../../server/pace.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';

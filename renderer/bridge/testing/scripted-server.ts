@@ -2,12 +2,12 @@
  * A console server whose ensemble is data: it speaks the real messages, checked by the real schemas,
  * and does what a test tells it. Over any socket that carries texts.
  */
-import { changesSomething } from '../../../cluster/api/access.ts';
 import {
   type CommandInput,
   type CommandName,
   commands,
   isCommandName,
+  isWriteCommand,
 } from '../../../cluster/api/commands.ts';
 import type { ForeignView } from '../../../cluster/api/connections.ts';
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
@@ -236,7 +236,7 @@ export class ScriptedServer {
   #answer(name: string, input: unknown): Result<unknown, ApiError> {
     if (!isCommandName(name)) return refusal('unknownCommand', name);
     const checked = commands[name].input.parse(input);
-    if (this.readOnly && changesSomething(name)) return refusal('readOnly', name);
+    if (this.readOnly && isWriteCommand(name)) return refusal('readOnly', name);
     if (name !== 'timeline.read') this.commands.push({ name, input: checked });
     const refused = this.refusals.get(name);
     if (refused !== undefined) return refusal('refused', refused);

@@ -1,6 +1,6 @@
 /** Lines of the palette for a path that is being typed: the znode itself, and how it may go on. */
 import { FolderTree } from 'lucide-react';
-import { childrenPageMax } from '../../../cluster/api/commands.ts';
+import { childrenPageMax } from '../../../cluster/base/limits.ts';
 import { parentPath, tidyPath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { withBeside } from '../../store/selection.ts';

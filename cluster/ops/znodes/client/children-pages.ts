@@ -3,7 +3,7 @@
  * and reused while the parent's `cversion` says that nothing came or went.
  */
 import type { CommandInput } from '../../../api/commands.ts';
-import type { ChildrenListing, ListedChild, ListingRequest } from '../../../api/tree-listing.ts';
+import type { ListingRequest, PlainListing } from '../../../api/tree-listing.ts';
 import type { ChildrenPage } from '../../../api/znode.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
@@ -22,11 +22,6 @@ interface List {
   /** As they were asked for last. */
   readonly arranged: Arranged | null;
 }
-
-/** A page of a listing before anybody said what its znodes go with. */
-export type PlainListing = Omit<ChildrenListing, 'children'> & {
-  readonly children: readonly Omit<ListedChild, 'nature'>[];
-};
 
 export class ChildrenPages {
   /** Least recently used first. */

@@ -1,0 +1,29 @@
+/** Command handlers for drills. They are here because the drill service depends on `app`. */
+
+import { ok } from '../base/result.ts';
+import type { Handlers } from '../server/handlers.ts';
+import type { ConsoleDrills } from '../server/ports.ts';
+
+export function drillHandlers(drills: ConsoleDrills) {
+  return {
+    'drill.list': () => drills.list(),
+    'drill.show': (input) => drills.show(input),
+    'drill.start': (input) => drills.start(input),
+    'drill.read': async () => ok(drills.read()),
+    'drill.declare': () => drills.declare(),
+    'drill.diagnose': (input) => drills.diagnose(input),
+    'drill.hint': () => drills.hint(),
+    'drill.abort': () => drills.abort(),
+    'drill.history': (input) => drills.history(input),
+    'drill.report': (input) => drills.report(input),
+    'drill.document': (input) => drills.document(input),
+    'drill.files': () => drills.files.list(),
+    'drill.source': (input) => drills.files.source(input),
+    'drill.check': (input) => drills.files.check(input),
+    'drill.save': (input) => drills.files.save(input),
+    'drill.delete': (input) => drills.files.remove(input),
+    'drill.campaigns': () => drills.campaigns.list(),
+    'drill.beginCampaign': (input) => drills.campaigns.begin(input),
+    'drill.deleteCampaign': (input) => drills.campaigns.remove(input),
+  } satisfies Handlers;
+}

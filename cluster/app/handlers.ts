@@ -1,0 +1,65 @@
+/** Combines the command handlers of all features. */
+import { ok } from '../base/result.ts';
+import { backupHandlers } from '../ops/backup/handlers.ts';
+import { faultHandlers } from '../ops/faults/handlers.ts';
+import { inspectionHandlers } from '../ops/inspect/handlers.ts';
+import { askMember } from '../ops/inspect/member-words.ts';
+import { recentEvents } from '../ops/inspect/timeline-feed.ts';
+import { membershipHandlers } from '../ops/membership/handlers.ts';
+import { recordingHandlers } from '../ops/recording/handlers.ts';
+import { recoveryHandlers } from '../ops/recovery/handlers.ts';
+import { workloadHandlers } from '../ops/workload/handlers.ts';
+import { znodeHandlers } from '../ops/znodes/client/handlers.ts';
+import { treeHandlers } from '../ops/znodes/handlers.ts';
+import { connectionHandlers } from '../server/connection-handlers.ts';
+import type { AllHandlers, Handlers } from '../server/handlers.ts';
+import type { ConsoleSupervisor, MemberOperation } from '../server/ports.ts';
+import { drillHandlers } from './drill-handlers.ts';
+import type { Sources } from './feeds.ts';
+import type { Supervisor } from './supervisor.ts';
+
+export function createHandlers(
+  supervisor: Supervisor,
+  { znodes, drills, recorder, connections, neighbours }: Omit<Sources, 'handlers'>,
+): AllHandlers {
+  const { faults, changes, recovery, workload, backups, looks } = supervisor;
+  return {
+    ...ensembleHandlers(supervisor),
+    ...faultHandlers(faults),
+    ...membershipHandlers(changes),
+    ...recoveryHandlers(recovery),
+    ...workloadHandlers(workload),
+    ...backupHandlers(backups),
+    ...inspectionHandlers(looks, znodes),
+    ...znodeHandlers(znodes),
+    ...treeHandlers(backups.tree, looks, znodes),
+    ...recordingHandlers(recorder, drills),
+    ...drillHandlers(drills),
+    ...connectionHandlers(connections, neighbours),
+    'settings.change': (wish) => supervisor.settings.change(wish),
+    'autopilot.set': async (input) => supervisor.autopilot.set(input),
+    'work.list': async () => ok(supervisor.work.list()),
+    'work.end': async ({ id }) => supervisor.work.callOff(id),
+  };
+}
+
+export function ensembleHandlers(supervisor: ConsoleSupervisor) {
+  const onMember =
+    (operation: MemberOperation) =>
+    ({ member }: { readonly member: number }) =>
+      supervisor.operate(member, operation);
+  return {
+    'ensemble.read': async () => ok(supervisor.view()),
+    'timeline.read': async ({ after }) => ok(recentEvents(supervisor, after)),
+    'member.start': onMember('start'),
+    'member.stop': onMember('stop'),
+    'member.kill': onMember('kill'),
+    'member.pause': onMember('pause'),
+    'member.resume': onMember('resume'),
+    'member.restart': onMember('restart'),
+    'words.read': (input) => askMember(input, supervisor),
+    'action.plan': async ({ action }) => ok(supervisor.planAction(action)),
+    'action.run': ({ action }) => supervisor.act(action),
+    'log.read': (input) => supervisor.readLog(input),
+  } satisfies Handlers;
+}

@@ -1,0 +1,12 @@
+/** Command handlers for membership changes. */
+import type { Handlers } from '../../server/handlers.ts';
+import type { Changes } from './changes.ts';
+
+export function membershipHandlers(changes: Pick<Changes, 'plan' | 'beginSoon' | 'resume' | 'abandon'>) {
+  return {
+    'change.plan': async ({ change }) => changes.plan(change),
+    'change.begin': ({ change }) => changes.beginSoon(change),
+    'change.continue': async () => changes.resume(),
+    'change.abandon': async () => changes.abandon(),
+  } satisfies Handlers;
+}

@@ -1,0 +1,20 @@
+/** Command handlers for manual recovery and the archive. */
+
+import { ok } from '../../base/result.ts';
+import type { Handlers } from '../../server/handlers.ts';
+import type { RecoveryDesk } from './recovery-service.ts';
+
+export function recoveryHandlers(recovery: RecoveryDesk) {
+  return {
+    'recovery.survey': () => recovery.survey(),
+    'recovery.plan': ({ survivor }) => recovery.plan(survivor),
+    'recovery.planRefounding': (wish) => recovery.planRefounding(wish),
+    'recovery.refound': (request) => recovery.refound(request),
+    'directory.act': (act) => recovery.actOnDirectory(act),
+    'recovery.read': async () => ok([...recovery.words]),
+    'recovery.vouch': async (word) => ok(recovery.vouch(word)),
+    'recovery.run': ({ plan }) => recovery.run(plan),
+    'archive.list': () => recovery.archive.list(),
+    'archive.prune': ({ names }) => recovery.archive.prune(names),
+  } satisfies Handlers;
+}

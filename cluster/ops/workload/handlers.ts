@@ -1,0 +1,14 @@
+/** Command handlers for the client workload. */
+
+import { ok } from '../../base/result.ts';
+import type { Handlers } from '../../server/handlers.ts';
+import type { WorkloadDesk } from './workload-service.ts';
+
+export function workloadHandlers(workload: WorkloadDesk) {
+  return {
+    'workload.start': (request) => workload.start(request),
+    'workload.stop': ({ cuts }) => workload.stop(cuts),
+    'workload.refresh': async () => workload.refresh(),
+    'workload.read': async () => ok(workload.view()),
+  } satisfies Handlers;
+}
