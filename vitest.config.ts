@@ -1,7 +1,7 @@
 // One Vitest project per kind of test; the kind is in the file name (CONTRIBUTING.md). Groups run one after the
 // other, so that what starts processes has the machine to itself.
 import { defineConfig } from 'vitest/config';
-import { findElectron, ownSurroundings } from './build/electron-binary.js';
+import { findElectron, hostContext } from './build/electron-binary.js';
 
 // Tests expect messages as a global installation prints them.
 process.env['MUSTER_COMMAND'] = 'muster';
@@ -11,7 +11,7 @@ const built = ['build/build-once.ts'];
 const never = ['**/node_modules/**', 'build/canary/**', '**/.cache/**'];
 /** The shell can only be driven where Electron can run; build/test.js says so where it cannot. */
 const withoutElectron =
-  findElectron(ownSurroundings(import.meta.dirname)).kind === 'found' ? [] : ['electron/*.browser.test.ts'];
+  findElectron(hostContext(import.meta.dirname)).kind === 'found' ? [] : ['electron/*.browser.test.ts'];
 /** Long enough for a busy machine: a condition that never comes true fails all the same. */
 const patience = { poll: { timeout: 30_000 } };
 const special = ['**/*.{process,foreign,browser,bench}.test.ts', 'renderer/**/*.test.tsx'];

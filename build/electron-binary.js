@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * @typedef {object} Surroundings
+ * @typedef {object} HostContext
  * @property {string} packageFolder where the package `electron` is installed
  * @property {Readonly<Record<string, string | undefined>>} env
  * @property {NodeJS.Platform} platform
@@ -24,26 +24,26 @@ function defaultName(platform) {
   }
 }
 
-/** The name that Electron's installer recorded, or the platform's own. @param {Surroundings} surroundings */
+/** The name that Electron's installer recorded, or the platform's own. @param {HostContext} context */
 function binaryName({ packageFolder, platform }) {
   const recorded = join(packageFolder, 'path.txt');
   return existsSync(recorded) ? readFileSync(recorded, 'utf8').trim() : defaultName(platform);
 }
 
-/** @param {Surroundings} surroundings */
-export function electronFile(surroundings) {
-  const folder = surroundings.env['ELECTRON_OVERRIDE_DIST_PATH'] || join(surroundings.packageFolder, 'dist');
-  return join(folder, binaryName(surroundings));
+/** @param {HostContext} context */
+export function electronFile(context) {
+  const folder = context.env['ELECTRON_OVERRIDE_DIST_PATH'] || join(context.packageFolder, 'dist');
+  return join(folder, binaryName(context));
 }
 
-/** @param {Surroundings} surroundings */
+/** @param {HostContext} context */
 function hasDisplay({ env, platform }) {
   return platform !== 'linux' || Boolean(env['DISPLAY'] || env['WAYLAND_DISPLAY']);
 }
 
 /**
  * The Electron binary, or why the console opens in the browser instead.
- * @param {Surroundings} context @returns {Found}
+ * @param {HostContext} context @returns {Found}
  */
 export function findElectron(context) {
   if (!hasDisplay(context)) return { kind: 'missing', why: 'no display is available' };
@@ -59,8 +59,8 @@ export function findElectron(context) {
     : { kind: 'missing', why: 'Electron is not downloaded (run npx install-electron)', canDownload: true };
 }
 
-/** The surroundings of this process. @param {string} repositoryRoot @returns {Surroundings} */
-export function ownSurroundings(repositoryRoot) {
+/** The platform and environment of this process. @param {string} repositoryRoot @returns {HostContext} */
+export function hostContext(repositoryRoot) {
   return {
     packageFolder: join(repositoryRoot, 'node_modules/electron'),
     env: process.env,

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { findElectron, type Surroundings } from './electron-binary.js';
+import { findElectron, type HostContext } from './electron-binary.js';
 
 let folder: string;
 beforeEach(() => {
@@ -17,7 +17,7 @@ function put(path: string, content = ''): string {
   return file;
 }
 
-const desktop = (changes: Partial<Surroundings> = {}): Surroundings => ({
+const desktop = (changes: Partial<HostContext> = {}): HostContext => ({
   packageFolder: folder,
   env: { DISPLAY: ':0' },
   platform: 'linux',

@@ -1,14 +1,7 @@
 // Judges a module graph by the layer table: what is imported, from where, in circles, or never.
-import {
-  composition,
-  entries,
-  isBelow,
-  layerOf,
-  testFile,
-  testPackages,
-  testPart,
-  testsMay,
-} from './layers.js';
+
+import { entries } from './entry-points.js';
+import { composition, isBelow, layerOf, testFile, testPackages, testPart, testsMay } from './layers.js';
 
 /** @typedef {import('./module-graph.js').ModuleGraph} ModuleGraph */
 /** @typedef {import('./module-graph.js').Target} Target */

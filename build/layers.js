@@ -257,32 +257,6 @@ export const testPackages = [
 /** Composition roots: any file directly in it is a program, and nobody else imports it. */
 export const composition = 'cluster/bin';
 
-/** Where execution begins, beside the programs and the tests. */
-export const entries = [
-  'renderer/main.tsx',
-  'renderer/gallery/main.tsx',
-  'electron/main/main.ts',
-  'electron/preload/preload.ts',
-  'vitest.config.ts',
-  'build/build-once.ts',
-  'build/make.js',
-  'build/prepare.js',
-  'build/run.js',
-  'build/start.js',
-  'build/electron-download-monitor.js',
-  'build/fuzz.js',
-  'build/bench-console.js',
-  'build/gallery.js',
-  'build/screenshots.js',
-  'build/seeded-bugs.js',
-  'build/test.js',
-  'build/dist.js',
-  'build/check-layers.js',
-  'build/biome-layers.js',
-  'build/draw-icons.js',
-  'build/electron-builder.config.js',
-];
-
 /** Which files are source at all, and which of them are tests. */
 export const sourceFile = /\.(ts|tsx|js)$/;
 export const testFile = /\.test\.tsx?$/;

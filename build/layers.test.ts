@@ -3,7 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { biomeOverrides } from './biome-layers.js';
-import { composition, entries, layerOf, layers, type Runtime } from './layers.js';
+import { entries } from './entry-points.js';
+import { composition, layerOf, layers, type Runtime } from './layers.js';
 import { repositoryRoot } from './make.js';
 
 const read = (path: string) => JSON.parse(readFileSync(join(repositoryRoot, path), 'utf8'));

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { findElectron, ownSurroundings } from './electron-binary.js';
+import { findElectron, hostContext } from './electron-binary.js';
 import { downloadElectron } from './electron-download.js';
 import { make, repositoryRoot } from './make.js';
 import { checkoutCommand, run } from './run.js';
@@ -95,7 +95,7 @@ function startupProblem(lines, exit) {
 
 /** @param {readonly string[]} args @returns {Promise<string | null>} why there is no window; null if there was one */
 async function runDesktop(args) {
-  const context = ownSurroundings(repositoryRoot);
+  const context = hostContext(repositoryRoot);
   let electron = findElectron(context);
   if (electron.kind === 'missing' && electron.canDownload) {
     const problem = await download(context.packageFolder);

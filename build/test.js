@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { findElectron, ownSurroundings } from './electron-binary.js';
+import { findElectron, hostContext } from './electron-binary.js';
 import { repositoryRoot } from './make.js';
 import { lastLine, tally } from './test-report.js';
 
@@ -102,7 +102,7 @@ async function main() {
   const tests = await runTests([...projects.map((name) => `--project=${name}`), ...filters]);
   const skipped = tests.skipped.reduce((sum, file) => sum + file.tests.length, 0);
   tellSkipped(tests.skipped);
-  const electron = findElectron(ownSurroundings(repositoryRoot));
+  const electron = findElectron(hostContext(repositoryRoot));
   if (isQuick)
     console.log('`npm run test:all` adds the slow process, client, package, browser and Electron tests.');
   else if (electron.kind === 'missing') console.log(`NOT RUN the Electron tests: ${electron.why}`);

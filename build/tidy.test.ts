@@ -54,7 +54,7 @@ it('leaves nothing for later', () => {
 });
 
 it('names no file old, new, second or useful', () => {
-  const name = /(^|[-.])(old|new|copy|backup|utils?|helpers?|misc)[-.]|[a-z]2\.|^index\.tsx?$/i;
+  const name = /(^|[-.])(old|new|copy|bak|utils?|helpers?|misc)[-.]|[a-z]2\.|^index\.tsx?$/i;
   expect(files.filter(({ path }) => name.test(basename(path))).map(({ path }) => path)).toEqual([]);
 });
 

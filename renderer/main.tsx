@@ -3,11 +3,11 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { z } from 'zod';
 import { socketPath } from '../cluster/api/messages.ts';
+import { browserContext } from './bridge/browser-context.ts';
 import { openConsole } from './bridge/console.ts';
 import { receiveHandover } from './bridge/handover.ts';
 import { systemTheme, takeToken } from './bridge/page.ts';
 import { preferenceClient } from './bridge/preference-client.ts';
-import { browserSurroundings } from './bridge/surroundings.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';
 import { preferredLanguage } from './i18n/language.ts';
 import { initialPreferences } from './store/preferences.ts';
@@ -30,7 +30,7 @@ const setup = await client.read().then((read) => (read.ok ? read.value : null));
 const { operations } = openConsole({
   store,
   token,
-  surroundings: browserSurroundings(`ws://${location.host}${socketPath}`),
+  context: browserContext(`ws://${location.host}${socketPath}`),
   preferences: { client, initial: setup },
 });
 

@@ -23,7 +23,7 @@ const connectionTls = z.object({
 /** `digest`: an identity that ACLs speak of. `sasl`: a login with DIGEST-MD5, which servers may demand. */
 const connectionLogin = z.object({ scheme: z.enum(['digest', 'sasl']), user: z.string().min(1).max(256) });
 
-export const connectionWish = z.object({
+export const connectionSettings = z.object({
   name: z.string().trim().min(1).max(40),
   /** `host:port,host:port/path` */
   servers: z.string().trim().min(1).max(2_000),
@@ -34,9 +34,9 @@ export const connectionWish = z.object({
   /** Passwords are not kept with it. */
   login: connectionLogin.nullable(),
 });
-export type ConnectionWish = z.infer<typeof connectionWish>;
+export type ConnectionSettings = z.infer<typeof connectionSettings>;
 
-export const connectionView = connectionWish.extend({ id: z.string().max(40) });
+export const connectionView = connectionSettings.extend({ id: z.string().max(40) });
 export type ConnectionView = z.infer<typeof connectionView>;
 
 /**
@@ -126,7 +126,7 @@ export const connectionCommands = {
   'connection.save': {
     description: 'Saves a connection; a null id creates one. An open connection is not affected.',
     access: 'read',
-    input: z.object({ id: connectionView.shape.id.nullable(), connection: connectionWish }),
+    input: z.object({ id: connectionView.shape.id.nullable(), connection: connectionSettings }),
     output: connectionView,
   },
   'connection.forget': {
@@ -139,7 +139,7 @@ export const connectionCommands = {
     description: 'Tests a connection without saving it.',
     access: 'read',
     timeoutMinutes: 1,
-    input: z.object({ connection: connectionWish, password }),
+    input: z.object({ connection: connectionSettings, password }),
     output: foreignView,
   },
   'connection.open': {

@@ -11,7 +11,7 @@ import {
 } from './changes.ts';
 import { ensembleView } from './ensemble.ts';
 import { member } from './member-id.ts';
-import { settingsWish } from './settings.ts';
+import { settingsUpdate } from './settings.ts';
 import { timelineEvent } from './timeline.ts';
 
 const onMember = { input: z.object({ member }), output: z.null() } as const;
@@ -66,7 +66,7 @@ export const ensembleCommands = {
   'settings.change': {
     description: 'Changes the given settings. Some take effect at a member’s next start.',
     access: 'write',
-    input: settingsWish,
+    input: settingsUpdate,
     output: z.null(),
   },
   'autopilot.set': {

@@ -218,7 +218,7 @@ export const healReport = z.object({
 export type HealReport = z.infer<typeof healReport>;
 
 /**
- * What somebody on site does about broken surroundings, without knowing what was injected: replugs a cable,
+ * What somebody on site does about broken infrastructure, without knowing what was injected: replugs a cable,
  * makes room on a disk, sets a clock, switches off a machine that has no place any more. It mends what is broken of that kind there, or finds nothing wrong.
  */
 export const siteRepair = z.object({

@@ -4,12 +4,12 @@ import { directoryAct } from './faults.ts';
 import { member } from './member-id.ts';
 import {
   givenWord,
+  rebuildSource,
   recoveryOutcome,
   recoveryPreview,
   recoverySurvey,
   refounding,
   refoundRequest,
-  refoundWish,
 } from './recovery.ts';
 
 export const recoveryCommands = {
@@ -31,7 +31,7 @@ export const recoveryCommands = {
     description: 'Previews a rebuild of the ensemble from a backup.',
     access: 'read',
     timeoutMinutes: 30,
-    input: refoundWish,
+    input: rebuildSource,
     output: refounding,
   },
   'recovery.refound': {

@@ -192,7 +192,7 @@ export const recoveryOutcome = z.object({
 export type RecoveryOutcome = z.infer<typeof recoveryOutcome>;
 
 /** A new founding from a backup, when every data directory is lost: what is asked for before it is planned. */
-export const refoundWish = z.object({
+export const rebuildSource = z.object({
   backup: backupPlace,
   /**
    * `new`: zxids go on above everything that clients can have seen. `kept`: from the backup's own epoch, so that
@@ -200,10 +200,10 @@ export const refoundWish = z.object({
    */
   epoch: z.enum(['new', 'kept']).default('new'),
 });
-export type RefoundWish = z.infer<typeof refoundWish>;
+export type RebuildSource = z.infer<typeof rebuildSource>;
 
 /** `plan`: what was looked at and confirmed. */
-export const refoundRequest = refoundWish.extend({ plan: z.string() });
+export const refoundRequest = rebuildSource.extend({ plan: z.string() });
 export type RefoundRequest = z.infer<typeof refoundRequest>;
 
 /** A new founding as it is planned, and as it was done. */

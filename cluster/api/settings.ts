@@ -46,14 +46,14 @@ export const ensembleSettings = z.object({
 export type EnsembleSettings = z.infer<typeof ensembleSettings>;
 
 /** Settings to change; what is left out stays as it is. */
-export const settingsWish = ensembleSettings
+export const settingsUpdate = ensembleSettings
   .extend({
     snapshots: snapshotSettings.partial(),
     clients: clientLimits.partial(),
     identities: identityLimits.partial(),
   })
   .partial();
-export type SettingsWish = z.infer<typeof settingsWish>;
+export type SettingsUpdate = z.infer<typeof settingsUpdate>;
 
 export const defaultSettings: EnsembleSettings = {
   elections: 'automatic',
@@ -71,7 +71,7 @@ export const defaultSettings: EnsembleSettings = {
   identities: identityDefaults,
 };
 
-export function mergeSettings(before: EnsembleSettings, wish: SettingsWish): EnsembleSettings {
+export function mergeSettings(before: EnsembleSettings, wish: SettingsUpdate): EnsembleSettings {
   const { snapshots = {}, clients = {}, identities = {}, ...plain } = wish;
   return {
     ...merge(before, plain),

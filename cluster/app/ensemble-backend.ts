@@ -5,7 +5,7 @@ import { openFeed, type Sources } from './feeds.ts';
 
 export function ensembleBackend(sources: Sources): Backend {
   return {
-    purpose: sources.overseer === null ? 'ensemble' : 'drill',
+    purpose: sources.interceptor === null ? 'ensemble' : 'drill',
     execute: (command) => execute(command, sources),
     openFeed: (view, sink) => openFeed(view, { sources, sink }),
   };

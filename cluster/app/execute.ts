@@ -37,10 +37,10 @@ async function run<Name extends CommandName>(
   { input, sources }: { readonly input: unknown; readonly sources: Sources },
 ): Outcome<CommandOutput<Name>> {
   const parsed = parseInput(name, input);
-  const { overseer } = sources;
+  const { interceptor } = sources;
   if (parsed.ok) {
     const act = () => handle(name, parsed.value, sources);
-    return overseer === null ? act() : overseer.oversee({ name, input: parsed.value }, act);
+    return interceptor === null ? act() : interceptor.intercept({ name, input: parsed.value }, act);
   }
   return fail(apiFailure('invalidInput', `Input of ${name}: ${parsed.error}`, { name }));
 }

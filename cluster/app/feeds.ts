@@ -14,11 +14,11 @@ import { apiFailure } from '../server/failures.ts';
 import type { Handlers } from '../server/handlers.ts';
 import { createPace } from '../server/pace.ts';
 import type {
+  CommandInterceptor,
   ConsoleConnections,
   ConsoleDrills,
   ConsoleNeighbours,
   ConsoleSupervisor,
-  Overseer,
   Znodes,
 } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
@@ -35,7 +35,7 @@ export interface Sources {
   readonly connections: ConsoleConnections;
   readonly recorder: EnsembleRecorder;
   /** Null: this is no drill. */
-  readonly overseer: Overseer | null;
+  readonly interceptor: CommandInterceptor | null;
 }
 
 /** Starts the feed of a view. */

@@ -22,7 +22,7 @@ export function createHandlers(
   supervisor: Supervisor,
   { znodes, drills, recorder, connections, neighbours }: Omit<Sources, 'handlers'>,
 ): AllHandlers {
-  const { faults, changes, recovery, workload, backups, looks } = supervisor;
+  const { faults, changes, recovery, workload, backups, inspection } = supervisor;
   return {
     ...ensembleHandlers(supervisor),
     ...faultHandlers(faults),
@@ -30,9 +30,9 @@ export function createHandlers(
     ...recoveryHandlers(recovery),
     ...workloadHandlers(workload),
     ...backupHandlers(backups),
-    ...inspectionHandlers(looks, znodes),
+    ...inspectionHandlers(inspection, znodes),
     ...znodeHandlers(znodes),
-    ...treeHandlers(backups.tree, looks, znodes),
+    ...treeHandlers(backups.tree, inspection, znodes),
     ...recordingHandlers(recorder, drills),
     ...drillHandlers(drills),
     ...connectionHandlers(connections, neighbours),

@@ -12,20 +12,21 @@ import { supervised } from '../ops/znodes/client/quorum.ts';
 import { createZnodes } from '../ops/znodes/client/znodes.ts';
 import { publishInstance } from '../server/instance-file.ts';
 import { createNeighbours } from '../server/neighbours.ts';
-import type { ConnectionSource, ConsoleDrills, Overseer } from '../server/ports.ts';
+import type { CommandInterceptor, ConnectionSource, ConsoleDrills } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
 import type { SupervisorOptions } from '../supervisor/supervisor-options.ts';
+import { createSupervisor } from './create-supervisor.ts';
 import { ensembleBackend } from './ensemble-backend.ts';
 import type { Sources } from './feeds.ts';
 import { createHandlers } from './handlers.ts';
-import { createSupervisor, type Supervisor } from './supervisor.ts';
+import type { Supervisor } from './supervisor.ts';
 
 export interface InstanceOptions extends SupervisorOptions {
   readonly drills: ConsoleDrills;
   /** Of the whole process; an ensemble that is no drill's ends them with itself. */
   readonly connections: ConnectionSource;
   /** Null: the ensemble is no drill's. */
-  readonly run: { readonly name: string; readonly overseer: Overseer } | null;
+  readonly run: { readonly name: string; readonly interceptor: CommandInterceptor } | null;
   /** Port of the console; 0 takes a free one. */
   readonly consolePort: number;
   /** The built renderer. */
@@ -121,8 +122,8 @@ async function openConsole(
     const { drills, run } = options;
     const neighbours = createNeighbours(folder, { dataFolder, supervisor });
     const connections = options.connections.seenFrom(null);
-    const overseer = run?.overseer ?? null;
-    const parts = { supervisor, znodes, drills, metrics, recorder, neighbours, connections, overseer };
+    const interceptor = run?.interceptor ?? null;
+    const parts = { supervisor, znodes, drills, metrics, recorder, neighbours, connections, interceptor };
     const sources: Sources = { ...parts, handlers: createHandlers(supervisor, parts) };
     scope.add(() => drills.close());
     if (run === null) scope.add(() => options.connections.close());

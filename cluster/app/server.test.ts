@@ -275,7 +275,7 @@ describe('commands', () => {
     });
     const client = await connectConsole({ ...options, token });
     if (!client.ok) throw new Error(client.error.why);
-    expect(await client.value.command('partition', { groups: [[1], [2]] })).toEqual({
+    expect(await client.value.command('member.kill', { member: 1 })).toEqual({
       ok: true,
       value: null,
     });

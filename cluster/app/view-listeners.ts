@@ -5,7 +5,7 @@
 import type { EnsembleView } from '../api/ensemble.ts';
 import type { Stop } from '../base/scope.ts';
 
-export class Onlookers {
+export class ViewListeners {
   readonly #listeners = new Set<() => void>();
   #view: EnsembleView | null = null;
 

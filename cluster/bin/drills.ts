@@ -3,15 +3,15 @@
  * once, since most of a drill is waiting. The exit code is 1 when anything is not as the drill says.
  */
 import { Command, InvalidArgumentError } from 'commander';
-import { drillCatalogue, premises, sweepDrills } from '../cli/instance-context.ts';
+import { drillCatalogue, instanceContext, sweepDrills } from '../cli/instance-context.ts';
 import { parseWhole } from '../cli/option-values.ts';
 import { stopSignals } from '../cli/stop-signals.ts';
 import { problemText } from '../drill/read/problem.ts';
-import { DrillDesk } from '../ops/drills/drill-service.ts';
+import { DrillService } from '../ops/drills/drill-service.ts';
 import { drillFolders } from '../ops/drills/folders.ts';
 import { DrillHistory } from '../ops/drills/history.ts';
 import { makeRunFolder } from '../ops/drills/run-folder.ts';
-import { ownSurroundings } from '../server/state-folder.ts';
+import { hostContext } from '../server/state-folder.ts';
 import { type JobKind, jobKinds, jobsOf } from '../tools/drills/jobs.ts';
 import { heading, rowOf } from '../tools/drills/row.ts';
 import { runJobs } from '../tools/drills/run-jobs.ts';
@@ -54,20 +54,26 @@ async function main({ only, kinds: chosen, atOnce, repeat, hold }: Arguments): P
     chosen,
   );
   const jobs = Array.from({ length: repeat }, () => once).flat();
-  const { runs: runsFolder, campaigns } = drillFolders(ownSurroundings());
+  const { runs: runsFolder, campaigns } = drillFolders(hostContext());
   // Reports of scripts are no part of anybody's history. They stay when something is wrong.
   const folder = makeRunFolder(runsFolder, `check-${process.pid}`);
   const history = new DrillHistory(folder.dataFolder);
-  const desk = new DrillDesk({ premises: premises(), catalogue, history, runsFolder, campaigns });
+  const service = new DrillService({
+    instanceContext: instanceContext(),
+    catalogue,
+    history,
+    runsFolder,
+    campaigns,
+  });
   const signals = stopSignals();
   let calledOff = false;
   void signals.requested.then(() => {
     calledOff = true;
-    return desk.close();
+    return service.close();
   });
   console.log(heading);
   const results = await runJobs(jobs, {
-    desk,
+    service,
     atOnce,
     holdMs: hold * 1_000,
     calledOff: () => calledOff,

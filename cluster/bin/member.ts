@@ -9,6 +9,7 @@ import { unreachable } from '../base/assert.ts';
 import { memberId } from '../base/ids.ts';
 import { openDirectory } from '../member/directory.ts';
 import { memberExitCodes } from '../member/exit-codes.ts';
+import { FaultContext } from '../member/fault-context.ts';
 import { type Probed, probePorts } from '../member/probe-ports.ts';
 import {
   type MemberConfiguration,
@@ -19,7 +20,6 @@ import {
 import { Questions } from '../member/questions.ts';
 import { defect, misused, type Refusal } from '../member/refusal.ts';
 import { type RunningMember, runMember } from '../member/running-member.ts';
-import { Surroundings } from '../member/surroundings.ts';
 import { watchTrace } from '../member/timeline-trace.ts';
 import { createFileTrace } from '../node/trace.ts';
 import type { Trace } from '../ports/trace.ts';
@@ -47,7 +47,7 @@ class MemberProgram {
   readonly #questions: Questions;
   #trace: Trace | null = null;
   #configuration: MemberConfiguration | null = null;
-  #surroundings: Surroundings | null = null;
+  #context: FaultContext | null = null;
   #running: RunningMember | null = null;
   #proceed: (() => void) | null = null;
   #reportSlot = 0;
@@ -144,10 +144,10 @@ class MemberProgram {
     if (this.#ending) return;
     const { disk, incarnation } = directory.value;
     const self = memberId(configuration.member);
-    this.#surroundings = new Surroundings(this.#configuration.faults, { self, disk });
+    this.#context = new FaultContext(this.#configuration.faults, { self, disk });
     const running = await runMember(this.#configuration, {
       incarnation,
-      surroundings: this.#surroundings,
+      context: this.#context,
       trace: this.#trace,
       onFatal: (refusal) => void this.refuse(refusal),
       onLoading: (progress) => this.#loading(progress),
@@ -197,7 +197,7 @@ class MemberProgram {
         break;
       case 'setFaults':
         this.#configure({ faults: message.faults });
-        this.#surroundings?.setFaults(message.faults);
+        this.#context?.setFaults(message.faults);
         break;
       default:
         unreachable(message);
@@ -210,8 +210,8 @@ class MemberProgram {
 
   /** Whoever asks meanwhile is told the same: two would be in each other's way. */
   async #probe(request: number): Promise<void> {
-    if (this.#surroundings === null) return;
-    this.#probing ??= probePorts(this.#surroundings.ports);
+    if (this.#context === null) return;
+    this.#probing ??= probePorts(this.#context.ports);
     const found = await this.#probing;
     this.#probing = null;
     await this.#parent.send({ kind: 'probed', request, ...found });

@@ -5,7 +5,7 @@ import { ok } from '../base/result.ts';
 import { formatOf, printResult } from './outcome.ts';
 import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { settingFlags } from './setting-flags.ts';
-import { type SettingsOptions, settingsWish, withSettingsOptions } from './settings.ts';
+import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './settings.ts';
 import { table } from './table.ts';
 
 export function addSettingsCommand(program: Command): void {
@@ -19,7 +19,7 @@ export function addSettingsCommand(program: Command): void {
 
 function changeSettings(options: ReachOptions & SettingsOptions): Promise<void> {
   return withInstance(options, async ({ ask }) => {
-    const wish = settingsWish(options);
+    const wish = settingsUpdate(options);
     const isWished = Object.values(wish).some(
       (value) => typeof value !== 'object' || value === null || Object.keys(value).length > 0,
     );

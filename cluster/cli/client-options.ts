@@ -80,7 +80,7 @@ export function withClientOptions(command: Command): Command {
     .option('--sasl-super-users <names|off>', 'may do all: those of them, such as ann,bob', parseNames);
 }
 
-export function clientsWish(options: ClientOptions): Partial<ClientSettings> {
+export function clientSettingsUpdate(options: ClientOptions): Partial<ClientSettings> {
   return withoutUndefined({
     packetBytesMax: options.maxPacket,
     sessionTimeoutMinMs: options.minSessionTimeout,
@@ -98,7 +98,7 @@ export function clientsWish(options: ClientOptions): Partial<ClientSettings> {
   });
 }
 
-export function identitiesWish({
+export function identitySettingsUpdate({
   superDigest,
   superSubject,
   saslUsers,

@@ -3,9 +3,9 @@ import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import type { Command } from 'commander';
 import {
+  type ConnectionSettings,
   type ConnectionView,
-  type ConnectionWish,
-  connectionWish,
+  connectionSettings,
   type Environment,
   environment,
 } from '../api/connections.ts';
@@ -15,7 +15,7 @@ import { escapeControls } from '../base/command-text.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
-import { connectionBook, premises } from './instance-context.ts';
+import { connectionStore, instanceContext } from './instance-context.ts';
 import {
   type CliFailure,
   endWith,
@@ -75,16 +75,16 @@ export function addConnectCommand(program: Command): void {
 }
 
 async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
-  const book = connectionBook();
-  if (servers === undefined) return list(book.all(), options);
-  const known = book.all().find((one) => one.name === servers);
+  const store = connectionStore();
+  if (servers === undefined) return list(store.all(), options);
+  const known = store.all().find((one) => one.name === servers);
   const isNew = known === undefined || written.some((name) => options[name] !== undefined);
   const wish = isNew
     ? wishOf(known?.servers ?? servers, { name: known?.name ?? servers, ...options })
     : ok(known);
   if (!wish.ok) return endWith(wish.error, formatOf(options));
-  const same = book.all().find(({ name }) => name === wish.value.name);
-  const { connections } = premises();
+  const same = store.all().find(({ name }) => name === wish.value.name);
+  const { connections } = instanceContext();
   const saved =
     known ?? (await connections.seenFrom(null).save({ id: same?.id ?? null, connection: wish.value }));
   if ('ok' in saved && !saved.ok) return endWith(failureOf(saved.error), formatOf(options));
@@ -104,7 +104,7 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
   signals.release();
 }
 
-function wishOf(servers: string, options: ConnectOptions): Result<ConnectionWish, CliFailure> {
+function wishOf(servers: string, options: ConnectOptions): Result<ConnectionSettings, CliFailure> {
   const { name = servers, ca = null, certificate = null, key = null, digest, sasl } = options;
   const chosen = environment.safeParse(options.environment ?? 'production');
   if (!chosen.success)
@@ -113,7 +113,7 @@ function wishOf(servers: string, options: ConnectOptions): Result<ConnectionWish
     );
   const usual = { development: 'off', staging: 'confirm', production: 'readOnly' } as const satisfies Record<
     Environment,
-    ConnectionWish['protection']
+    ConnectionSettings['protection']
   >;
   const wantsTls = options.tls === true || ca !== null || certificate !== null;
   const login =
@@ -122,7 +122,7 @@ function wishOf(servers: string, options: ConnectOptions): Result<ConnectionWish
       : sasl !== undefined
         ? { scheme: 'sasl', user: sasl }
         : null;
-  const wish = connectionWish.safeParse({
+  const wish = connectionSettings.safeParse({
     name: name.replace(/^\w+:\/\//, '').split(/[,/]/)[0],
     servers,
     environment: chosen.data,

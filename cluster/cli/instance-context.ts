@@ -1,54 +1,49 @@
 /** What every instance that the command line starts is made of: the programs beside this one, and where it is listed. */
 import { fileURLToPath } from 'node:url';
 import { Catalogue } from '../ops/drills/catalogue.ts';
-import type { Premises } from '../ops/drills/drill-options.ts';
-import { DrillDesk } from '../ops/drills/drill-service.ts';
+import type { InstanceContext } from '../ops/drills/drill-options.ts';
+import { DrillService } from '../ops/drills/drill-service.ts';
 import { drillFolders } from '../ops/drills/folders.ts';
 import { DrillHistory } from '../ops/drills/history.ts';
 import { sweepRuns } from '../ops/drills/run-folder.ts';
-import { ConnectionDesk } from '../remote/connection-service.ts';
-import { ConnectionBook } from '../remote/connection-store.ts';
-import {
-  connectionsFile,
-  instancesFolder,
-  ownSurroundings,
-  preferencesFile,
-} from '../server/state-folder.ts';
+import { ConnectionService } from '../remote/connection-service.ts';
+import { ConnectionStore } from '../remote/connection-store.ts';
+import { connectionsFile, hostContext, instancesFolder, preferencesFile } from '../server/state-folder.ts';
 import { printDefect } from './contain-failures.ts';
 import { runtime } from './runtime.ts';
 
-export function premises(): Premises & { readonly connections: ConnectionDesk } {
+export function instanceContext(): InstanceContext & { readonly connections: ConnectionService } {
   const place = {
     assetsFolder: besideThisProgram('../renderer'),
-    instancesFolder: instancesFolder(ownSurroundings()),
-    preferencesFile: preferencesFile(ownSurroundings()),
+    instancesFolder: instancesFolder(hostContext()),
+    preferencesFile: preferencesFile(hostContext()),
     onDefect: printDefect,
   };
   return {
     ...place,
     spawn: runtime.spawn,
     memberModule: besideThisProgram('../node/member.js'),
-    connections: new ConnectionDesk({ ...place, book: connectionBook() }),
+    connections: new ConnectionService({ ...place, store: connectionStore() }),
   };
 }
 
-export function connectionBook(): ConnectionBook {
-  return new ConnectionBook(connectionsFile(ownSurroundings()));
+export function connectionStore(): ConnectionStore {
+  return new ConnectionStore(connectionsFile(hostContext()));
 }
 
 export function drillCatalogue(): Catalogue {
-  const { own } = drillFolders(ownSurroundings());
+  const { own } = drillFolders(hostContext());
   return new Catalogue({ builtIn: besideThisProgram('../node/catalogue'), own });
 }
 
 export function drillHistory(): DrillHistory {
-  return new DrillHistory(drillFolders(ownSurroundings()).history);
+  return new DrillHistory(drillFolders(hostContext()).history);
 }
 
-export function drillDesk(common: Premises): DrillDesk {
-  const { runs: runsFolder, campaigns } = drillFolders(ownSurroundings());
-  return new DrillDesk({
-    premises: common,
+export function drillService(common: InstanceContext): DrillService {
+  const { runs: runsFolder, campaigns } = drillFolders(hostContext());
+  return new DrillService({
+    instanceContext: common,
     catalogue: drillCatalogue(),
     history: drillHistory(),
     runsFolder,
@@ -58,7 +53,7 @@ export function drillDesk(common: Premises): DrillDesk {
 
 /** Removes what killed programs left of their drills, and says so on standard error. */
 export async function sweepDrills(): Promise<void> {
-  const swept = await sweepRuns(drillFolders(ownSurroundings()).runs);
+  const swept = await sweepRuns(drillFolders(hostContext()).runs);
   if (swept.length === 0) return;
   const what =
     swept.length === 1

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { fail, ok, type Result } from '../base/result.ts';
-import { defaultDataFolder, ownSurroundings } from '../server/state-folder.ts';
+import { defaultDataFolder, hostContext } from '../server/state-folder.ts';
 import { openDataFolder, readRecord } from '../supervisor/data-folder.ts';
 import type { EnsembleRecord } from '../supervisor/ensemble-file.ts';
 import type { StartError } from '../supervisor/failures.ts';
@@ -16,7 +16,7 @@ export interface FolderOptions extends FormatOptions {
 /** Adds the options of every command that works on a data folder. */
 export function withFolderOptions(command: Command): Command {
   return command
-    .option('--data <folder>', `data folder (default: ${defaultDataFolder(ownSurroundings())})`)
+    .option('--data <folder>', `data folder (default: ${defaultDataFolder(hostContext())})`)
     .option('--json', 'print one JSON object instead of text');
 }
 
@@ -55,7 +55,7 @@ export function readOffline(
 }
 
 function folderOf({ data }: FolderOptions): string {
-  return resolve(data ?? defaultDataFolder(ownSurroundings()));
+  return resolve(data ?? defaultDataFolder(hostContext()));
 }
 
 function noEnsemble(path: string): CliFailure {

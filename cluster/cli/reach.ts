@@ -12,7 +12,7 @@ import {
   readInstances,
   withdrawInstance,
 } from '../server/instance-file.ts';
-import { instancesFolder, namedDataFolder, ownSurroundings } from '../server/state-folder.ts';
+import { hostContext, instancesFolder, namedDataFolder } from '../server/state-folder.ts';
 import {
   type CliFailure,
   endWith,
@@ -46,7 +46,7 @@ export interface Reached {
   ): Promise<Result<CommandOutput<Name>, CliFailure>>;
 }
 
-export interface ReachWish {
+export interface InstanceSelection {
   /** The command is for drills: one that runs is meant, whatever else does. */
   readonly ofDrill?: boolean;
   /** What is done when no instance runs, instead of saying so. */
@@ -57,7 +57,7 @@ export interface ReachWish {
 export async function withInstance(
   options: ReachOptions,
   act: (reached: Reached) => Promise<Result<null, CliFailure>>,
-  { ofDrill = false, otherwise }: ReachWish = {},
+  { ofDrill = false, otherwise }: InstanceSelection = {},
 ): Promise<void> {
   const connected = await reach(options, { ofDrill });
   if (!connected.ok) {
@@ -76,9 +76,9 @@ async function reach(
   options: ReachOptions,
   { ofDrill }: { readonly ofDrill: boolean },
 ): Promise<Result<{ readonly client: ConsoleClient; readonly instance: Instance }, CliFailure>> {
-  const surroundings = ownSurroundings();
-  const folder = instancesFolder(surroundings);
-  const dataFolder = options.data === undefined ? namedDataFolder(surroundings) : resolve(options.data);
+  const context = hostContext();
+  const folder = instancesFolder(context);
+  const dataFolder = options.data === undefined ? namedDataFolder(context) : resolve(options.data);
   const chosen = chooseInstance(readInstances(folder), { dataFolder, ofDrill });
   if (!chosen.ok) return fail(notChosen(chosen.error));
   const instance = chosen.value;

@@ -1,6 +1,6 @@
 /** `refound`: a new founding from a backup, when every data directory is lost. */
 import type { Command } from 'commander';
-import type { Refounding, RefoundWish } from '../api/recovery.ts';
+import type { RebuildSource, Refounding } from '../api/recovery.ts';
 import { hex } from '../base/ids.ts';
 import { ok } from '../base/result.ts';
 import { placeOf } from './backups.ts';
@@ -35,7 +35,7 @@ export function addRefoundCommand(program: Command): void {
     .option('--keep-epoch', "in a drill: go on in the backup's epoch, and see what clients say")
     .addHelpText('after', help)
     .action((backup: string, options: RefoundOptions) => {
-      const wish: RefoundWish = { backup: placeOf(backup), epoch: options.keepEpoch ? 'kept' : 'new' };
+      const wish: RebuildSource = { backup: placeOf(backup), epoch: options.keepEpoch ? 'kept' : 'new' };
       const plan = options.dryRun === true ? undefined : options.confirm;
       return withInstance(options, async ({ ask }) => {
         if (plan === undefined) {

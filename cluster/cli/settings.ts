@@ -1,8 +1,13 @@
 /** The options of `up` that say how the ensemble behaves; what is left out stays as the data folder has it. */
 import { type Command, InvalidArgumentError } from 'commander';
-import type { SettingsWish } from '../api/settings.ts';
+import type { SettingsUpdate } from '../api/settings.ts';
 import { parseDurationMs } from '../base/duration.ts';
-import { type ClientOptions, clientsWish, identitiesWish, withClientOptions } from './client-options.ts';
+import {
+  type ClientOptions,
+  clientSettingsUpdate,
+  identitySettingsUpdate,
+  withClientOptions,
+} from './client-options.ts';
 import { type OnOff, parseOnOff, parseWhole, withoutUndefined } from './option-values.ts';
 
 /** As commander collects them. */
@@ -42,7 +47,7 @@ export function withSettingsOptions(command: Command): Command {
   return withClientOptions(command);
 }
 
-export function settingsWish(options: SettingsOptions): SettingsWish {
+export function settingsUpdate(options: SettingsOptions): SettingsUpdate {
   const { elections, preVote, checkQuorum, linearizableReads, slowDisk } = options;
   const { snapshotEvery, snapshotBytes, snapshotsKept, logKept } = options;
   return {
@@ -53,8 +58,8 @@ export function settingsWish(options: SettingsOptions): SettingsWish {
       kept: snapshotsKept,
       logEntriesKept: logKept,
     }),
-    clients: clientsWish(options),
-    identities: identitiesWish(options),
+    clients: clientSettingsUpdate(options),
+    identities: identitySettingsUpdate(options),
   };
 }
 

@@ -6,10 +6,10 @@ import { type InstanceFailure, type RunningInstance, startInstance } from '../ap
 import { fail, type Result } from '../base/result.ts';
 import { nextLook } from '../ops/membership/environment.ts';
 import { type Instance, readInstances } from '../server/instance-file.ts';
-import { defaultDataFolder, ownSurroundings } from '../server/state-folder.ts';
+import { defaultDataFolder, hostContext } from '../server/state-folder.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
-import { drillDesk, premises, sweepDrills } from './instance-context.ts';
+import { drillService, instanceContext, sweepDrills } from './instance-context.ts';
 import {
   type CliFailure,
   endWith,
@@ -20,7 +20,7 @@ import {
   withOwnCommand,
 } from './outcome.ts';
 import { readyBlock, readyLine } from './ready.ts';
-import { type SettingsOptions, settingsWish, withSettingsOptions } from './settings.ts';
+import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './settings.ts';
 import { consoleAddress } from './status.ts';
 import { stopSignals } from './stop-signals.ts';
 
@@ -47,7 +47,7 @@ export function addUpCommand(program: Command): void {
 
 /** The desktop window takes the same options. */
 export function withUpOptions(command: Command): Command {
-  const dataFolder = defaultDataFolder(ownSurroundings());
+  const dataFolder = defaultDataFolder(hostContext());
   command
     .description('start an ensemble and its console; Ctrl-C stops everything')
     .option('--name <name>', 'what the console calls the ensemble (default: muster)', parseName)
@@ -94,13 +94,13 @@ async function up(options: UpOptions): Promise<void> {
 }
 
 export function dataFolderOf({ data }: UpOptions): string {
-  return resolve(data ?? defaultDataFolder(ownSurroundings()));
+  return resolve(data ?? defaultDataFolder(hostContext()));
 }
 
 export async function startEnsemble(options: UpOptions): Promise<Result<RunningInstance, CliFailure>> {
   const dataFolder = dataFolderOf(options);
   await sweepDrills();
-  const common = premises();
+  const common = instanceContext();
   const started = await startInstance({
     ...common,
     dataFolder,
@@ -108,14 +108,14 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
     members: options.members ?? null,
     clientPortBase: options.clientPort ?? null,
     timing: null,
-    settings: settingsWish(options),
+    settings: settingsUpdate(options),
     drill: null,
     run: null,
-    drills: drillDesk(common),
+    drills: drillService(common),
     consolePort: options.consolePort,
   });
   if (started.ok) {
-    containFailures((failure) => started.value.supervisor.unattended.report(failure));
+    containFailures((failure) => started.value.supervisor.backgroundTasks.report(failure));
     return started;
   }
   const running = readInstances(common.instancesFolder).find((one) => one.dataFolder === dataFolder) ?? null;

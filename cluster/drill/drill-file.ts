@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { autopilotPolicy } from '../api/autopilot.ts';
 import { incidentCause, localText, unsafeKind } from '../api/drills.ts';
 import { safeguards } from '../api/faults.ts';
-import { settingsWish } from '../api/settings.ts';
+import { settingsUpdate } from '../api/settings.ts';
 import { workloadRequest } from '../api/workload.ts';
 import { check, methodStep, plainCommand, preparationStep, scriptStep } from './drill-steps.ts';
 import { duration } from './duration.ts';
@@ -32,7 +32,7 @@ const ensemble = z.strictObject({
     .default(3)
     .describe('Members.'),
   engine: z.literal('raft').default('raft').describe('What replicates.'),
-  settings: settingsWish
+  settings: settingsUpdate
     .default({})
     .describe('Settings that differ from the defaults, as in `muster settings`.'),
   safeguards: safeguards

@@ -80,7 +80,7 @@ describe('an ensemble of three real members', () => {
       value: { member: 1, entries: [{ operation: 'create', path: '/first', kind: 'command' }] },
     });
     const filter = logFilter.parse({ path: '/first' });
-    const found = await started.value.looks.searchLog(logSearch.parse({ filter, data: true }));
+    const found = await started.value.inspection.searchLog(logSearch.parse({ filter, data: true }));
     expect(found).toMatchObject({
       ok: true,
       value: { entries: [{ path: '/first', written: { kind: 'given' } }], next: null },

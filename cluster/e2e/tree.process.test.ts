@@ -77,7 +77,7 @@ it('finds znodes by path, value, kind and owner, and says what moment it looked 
       error: { code: 'badArguments' },
     },
   );
-  expect(value(await supervisor.looks.describeZnodes(['/bin', '/orders/lock', '/nowhere']))).toEqual([
+  expect(value(await supervisor.inspection.describeZnodes(['/bin', '/orders/lock', '/nowhere']))).toEqual([
     { kind: 'container', ttlMs: null, owner: null },
     { kind: 'ephemeral', ttlMs: null, owner: 'heard' },
     null,

@@ -25,6 +25,7 @@ import { digestIdentity } from '../zk/digest-auth.ts';
 import { openClientPorts } from './client-ports.ts';
 import { seatOf } from './directory.ts';
 import { createEngine, tickMs } from './engine.ts';
+import type { FaultContext } from './fault-context.ts';
 import { whenThereIsRoom } from './full-disk.ts';
 import { collectWhenIdle } from './idle-collections.ts';
 import { activityOf, scheduledPorts } from './idle-mode.ts';
@@ -38,7 +39,6 @@ import type {
 } from './protocol/member-operations.ts';
 import type { MemberFinding, MemberQuestion } from './protocol/member-queries.ts';
 import { dataRefused, ended, portTaken, type Refusal } from './refusal.ts';
-import type { Surroundings } from './surroundings.ts';
 import { TickScheduler } from './tick-scheduler.ts';
 
 export interface RunningMember {
@@ -59,7 +59,7 @@ export interface RunningMember {
 export interface MemberStart {
   readonly incarnation: Incarnation;
   /** The data directory, and whatever is wrong around the member. */
-  readonly surroundings: Surroundings;
+  readonly context: FaultContext;
   readonly trace: Trace;
   /** The member cannot go on. Called once. */
   readonly onFatal: (refusal: Refusal) => void;
@@ -96,7 +96,7 @@ async function attempt(
 
 async function start(
   configuration: MemberConfiguration,
-  { incarnation, surroundings, trace, onFatal, onLoading, onTick, reconfigure }: MemberStart,
+  { incarnation, context, trace, onFatal, onLoading, onTick, reconfigure }: MemberStart,
   scope: Scope,
 ): Promise<Result<RunningMember, Refusal>> {
   const { dataFolder, clientPort, settings, removed, safeguards } = configuration;
@@ -104,12 +104,12 @@ async function start(
   if (!peers.ok) return peers;
   scope.add(peers.value.stop);
   const clock = createClock();
-  const { ports } = surroundings;
+  const { ports } = context;
   const scheduler: TickScheduler = new TickScheduler({
     clock,
     tickMs,
     electionMinMs: configuration.timing.electionMinMs,
-    activity: () => (surroundings.hasFaults ? null : activityOf(replica)),
+    activity: () => (context.hasFaults ? null : activityOf(replica)),
     ticked: onTick,
   });
   scope.add(collectWhenIdle(clock));

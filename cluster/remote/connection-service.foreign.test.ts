@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { CommandInput, CommandName } from '../api/commands.ts';
-import type { ConnectionWish } from '../api/connections.ts';
+import type { ConnectionSettings } from '../api/connections.ts';
 import type { Result } from '../base/result.ts';
 import { type ApacheEnsemble, findApache, startApacheEnsemble } from '../client/testing/apache.ts';
 import { encodeBytes } from '../ops/znodes/client/znode-convert.ts';
 import { type ConsoleClient, connectConsole } from '../server/console-client.ts';
-import { ConnectionDesk } from './connection-service.ts';
-import { ConnectionBook } from './connection-store.ts';
+import { ConnectionService } from './connection-service.ts';
+import { ConnectionStore } from './connection-store.ts';
 
 const text = (words: string) => encodeBytes(Buffer.from(words));
 const open = { mode: 'persistent', acl: null } as const;
@@ -19,7 +19,7 @@ const patience = { timeout: 30_000, interval: 100 };
 describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
   let apache: ApacheEnsemble;
   let folder: string;
-  let desk: ConnectionDesk;
+  let service: ConnectionService;
   const clients: ConsoleClient[] = [];
 
   beforeAll(async () => {
@@ -29,11 +29,11 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
 
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'muster-foreign-'));
-    desk = new ConnectionDesk({
+    service = new ConnectionService({
       preferencesFile: join(folder, 'preferences.json'),
       assetsFolder: folder,
       instancesFolder: join(folder, 'instances'),
-      book: new ConnectionBook(join(folder, 'connections.json')),
+      store: new ConnectionStore(join(folder, 'connections.json')),
       onDefect: (defect) => {
         throw defect;
       },
@@ -41,16 +41,16 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
   });
   afterEach(async () => {
     for (const client of clients.splice(0)) client.close();
-    await desk.close();
+    await service.close();
     rmSync(folder, { recursive: true });
   });
 
-  async function connect(change: Partial<ConnectionWish> = {}, password: string | null = null) {
+  async function connect(change: Partial<ConnectionSettings> = {}, password: string | null = null) {
     const usual = { environment: 'development', protection: 'off', tls: null, login: null } as const;
     const connection = { name: 'theirs', servers: apache.connect, ...usual, ...change };
-    const saved = await desk.seenFrom(null).save({ id: null, connection });
+    const saved = await service.seenFrom(null).save({ id: null, connection });
     if (!saved.ok) throw new Error(saved.error.what);
-    const opened = await desk.open({ id: saved.value.id, password, anew: false });
+    const opened = await service.open({ id: saved.value.id, password, anew: false });
     if (!opened.ok) throw new Error(opened.error.what);
     const { origin, hash } = new URL(opened.value.address);
     const token = hash.replace('#token=', '');
@@ -140,7 +140,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
     const opened = got(await ask('connection.open', { id, password: null, anew: true }));
     expect((await fetch(new URL('/', opened.address))).status).toBe(404);
     await expect.poll(async () => (await ask('timeline.read', { after: 0 })).ok, patience).toBe(false);
-    expect(got(await desk.seenFrom(null).list())).toMatchObject([{ id, address: opened.address }]);
+    expect(got(await service.seenFrom(null).list())).toMatchObject([{ id, address: opened.address }]);
   });
 
   it('says what it cannot do with it', async () => {

@@ -5,43 +5,43 @@ import { connectConsole } from '../server/console-client.ts';
 import { apiFailure } from '../server/failures.ts';
 import { type Instance, readInstances } from '../server/instance-file.ts';
 import type { ConnectionSource, ConsoleConnections, Outcome } from '../server/ports.ts';
-import type { ConnectionBook } from './connection-store.ts';
-import { wayThere } from './connection-target.ts';
+import type { ConnectionStore } from './connection-store.ts';
+import { connectionTarget } from './connection-target.ts';
 import { noWay } from './refusals.ts';
-import { ForeignEnsemble } from './remote-ensemble.ts';
-import { type ForeignInstance, type ForeignPlace, openForeign } from './remote-instance.ts';
+import { RemoteEnsemble } from './remote-ensemble.ts';
+import { openRemote, type RemoteContext, type RemoteInstance } from './remote-instance.ts';
 
 const otherProcessMs = 5_000;
 
-export interface ConnectionDeskOptions extends ForeignPlace {
-  readonly book: ConnectionBook;
+export interface ConnectionServiceOptions extends RemoteContext {
+  readonly store: ConnectionStore;
 }
 
-export class ConnectionDesk implements ConnectionSource {
-  readonly #options: ConnectionDeskOptions;
-  readonly #open = new Map<string, ForeignInstance>();
+export class ConnectionService implements ConnectionSource {
+  readonly #options: ConnectionServiceOptions;
+  readonly #open = new Map<string, RemoteInstance>();
 
-  constructor(options: ConnectionDeskOptions) {
+  constructor(options: ConnectionServiceOptions) {
     this.#options = options;
   }
 
   seenFrom(own: string | null): ConsoleConnections {
-    const { book } = this.#options;
+    const { store } = this.#options;
     return {
       list: async () =>
         ok(
-          book.all().map((connection) => ({
+          store.all().map((connection) => ({
             ...connection,
             address: addressOf(this.#find(connection.id)),
             isAsked: connection.id === own,
           })),
         ),
       save: async ({ id, connection }) => {
-        const way = wayThere({ ...connection, tls: null, login: null }, null);
-        return way.ok ? book.save(id, connection) : way;
+        const way = connectionTarget({ ...connection, tls: null, login: null }, null);
+        return way.ok ? store.save(id, connection) : way;
       },
       forget: async ({ id }) => {
-        const forgotten = book.forget(id);
+        const forgotten = store.forget(id);
         return forgotten.ok ? this.#end(id) : forgotten;
       },
       attempt: (input) => attempt(input),
@@ -58,13 +58,13 @@ export class ConnectionDesk implements ConnectionSource {
   }: CommandInput<'connection.open'>): Outcome<CommandOutput<'connection.open'>> {
     const address = addressOf(this.#find(id));
     if (address !== null && !anew) return ok({ address });
-    const connection = this.#options.book.all().find((one) => one.id === id);
+    const connection = this.#options.store.all().find((one) => one.id === id);
     if (connection === undefined) return fail(noWay('This connection is no longer saved.'));
-    const way = wayThere(connection, password);
+    const way = connectionTarget(connection, password);
     if (!way.ok) return way;
     const connections = this.seenFrom(id);
     if (!this.#open.has(id)) await this.#askToEnd(id);
-    const opened = await openForeign(this.#options, { connection, way: way.value, connections });
+    const opened = await openRemote(this.#options, { connection, way: way.value, connections });
     const before = this.#open.get(id);
     this.#open.set(id, opened);
     if (before !== undefined) this.#closeSoon(before);
@@ -92,7 +92,7 @@ export class ConnectionDesk implements ConnectionSource {
   }
 
   /** The answer leaves first: it may be this very console that asked. */
-  #closeSoon(instance: ForeignInstance): void {
+  #closeSoon(instance: RemoteInstance): void {
     setImmediate(() => void instance.close().catch(this.#options.onDefect));
   }
 
@@ -124,9 +124,9 @@ async function attempt({
   connection,
   password,
 }: CommandInput<'connection.try'>): Outcome<CommandOutput<'connection.try'>> {
-  const way = wayThere(connection, password);
+  const way = connectionTarget(connection, password);
   if (!way.ok) return way;
-  const ensemble = new ForeignEnsemble({ ...connection, id: '' }, way.value);
+  const ensemble = new RemoteEnsemble({ ...connection, id: '' }, way.value);
   try {
     return ok(await ensemble.attempt());
   } finally {

@@ -2,44 +2,44 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { ConnectionWish } from '../api/connections.ts';
-import { ConnectionBook } from './connection-store.ts';
+import type { ConnectionSettings } from '../api/connections.ts';
+import { ConnectionStore } from './connection-store.ts';
 
 let folder: string;
 let file: string;
-let book: ConnectionBook;
+let store: ConnectionStore;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'muster-connections-'));
   file = join(folder, 'home/connections.json');
-  book = new ConnectionBook(file);
+  store = new ConnectionStore(file);
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const wish: ConnectionWish = {
+const wish: ConnectionSettings = {
   ...{ name: 'orders', servers: 'zk1:2181', environment: 'staging', protection: 'confirm', tls: null },
   login: { scheme: 'digest', user: 'ann' },
 };
 
 it('keeps connections for their owner alone', () => {
-  expect(book.all()).toEqual([]);
-  const saved = book.save(null, wish);
+  expect(store.all()).toEqual([]);
+  const saved = store.save(null, wish);
   expect(saved).toMatchObject({ ok: true, value: wish });
-  expect(new ConnectionBook(file).all()).toEqual(saved.ok ? [saved.value] : []);
+  expect(new ConnectionStore(file).all()).toEqual(saved.ok ? [saved.value] : []);
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
 it('has every name once, and forgets', () => {
-  const saved = book.save(null, wish);
+  const saved = store.save(null, wish);
   const id = saved.ok ? saved.value.id : '';
-  expect(book.save(null, wish)).toMatchObject({ ok: false, error: { code: 'refused' } });
-  expect(book.save(id, { ...wish, servers: 'zk2' })).toMatchObject({ ok: true, value: { id } });
-  book.forget(id);
-  expect(book.all()).toEqual([]);
+  expect(store.save(null, wish)).toMatchObject({ ok: false, error: { code: 'refused' } });
+  expect(store.save(id, { ...wish, servers: 'zk2' })).toMatchObject({ ok: true, value: { id } });
+  store.forget(id);
+  expect(store.all()).toEqual([]);
 });
 
 it('writes over no file that it cannot read', () => {
-  book.save(null, wish);
+  store.save(null, wish);
   writeFileSync(file, '{"format":2}');
-  expect(book.save(null, { ...wish, name: 'other' })).toMatchObject({ ok: false });
+  expect(store.save(null, { ...wish, name: 'other' })).toMatchObject({ ok: false });
   expect(readFileSync(file, 'utf8')).toBe('{"format":2}');
 });

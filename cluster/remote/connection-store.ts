@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
-import { type ConnectionView, type ConnectionWish, connectionView } from '../api/connections.ts';
+import { type ConnectionSettings, type ConnectionView, connectionView } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { apiFailure } from '../server/failures.ts';
@@ -12,9 +12,9 @@ import { writeJson } from '../supervisor/write-json.ts';
 import { noWay } from './refusals.ts';
 
 const keptMax = 200;
-const book = z.object({ format: z.literal(1), connections: z.array(connectionView) });
+const store = z.object({ format: z.literal(1), connections: z.array(connectionView) });
 
-export class ConnectionBook {
+export class ConnectionStore {
   readonly #file: string;
 
   constructor(file: string) {
@@ -28,7 +28,7 @@ export class ConnectionBook {
   }
 
   /** `id` null: a new one. */
-  save(id: string | null, wish: ConnectionWish): Result<ConnectionView, ApiError> {
+  save(id: string | null, wish: ConnectionSettings): Result<ConnectionView, ApiError> {
     const known = this.#read();
     if (!known.ok) return known;
     const others = known.value.filter((one) => one.id !== id);
@@ -59,7 +59,7 @@ export class ConnectionBook {
       return fail(apiFailure('operationFailed', `${this.#file} cannot be read: ${String(failure)}`));
     }
     try {
-      return ok(book.parse(JSON.parse(text)).connections);
+      return ok(store.parse(JSON.parse(text)).connections);
     } catch {
       // Written over, it would be lost.
       return fail(noWay(`${this.#file} is no list of connections that this version reads.`));

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { afterAll, expect, it } from 'vitest';
-import { wayThere } from './connection-target.ts';
+import { connectionTarget } from './connection-target.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'muster-tls-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -24,7 +24,7 @@ const encrypted = file(
 
 function resolveWith(files: object) {
   const tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true, ...files };
-  return wayThere(
+  return connectionTarget(
     { name: 'a', servers: '127.0.0.1:1', environment: 'staging', protection: 'off', login: null, tls },
     null,
   );

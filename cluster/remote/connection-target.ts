@@ -5,7 +5,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import type { ConnectionWish } from '../api/connections.ts';
+import type { ConnectionSettings } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { parseConnectString, type ServerAddress } from '../base/connect-string.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -13,7 +13,7 @@ import type { ClientTls } from '../client/socket.ts';
 import type { ClientManner } from '../ops/znodes/client/znodes.ts';
 import { noWay } from './refusals.ts';
 
-export interface WayThere {
+export interface ConnectionTarget {
   /** In the order of the connection string. */
   readonly servers: readonly ServerAddress[];
   /** Empty: the whole tree. */
@@ -29,7 +29,10 @@ const sessionTimeoutMs = 10_000;
 /** Two servers that swallow everything still leave time for the third within one operation. */
 const connectTimeoutMs = 2_000;
 
-export function wayThere(connection: ConnectionWish, password: string | null): Result<WayThere, ApiError> {
+export function connectionTarget(
+  connection: ConnectionSettings,
+  password: string | null,
+): Result<ConnectionTarget, ApiError> {
   const target = parseConnectString(connection.servers);
   if (!target.ok) return fail(noWay(`${target.error}.`));
   const tls = connection.tls === null ? ok(null) : readTls(connection.tls);
@@ -48,7 +51,7 @@ export function wayThere(connection: ConnectionWish, password: string | null): R
   });
 }
 
-function readTls(wish: NonNullable<ConnectionWish['tls']>): Result<ClientTls, ApiError> {
+function readTls(wish: NonNullable<ConnectionSettings['tls']>): Result<ClientTls, ApiError> {
   const { caFile, certificateFile, keyFile, verifiesHost } = wish;
   try {
     return validateTls({

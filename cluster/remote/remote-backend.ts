@@ -25,18 +25,18 @@ import type { ConsoleConnections, ConsoleNeighbours, Outcome } from '../server/p
 import type { Feed, FeedSink } from '../server/subscription.ts';
 import { troubledFeed } from '../server/subscription.ts';
 import { notOurs } from './refusals.ts';
-import type { ForeignEnsemble } from './remote-ensemble.ts';
-import type { ForeignTree } from './remote-tree.ts';
+import type { RemoteEnsemble } from './remote-ensemble.ts';
+import type { RemoteTree } from './remote-tree.ts';
 import { tooOld } from './server-versions.ts';
 
-export interface ForeignSources {
-  readonly ensemble: ForeignEnsemble;
-  readonly tree: ForeignTree;
+export interface RemoteSources {
+  readonly ensemble: RemoteEnsemble;
+  readonly tree: RemoteTree;
   readonly neighbours: ConsoleNeighbours;
   readonly connections: ConsoleConnections;
 }
 
-function remoteHandlers(sources: ForeignSources): Handlers {
+function remoteHandlers(sources: RemoteSources): Handlers {
   const { ensemble, tree, connections, neighbours } = sources;
   return {
     ...connectionHandlers(connections, neighbours),
@@ -66,7 +66,7 @@ function remoteHandlers(sources: ForeignSources): Handlers {
   };
 }
 
-export function foreignBackend(sources: ForeignSources): Backend {
+export function remoteBackend(sources: RemoteSources): Backend {
   return {
     purpose: 'foreign',
     async execute({ name, input }) {
@@ -80,7 +80,7 @@ export function foreignBackend(sources: ForeignSources): Backend {
 
 async function run<Name extends CommandName>(
   name: Name,
-  { input, sources }: { readonly input: unknown; readonly sources: ForeignSources },
+  { input, sources }: { readonly input: unknown; readonly sources: RemoteSources },
 ): Outcome<CommandOutput<Name>> {
   const handler: Handlers[Name] = remoteHandlers(sources)[name];
   if (handler === undefined) return fail(notOurs(`There is no ${name} for this ensemble.`));
@@ -96,11 +96,11 @@ async function run<Name extends CommandName>(
 
 function openFeed(
   view: View,
-  { sources, sink }: { readonly sources: ForeignSources; readonly sink: FeedSink },
+  { sources, sink }: { readonly sources: RemoteSources; readonly sink: FeedSink },
 ): Feed {
   switch (view.kind) {
     case 'foreign':
-      return openForeignFeed(sources.ensemble, sink);
+      return openRemoteFeed(sources.ensemble, sink);
     case 'changes': {
       const version = sources.ensemble.lacks('lastingWatches');
       if (version !== null) return troubledFeed(sink, tooOld('lastingWatches', version));
@@ -114,7 +114,7 @@ function openFeed(
   }
 }
 
-function openForeignFeed(ensemble: ForeignEnsemble, sink: FeedSink): Feed {
+function openRemoteFeed(ensemble: RemoteEnsemble, sink: FeedSink): Feed {
   const content = () => ({ view: 'foreign', foreign: ensemble.view() }) as const;
   sink.snapshot(content());
   const pace = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
@@ -130,7 +130,7 @@ function openForeignFeed(ensemble: ForeignEnsemble, sink: FeedSink): Feed {
 
 async function createZnode(
   input: CommandInput<'znode.create'>,
-  { ensemble }: ForeignSources,
+  { ensemble }: RemoteSources,
 ): Outcome<CommandOutput<'znode.create'>> {
   const isLeftover = input.mode === 'container' || typeof input.mode === 'object';
   const version = isLeftover ? ensemble.lacks('leftovers') : null;
@@ -145,7 +145,7 @@ function natureOf(ephemeralOwner: string | undefined): ZnodeNature | null {
 
 async function listChildren(
   input: CommandInput<'tree.children'>,
-  { ensemble }: ForeignSources,
+  { ensemble }: RemoteSources,
 ): Outcome<CommandOutput<'tree.children'>> {
   const listing = await ensemble.znodes.listing(input);
   if (!listing.ok) return listing;
@@ -158,7 +158,7 @@ async function listChildren(
 
 async function readNatures(
   { paths }: CommandInput<'tree.natures'>,
-  { ensemble }: ForeignSources,
+  { ensemble }: RemoteSources,
 ): Outcome<CommandOutput<'tree.natures'>> {
   const stats = await Promise.all(paths.map((path) => ensemble.znodes.stat({ path })));
   return ok(stats.map((found) => (found.ok ? natureOf(found.value.stat.ephemeralOwner) : null)));
@@ -166,7 +166,7 @@ async function readNatures(
 
 async function readAcls(
   { paths }: CommandInput<'znode.acls'>,
-  { ensemble }: ForeignSources,
+  { ensemble }: RemoteSources,
 ): Outcome<CommandOutput<'znode.acls'>> {
   const read = await Promise.all(paths.map((path) => ensemble.znodes.acl({ path })));
   return ok(read.map((known) => (known.ok ? known.value.acl : null)));

@@ -9,7 +9,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { Stop } from '../base/scope.ts';
 import type { ServingEnsemble } from '../ops/znodes/client/quorum.ts';
 import { createZnodes, type OwnedZnodes } from '../ops/znodes/client/znodes.ts';
-import type { WayThere } from './connection-target.ts';
+import type { ConnectionTarget } from './connection-target.ts';
 import { noWay } from './refusals.ts';
 import { ServerLooks } from './server-looks.ts';
 import { lacking, type Skill } from './server-versions.ts';
@@ -18,7 +18,7 @@ import { lacking, type Skill } from './server-versions.ts';
 const askPeriodMs = 5_000;
 const sessionPeriodMs = 500;
 
-export class ForeignEnsemble {
+export class RemoteEnsemble {
   readonly connection: ConnectionView;
   readonly servers: ServerLooks;
   readonly znodes: OwnedZnodes;
@@ -27,7 +27,7 @@ export class ForeignEnsemble {
   #hasRoot: boolean | null = null;
   #stopLooking: Stop | null = null;
 
-  constructor(connection: ConnectionView, way: WayThere) {
+  constructor(connection: ConnectionView, way: ConnectionTarget) {
     this.connection = connection;
     this.#protection = connection.environment === 'production' ? 'readOnly' : connection.protection;
     this.servers = new ServerLooks(way);
@@ -145,7 +145,7 @@ export class ForeignEnsemble {
 }
 
 /** Nobody here knows whether it can serve: asking tells. */
-function outOfReach({ servers }: WayThere): ServingEnsemble {
+function outOfReach({ servers }: ConnectionTarget): ServingEnsemble {
   const connect = servers.map(formatServer).join(',');
   return {
     connect: () => connect,

@@ -5,12 +5,12 @@ import { publishInstance } from '../server/instance-file.ts';
 import { createNeighbours } from '../server/neighbours.ts';
 import type { ConsoleConnections } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
-import type { WayThere } from './connection-target.ts';
-import { foreignBackend } from './remote-backend.ts';
-import { ForeignEnsemble } from './remote-ensemble.ts';
-import { ForeignTree } from './remote-tree.ts';
+import type { ConnectionTarget } from './connection-target.ts';
+import { remoteBackend } from './remote-backend.ts';
+import { RemoteEnsemble } from './remote-ensemble.ts';
+import { RemoteTree } from './remote-tree.ts';
 
-export interface ForeignPlace {
+export interface RemoteContext {
   /** The built renderer. */
   readonly assetsFolder: string;
   readonly preferencesFile: string;
@@ -18,33 +18,33 @@ export interface ForeignPlace {
   readonly onDefect: (defect: unknown) => void;
 }
 
-export interface ForeignInstance {
+export interface RemoteInstance {
   readonly console: ConsoleServer;
   readonly closed: Promise<void>;
   close(): Promise<void>;
 }
 
 /** Rejects with the system's error when no port can be had. */
-export async function openForeign(
-  place: ForeignPlace,
+export async function openRemote(
+  place: RemoteContext,
   parts: {
     readonly connection: ConnectionView;
-    readonly way: WayThere;
+    readonly way: ConnectionTarget;
     readonly connections: ConsoleConnections;
   },
-): Promise<ForeignInstance> {
+): Promise<RemoteInstance> {
   const { connection, way, connections } = parts;
   const { assetsFolder, instancesFolder, preferencesFile, onDefect } = place;
   const scope = new Scope();
   const closed = new Promise<void>((settle) => scope.add(settle));
-  const ensemble = new ForeignEnsemble(connection, way);
+  const ensemble = new RemoteEnsemble(connection, way);
   scope.add(() => ensemble.close());
-  const tree = new ForeignTree(ensemble.znodes.ask);
+  const tree = new RemoteTree(ensemble.znodes.ask);
   scope.add(() => tree.works.close());
   const token = createToken();
   const neighbours = createNeighbours(instancesFolder, null);
   const console = await createConsoleServer({
-    backend: foreignBackend({ ensemble, tree, neighbours, connections }),
+    backend: remoteBackend({ ensemble, tree, neighbours, connections }),
     // Who was here before finds his favourites and drafts by it.
     ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
   });

@@ -16,7 +16,7 @@ const pathsListedMax = 200;
 const leftListedMax = 200;
 const ownersListedMax = 10;
 
-export class ForeignTree {
+export class RemoteTree {
   readonly works = new Works();
   readonly #ask: Ask;
 

@@ -2,21 +2,21 @@
 import type { ServerLook } from '../api/connections.ts';
 import { formatServer } from '../base/connect-string.ts';
 import { askWord } from '../ops/inspect/ask-word.ts';
-import type { WayThere } from './connection-target.ts';
+import type { ConnectionTarget } from './connection-target.ts';
 import { isWithheld, receivedIn, stateOf } from './server-facts.ts';
 
 /** A server that needs longer is as good as none. */
 const answerMs = 3_000;
 
 export class ServerLooks {
-  readonly #way: WayThere;
+  readonly #way: ConnectionTarget;
   /** Servers that do not answer `mntr`: asked once. */
   readonly #withholding = new Set<number>();
   /** When each was asked last, and what it had received by then. */
   readonly #received = new Map<number, { readonly packets: number; readonly atMs: number }>();
   #latest: readonly ServerLook[];
 
-  constructor(way: WayThere) {
+  constructor(way: ConnectionTarget) {
     this.#way = way;
     this.#latest = way.servers.map((server, at) => ({
       ...{ number: at + 1, address: formatServer(server), atMs: null },

@@ -9,7 +9,7 @@ import type { Store } from '../zk/store.ts';
 import type { Forwarder } from './forwarding/forwarder.ts';
 import type { Intake } from './forwarding/intake.ts';
 import type { Links } from './peers/links.ts';
-import type { Roster } from './peers/peer-registry.ts';
+import type { PeerRegistry } from './peers/peer-registry.ts';
 import type { SessionClock } from './upkeep/session-clock.ts';
 import type { Vitals } from './vitals.ts';
 
@@ -20,7 +20,7 @@ export interface LeadershipOptions {
   readonly intake: Intake;
   readonly forwarder: Forwarder;
   readonly sessionClock: SessionClock;
-  readonly roster: Roster;
+  readonly peerRegistry: PeerRegistry;
   readonly links: Links;
   readonly clock: Clock;
   readonly vitals: Vitals;
@@ -120,9 +120,9 @@ export class Leadership {
   }
 
   #enforce(membership: Membership): void {
-    const { roster, links } = this.#options;
-    roster.changed(membership);
-    links.setPeers(roster.peers);
+    const { peerRegistry, links } = this.#options;
+    peerRegistry.changed(membership);
+    links.setPeers(peerRegistry.peers);
   }
 
   /** A hand-over ends with another leader, or is given up. */

@@ -17,9 +17,9 @@ import { Forwarder } from './forwarding/forwarder.ts';
 import { Intake } from './forwarding/intake.ts';
 import { Leadership } from './leadership.ts';
 import { LogReader } from './log-reader.ts';
-import { Desk } from './peers/dispatcher.ts';
+import { PeerDispatcher } from './peers/dispatcher.ts';
 import { Links } from './peers/links.ts';
-import { Roster } from './peers/peer-registry.ts';
+import { PeerRegistry } from './peers/peer-registry.ts';
 import { Post } from './peers/post.ts';
 import { Compaction } from './snapshots/compaction.ts';
 import { keptInMemory } from './snapshots/retention.ts';
@@ -29,7 +29,7 @@ import { Checkpoints } from './upkeep/checkpoints.ts';
 import { Description } from './upkeep/description.ts';
 import { DiskWatch } from './upkeep/disk-watch.ts';
 import { Eligibility } from './upkeep/eligibility.ts';
-import { Chores } from './upkeep/periodic-tasks.ts';
+import { PeriodicTasks } from './upkeep/periodic-tasks.ts';
 import { SessionClock } from './upkeep/session-clock.ts';
 import { SlowDisk } from './upkeep/slow-disk.ts';
 import { Vitals } from './vitals.ts';
@@ -81,10 +81,14 @@ export function assemble(
   const forwarding = joinForwarding(ground, driver);
   const upkeep = joinUpkeep({ ...ground, ...guards, ...forwarding, driver }, { config, host });
   const known = { ...ground, ...guards, ...forwarding, ...upkeep, driver };
-  const desk = new Desk({ ...known, safeguards: config.safeguards, removed: () => host.removed() });
+  const dispatcher = new PeerDispatcher({
+    ...known,
+    safeguards: config.safeguards,
+    removed: () => host.removed(),
+  });
   const description = new Description({ ...known, addresses: config.addresses });
-  const chores = new Chores({ ...known, description, trace, tickMs: config.tickMs });
-  return { ...known, desk, description, chores };
+  const periodicTasks = new PeriodicTasks({ ...known, description, trace, tickMs: config.tickMs });
+  return { ...known, dispatcher, description, periodicTasks };
 }
 
 /** What depends on nothing but the ports and the memory. */
@@ -97,8 +101,8 @@ function layGround(
   const self: Seat = { id: member, incarnation: identity.incarnation };
   const origin: Origin = { member, incarnation: identity.incarnation, life };
   const consensus = createConsensus(keptInMemory(restored, settings.snapshots.logEntriesKept));
-  const roster = new Roster({ self, removed, clock, committed: () => store.membership });
-  const post = new Post({ self: member, network, roster });
+  const peerRegistry = new PeerRegistry({ self, removed, clock, committed: () => store.membership });
+  const post = new Post({ self: member, network, peerRegistry });
   return {
     clock,
     trace,
@@ -109,7 +113,7 @@ function layGround(
     self,
     origin,
     consensus,
-    roster,
+    peerRegistry,
     post,
     links: new Links({ clock, post }),
     vitals: new Vitals({ clock }),
@@ -164,7 +168,7 @@ function joinUpkeep(
   ground: Ground & Guards & Forwarding & { readonly driver: ConsensusDriver },
   { config, host }: { readonly config: ReplicaConfig; readonly host: PartsHost },
 ) {
-  const { self, trace, post, wal, driver, roster, fence } = ground;
+  const { self, trace, post, wal, driver, peerRegistry, fence } = ground;
   const settings = config.settings.snapshots;
   const compaction = new Compaction({ ...ground, settings });
   const snapshots: Snapshots = new Snapshots({
@@ -199,7 +203,7 @@ function joinUpkeep(
     noopApplied: (noop) => leadership.noopApplied(noop),
     membershipApplied: (entry) => {
       leadership.membershipApplied(entry);
-      if (roster.selfWasRemoved) host.ownRemovalApplied();
+      if (peerRegistry.selfWasRemoved) host.ownRemovalApplied();
     },
   });
   return { snapshots, checkpoints, leadership, applier };

@@ -17,7 +17,7 @@ import { Scope } from '../base/scope.ts';
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { WalError } from '../wal/error.ts';
-import { AdminDesk } from './admin/admin-service.ts';
+import { AdminService } from './admin/admin-service.ts';
 import type { ConnectionHost } from './clients/connection-host.ts';
 import { createConnectionHost } from './clients/create-host.ts';
 import type { ReplicaConfig, ReplicaListener, ReplicaPorts } from './config.ts';
@@ -52,7 +52,7 @@ export class Replica implements MemberFacts {
   readonly #parts: Parts;
   readonly #host: ConnectionHost;
   readonly #running = new Scope();
-  readonly admin: AdminDesk;
+  readonly admin: AdminService;
   readonly startup: Memory['startup'];
   /** Whoever opens the ports says which one it is. */
   tlsPort: number | null = null;
@@ -79,7 +79,7 @@ export class Replica implements MemberFacts {
         diskGaveUp: (failure) => this.#end(diskFatal(failure)),
       },
     });
-    const { desk, driver, wal, snapshots, fence, links, currentSettings } = this.#parts;
+    const { dispatcher, driver, wal, snapshots, fence, links, currentSettings } = this.#parts;
     const begin = (operation: Operation): boolean => this.request(operation).ok;
     const current: ReplicaConfig = {
       ...config,
@@ -87,7 +87,7 @@ export class Replica implements MemberFacts {
         return currentSettings.all;
       },
     };
-    this.admin = new AdminDesk({ ...ports, ...this.#parts, config: current, member: this, begin });
+    this.admin = new AdminService({ ...ports, ...this.#parts, config: current, member: this, begin });
     this.#host = createConnectionHost(ports, this.#parts, {
       answerWord: (asked) => this.admin.answerWord(asked),
       carryOut: listener.reconfigure,
@@ -100,7 +100,7 @@ export class Replica implements MemberFacts {
     this.#running.add(
       ports.network.listen({
         received: (id, incarnation, frame) => {
-          if (!this.#ended) desk.received({ id, incarnation }, frame);
+          if (!this.#ended) dispatcher.received({ id, incarnation }, frame);
         },
         peerGone: (peer) => {
           links.gone(peer);
@@ -126,7 +126,7 @@ export class Replica implements MemberFacts {
 
   /** The seats that the operator's record says were given up, from now on. */
   setRemoved(removed: readonly Seat[]): void {
-    this.#parts.roster.setRemoved(removed);
+    this.#parts.peerRegistry.setRemoved(removed);
   }
 
   /** Where the members are reached, from now on. */
@@ -169,11 +169,11 @@ export class Replica implements MemberFacts {
   }
 
   get serving(): boolean {
-    return this.#parts.chores.serving && this.#sound;
+    return this.#parts.periodicTasks.serving && this.#sound;
   }
 
   get readOnly(): boolean {
-    return this.limits.readOnlyMode === 'on' && this.#parts.chores.leaderless && this.#sound;
+    return this.limits.readOnlyMode === 'on' && this.#parts.periodicTasks.leaderless && this.#sound;
   }
 
   /** Nothing keeps this member from giving away what it holds. */
@@ -249,9 +249,9 @@ export class Replica implements MemberFacts {
 
   #tick(isIdle: boolean): void {
     if (this.#ended) return;
-    const { driver, chores, leadership, fence } = this.#parts;
+    const { driver, periodicTasks, leadership, fence } = this.#parts;
     driver.step({ kind: 'tick' });
-    chores.tick(leadership.status, isIdle);
+    periodicTasks.tick(leadership.status, isIdle);
     fence.tick();
   }
 

@@ -148,7 +148,7 @@ export interface GivenCommand {
 }
 
 /** Sees every command that clients give to the ensemble of a drill. */
-export interface Overseer {
+export interface CommandInterceptor {
   /** Runs it, or refuses it. */
-  oversee<Value>(command: GivenCommand, run: () => Outcome<Value>): Outcome<Value>;
+  intercept<Value>(command: GivenCommand, run: () => Outcome<Value>): Outcome<Value>;
 }

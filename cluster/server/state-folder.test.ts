@@ -1,8 +1,8 @@
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { defaultDataFolder, instancesFolder, type Surroundings, stateFolder } from './state-folder.ts';
+import { defaultDataFolder, type HostContext, instancesFolder, stateFolder } from './state-folder.ts';
 
-const linux: Surroundings = { env: {}, platform: 'linux', home: '/home/ada' };
+const linux: HostContext = { env: {}, platform: 'linux', home: '/home/ada' };
 
 describe('the state folder', () => {
   it.each([
@@ -18,19 +18,19 @@ describe('the state folder', () => {
     ['Windows without LOCALAPPDATA', { ...linux, platform: 'win32' }, '/home/ada/AppData/Local/Muster'],
     ['MUSTER_HOME', { ...linux, env: { MUSTER_HOME: '/own' } }, '/own'],
     ['an empty MUSTER_HOME', { ...linux, env: { MUSTER_HOME: '' } }, '/home/ada/.local/state/muster'],
-  ] as const)('follows %s', (_case, surroundings, expected) => {
-    expect(stateFolder(surroundings)).toBe(join(expected));
+  ] as const)('follows %s', (_case, context, expected) => {
+    expect(stateFolder(context)).toBe(join(expected));
   });
 
   it('makes a relative MUSTER_HOME absolute, and holds data and instances', () => {
-    const surroundings = { ...linux, env: { MUSTER_HOME: 'own' } };
-    expect(defaultDataFolder(surroundings)).toBe(join(resolve('own'), 'data'));
-    expect(instancesFolder(surroundings)).toBe(join(resolve('own'), 'instances'));
+    const context = { ...linux, env: { MUSTER_HOME: 'own' } };
+    expect(defaultDataFolder(context)).toBe(join(resolve('own'), 'data'));
+    expect(instancesFolder(context)).toBe(join(resolve('own'), 'instances'));
   });
 
   it('is left alone by MUSTER_DATA, which names an ensemble', () => {
-    const surroundings = { ...linux, env: { MUSTER_HOME: 'own', MUSTER_DATA: 'elsewhere' } };
-    expect(defaultDataFolder(surroundings)).toBe(resolve('elsewhere'));
-    expect(instancesFolder(surroundings)).toBe(join(resolve('own'), 'instances'));
+    const context = { ...linux, env: { MUSTER_HOME: 'own', MUSTER_DATA: 'elsewhere' } };
+    expect(defaultDataFolder(context)).toBe(resolve('elsewhere'));
+    expect(instancesFolder(context)).toBe(join(resolve('own'), 'instances'));
   });
 });

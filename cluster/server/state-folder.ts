@@ -2,14 +2,14 @@
 import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 
-export interface Surroundings {
+export interface HostContext {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly platform: NodeJS.Platform;
   readonly home: string;
 }
 
-/** This process's own surroundings. */
-export function ownSurroundings(): Surroundings {
+/** This process's platform and environment. */
+export function hostContext(): HostContext {
   return { env: process.env, platform: process.platform, home: homedir() };
 }
 
@@ -18,7 +18,7 @@ export function ownSurroundings(): Surroundings {
  * `~/Library/Application Support/Muster`, or `muster` under the XDG state folder
  * (XDG Base Directory Specification: a relative XDG_STATE_HOME is to be ignored).
  */
-export function stateFolder({ env, platform, home }: Surroundings): string {
+export function stateFolder({ env, platform, home }: HostContext): string {
   const { MUSTER_HOME: own, LOCALAPPDATA: local, XDG_STATE_HOME: xdg } = env;
   if (own !== undefined && own !== '') return resolve(own);
   if (platform === 'win32') return join(local ?? join(home, 'AppData', 'Local'), 'Muster');
@@ -28,27 +28,27 @@ export function stateFolder({ env, platform, home }: Surroundings): string {
 }
 
 /** What `MUSTER_DATA` says, for whoever works on one ensemble and does not repeat --data; null: it says nothing. */
-export function namedDataFolder({ env }: Surroundings): string | null {
+export function namedDataFolder({ env }: HostContext): string | null {
   const { MUSTER_DATA: named } = env;
   return named === undefined || named === '' ? null : resolve(named);
 }
 
 /** The ensemble's data folder when none is named with --data. */
-export function defaultDataFolder(surroundings: Surroundings): string {
-  return namedDataFolder(surroundings) ?? join(stateFolder(surroundings), 'data');
+export function defaultDataFolder(context: HostContext): string {
+  return namedDataFolder(context) ?? join(stateFolder(context), 'data');
 }
 
 /** One file per running instance. */
-export function instancesFolder(surroundings: Surroundings): string {
-  return join(stateFolder(surroundings), 'instances');
+export function instancesFolder(context: HostContext): string {
+  return join(stateFolder(context), 'instances');
 }
 
 /** Connections to ensembles that somebody else runs. */
-export function connectionsFile(surroundings: Surroundings): string {
-  return join(stateFolder(surroundings), 'connections.json');
+export function connectionsFile(context: HostContext): string {
+  return join(stateFolder(context), 'connections.json');
 }
 
 /** Console preferences and favourites. */
-export function preferencesFile(context: Surroundings): string {
+export function preferencesFile(context: HostContext): string {
   return join(stateFolder(context), 'preferences.json');
 }

@@ -7,7 +7,7 @@ import type { NewEvent } from './timeline.ts';
 /** What fails at every look is told once in this time. */
 const repeatAfterMs = 60_000;
 
-export class Unattended {
+export class BackgroundTasks {
   readonly #event: (event: NewEvent) => void;
   #last = { problem: '', atMs: Number.NEGATIVE_INFINITY };
 

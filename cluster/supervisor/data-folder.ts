@@ -7,8 +7,8 @@
  *   members/<id>/log/        what the member said
  *   members/<id>/process.json  its process, while it runs (process-record.ts)
  *   members/<id>/life.json     how often its directory was started (life-record.ts)
- *   faults/                  what was broken on purpose, and what undoing it takes (faults/fault-book.ts)
- *   backups/                 backups, and when the next one is due (backups/shelf.ts)
+ *   faults/                  what was broken on purpose, and what undoing it takes (ops/faults/fault-journal.ts)
+ *   backups/                 backups, and when the next one is due (ops/backup/backup-store.ts)
  *   archive/                 data directories that were given up: kept until the operator prunes them
  *
  * A folder is new when it is absent or empty. Anything else without a readable `ensemble.json` is

@@ -4,7 +4,7 @@ import { saveFounding, saveRecord } from './data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from './ensemble-file.ts';
 import type { StartError } from './failures.ts';
 
-export class Roster {
+export class EnsembleStore {
   /** The data folder. */
   readonly path: string;
   #record: EnsembleRecord;

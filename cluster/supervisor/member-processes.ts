@@ -7,7 +7,7 @@ import { type MemberFaults, noMemberFaults } from '../fault/member-faults.ts';
 import type { MemberConfiguration } from '../member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../member/protocol/member-operations.ts';
 import { memberFolders } from './data-folder.ts';
-import type { Roster } from './ensemble-store.ts';
+import type { EnsembleStore } from './ensemble-store.ts';
 import { operationFailed, wrongState } from './failures.ts';
 import { Member } from './member.ts';
 import { configurationOf, viewOf } from './member-facts.ts';
@@ -18,10 +18,10 @@ import { filesInUse, startRefusal } from './start-refusal.ts';
 import type { DrillOptions } from './supervisor-options.ts';
 import type { NewEvent } from './timeline.ts';
 
-export interface CrewOptions {
+export interface MemberProcessesOptions {
   readonly spawn: SpawnPort;
   readonly memberModule: string;
-  readonly roster: Roster;
+  readonly ensembleStore: EnsembleStore;
   /** A process made its data directory, as this incarnation, and waits. */
   readonly created: (id: number, incarnation: number) => void;
   readonly changed: (isIdleReport?: boolean) => void;
@@ -32,8 +32,8 @@ export interface CrewOptions {
   readonly drill: DrillOptions | null;
 }
 
-export class Crew {
-  readonly #options: CrewOptions;
+export class MemberProcesses {
+  readonly #options: MemberProcessesOptions;
   readonly #reportOrder = new ReportOrder();
   readonly #members = new Map<number, Member>();
   /** What is wrong in and around a member, also one that is enlisted from now on. */
@@ -48,9 +48,9 @@ export class Crew {
   readonly #startedWith = new Map<number, EnsembleSettings>();
   #closed = false;
 
-  constructor(options: CrewOptions) {
+  constructor(options: MemberProcessesOptions) {
     this.#options = options;
-    for (const { id } of options.roster.record.members) this.enlist(id);
+    for (const { id } of options.ensembleStore.record.members) this.enlist(id);
   }
 
   get(id: number): Member | null {
@@ -79,7 +79,7 @@ export class Crew {
 
   /** Takes in a member of the record; it is not started. */
   enlist(id: number): Member {
-    const folders = memberFolders(this.#options.roster.path, id);
+    const folders = memberFolders(this.#options.ensembleStore.path, id);
     const member = new Member(id, folders, {
       reportOrder: this.#reportOrder,
       spawn: this.#options.spawn,
@@ -92,7 +92,7 @@ export class Crew {
       refusal: () =>
         this.#heldDown.has(id)
           ? filesInUse(id)
-          : startRefusal(this.#options.roster, {
+          : startRefusal(this.#options.ensembleStore, {
               id,
               making: this.#making.has(id),
               drill: this.#options.drill,
@@ -139,7 +139,7 @@ export class Crew {
 
   /** Tells every running member the settings on record; the others read them when they start. */
   applySettings(): Promise<Result<null, ApiError>> {
-    const { settings } = this.#options.roster.record;
+    const { settings } = this.#options.ensembleStore.record;
     const running = this.members.filter(({ state }) => state.kind === 'up');
     return firstFailure(
       running.map((member) => member.tell((request) => ({ kind: 'setSettings', request, settings }))),
@@ -223,7 +223,7 @@ export class Crew {
   }
 
   #context(id: number): Parameters<typeof viewOf>[1] {
-    const { path, record } = this.#options.roster;
+    const { path, record } = this.#options.ensembleStore;
     return { dataFolder: path, record, faults: this.faultsOf(id), drill: this.#options.drill };
   }
 }

@@ -4,7 +4,7 @@ import {
   defaultSettings,
   type EnsembleSettings,
   mergeSettings,
-  type SettingsWish,
+  type SettingsUpdate,
   settingsProblem,
 } from '../api/settings.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -19,20 +19,20 @@ import { tlsPortProblem } from './tls-ports.ts';
 const defaultMembers = 3;
 
 /** What the operator asks for; null: as the folder says, or the default. */
-export interface EnsembleWish {
+export interface RequestedEnsemble {
   readonly name: string | null;
   readonly members: number | null;
   /** Client port of member 1; the others follow. 0: any free ports. */
   readonly clientPortBase: number | null;
   readonly timing: MemberTiming | null;
   /** What is left out stays as it is. */
-  readonly settings: SettingsWish;
+  readonly settings: SettingsUpdate;
 }
 
 /** Plans, and makes the plan durable before any process runs by it. */
 export async function planAndSave(
   folder: DataFolder,
-  wish: EnsembleWish,
+  wish: RequestedEnsemble,
 ): Promise<Result<EnsembleRecord, StartError>> {
   const planned = await planEnsemble(folder.record, wish);
   if (!planned.ok) return planned;
@@ -45,7 +45,7 @@ export async function planAndSave(
 /** The record to start from. The stored one's members, identities and, where free, ports are kept. */
 async function planEnsemble(
   stored: EnsembleRecord | null,
-  wish: EnsembleWish,
+  wish: RequestedEnsemble,
 ): Promise<Result<EnsembleRecord, StartError>> {
   const before = stored ?? newRecord(wish);
   if (stored !== null && wish.members !== null && wish.members !== stored.members.length) {
@@ -97,7 +97,7 @@ export async function preparedFor(
 }
 
 /** A new ensemble's identity; its ports are placeholders until they are planned. */
-export function newRecord(wish: Pick<EnsembleWish, 'name' | 'members'>): EnsembleRecord {
+export function newRecord(wish: Pick<RequestedEnsemble, 'name' | 'members'>): EnsembleRecord {
   const count = wish.members ?? defaultMembers;
   return {
     format: 2,

@@ -2,24 +2,24 @@
 import { unreachable } from '../base/assert.ts';
 import type { FatalReason } from '../member/protocol/member-messages.ts';
 import { dataDirectoryState, memberFolders } from './data-folder.ts';
-import type { Roster } from './ensemble-store.ts';
+import type { EnsembleStore } from './ensemble-store.ts';
 import type { DrillOptions } from './supervisor-options.ts';
 
 /** Null: it may be started. `making`: its data directory is being made right now. */
 export function startRefusal(
-  roster: Roster,
+  ensembleStore: EnsembleStore,
   {
     id,
     making,
     drill,
   }: { readonly id: number; readonly making: boolean; readonly drill: DrillOptions | null },
 ): FatalReason | null {
-  const standing = roster.member(id)?.standing ?? 'lost';
+  const standing = ensembleStore.member(id)?.standing ?? 'lost';
   if (standing === 'making') return making ? null : neverMade(id);
   if (standing === 'lost') return givenUp(id);
   if (drill?.safeguards.emptyVoters === 'off') return null;
-  const folder = memberFolders(roster.path, id).data;
-  const state = dataDirectoryState(roster.path, id);
+  const folder = memberFolders(ensembleStore.path, id).data;
+  const state = dataDirectoryState(ensembleStore.path, id);
   switch (state) {
     case 'present':
       return null;

@@ -1,9 +1,9 @@
 /** What a supervisor is started with. */
 import type { Safeguards } from '../api/faults.ts';
-import type { EnsembleWish } from './plan.ts';
+import type { RequestedEnsemble } from './plan.ts';
 import type { SpawnPort } from './spawn-port.ts';
 
-export interface SupervisorOptions extends EnsembleWish {
+export interface SupervisorOptions extends RequestedEnsemble {
   /** Absent: a new ensemble is founded in it. */
   readonly dataFolder: string;
   readonly spawn: SpawnPort;

@@ -5,7 +5,7 @@ import { ok, type Result } from '../../cluster/base/result.ts';
 import type { CliFailure } from '../../cluster/cli/outcome.ts';
 import { dataFolderOf, startEnsemble, type UpOptions } from '../../cluster/cli/up.ts';
 import { readInstances } from '../../cluster/server/instance-file.ts';
-import { instancesFolder, ownSurroundings } from '../../cluster/server/state-folder.ts';
+import { hostContext, instancesFolder } from '../../cluster/server/state-folder.ts';
 import type { ShownConsole } from './addresses.ts';
 
 export interface Host {
@@ -29,7 +29,7 @@ export async function createHost(options: UpOptions): Promise<Result<Host, CliFa
     openUrl,
     dataFolder,
     instance,
-    consoles: () => [{ url: openUrl, dataFolder }, ...readInstances(instancesFolder(ownSurroundings()))],
+    consoles: () => [{ url: openUrl, dataFolder }, ...readInstances(instancesFolder(hostContext()))],
     isDrillRunning: () => instance?.sources.drills.read()?.outcome === null,
   });
 }

@@ -8,7 +8,7 @@ import { ignoreClosedOutput, runCli } from '../../cluster/cli/run-cli.ts';
 import { runtime } from '../../cluster/cli/runtime.ts';
 import { stopSignals } from '../../cluster/cli/stop-signals.ts';
 import { announce, dataFolderOf, type UpOptions, untilReady } from '../../cluster/cli/up.ts';
-import { ownSurroundings, stateFolder } from '../../cluster/server/state-folder.ts';
+import { hostContext, stateFolder } from '../../cluster/server/state-folder.ts';
 import { makeFolder } from '../../cluster/supervisor/make-folder.ts';
 import { installedCommand, windowsStdin } from './command-line.ts';
 import { DesktopApp } from './desktop-app.ts';
@@ -16,7 +16,7 @@ import { createHost } from './host.ts';
 import { parseLaunch } from './shell-options.ts';
 import { createUtilitySpawn } from './utility-spawn.ts';
 
-const home = stateFolder(ownSurroundings());
+const home = stateFolder(hostContext());
 const launch = parseLaunch(process.argv.slice(1), process.defaultApp === true);
 /** `npm start` falls back to the browser unless this line appears on standard error. */
 const startedMarker = process.env['MUSTER_STARTED_MARKER'];

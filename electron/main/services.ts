@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { app, type BrowserWindow, dialog, Notification, safeStorage, shell } from 'electron';
 import { fail, ok } from '../../cluster/base/result.ts';
-import { connectionBook } from '../../cluster/cli/instance-context.ts';
+import { connectionStore } from '../../cluster/cli/instance-context.ts';
 import type { PathRequest } from '../preload/contract.ts';
 import type { Messages } from './messages.ts';
 import { PasswordStore } from './passwords.ts';
@@ -21,7 +21,7 @@ export function createServices(options: {
     file: join(process.platform === 'win32' ? app.getPath('userData') : home, 'passwords.json'),
     storage: safeStorage,
     platform: process.platform,
-    connections: () => connectionBook().all(),
+    connections: () => connectionStore().all(),
   });
   // The reference keeps the click handler from being garbage-collected.
   let notification: Notification | null = null;

@@ -1,12 +1,12 @@
 /** Shared by the tests that run a real Electron. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { findElectron, ownSurroundings } from '../../build/electron-binary.js';
+import { findElectron, hostContext } from '../../build/electron-binary.js';
 import { repositoryRoot } from '../../build/make.js';
 import { processStart } from '../../cluster/supervisor/process-identity.ts';
 
 export function electronBinary(): string {
-  const electron = findElectron(ownSurroundings(repositoryRoot));
+  const electron = findElectron(hostContext(repositoryRoot));
   if (electron.kind === 'missing') throw new Error(electron.why);
   return electron.file;
 }

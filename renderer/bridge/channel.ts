@@ -16,9 +16,9 @@ import { unreachable } from '../../cluster/base/assert.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import { type Failure, failureOf } from '../store/failure.ts';
+import type { BrowserContext, Socket } from './browser-context.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { Subscriptions, type ViewUpdate } from './subscriptions.ts';
-import type { Socket, Surroundings } from './surroundings.ts';
 
 /** First and longest pause before a reconnect; it doubles in between. */
 const retryMinMs = 250;
@@ -50,7 +50,7 @@ export interface ChannelListener {
 
 interface ChannelOptions {
   readonly token: string;
-  readonly surroundings: Surroundings;
+  readonly context: BrowserContext;
   readonly listener: ChannelListener;
   /** Whether a command may be sent; left out: every one. */
   readonly approve?: (name: CommandName, input: unknown) => true | Promise<boolean>;
@@ -72,7 +72,7 @@ export class Channel {
 
   constructor(options: ChannelOptions) {
     this.#options = options;
-    this.#pending = new PendingCommands(options.surroundings);
+    this.#pending = new PendingCommands(options.context);
     this.#subscriptions = new Subscriptions({
       takeId: () => this.#takeId(),
       send: () => (this.#phase === 'welcomed' ? (message) => this.#send(message) : null),
@@ -126,8 +126,8 @@ export class Channel {
 
   #connect(): void {
     this.#phase = 'connecting';
-    const { surroundings, token } = this.#options;
-    const own = surroundings.connect({
+    const { context, token } = this.#options;
+    const own = context.connect({
       opened: () => this.#send({ kind: 'authenticate', token, protocol: protocolVersion }),
       received: (text) => this.#socket === own && this.#receive(text),
       closed: (code) => this.#socket === own && this.#disconnected(code),
@@ -155,7 +155,7 @@ export class Channel {
       if (!wasClosed) this.#options.listener.refused();
       return;
     }
-    const retryMs = retryDelay(this.#attempts, this.#options.surroundings.random());
+    const retryMs = retryDelay(this.#attempts, this.#options.context.random());
     this.#attempts += 1;
     this.#setTimer(retryMs, () => this.#connect());
     this.#options.listener.lost({ closing: code === closeCodes.closing, retryMs });
@@ -222,7 +222,7 @@ export class Channel {
 
   #setTimer(delayMs: number, run: () => void): void {
     this.#stopTimer();
-    this.#stopTimer = this.#options.surroundings.after(delayMs, run);
+    this.#stopTimer = this.#options.context.after(delayMs, run);
   }
 
   #takeId(): number {

@@ -3,6 +3,7 @@
 import { fail } from '../../cluster/base/result.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import type { Store } from '../store/store.ts';
+import type { BrowserContext } from './browser-context.ts';
 import { Channel } from './channel.ts';
 import { folderOpener } from './desktop.ts';
 import { keepDrafts } from './draft-keeper.ts';
@@ -16,7 +17,6 @@ import type { Operations } from './operations.ts';
 import { addressOf, followPage, goTo, replaceRoute } from './page.ts';
 import { type PreferenceSource, PreferenceSync } from './preference-sync.ts';
 import { reader } from './reader.ts';
-import type { Surroundings } from './surroundings.ts';
 import { createTracker, type Tracker } from './tracker.ts';
 import { travelOperations } from './travel.ts';
 import { treeOperations } from './tree-operations.ts';
@@ -30,22 +30,22 @@ const tickMs = 1_000;
 export function openConsole(options: {
   readonly store: Store;
   readonly token: string | null;
-  readonly surroundings: Surroundings;
+  readonly context: BrowserContext;
   readonly preferences: PreferenceSource;
 }): { readonly operations: Operations; readonly stop: Stop } {
-  const { store, token, surroundings } = options;
+  const { store, token, context } = options;
   const scope = new Scope();
   let offsetMs = 0;
-  const now = () => surroundings.now() + offsetMs;
+  const now = () => context.now() + offsetMs;
 
   const guard = new WriteGuard(store, now);
   const channel = new Channel({
     approve: (name, input) => guard.approve(name, input),
     token: token ?? '',
-    surroundings,
+    context,
     listener: {
       opened({ instance, dataFolder, purpose, startedAtMs, nowMs }) {
-        offsetMs = nowMs - surroundings.now();
+        offsetMs = nowMs - context.now();
         const facts = { instance, dataFolder, purpose, startedAtMs };
         store.dispatch({ kind: 'connection.opened', ...facts, atMs: now() });
       },
@@ -59,15 +59,15 @@ export function openConsole(options: {
   scope.add(() => channel.close());
 
   const tracker = createTracker(store, now);
-  const parts = { store, channel, tracker, surroundings };
+  const parts = { store, channel, tracker, context };
   const prefer = followPreferences(options.preferences, { ...parts, scope });
 
   const keyboard = new Keyboard(() => store.getState().preferences.chosen.shortcuts);
   scope.add(keyboard.listen());
   scope.add(followPage(store));
   scope.add(followLiveViews({ store, channel, now }));
-  scope.add(keepDrafts(store, surroundings));
-  scope.add(followClock({ store, now, surroundings }));
+  scope.add(keepDrafts(store, context));
+  scope.add(followClock({ store, now, context }));
 
   const operations: Operations = {
     tell: store.dispatch,
@@ -96,7 +96,7 @@ export function openConsole(options: {
     read: reader({ store, channel, now }),
     ...memberOperations(parts),
     ...znodeOperations(parts),
-    ...treeOperations({ store, channel, surroundings }),
+    ...treeOperations({ store, channel, context }),
     ...travelOperations(channel),
     ...logOperations(parts),
   };
@@ -130,12 +130,12 @@ function followPreferences(
 function followClock(options: {
   readonly store: Store;
   readonly now: () => number;
-  readonly surroundings: Surroundings;
+  readonly context: BrowserContext;
 }): Stop {
   let stop: Stop = () => undefined;
   const tick = () => {
     options.store.dispatch({ kind: 'clock.ticked', nowMs: options.now() });
-    stop = options.surroundings.after(tickMs, tick);
+    stop = options.context.after(tickMs, tick);
   };
   tick();
   return () => stop();

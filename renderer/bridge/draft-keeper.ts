@@ -8,9 +8,9 @@ import type { Draft, Drafts, ValueView } from '../store/draft.ts';
 import type { AppState } from '../store/state.ts';
 import type { Store } from '../store/store.ts';
 import { isChanged } from '../store/znode-edit.ts';
+import type { BrowserContext } from './browser-context.ts';
 import { openValue } from './compression.ts';
 import { desktopBridge } from './desktop.ts';
-import type { Surroundings } from './surroundings.ts';
 
 const draftsKey = 'muster.drafts';
 const drillDraftsKey = 'muster.drillDrafts';
@@ -30,7 +30,7 @@ export function hasUnsavedEdits({ drafts, drillDrafts }: AppState): boolean {
   return drillDrafts.size > 0 || [...drafts.values()].some(isChanged);
 }
 
-export function keepDrafts(store: Store, surroundings: Surroundings): Stop {
+export function keepDrafts(store: Store, context: BrowserContext): Stop {
   const scope = new Scope();
   let stopTimer: Stop = () => undefined;
   void restoreDrafts(store);
@@ -43,7 +43,7 @@ export function keepDrafts(store: Store, surroundings: Surroundings): Stop {
       if (state.drafts === kept.drafts && state.drillDrafts === kept.drillDrafts) return;
       kept = state;
       stopTimer();
-      stopTimer = surroundings.after(pauseMs, write);
+      stopTimer = context.after(pauseMs, write);
     }),
   );
   const ask = (event: BeforeUnloadEvent) => {

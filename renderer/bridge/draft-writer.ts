@@ -9,16 +9,16 @@ import { contentBytes } from '../format/value-content.ts';
 import type { Draft } from '../store/draft.ts';
 import type { Failure } from '../store/failure.ts';
 import type { Store } from '../store/store.ts';
+import type { BrowserContext } from './browser-context.ts';
 import type { Channel } from './channel.ts';
 import { openValue, packBytes } from './compression.ts';
-import type { Surroundings } from './surroundings.ts';
 import type { Tracker } from './tracker.ts';
 
 interface Parts {
   readonly store: Store;
   readonly channel: Channel;
   readonly tracker: Tracker;
-  readonly surroundings: Surroundings;
+  readonly context: BrowserContext;
 }
 
 /** After these it is not known whether the write happened. */
@@ -66,7 +66,7 @@ async function findOut(
   parts: Parts,
   { draft, data, error }: { readonly draft: Draft; readonly data: EncodedBytes; readonly error: Failure },
 ): Promise<void> {
-  const { store, channel, tracker, surroundings } = parts;
+  const { store, channel, tracker, context } = parts;
   const { path, stat } = draft.base.value;
   const isOpen = () => store.getState().drafts.get(path)?.stage.kind === 'resolving';
   store.dispatch({ kind: 'edit.doubted', path });
@@ -82,6 +82,6 @@ async function findOut(
       await showTheirs(parts, path);
     } else if (current.error.code === 'noAuth') {
       store.dispatch({ kind: 'edit.failed', path, failure: error, isWritten: 'unknown' });
-    } else await new Promise<void>((settle) => surroundings.after(readAgainMs, settle));
+    } else await new Promise<void>((settle) => context.after(readAgainMs, settle));
   }
 }

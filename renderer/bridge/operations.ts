@@ -2,7 +2,7 @@
 
 import type { ExportOutcome } from '../../cluster/api/backups.ts';
 import type { CommandInput, CommandName, CommandOutput } from '../../cluster/api/commands.ts';
-import type { SettingsWish } from '../../cluster/api/settings.ts';
+import type { SettingsUpdate } from '../../cluster/api/settings.ts';
 import type { ListedChild } from '../../cluster/api/tree-listing.ts';
 import type { SearchRequest, TreeWork } from '../../cluster/api/tree-work.ts';
 import type { ZnodeAcl, ZnodeCreateMode, ZnodeValue } from '../../cluster/api/znode.ts';
@@ -73,7 +73,7 @@ export interface Operations {
   heal(): void;
   takeBackup(): void;
   /** Whether they hold now; a failure is a notice. */
-  changeSettings(wish: SettingsWish): Promise<boolean>;
+  changeSettings(wish: SettingsUpdate): Promise<boolean>;
 
   loadPage(path: string, page: number): void;
   /** Loads the page of its parent that a znode is on, so that the tree can show it. */

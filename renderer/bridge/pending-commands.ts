@@ -7,16 +7,16 @@ import {
 } from '../../cluster/api/commands.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Failure } from '../store/failure.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { BrowserContext } from './browser-context.ts';
 
 type Settle = (outcome: Result<unknown, Failure>) => void;
 
 export class PendingCommands {
-  readonly #surroundings: Surroundings;
+  readonly #context: BrowserContext;
   readonly #settles = new Map<number, Settle>();
 
-  constructor(surroundings: Surroundings) {
-    this.#surroundings = surroundings;
+  constructor(context: BrowserContext) {
+    this.#context = context;
   }
 
   /** Waits for the answer to the command with this number. */
@@ -24,7 +24,7 @@ export class PendingCommands {
     const commandMs = commandTimeoutMs(name);
     return new Promise((resolve) => {
       const late = { code: 'deadline', what: `No answer to ${name} within ${commandMs / 1_000} s.` } as const;
-      const stopDeadline = this.#surroundings.after(commandMs, () => this.settle(id, fail(late)));
+      const stopDeadline = this.#context.after(commandMs, () => this.settle(id, fail(late)));
       this.#settles.set(id, (outcome) => {
         stopDeadline();
         this.#settles.delete(id);

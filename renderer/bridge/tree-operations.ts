@@ -6,9 +6,9 @@ import type { Failure } from '../store/failure.ts';
 import type { Store } from '../store/store.ts';
 import { filterOf } from '../store/tree.ts';
 import { isPageWanted, pageSize } from '../store/tree-pages.ts';
+import type { BrowserContext } from './browser-context.ts';
 import type { Channel } from './channel.ts';
 import type { Operations } from './operations.ts';
-import type { Surroundings } from './surroundings.ts';
 
 /** How often one asks how far a work is. */
 const lookPeriodMs = 200;
@@ -25,7 +25,7 @@ export type TreeOperations = Pick<
 interface Parts {
   readonly store: Store;
   readonly channel: Channel;
-  readonly surroundings: Surroundings;
+  readonly context: BrowserContext;
 }
 
 export function treeOperations(parts: Parts): TreeOperations {
@@ -86,14 +86,14 @@ async function locate({ store, channel }: Parts, path: string): Promise<void> {
 }
 
 async function search(parts: Parts, request: SearchRequest): Promise<void> {
-  const { store, channel, surroundings } = parts;
+  const { store, channel, context } = parts;
   const before = store.getState().treeWorks.search;
   if (before !== null && before.view?.state === 'running')
     void channel.command('tree.giveUp', { id: before.id });
   let begun = await channel.command('tree.search', request);
   // Looking twice does no harm: what a broken connection has swallowed is asked again.
   for (let made = 1; made < searchAttemptsMax && !begun.ok && isCutOff(begun.error); made += 1) {
-    await pauseOf(surroundings, lookAgainMs);
+    await pauseOf(context, lookAgainMs);
     begun = await channel.command('tree.search', request);
   }
   if (!begun.ok) {
@@ -104,8 +104,8 @@ async function search(parts: Parts, request: SearchRequest): Promise<void> {
   void follow(parts, begun.value.id);
 }
 
-function pauseOf(surroundings: Surroundings, spanMs: number): Promise<void> {
-  return new Promise((settle) => void surroundings.after(spanMs, settle));
+function pauseOf(context: BrowserContext, spanMs: number): Promise<void> {
+  return new Promise((settle) => void context.after(spanMs, settle));
 }
 
 /** Nothing was answered, and the next connection may do better. */
@@ -114,7 +114,7 @@ function isCutOff({ code }: Failure): boolean {
 }
 
 /** Tells how far a work is until it is over, or nobody shows it any more. */
-async function follow({ store, channel, surroundings }: Parts, id: number): Promise<void> {
+async function follow({ store, channel, context }: Parts, id: number): Promise<void> {
   for (;;) {
     const { search: shown, works } = store.getState().treeWorks;
     if (shown?.id !== id && !works.some((work) => work.id === id)) return;
@@ -123,11 +123,11 @@ async function follow({ store, channel, surroundings }: Parts, id: number): Prom
     if (answer.ok) {
       store.dispatch({ kind: 'work.seen', view: answer.value });
       if (answer.value.state !== 'running') return;
-      await pauseOf(surroundings, lookPeriodMs);
+      await pauseOf(context, lookPeriodMs);
       continue;
     }
     store.dispatch({ kind: 'work.lost', id, failure: answer.error });
     if (!isCutOff(answer.error)) return;
-    await pauseOf(surroundings, lookAgainMs);
+    await pauseOf(context, lookAgainMs);
   }
 }

@@ -2,12 +2,12 @@
 import type { ZnodeValue } from '../../cluster/api/znode.ts';
 import type { Store } from '../store/store.ts';
 import { differingAcls, setAcls } from './acl-subtree.ts';
+import type { BrowserContext } from './browser-context.ts';
 import type { Channel } from './channel.ts';
 import { createZnode } from './create-znode.ts';
 import { commitDraft } from './draft-writer.ts';
 import type { Operations } from './operations.ts';
 import { countSubtree } from './subtree.ts';
-import type { Surroundings } from './surroundings.ts';
 import type { Tracker } from './tracker.ts';
 
 type ZnodeOperations = Pick<
@@ -19,7 +19,7 @@ interface Parts {
   readonly store: Store;
   readonly channel: Channel;
   readonly tracker: Tracker;
-  readonly surroundings: Surroundings;
+  readonly context: BrowserContext;
 }
 
 /** The operations on znodes, over this channel. */

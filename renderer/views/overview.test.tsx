@@ -57,11 +57,11 @@ describe('the frame', () => {
 
   it('shows how old everything is while the server is away, and comes back', async () => {
     await open();
-    scripted.surroundings.reachable = false;
+    scripted.context.reachable = false;
     await scripted.play((server) => server.hangUp(1006));
     await scripted.pass(12_000);
     screen.getByText(/What is shown is 12 s old/);
-    scripted.surroundings.reachable = true;
+    scripted.context.reachable = true;
     await scripted.pass(5_000);
     screen.getByText('Console connected');
     expect(screen.queryByText(/What is shown/)).toBeNull();

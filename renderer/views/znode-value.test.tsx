@@ -85,9 +85,9 @@ describe('an edit', () => {
     await click('Edit');
     await typeNewData('two');
     await click('Review change');
-    scripted.surroundings.hangs = true;
+    scripted.context.hangs = true;
     await click('Write if still version 0');
-    scripted.surroundings.hangs = false;
+    scripted.context.hangs = false;
     await scripted.play((server) => server.hangUp(1006));
     await scripted.pass(5_000);
     expect(textAt('/app/config')).toBe('two');

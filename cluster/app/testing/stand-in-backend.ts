@@ -29,6 +29,6 @@ export function standInBackend(parts: {
     recorder: new EnsembleRecorder(parts.supervisor, liveBounds),
     neighbours: noNeighbours,
     connections: noConnections,
-    overseer: null,
+    interceptor: null,
   });
 }

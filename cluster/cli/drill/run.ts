@@ -10,9 +10,9 @@ import { undoneLines } from '../../drill/report/undone.ts';
 import { reportWords } from '../../drill/report/words.ts';
 import { platformRefusal } from '../../ops/drills/briefing.ts';
 import type { ListedDrill } from '../../ops/drills/catalogue.ts';
-import type { BegunRun, DrillDesk } from '../../ops/drills/drill-service.ts';
+import type { BegunRun, DrillService } from '../../ops/drills/drill-service.ts';
 import { containFailures } from '../contain-failures.ts';
-import { drillDesk, drillHistory, premises } from '../instance-context.ts';
+import { drillHistory, drillService, instanceContext } from '../instance-context.ts';
 import { parseDuration } from '../option-values.ts';
 import {
   type CliFailure,
@@ -92,14 +92,14 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
   }
   const signals = stopSignals();
   containFailures();
-  const common = premises();
-  const desk = drillDesk(common);
-  void signals.requested.then(() => desk.close());
-  signals.onForce(() => desk.kill());
+  const common = instanceContext();
+  const service = drillService(common);
+  void signals.requested.then(() => service.close());
+  signals.onForce(() => service.kill());
   const reports: DrillReport[] = [];
   try {
     for (const listed of found) {
-      const report = await runOne(listed, { ...context, desk, signals });
+      const report = await runOne(listed, { ...context, service, signals });
       if (!report.ok) return endWith(report.error, format);
       reports.push(report.value);
       if (report.value.result === 'aborted') break;
@@ -121,16 +121,13 @@ function campaignTotal(drills: readonly ListedDrill[], reports: readonly DrillRe
   return campaignScore({ title: '', drills: weights }, reports.map(pastRunOf), Date.now()).total;
 }
 
-interface Surroundings extends Context {
-  readonly desk: DrillDesk;
+interface HostContext extends Context {
+  readonly service: DrillService;
   readonly signals: StopSignals;
 }
 
-async function runOne(
-  listed: ListedDrill,
-  surroundings: Surroundings,
-): Promise<Result<DrillReport, CliFailure>> {
-  const { options, desk, signals, runLine } = surroundings;
+async function runOne(listed: ListedDrill, context: HostContext): Promise<Result<DrillReport, CliFailure>> {
+  const { options, service, signals, runLine } = context;
   const isPerson = options.operator === 'person';
   // There the report is all that is printed.
   const output = options.json === true ? process.stderr : process.stdout;
@@ -143,7 +140,7 @@ async function runOne(
     terminal?.close();
   });
   if (terminal !== null && !(await isWanted(listed, terminal))) return fail(notBegun);
-  const begun = await desk.begin({
+  const begun = await service.begin({
     drill: listed.drill,
     operator: options.operator,
     autopilot: options.autopilot === true,

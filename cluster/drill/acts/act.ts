@@ -7,7 +7,7 @@ import type { LocalText } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { directoryAct, siteRepair } from '../../api/faults.ts';
 import { refoundRequest } from '../../api/recovery.ts';
-import { type SettingsWish, settingsWish } from '../../api/settings.ts';
+import { type SettingsUpdate, settingsUpdate } from '../../api/settings.ts';
 import { treeWork } from '../../api/tree-work.ts';
 import { works } from '../members.ts';
 
@@ -83,7 +83,7 @@ const words: ReadonlyMap<string, (input: unknown) => Said | null> = new Map([
   ['recovery.run', () => onlyWords('force a recovery', '强制恢复')],
   ['recovery.refound', about(refoundRequest, refoundWords)],
   ['backup.restore', about(restoreRequest, restoreWords)],
-  ['settings.change', about(settingsWish, settingsWords)],
+  ['settings.change', about(settingsUpdate, settingsWords)],
   ['tree.begin', about(treeWork, treeWords)],
 ]);
 
@@ -225,7 +225,7 @@ function treeWords(work: z.infer<typeof treeWork>): Said {
   }
 }
 
-function settingsWords(wish: SettingsWish): Said {
+function settingsWords(wish: SettingsUpdate): Said {
   const names = Object.entries(wish).flatMap(([name, value]) =>
     typeof value === 'object' && value !== null
       ? Object.keys(value).map((part) => `${name}.${part}`)

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
-import type { SettingsWish } from '../../api/settings.ts';
+import type { SettingsUpdate } from '../../api/settings.ts';
 import { type RunningInstance, startInstance } from '../../app/instance.ts';
 import { noConnectionSource, noDrills } from '../../app/testing/stand-in.ts';
 import { createZkClient } from '../../client/client.ts';
@@ -35,7 +35,7 @@ export interface HostileTarget {
 }
 
 export async function startHostileTarget(
-  settings: SettingsWish = {},
+  settings: SettingsUpdate = {},
   timing: MemberTiming | null = null,
 ): Promise<HostileTarget> {
   const folder = mkdtempSync(join(tmpdir(), 'muster-hostile-'));

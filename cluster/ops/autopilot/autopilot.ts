@@ -85,14 +85,14 @@ export class Autopilot {
     readonly policy: AutopilotPolicy | null;
     readonly on: boolean;
   }): Result<AutopilotView, ApiError> {
-    const { roster, event, changed, isClosing } = this.#options;
+    const { ensembleStore, event, changed, isClosing } = this.#options;
     if (isClosing()) return fail(closing());
     const before = this.#on;
     const autopilot = autopilotPolicy.options.filter((one) =>
       policy === null || one === policy ? on : before.has(one),
     );
     if (autopilot.length === before.size && autopilot.every((one) => before.has(one))) return ok(this.view);
-    const saved = roster.update({ autopilot });
+    const saved = ensembleStore.update({ autopilot });
     if (!saved.ok) return fail(notRecorded(saved.error));
     const settings = `autopilot ${autopilot.length === 0 ? 'off' : autopilot.join(', ')}`;
     event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings } });
@@ -107,7 +107,7 @@ export class Autopilot {
   }
 
   get #on(): ReadonlySet<AutopilotPolicy> {
-    return new Set(this.#options.roster.record.autopilot);
+    return new Set(this.#options.ensembleStore.record.autopilot);
   }
 
   /** As long as any policy is on. */
@@ -118,7 +118,7 @@ export class Autopilot {
   }
 
   #look(): void {
-    const { view, isClosing, roster } = this.#options;
+    const { view, isClosing, ensembleStore } = this.#options;
     if (isClosing()) return;
     const [nowMs, steadyMs] = [Date.now(), performance.now()];
     const ensemble = view();
@@ -130,7 +130,7 @@ export class Autopilot {
         atMs: nowMs - (steadyMs - deed.atMs),
         endedMs: deed.endedMs === null ? null : nowMs - (steadyMs - deed.endedMs),
       })),
-      readOnlyUntilRoom: roster.record.readOnlyUntilRoom === true,
+      readOnlyUntilRoom: ensembleStore.record.readOnlyUntilRoom === true,
     };
     if (this.#on.has('backups') && steadyMs - this.#backupsReadMs > backupsPeriodMs)
       void this.#readBackups(steadyMs);

@@ -5,32 +5,32 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { isDirectoryLost } from '../../supervisor/data-folder.ts';
 import { notRecorded, unknownMember } from '../../supervisor/failures.ts';
 import { requestOf } from '../../supervisor/member-asks.ts';
-import type { BackupDesk } from '../backup/backup-service.ts';
+import type { BackupService } from '../backup/backup-service.ts';
 import { act as ask } from '../membership/actions.ts';
 import type { Changes } from '../membership/changes.ts';
 import { type ChangeEnvironment, nextLook } from '../membership/environment.ts';
-import type { SettingsDesk } from '../settings/settings-service.ts';
+import type { SettingsService } from '../settings/settings-service.ts';
 import { usualSchedule } from './policies/backups.ts';
 import { awayMs } from './policies/disks.ts';
 import type { Act } from './situation.ts';
 
 export interface Operations extends ChangeEnvironment {
   readonly changes: Changes;
-  readonly settings: SettingsDesk;
-  readonly backups: BackupDesk;
+  readonly settings: SettingsService;
+  readonly backups: BackupService;
 }
 
 /** Settles when it has happened, or did not. */
 export async function carryOut(operations: Operations, act: Act): Promise<Result<unknown, ApiError>> {
   if (act.kind === 'readOnly') return serveReadOnly(operations, act.mode);
   if (act.member === null) return lookAfterBackups(operations.backups, act.kind);
-  const { crew, roster, changes } = operations;
-  const member = crew.get(act.member);
+  const { memberProcesses, ensembleStore, changes } = operations;
+  const member = memberProcesses.get(act.member);
   if (member === null) return fail(unknownMember(act.member));
   switch (act.kind) {
     case 'start':
       // It may have gone this moment, and in a drill nobody else would stop an empty voter.
-      if (isDirectoryLost(roster.path, act.member)) return ok(null);
+      if (isDirectoryLost(ensembleStore.path, act.member)) return ok(null);
       return member.start();
     case 'resume':
       return member.resume();
@@ -57,19 +57,19 @@ export async function carryOut(operations: Operations, act: Act): Promise<Result
 
 /** What has to be put back is on record before it is changed: a supervisor that comes later does it. */
 async function serveReadOnly(
-  { roster, settings }: Operations,
+  { ensembleStore, settings }: Operations,
   mode: 'on' | 'off',
 ): Promise<Result<null, ApiError>> {
-  const noted = mode === 'on' ? roster.update({ readOnlyUntilRoom: true }) : ok(null);
+  const noted = mode === 'on' ? ensembleStore.update({ readOnlyUntilRoom: true }) : ok(null);
   if (!noted.ok) return fail(notRecorded(noted.error));
   const changed = await settings.change({ clients: { readOnlyMode: mode } });
   if (!changed.ok || mode === 'on') return changed;
-  const done = roster.update({ readOnlyUntilRoom: false });
+  const done = ensembleStore.update({ readOnlyUntilRoom: false });
   return done.ok ? done : fail(notRecorded(done.error));
 }
 
 async function lookAfterBackups(
-  backups: BackupDesk,
+  backups: BackupService,
   kind: Exclude<Extract<Act, { readonly member: null }>['kind'], 'readOnly'>,
 ): Promise<Result<unknown, ApiError>> {
   switch (kind) {

@@ -23,8 +23,8 @@ import { closing } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import type { OfflineWork } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
-import { TreeDesk } from '../znodes/tree-service.ts';
-import { Shelf } from './backup-store.ts';
+import { TreeService } from '../znodes/tree-service.ts';
+import { BackupStore } from './backup-store.ts';
 import { noSuchBackup, onFiles } from './refusals.ts';
 import { Restorer } from './restorer.ts';
 import { Schedule } from './schedule.ts';
@@ -38,28 +38,28 @@ type PackOutcome = CommandOutput<'tree.pack'>;
 type PastRequest = CommandInput<'znode.past'>;
 type PastValue = CommandOutput<'znode.past'>;
 
-export interface BackupDeskOptions extends ChangeEnvironment {
+export interface BackupServiceOptions extends ChangeEnvironment {
   readonly offline: OfflineWork;
   readonly event: (event: NewEvent) => void;
   /** The ensemble went back to an earlier transaction. */
   readonly forgot: (cut: PermittedCut) => void;
 }
 
-export class BackupDesk {
+export class BackupService {
   /** Trees and parts of them on their way back. */
   readonly restorer: Restorer;
   /** The tree as it is, for who looks through it. */
-  readonly tree: TreeDesk;
-  readonly #options: BackupDeskOptions;
-  readonly #shelf: Shelf;
+  readonly tree: TreeService;
+  readonly #options: BackupServiceOptions;
+  readonly #backupStore: BackupStore;
   readonly #sources: Sources;
   readonly #schedule: Schedule;
 
-  constructor(options: BackupDeskOptions) {
+  constructor(options: BackupServiceOptions) {
     this.#options = options;
-    const shelf = new Shelf(options.roster.path);
-    this.#shelf = shelf;
-    const sources = new Sources({ ...options, shelf });
+    const backupStore = new BackupStore(options.ensembleStore.path);
+    this.#backupStore = backupStore;
+    const sources = new Sources({ ...options, backupStore });
     this.#sources = sources;
     this.restorer = new Restorer({
       ...options,
@@ -67,9 +67,9 @@ export class BackupDesk {
       takeBefore: (upTo) => this.take({ why: 'beforeRestore', upTo }),
     });
     const { restorer } = this;
-    this.tree = new TreeDesk({ ...options, sources, restorer, backUp: () => this.take({ why: 'asked' }) });
+    this.tree = new TreeService({ ...options, sources, restorer, backUp: () => this.take({ why: 'asked' }) });
     this.#schedule = new Schedule({
-      shelf,
+      backupStore,
       hasLeader: () => options.view().leader !== null,
       take: (isEarly) => this.take({ why: 'scheduled', isEarly }),
       failed: (reason) => this.#tell('backupFailed', { reason, why: 'scheduled' }),
@@ -85,13 +85,13 @@ export class BackupDesk {
     // Half of the kept entries are the margin for the time that a backup takes.
     const { logEntriesKept, everyEntries } = settings.snapshots;
     const index = snapshot - Math.max(0, logEntriesKept / 2 - everyEntries);
-    if (index > 0) void this.#schedule.cover(index, clusterOf(this.#options.roster.record));
+    if (index > 0) void this.#schedule.cover(index, clusterOf(this.#options.ensembleStore.record));
   }
 
   list(): Outcome<BackupList> {
-    const cluster = clusterOf(this.#options.roster.record);
+    const cluster = clusterOf(this.#options.ensembleStore.record);
     return onFiles(async () => ({
-      ...(await this.#shelf.list()),
+      ...(await this.#backupStore.list()),
       ...{ cluster, schedule: this.#schedule.current },
     }));
   }
@@ -113,7 +113,7 @@ export class BackupDesk {
     readonly isEarly?: boolean;
   }): Outcome<BackupView> {
     if (this.#options.isClosing()) return fail(closing());
-    const folder = await onFiles(() => this.#shelf.open());
+    const folder = await onFiles(() => this.#backupStore.open());
     if (!folder.ok) return folder;
     const moment = await this.#sources.now();
     const taken = await this.#sources.run('takeBackup', {
@@ -132,21 +132,21 @@ export class BackupDesk {
     this.#tell('backupTaken', { name, znodes: view.znodes, sizeBytes: view.sizeBytes, why });
     if (upTo === null && title.follows === null) await this.#tellGap(name);
     if (to === null) return added;
-    const copied = await onFiles(() => copyOut(join(this.#shelf.folder, name), to));
+    const copied = await onFiles(() => copyOut(join(this.#backupStore.folder, name), to));
     return copied.ok ? added : copied;
   }
 
   /** It counts also when the disk has no room left for the note that it was read again. */
   async #added(name: string, title: BackupTitle): Outcome<BackupView> {
-    const noted = await onFiles(() => this.#shelf.noteVerified(name, null));
+    const noted = await onFiles(() => this.#backupStore.noteVerified(name, null));
     if (!noted.ok) this.#tell('backupFailed', { reason: noted.error.what, why: title.why });
-    return onFiles(() => this.#shelf.view(name, title, noted.ok ? noted.value : null));
+    return onFiles(() => this.#backupStore.view(name, title, noted.ok ? noted.value : null));
   }
 
   /** The log was compacted past the backup before: what lies between the two is gone. */
   async #tellGap(name: string): Promise<void> {
-    const { backups } = await this.#shelf.list();
-    const cluster = clusterOf(this.#options.roster.record);
+    const { backups } = await this.#backupStore.list();
+    const cluster = clusterOf(this.#options.ensembleStore.record);
     const before = backups.findLast(
       (one) => one.cluster === cluster && one.index !== null && one.name !== name,
     );
@@ -154,14 +154,14 @@ export class BackupDesk {
   }
 
   async verify(backup: string): Outcome<BackupCheck> {
-    const file = this.#shelf.find(backup);
+    const file = this.#backupStore.find(backup);
     if (file === null) return fail(noSuchBackup(backup));
     const verified = await this.#sources.run('verifyBackup', { file });
     if (!verified.ok && verified.error.code !== 'refused') return verified;
     const problem = verified.ok ? null : verified.error.what;
     const noted = await onFiles(() => {
-      const name = this.#shelf.nameOf(file);
-      if (name !== null) this.#shelf.noteVerified(name, problem);
+      const name = this.#backupStore.nameOf(file);
+      if (name !== null) this.#backupStore.noteVerified(name, problem);
     });
     if (!noted.ok) return noted;
     if (problem !== null) this.#tell('backupFailed', { reason: problem, why: 'verified' });
@@ -173,14 +173,14 @@ export class BackupDesk {
   }
 
   async copy({ backup, to }: { readonly backup: string; readonly to: string }): Outcome<null> {
-    const file = this.#shelf.find(backup);
+    const file = this.#backupStore.find(backup);
     if (file === null) return fail(noSuchBackup(backup));
     const copied = await onFiles(() => copyOut(file, to));
     return copied.ok ? ok(null) : copied;
   }
 
   async remove(name: string): Outcome<null> {
-    const removed = await onFiles(() => this.#shelf.remove(name));
+    const removed = await onFiles(() => this.#backupStore.remove(name));
     if (!removed.ok) return removed;
     return removed.value ? ok(null) : fail(noSuchBackup(name));
   }
@@ -207,7 +207,7 @@ export class BackupDesk {
 
   /** Makes a backup of what a real ZooKeeper server has on disk. */
   async import(files: ServerFiles): Outcome<ServerImport> {
-    const folder = await onFiles(() => this.#shelf.open());
+    const folder = await onFiles(() => this.#backupStore.open());
     if (!folder.ok) return folder;
     const occasion = { ...this.#occasion('imported'), ensemble: basename(files.place), cluster: null };
     const found = await this.#sources.run('importServer', { files, folder: folder.value, occasion });
@@ -220,7 +220,7 @@ export class BackupDesk {
   async export({ from, path, file }: ExportRequest): Outcome<ExportOutcome> {
     const source = await this.#sources.of(from);
     if (!source.ok) return source;
-    const { name: ensemble } = this.#options.roster.record;
+    const { name: ensemble } = this.#options.ensembleStore.record;
     return this.#sources.run('exportTree', { source: source.value, path, file, ensemble });
   }
 
@@ -257,7 +257,7 @@ export class BackupDesk {
   }
 
   #occasion(why: BackupTitle['why']): Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why'> {
-    const { record } = this.#options.roster;
+    const { record } = this.#options.ensembleStore;
     return { takenAtMs: Date.now(), ensemble: record.name, cluster: clusterOf(record), why };
   }
 

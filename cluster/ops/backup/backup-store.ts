@@ -30,7 +30,7 @@ type Notes = z.infer<typeof notes>;
 
 const noNotes: Notes = { schedule: { everyMs: null, kept: 24 }, verified: {} };
 
-export class Shelf {
+export class BackupStore {
   readonly folder: string;
   #known = noNotes;
 
@@ -95,7 +95,7 @@ export class Shelf {
     return verified;
   }
 
-  /** The name of a backup that is on this shelf; null: the file is none, or elsewhere. */
+  /** The name of a backup in this folder; null: the file is none, or elsewhere. */
   nameOf(file: string): string | null {
     const name = basename(file);
     return dirname(resolve(file)) === resolve(this.folder) && this.#names.includes(name) ? name : null;

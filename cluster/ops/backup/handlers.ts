@@ -1,8 +1,8 @@
 /** Command handlers for backups, restores, exports and imports. */
 import type { Handlers } from '../../server/handlers.ts';
-import type { BackupDesk } from './backup-service.ts';
+import type { BackupService } from './backup-service.ts';
 
-export function backupHandlers(backups: BackupDesk) {
+export function backupHandlers(backups: BackupService) {
   return {
     'backup.list': () => backups.list(),
     'backup.take': ({ to }) => backups.take({ why: 'asked', to }),

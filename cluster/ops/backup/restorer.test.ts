@@ -6,14 +6,14 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok } from '../../base/result.ts';
-import { Roster } from '../../supervisor/ensemble-store.ts';
-import { Crew } from '../../supervisor/member-processes.ts';
+import { EnsembleStore } from '../../supervisor/ensemble-store.ts';
+import { MemberProcesses } from '../../supervisor/member-processes.ts';
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
 import { leads, sampleMembers } from '../../supervisor/testing/sample-ensemble.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import type { JobMessage } from '../jobs/jobs.ts';
 import { OfflineWork } from '../jobs/offline-work.ts';
-import { Shelf } from './backup-store.ts';
+import { BackupStore } from './backup-store.ts';
 import { Restorer } from './restorer.ts';
 import { Sources } from './sources.ts';
 
@@ -43,11 +43,11 @@ function restorerWith(script: (readonly JobMessage[])[]) {
     health: { level: 'healthy', reasons: [] },
   });
   const environment = {
-    roster: new Roster(
+    ensembleStore: new EnsembleStore(
       dataFolder,
       Object.assign(Object.create(null), { clusterId: 1, secret: '0'.repeat(64) }),
     ),
-    crew: Object.assign(Object.create(Crew.prototype), { get: () => null }),
+    memberProcesses: Object.assign(Object.create(MemberProcesses.prototype), { get: () => null }),
     view: () => view,
     onChange: () => () => undefined,
     isClosing: () => false,
@@ -55,7 +55,7 @@ function restorerWith(script: (readonly JobMessage[])[]) {
   const offline = new OfflineWork({ spawn, memberModule: '/nowhere/member.js', dataFolder });
   const restorer = new Restorer({
     ...environment,
-    sources: new Sources({ ...environment, offline, shelf: new Shelf(dataFolder) }),
+    sources: new Sources({ ...environment, offline, backupStore: new BackupStore(dataFolder) }),
     takeBefore: async () => fail(changed),
     event: (event) => events.push(event),
     forgot: () => undefined,

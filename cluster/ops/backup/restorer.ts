@@ -211,7 +211,7 @@ export class Restorer {
   }
 
   get #credential(): string {
-    return ownerCredential(this.#options.roster.record.secret);
+    return ownerCredential(this.#options.ensembleStore.record.secret);
   }
 }
 

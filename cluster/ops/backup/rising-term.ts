@@ -19,14 +19,14 @@ export async function riseAbove(
   environment: ChangeEnvironment,
   zxid: number,
 ): Promise<Result<null, ApiError>> {
-  const { crew, view, isClosing } = environment;
+  const { memberProcesses, view, isClosing } = environment;
   const above = Math.max(view().term, Math.min(Math.floor(zxid / 2 ** 32), termsMax));
   const untilMs = performance.now() + timeoutMs;
   for (;;) {
     if (isClosing()) return fail(closing());
     const { leader, members } = view();
     const report = members.find(({ id }) => id === leader)?.report;
-    const member = leader === null ? null : crew.get(leader);
+    const member = leader === null ? null : memberProcesses.get(leader);
     if (
       report?.role === 'leader' &&
       report.term > above &&

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { BackupTitle } from '../../api/backups.ts';
 import { ok } from '../../base/result.ts';
-import { backupFileName, Shelf } from './backup-store.ts';
+import { BackupStore, backupFileName } from './backup-store.ts';
 import { writeBackup } from './file-format.ts';
 import { Schedule } from './schedule.ts';
 
-let shelf: Shelf;
+let backupStore: BackupStore;
 let schedule: Schedule;
 let taken = 0;
 const failures: string[] = [];
@@ -22,26 +22,26 @@ async function take(why: BackupTitle['why'] = 'scheduled', takenAtMs = taken + 1
   const title = { ...place, ...counts, takenAtMs, ensemble: 'test', cluster: null, why };
   const name = backupFileName(title);
   const extras = { state: null, journal: null };
-  await writeBackup(join(shelf.open(), name), { title, extras, snapshot: [Buffer.from('a tree')] });
-  return ok(shelf.view(name, title, shelf.noteVerified(name, null)));
+  await writeBackup(join(backupStore.open(), name), { title, extras, snapshot: [Buffer.from('a tree')] });
+  return ok(backupStore.view(name, title, backupStore.noteVerified(name, null)));
 }
 
 beforeEach(() => {
   taken = 0;
-  shelf = new Shelf(mkdtempSync(join(tmpdir(), 'muster-schedule-')));
+  backupStore = new BackupStore(mkdtempSync(join(tmpdir(), 'muster-schedule-')));
   failures.length = 0;
-  schedule = new Schedule({ shelf, hasLeader: () => true, take: () => take(), failed });
+  schedule = new Schedule({ backupStore, hasLeader: () => true, take: () => take(), failed });
 });
 afterEach(() => {
   schedule.close();
-  rmSync(join(shelf.folder, '..'), { recursive: true, force: true });
+  rmSync(join(backupStore.folder, '..'), { recursive: true, force: true });
 });
 
 /** As if the newest were older than any period. */
 const age = (): void => {
-  for (const file of shelf.files) utimesSync(file, 1, 1);
+  for (const file of backupStore.files) utimesSync(file, 1, 1);
 };
-const zxids = async () => (await shelf.list()).backups.map(({ zxid }) => zxid);
+const zxids = async () => (await backupStore.list()).backups.map(({ zxid }) => zxid);
 
 it('keeps the newest of those it took, and all that somebody asked for', async () => {
   await take('asked');
@@ -50,14 +50,14 @@ it('keeps the newest of those it took, and all that somebody asked for', async (
   age();
   schedule.change({ everyMs: 3_600_000, kept: 2 });
   await expect.poll(zxids, { timeout: 30_000 }).toEqual(['1', '4', '5']);
-  expect((await shelf.list()).backups.every(({ verified }) => verified?.problem === null)).toBe(true);
+  expect((await backupStore.list()).backups.every(({ verified }) => verified?.problem === null)).toBe(true);
 });
 
 it('is remembered by the next supervisor', () => {
   expect(schedule.current.everyMs).toBeNull();
   schedule.change({ everyMs: 3_600_000, kept: 7 });
   const next = new Schedule({
-    shelf: new Shelf(join(shelf.folder, '..')),
+    backupStore: new BackupStore(join(backupStore.folder, '..')),
     hasLeader: () => false,
     take: () => take(),
     failed,
@@ -69,8 +69,8 @@ it('is remembered by the next supervisor', () => {
 it('goes by transactions, whatever the clock said, and lets no damaged one push out a good one', async () => {
   const nextYear = 40_000_000_000;
   for (const _ of [1, 2, 3]) await take('scheduled', nextYear + taken);
-  const damaged = (await shelf.list()).backups.find(({ zxid }) => zxid === '3');
-  shelf.noteVerified(damaged?.name ?? '', 'a byte differs');
+  const damaged = (await backupStore.list()).backups.find(({ zxid }) => zxid === '3');
+  backupStore.noteVerified(damaged?.name ?? '', 'a byte differs');
   age();
   schedule.change({ everyMs: 3_600_000, kept: 2 });
   await expect.poll(async () => (await zxids()).toSorted(), { timeout: 30_000 }).toEqual(['2', '3', '4']);
@@ -78,7 +78,7 @@ it('goes by transactions, whatever the clock said, and lets no damaged one push 
 
 it('goes on after an error, and tells it', async () => {
   let attempts = 0;
-  const options = { shelf, hasLeader: () => true, failed };
+  const options = { backupStore, hasLeader: () => true, failed };
   const failing = new Schedule({
     ...options,
     take: async () => {
@@ -100,15 +100,15 @@ it('goes on after an error, and tells it', async () => {
 
 it('does not forget the schedule when its notes cannot be read, nor write over them', async () => {
   schedule.change({ everyMs: 3_600_000, kept: 7 });
-  const notes = join(shelf.folder, 'notes.json');
+  const notes = join(backupStore.folder, 'notes.json');
   writeFileSync(notes, 'unreadable');
   await take('asked');
   expect(schedule.current).toEqual({ everyMs: 3_600_000, kept: 7 });
   expect(readFileSync(notes, 'utf8')).toBe('unreadable');
-  expect((await shelf.list()).unreadable).toMatchObject([{ name: 'notes.json' }]);
-  expect([shelf.remove('notes.json'), existsSync(notes)]).toEqual([false, true]);
+  expect((await backupStore.list()).unreadable).toMatchObject([{ name: 'notes.json' }]);
+  expect([backupStore.remove('notes.json'), existsSync(notes)]).toEqual([false, true]);
   const next = new Schedule({
-    shelf: new Shelf(join(shelf.folder, '..')),
+    backupStore: new BackupStore(join(backupStore.folder, '..')),
     hasLeader: () => false,
     take: () => take(),
     failed,
@@ -116,11 +116,11 @@ it('does not forget the schedule when its notes cannot be read, nor write over t
   next.close();
   expect(failures).toEqual([expect.stringContaining('the schedule cannot be read')]);
   schedule.change({ everyMs: 60_000, kept: 3 });
-  expect(new Shelf(join(shelf.folder, '..')).schedule).toEqual({ everyMs: 60_000, kept: 3 });
+  expect(new BackupStore(join(backupStore.folder, '..')).schedule).toEqual({ everyMs: 60_000, kept: 3 });
 });
 
 it('knows its own files from those in a folder of a similar name', async () => {
   const { value } = await take();
-  expect(shelf.nameOf(join(shelf.folder, value.name))).toBe(value.name);
-  expect(shelf.nameOf(join(`${shelf.folder}-usb`, value.name))).toBeNull();
+  expect(backupStore.nameOf(join(backupStore.folder, value.name))).toBe(value.name);
+  expect(backupStore.nameOf(join(`${backupStore.folder}-usb`, value.name))).toBeNull();
 });

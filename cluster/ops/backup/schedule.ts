@@ -2,7 +2,7 @@
 import type { BackupSchedule, BackupView } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
-import type { Shelf } from './backup-store.ts';
+import type { BackupStore } from './backup-store.ts';
 
 /** Without a leader nobody could say what counts: it is tried again soon. */
 const waitForLeaderMs = 5_000;
@@ -10,7 +10,7 @@ const waitForLeaderMs = 5_000;
 const retryMsMin = 10_000;
 
 export interface ScheduleOptions {
-  readonly shelf: Shelf;
+  readonly backupStore: BackupStore;
   readonly hasLeader: () => boolean;
   /** Tells by itself what goes wrong with it. */
   readonly take: (isEarly: boolean) => Promise<Result<BackupView, ApiError>>;
@@ -30,18 +30,18 @@ export class Schedule {
 
   constructor(options: ScheduleOptions) {
     this.#options = options;
-    const { problem } = options.shelf;
+    const { problem } = options.backupStore;
     if (problem !== null)
       options.failed(`${problem}; none are taken until it is set again, by \`muster backup schedule\``);
     this.#wait();
   }
 
   get current(): BackupSchedule {
-    return this.#options.shelf.schedule;
+    return this.#options.backupStore.schedule;
   }
 
   change(schedule: BackupSchedule): void {
-    this.#options.shelf.schedule = schedule;
+    this.#options.backupStore.schedule = schedule;
     this.#failures = 0;
     this.#wait();
   }
@@ -51,13 +51,13 @@ export class Schedule {
    * regular interval is not affected. Never rejects.
    */
   async cover(index: number, cluster: string): Promise<void> {
-    const { shelf, take, failed } = this.#options;
+    const { backupStore, take, failed } = this.#options;
     if (this.#timer === null || this.#closed || this.#isTakingEarly) return;
     if (cluster === this.#covered.cluster && index <= this.#covered.index) return;
     this.#covered = { cluster, index };
     this.#isTakingEarly = true;
     try {
-      const { backups } = await shelf.list();
+      const { backups } = await backupStore.list();
       if (backups.some((backup) => backup.cluster === cluster && (backup.index ?? 0) >= index)) return;
       const taken = await take(true);
       if (taken.ok) await this.#retain(taken.value);
@@ -77,7 +77,7 @@ export class Schedule {
   #wait(): void {
     const { everyMs } = this.current;
     if (everyMs === null) this.#in(null);
-    else this.#in(Math.min(everyMs, this.#options.shelf.newestAtMs + everyMs - Date.now()));
+    else this.#in(Math.min(everyMs, this.#options.backupStore.newestAtMs + everyMs - Date.now()));
   }
 
   #in(delayMs: number | null): void {
@@ -114,14 +114,14 @@ export class Schedule {
    * that is damaged keeps no good one away. Early backups are counted apart, so a burst of writes evicts no regular one.
    */
   async #retain(taken: BackupView): Promise<void> {
-    const { shelf } = this.#options;
-    const { backups } = await shelf.list();
+    const { backupStore } = this.#options;
+    const { backups } = await backupStore.list();
     const newestFirst = backups
       .filter(({ why, early, name }) => why === 'scheduled' && early === taken.early && name !== taken.name)
       .sort((one, other) => Number(other.zxid) - Number(one.zxid) || other.takenAtMs - one.takenAtMs);
     let sound = 1;
     for (const { name, verified } of newestFirst) {
-      if (sound >= this.current.kept) shelf.remove(name);
+      if (sound >= this.current.kept) backupStore.remove(name);
       else if (verified === null || verified.problem === null) sound += 1;
     }
   }

@@ -5,35 +5,36 @@ import { readLog } from '../../supervisor/member-asks.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import type { OwnMoment } from './jobs.ts';
 
-type Environment = Pick<ChangeEnvironment, 'crew' | 'roster' | 'view'>;
+type Environment = Pick<ChangeEnvironment, 'memberProcesses' | 'ensembleStore' | 'view'>;
 
 /**
  * With a leader, everything that was acknowledged before the call counts. Without one, what the furthest member
  * that answers knows to be committed; without any, all that is in the furthest directory.
  */
 export async function settledLog({
-  crew,
-  roster,
+  memberProcesses,
+  ensembleStore,
   view,
 }: Environment): Promise<Pick<OwnMoment, 'settled' | 'directories'>> {
   const { leader, members, health } = view();
   const running = members.filter(({ process }) => process.kind === 'up').map(({ id }) => id);
-  const named = leader === null ? null : await committedAt({ crew }, leader);
-  const others = named === null ? await Promise.all(running.map((id) => committedAt({ crew }, id))) : [];
+  const named = leader === null ? null : await committedAt({ memberProcesses }, leader);
+  const others =
+    named === null ? await Promise.all(running.map((id) => committedAt({ memberProcesses }, id))) : [];
   const [settled = null] = [named, ...others]
     .filter((point) => point !== null)
     .sort((one, other) => other.term - one.term || other.index - one.index);
   const wrong = new Set(health.reasons.flatMap(wrongStore));
   const sound = order(members, leader).filter((id) => !wrong.has(id));
-  return { settled, directories: sound.map((id) => memberFolders(roster.path, id).data) };
+  return { settled, directories: sound.map((id) => memberFolders(ensembleStore.path, id).data) };
 }
 
 /** Its answer is of a moment after the question, which no report is. */
 async function committedAt(
-  { crew }: Pick<Environment, 'crew'>,
+  { memberProcesses }: Pick<Environment, 'memberProcesses'>,
   id: number,
 ): Promise<{ readonly index: number; readonly term: number } | null> {
-  const member = crew.get(id);
+  const member = memberProcesses.get(id);
   if (member === null) return null;
   const newest = await readLog(member, { from: null, count: 1 });
   if (!newest.ok) return null;

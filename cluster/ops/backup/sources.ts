@@ -6,7 +6,7 @@ import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
 import type { JobInput, JobName, JobOutcome } from '../jobs/jobs.ts';
 import type { JobOptions, OfflineWork } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
-import type { Shelf } from './backup-store.ts';
+import type { BackupStore } from './backup-store.ts';
 import { type JobSource, jobTimeoutMs, type OwnMoment } from './jobs.ts';
 import { noSuchBackup } from './refusals.ts';
 import { settledLog } from './settled-log.ts';
@@ -16,9 +16,10 @@ export function clusterOf({ clusterId }: Pick<EnsembleRecord, 'clusterId'>): str
   return clusterId.toString(16);
 }
 
-export interface SourcesOptions extends Pick<ChangeEnvironment, 'crew' | 'roster' | 'view'> {
+export interface SourcesOptions
+  extends Pick<ChangeEnvironment, 'memberProcesses' | 'ensembleStore' | 'view'> {
   readonly offline: OfflineWork;
-  readonly shelf: Shelf;
+  readonly backupStore: BackupStore;
 }
 
 export class Sources {
@@ -30,14 +31,14 @@ export class Sources {
 
   /** The ensemble's tree with everything that was acknowledged before the call. */
   async now(): Promise<OwnMoment> {
-    const { roster, shelf } = this.#options;
+    const { ensembleStore, backupStore } = this.#options;
     const settled = await settledLog(this.#options);
-    const cluster = clusterOf(roster.record);
-    return { kind: 'own', cluster, ...settled, upTo: null, backups: [...shelf.files], from: null };
+    const cluster = clusterOf(ensembleStore.record);
+    return { kind: 'own', cluster, ...settled, upTo: null, backups: [...backupStore.files], from: null };
   }
 
   async of({ backup, upTo }: TreeSource): Promise<Result<JobSource, ApiError>> {
-    const file = backup === null ? null : this.#options.shelf.find(backup);
+    const file = backup === null ? null : this.#options.backupStore.find(backup);
     if (backup !== null && file === null) return fail(noSuchBackup(backup));
     if (file !== null && upTo === null) return ok({ kind: 'file', file });
     return ok({ ...(await this.now()), upTo, from: file });

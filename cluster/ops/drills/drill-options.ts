@@ -7,7 +7,7 @@ import type { Sleeps } from '../../drill/sleep.ts';
 import type { ConsoleDrills } from '../../server/ports.ts';
 
 /** What every instance of this process has in common: its programs, and where it is listed. */
-export type Premises = Pick<
+export type InstanceContext = Pick<
   InstanceOptions,
   | 'spawn'
   | 'memberModule'
@@ -20,7 +20,7 @@ export type Premises = Pick<
 
 export interface RunningDrillOptions {
   readonly plan: RunPlan;
-  readonly premises: Premises;
+  readonly instanceContext: InstanceContext;
   /** Where its folder is made. */
   readonly runsFolder: string;
   /** What the console of its ensemble knows of drills. */

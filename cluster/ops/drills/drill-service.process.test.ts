@@ -6,17 +6,17 @@ import { repositoryRoot } from '../../../build/make.js';
 import { noConnectionSource } from '../../app/testing/stand-in.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import { Catalogue } from './catalogue.ts';
-import { DrillDesk } from './drill-service.ts';
+import { DrillService } from './drill-service.ts';
 import { DrillHistory } from './history.ts';
 
 let folder: string;
-let desk: DrillDesk;
+let service: DrillService;
 let defects: unknown[];
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'muster-desk-'));
+  folder = mkdtempSync(join(tmpdir(), 'muster-drills-'));
   defects = [];
-  desk = new DrillDesk({
-    premises: {
+  service = new DrillService({
+    instanceContext: {
       spawn: childProcessSpawn,
       memberModule: join(repositoryRoot, 'dist/node/member.js'),
       preferencesFile: join(folder, 'preferences.json'),
@@ -35,7 +35,7 @@ beforeEach(() => {
   });
 });
 afterEach(async () => {
-  await desk.close();
+  await service.close();
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -44,17 +44,17 @@ const runsLeft = () => (existsSync(join(folder, 'runs')) ? readdirSync(join(fold
 
 it('begins one drill at a time, also while the first is still being founded', async () => {
   const [first, second] = await Promise.all([
-    desk.start({ drill: 'D01', ...order }),
-    desk.start({ drill: 'D01', ...order }),
+    service.start({ drill: 'D01', ...order }),
+    service.start({ drill: 'D01', ...order }),
   ]);
   expect(first.ok).toBe(true);
   expect(second).toMatchObject({ ok: false, error: { what: 'A drill is running here already.' } });
 });
 
 it('leaves nothing of a drill that was being founded when it closed, and begins no other', async () => {
-  const started = desk.start({ drill: 'D01', ...order });
-  await desk.close();
+  const started = service.start({ drill: 'D01', ...order });
+  await service.close();
   expect([runsLeft(), defects]).toEqual([[], []]);
-  expect(await desk.start({ drill: 'D01', ...order })).toMatchObject({ ok: false });
+  expect(await service.start({ drill: 'D01', ...order })).toMatchObject({ ok: false });
   await started;
 });

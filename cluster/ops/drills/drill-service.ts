@@ -18,15 +18,15 @@ import { briefingOf, platformRefusal, summaryOf } from './briefing.ts';
 import { Campaigns } from './campaigns.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
 import { documentOf } from './document.ts';
-import type { Premises } from './drill-options.ts';
+import type { InstanceContext } from './drill-options.ts';
 import type { DrillHistory } from './history.ts';
 import { OwnDrills } from './own-drills.ts';
 import { DrillRecordings } from './recordings.ts';
 import { refused } from './refused.ts';
 import { RunningDrill } from './running-drill.ts';
 
-export interface DrillDeskOptions {
-  readonly premises: Premises;
+export interface DrillServiceOptions {
+  readonly instanceContext: InstanceContext;
   readonly catalogue: Catalogue;
   readonly history: DrillHistory;
   /** Where runs have their folders. */
@@ -60,18 +60,18 @@ interface ShownRun {
 /** The last word of a run reaches its consoles before they close. */
 const farewellMs = 3 * consoleEnsemblePeriodMs;
 
-export class DrillDesk implements ConsoleDrills {
+export class DrillService implements ConsoleDrills {
   readonly recordings: DrillRecordings;
   readonly files: OwnDrills;
   readonly campaigns: Campaigns;
-  readonly #options: DrillDeskOptions;
+  readonly #options: DrillServiceOptions;
   readonly #listeners = new Set<() => void>();
   /** Runs that were begun here, from their founding until nothing of them is left. */
   readonly #begun = new Map<RunningDrill, Promise<unknown>>();
   #isClosed = false;
   #shown: ShownRun | null = null;
 
-  constructor(options: DrillDeskOptions) {
+  constructor(options: DrillServiceOptions) {
     this.#options = options;
     this.recordings = new DrillRecordings(options.history);
     this.files = new OwnDrills(options.catalogue);
@@ -88,12 +88,12 @@ export class DrillDesk implements ConsoleDrills {
       .padStart(6, '0')}`;
     const plan = planRun({ ...order, run, seed: seed ?? String(randomInt(2 ** 32)) });
     if (!plan.ok) return fail(apiFailure('invalidInput', `${plan.error}.`));
-    const { premises, runsFolder, history } = this.#options;
-    const own = new DrillDesk(this.#options);
+    const { instanceContext, runsFolder, history } = this.#options;
+    const own = new DrillService(this.#options);
     let outcome: DrillRunView['outcome'] = null;
     const running = new RunningDrill({
       plan: plan.value,
-      premises,
+      instanceContext,
       runsFolder,
       keep,
       drills: own,
@@ -120,7 +120,7 @@ export class DrillDesk implements ConsoleDrills {
       );
     const over = founding.then((begun) => (begun.ok ? begun.value.report : null));
     this.#begun.set(running, over);
-    void over.catch(premises.onDefect).finally(() => this.#begun.delete(running));
+    void over.catch(instanceContext.onDefect).finally(() => this.#begun.delete(running));
     const begun = await founding;
     if (begun.ok) this.#attend({ ...shown, console: begun.value.instance.console.openUrl });
     return begun;

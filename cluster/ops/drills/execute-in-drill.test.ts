@@ -16,7 +16,7 @@ it('takes no path of a file, whatever names in it have become', async () => {
     neighbours: noNeighbours,
     connections: noConnections,
     recorder: new EnsembleRecorder(supervisor, liveBounds),
-    overseer: null,
+    interceptor: null,
     handlers: ensembleHandlers(supervisor),
   };
   const codeOf = async (command: string, input: unknown) => {

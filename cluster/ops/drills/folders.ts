@@ -1,6 +1,6 @@
 /** Where drills are kept in the user's state folder. */
 import { join } from 'node:path';
-import { type Surroundings, stateFolder } from '../../server/state-folder.ts';
+import { type HostContext, stateFolder } from '../../server/state-folder.ts';
 
 export interface DrillFolders {
   /** A folder for each run under way. */
@@ -13,8 +13,8 @@ export interface DrillFolders {
   readonly campaigns: string;
 }
 
-export function drillFolders(surroundings: Surroundings): DrillFolders {
-  const drills = join(stateFolder(surroundings), 'drills');
+export function drillFolders(context: HostContext): DrillFolders {
+  const drills = join(stateFolder(context), 'drills');
   return {
     runs: join(drills, 'runs'),
     history: join(drills, 'history'),

@@ -2,22 +2,22 @@
 
 import { type InstanceFailure, type RunningInstance, startInstance } from '../../app/instance.ts';
 import type { Result } from '../../base/result.ts';
-import type { Overseer } from '../../server/ports.ts';
+import type { CommandInterceptor } from '../../server/ports.ts';
 import type { RunningDrillOptions } from './drill-options.ts';
 
 interface Place {
   readonly dataFolder: string;
   /** Told of everything that is asked of it. */
-  readonly overseer: Overseer;
+  readonly interceptor: CommandInterceptor;
 }
 
 export function startOwnInstance(
-  { premises, plan, drills }: RunningDrillOptions,
-  { dataFolder, overseer }: Place,
+  { instanceContext, plan, drills }: RunningDrillOptions,
+  { dataFolder, interceptor }: Place,
 ): Promise<Result<RunningInstance, InstanceFailure>> {
   const { drill, run } = plan.request;
   return startInstance({
-    ...premises,
+    ...instanceContext,
     dataFolder,
     name: drill.id,
     members: drill.ensemble.size,
@@ -25,7 +25,7 @@ export function startOwnInstance(
     timing: null,
     settings: drill.ensemble.settings,
     drill: { safeguards: drill.ensemble.safeguards },
-    run: { name: run, overseer },
+    run: { name: run, interceptor },
     drills,
     consolePort: 0,
   });

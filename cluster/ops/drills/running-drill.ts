@@ -87,7 +87,7 @@ export class RunningDrill {
   async found(): Promise<Result<RunningInstance, InstanceFailure>> {
     const started = await startOwnInstance(this.#options, {
       dataFolder: this.#folder.dataFolder,
-      overseer: this.#witness,
+      interceptor: this.#witness,
     });
     if (started.ok) this.#instance = started.value;
     else this.#folder.remove();
@@ -222,7 +222,7 @@ export class RunningDrill {
   #watch(work: Promise<void>): void {
     const watched = work
       .catch((defect: unknown) => {
-        this.#options.premises.onDefect(defect);
+        this.#options.instanceContext.onDefect(defect);
         this.abort(`Something in Muster broke: ${String(defect)}`);
       })
       .finally(() => this.#underWay.delete(watched));
@@ -247,7 +247,7 @@ export class RunningDrill {
   }
 
   async #debrief(instance: RunningInstance, ending: Ending): Promise<RunRecord> {
-    const { premises, plan } = this.#options;
+    const { instanceContext, plan } = this.#options;
     await within(lastCommandsMs[ending.kind], Promise.all(this.#underWay));
     const seen = this.#observer?.glance() ?? null;
     const sources = this.#ownSources(instance);
@@ -265,7 +265,7 @@ export class RunningDrill {
             savableZxid: this.#savableZxid,
             sleeps: this.#clock.sleeps(),
             brokenAtMs: this.#run.injection.overAtMs,
-            onDefect: premises.onDefect,
+            onDefect: instanceContext.onDefect,
           });
     return recordOf(this.#run, {
       ...this.#noted(),
@@ -290,7 +290,7 @@ export class RunningDrill {
 
   /** What the drill itself does is not the operator's, and nobody refuses it. */
   #ownSources({ sources }: RunningInstance): Sources {
-    return { ...sources, overseer: null };
+    return { ...sources, interceptor: null };
   }
 
   #founded(): RunningInstance {

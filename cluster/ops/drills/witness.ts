@@ -7,7 +7,7 @@ import { beyondOperators } from '../../drill/acts/act.ts';
 import { judgeAct } from '../../drill/acts/judge-act.ts';
 import type { Situation } from '../../drill/acts/situation.ts';
 import { apiFailure } from '../../server/failures.ts';
-import type { GivenCommand, Outcome, Overseer } from '../../server/ports.ts';
+import type { CommandInterceptor, GivenCommand, Outcome } from '../../server/ports.ts';
 
 /** Of `site.repair`: somebody looked whether there was something to mend. */
 const mendedNothing = z.object({ mended: z.array(z.unknown()).max(0) });
@@ -19,7 +19,7 @@ export interface WitnessOptions {
   readonly isOver: () => boolean;
 }
 
-export class Witness implements Overseer {
+export class Witness implements CommandInterceptor {
   readonly #options: WitnessOptions;
   readonly #actions: OperatorAction[] = [];
 
@@ -32,7 +32,7 @@ export class Witness implements Overseer {
     return this.#actions;
   }
 
-  async oversee<Value>({ name, input }: GivenCommand, run: () => Outcome<Value>): Outcome<Value> {
+  async intercept<Value>({ name, input }: GivenCommand, run: () => Outcome<Value>): Outcome<Value> {
     if (beyondOperators.has(name)) return fail(notForOperators(name));
     if (this.#options.isOver() && !name.startsWith('drill.')) return run();
     const situation = this.#options.situation();

@@ -10,7 +10,7 @@ export async function cutPower(
   spread: () => Promise<unknown>,
 ): Promise<void> {
   const { fault } = hand.entry.record.request;
-  const lying = site.crew.members.filter(
+  const lying = site.memberProcesses.members.filter(
     ({ id }) => hand.members.includes(id) && !hand.entry.mended.includes(id),
   );
   const ended = await Promise.all(lying.map((member) => endProcess(site, hand, { member, how: 'kill' })));

@@ -4,21 +4,21 @@ import { assert } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { type MemberFolders, memberFolders } from '../../supervisor/data-folder.ts';
 import type { FaultEntry, UndoStep } from './fault-entry.ts';
-import type { FaultBook } from './fault-journal.ts';
+import type { FaultJournal } from './fault-journal.ts';
 
 export class FaultInHand {
   readonly id: string;
   /** It is to be undone: whatever was not done yet is left. */
   isCalledOff = false;
-  readonly #book: FaultBook;
+  readonly #journal: FaultJournal;
 
-  constructor(id: string, book: FaultBook) {
+  constructor(id: string, journal: FaultJournal) {
     this.id = id;
-    this.#book = book;
+    this.#journal = journal;
   }
 
   get entry(): FaultEntry {
-    const entry = this.#book.get(this.id);
+    const entry = this.#journal.get(this.id);
     assert(entry !== null, 'a fault that is not on record', { id: this.id });
     return entry;
   }
@@ -34,12 +34,12 @@ export class FaultInHand {
 
   /** As `owe`, for more than a step. */
   prepare(changed: Partial<FaultEntry>): Result<null, ApiError> {
-    return this.#book.keep({ ...this.entry, ...changed });
+    return this.#journal.keep({ ...this.entry, ...changed });
   }
 
   /** What is so already: it holds, whether or not it can be written now. */
   update(changed: Partial<FaultEntry>): void {
-    this.#book.hold({ ...this.entry, ...changed });
+    this.#journal.hold({ ...this.entry, ...changed });
   }
 
   /** That much is undone, or needs no undoing any more. */
@@ -60,18 +60,18 @@ export class FaultInHand {
   /** It resists, and is tried again with every `heal`. */
   stick(reason: string): void {
     this.did(`could not be undone: ${reason}`);
-    this.#book.note(this.id, { state: 'stuck' });
+    this.#journal.note(this.id, { state: 'stuck' });
   }
 
   /** What was really done, one line. */
   did(what: string, member: number | null = null): void {
     const line = { atMs: Date.now(), member, what };
-    this.#book.note(this.id, { done: [...this.entry.record.done, line] });
+    this.#journal.note(this.id, { done: [...this.entry.record.done, line] });
   }
 
   /** Of this fault's own, gone when it is healed; laid out as a data folder. */
   get folder(): string {
-    return this.#book.folderOf(this.id);
+    return this.#journal.folderOf(this.id);
   }
 
   foldersOf(member: number): MemberFolders {

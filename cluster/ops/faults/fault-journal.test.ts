@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { faultRequest } from '../../api/faults.ts';
 import type { FaultEntry } from './fault-entry.ts';
-import { FaultBook } from './fault-journal.ts';
+import { FaultJournal } from './fault-journal.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -22,13 +22,13 @@ function entry(id: string, state: 'active' | 'healed' = 'active'): FaultEntry {
 }
 
 it('outlives its supervisor as long as something is active, and no longer', () => {
-  const book = new FaultBook(folder);
-  book.keep(entry(book.nextId()));
-  book.keep(entry(book.nextId()));
-  for (const id of ['f1', 'f2']) mkdirSync(book.folderOf(id));
-  book.keep(entry('f1', 'healed'));
+  const journal = new FaultJournal(folder);
+  journal.keep(entry(journal.nextId()));
+  journal.keep(entry(journal.nextId()));
+  for (const id of ['f1', 'f2']) mkdirSync(journal.folderOf(id));
+  journal.keep(entry('f1', 'healed'));
   expect(readdirSync(join(folder, 'faults')).sort()).toEqual(['f2', 'faults.json']);
-  const next = new FaultBook(folder);
+  const next = new FaultJournal(folder);
   expect(next.load()).toEqual({ ok: true, value: null });
   expect(next.open).toEqual([entry('f2')]);
   expect(next.nextId()).toBe('f3');
@@ -39,43 +39,43 @@ it('outlives its supervisor as long as something is active, and no longer', () =
 it('goes to the archive when it cannot be read: files of members may be in it', () => {
   mkdirSync(join(folder, 'faults/f1'), { recursive: true });
   writeFileSync(join(folder, 'faults/faults.json'), 'nonsense');
-  const read = new FaultBook(folder).load();
+  const read = new FaultJournal(folder).load();
   expect(read).toMatchObject({ ok: false, error: expect.stringContaining('is in archive/') });
   const [archived = ''] = readdirSync(join(folder, 'archive'));
   expect(existsSync(join(folder, 'archive', archived, 'f1'))).toBe(true);
 });
 
 it('holds what is so already even while it cannot be written, and writes it later', () => {
-  const book = new FaultBook(folder);
-  book.keep(entry(book.nextId()));
-  book.keep(entry(book.nextId()));
+  const journal = new FaultJournal(folder);
+  journal.keep(entry(journal.nextId()));
+  journal.keep(entry(journal.nextId()));
   const file = join(folder, 'faults/faults.json');
   rmSync(file);
   mkdirSync(file);
-  book.hold(entry('f1', 'healed'));
-  expect(book.open).toEqual([entry('f2')]);
+  journal.hold(entry('f1', 'healed'));
+  expect(journal.open).toEqual([entry('f2')]);
   rmSync(file, { recursive: true });
-  book.catchUp();
-  const next = new FaultBook(folder);
+  journal.catchUp();
+  const next = new FaultJournal(folder);
   next.load();
   expect(next.open).toEqual([entry('f2')]);
 });
 
 it('does not take an entry that cannot be written', () => {
-  const book = new FaultBook(join(folder, 'file'));
+  const journal = new FaultJournal(join(folder, 'file'));
   writeFileSync(join(folder, 'file'), 'in the way');
-  expect(book.keep(entry('f1'))).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
-  expect(book.all).toEqual([]);
+  expect(journal.keep(entry('f1'))).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
+  expect(journal.all).toEqual([]);
 });
 
 it('forgets what was healed first, not what was injected first', () => {
   // Where it cannot be written: five hundred times that would take its time.
-  const book = new FaultBook(join(folder, 'file'));
+  const journal = new FaultJournal(join(folder, 'file'));
   writeFileSync(join(folder, 'file'), 'in the way');
-  book.hold(entry('f1'));
-  for (let at = 2; at <= 501; at += 1) book.hold(entry(`f${at}`, 'healed'));
-  book.hold(entry('f1', 'healed'));
-  expect(book.get('f1')).toEqual(entry('f1', 'healed'));
-  expect(book.get('f2')).toBe(null);
-  expect(book.all).toHaveLength(500);
+  journal.hold(entry('f1'));
+  for (let at = 2; at <= 501; at += 1) journal.hold(entry(`f${at}`, 'healed'));
+  journal.hold(entry('f1', 'healed'));
+  expect(journal.get('f1')).toEqual(entry('f1', 'healed'));
+  expect(journal.get('f2')).toBe(null);
+  expect(journal.all).toHaveLength(500);
 });

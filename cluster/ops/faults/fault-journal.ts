@@ -20,7 +20,7 @@ const healedKeptMax = 500;
 const fileName = 'faults.json';
 const bookFile = z.object({ format: z.literal(1), entries: z.array(faultEntry) });
 
-export class FaultBook {
+export class FaultJournal {
   readonly #dataFolder: string;
   readonly #folder: string;
   /** Oldest first. */

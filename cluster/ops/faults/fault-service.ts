@@ -8,7 +8,7 @@ import type { FaultPlan, LinkWay } from '../../api/fault-plans.ts';
 import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../api/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { feltBy } from '../../fault/felt-faults.ts';
-import { Unattended } from '../../supervisor/background-tasks.ts';
+import { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 import { closing, invalidInput } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { nextLook } from '../membership/environment.ts';
@@ -18,7 +18,7 @@ import { cutRequests, isCut, isInForce, sideRequest } from './cut-requests.ts';
 import { activeFaultOf } from './fault-entry.ts';
 import { faultEvent } from './fault-events.ts';
 import { FaultInHand } from './fault-in-hand.ts';
-import { FaultBook } from './fault-journal.ts';
+import { FaultJournal } from './fault-journal.ts';
 import type { FaultSite } from './fault-site.ts';
 import { followProcesses } from './follow-processes.ts';
 import { foreseeFault } from './foresee-fault.ts';
@@ -38,14 +38,14 @@ import { type Graveyard, Zombies } from './zombie.ts';
 /** After a start with leftovers: an election, and members that load what they know. */
 const leaderTimeoutMs = 60_000;
 
-export interface FaultDeskOptions extends Omit<FaultSite, 'zombies' | 'loads'>, Graveyard {
+export interface FaultServiceOptions extends Omit<FaultSite, 'zombies' | 'loads'>, Graveyard {
   readonly event: (event: NewEvent) => void;
 }
 
-export class FaultDesk {
+export class FaultService {
   readonly #site: FaultSite;
-  readonly #event: FaultDeskOptions['event'];
-  readonly #book: FaultBook;
+  readonly #event: FaultServiceOptions['event'];
+  readonly #journal: FaultJournal;
   readonly #injections = new Injections();
   readonly #timers = new Map<string, NodeJS.Timeout[]>();
   /** One undoing at a time: each leaves what the next may rely on. */
@@ -55,35 +55,35 @@ export class FaultDesk {
   readonly #seenOver = new Set<string>();
   /** Who belonged to the ensemble when members were last told what they feel. */
   #toldOf = '';
-  readonly #unattended: Unattended;
+  readonly #backgroundTasks: BackgroundTasks;
   readonly schedule: ScheduledFaults;
 
-  constructor(options: FaultDeskOptions) {
-    const dataFolder = options.roster.path;
+  constructor(options: FaultServiceOptions) {
+    const dataFolder = options.ensembleStore.path;
     this.#site = {
       ...options,
       zombies: new Zombies(options),
       loads: new HarmfulLoads({ ...options, dataFolder }),
     };
     this.#event = options.event;
-    this.#book = new FaultBook(dataFolder);
-    this.#unattended = new Unattended(options.event);
-    this.schedule = new ScheduledFaults(this, this.#unattended);
+    this.#journal = new FaultJournal(dataFolder);
+    this.#backgroundTasks = new BackgroundTasks(options.event);
+    this.schedule = new ScheduledFaults(this, this.#backgroundTasks);
     options.onChange(() => this.#look());
   }
 
   /** Undoes what a killed supervisor left, before any member runs. */
   async begin(): Promise<void> {
-    const read = this.#book.load();
-    const lines = read.ok ? await clearLeftovers(this.#book, this.#site.roster) : [read.error];
+    const read = this.#journal.load();
+    const lines = read.ok ? await clearLeftovers(this.#journal, this.#site.ensembleStore) : [read.error];
     if (lines.length === 0) return;
     this.#event({ kind: 'faultsCleared', level: 'warn', member: null, facts: { done: lines.join('; ') } });
-    if (this.#book.open.length > 0) void this.#unattended.run(() => this.#healWhenLed());
+    if (this.#journal.open.length > 0) void this.#backgroundTasks.run(() => this.#healWhenLed());
   }
 
   /** Every fault of this run, oldest first, the healed ones too. */
   list(): readonly FaultRecord[] {
-    return this.#book.all.map(({ record }) => record);
+    return this.#journal.all.map(({ record }) => record);
   }
 
   plan(request: FaultRequest): FaultPlan {
@@ -93,11 +93,11 @@ export class FaultDesk {
   /** Settles when it has struck. What cannot strike as asked strikes nobody. */
   async inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>> {
     if (this.#site.isClosing()) return fail(closing());
-    const planned = planFault(this.#site, { request, id: this.#book.nextId(), nowMs: Date.now() });
+    const planned = planFault(this.#site, { request, id: this.#journal.nextId(), nowMs: Date.now() });
     if (!planned.ok) return planned;
-    const kept = this.#book.keep(planned.value);
+    const kept = this.#journal.keep(planned.value);
     if (!kept.ok) return kept;
-    const hand = new FaultInHand(planned.value.record.id, this.#book);
+    const hand = new FaultInHand(planned.value.record.id, this.#journal);
     const struck = await this.#injections.during(hand, () => this.#strike(hand));
     if (!struck.ok || hand.isCalledOff || this.#isOver(hand)) await this.#undo([hand]);
     else this.#setTimers(hand);
@@ -107,10 +107,10 @@ export class FaultDesk {
   /** Heals one fault, or, with null, everything, and then looks whether anything is still felt. */
   async heal(id: string | null): Promise<Result<HealReport, ApiError>> {
     if (this.#site.isClosing()) return fail(closing());
-    if (id !== null && this.#book.get(id) === null) return fail(invalidInput(`There is no fault ${id}.`));
+    if (id !== null && this.#journal.get(id) === null) return fail(invalidInput(`There is no fault ${id}.`));
     if (id === null) this.schedule.halt();
     this.#seenOver.clear();
-    this.#book.catchUp();
+    this.#journal.catchUp();
     const hands = this.#openHands.filter((hand) => id === null || hand.id === id);
     const stuck = await this.#undo(hands);
     if (id === null) {
@@ -120,7 +120,7 @@ export class FaultDesk {
     return ok({
       healed: hands.flatMap((hand) => (stuck.has(hand.id) ? [] : [hand.id])),
       stuck: [...stuck].map(([fault, reason]) => ({ id: fault, reason })),
-      probes: id === null ? [...(await proveHealed(this.#site, this.#book))] : [],
+      probes: id === null ? [...(await proveHealed(this.#site, this.#journal))] : [],
     });
   }
 
@@ -140,13 +140,13 @@ export class FaultDesk {
 
   /** Cuts every link between members of different groups, and no other; who is in no group is alone. */
   async partition(groups: readonly (readonly number[])[]): Promise<Result<null, ApiError>> {
-    const sides = sidesOf(this.#site.crew.ids, groups);
+    const sides = sidesOf(this.#site.memberProcesses.ids, groups);
     if (!sides.ok) return fail(invalidInput(sides.error));
     return this.#cut(sides.value.map(sideRequest));
   }
 
   async cutLinks(links: readonly LinkWay[]): Promise<Result<null, ApiError>> {
-    const wanted = cutRequests(links, this.#site.crew.ids);
+    const wanted = cutRequests(links, this.#site.memberProcesses.ids);
     return wanted.ok ? this.#cut(wanted.value) : fail(invalidInput(wanted.error));
   }
 
@@ -176,15 +176,15 @@ export class FaultDesk {
     await this.#injections.callOff(this.#injections.hands);
     await this.#undoing;
     await Promise.all([this.#site.zombies.close(), this.endLoads()]);
-    await clearLeftovers(this.#book, this.#site.roster);
+    await clearLeftovers(this.#journal, this.#site.ensembleStore);
   }
 
   get #openHands(): readonly FaultInHand[] {
-    return this.#book.open.map(({ record }) => this.#inHand(record.id));
+    return this.#journal.open.map(({ record }) => this.#inHand(record.id));
   }
 
   #inHand(id: string): FaultInHand {
-    return this.#injections.get(id) ?? new FaultInHand(id, this.#book);
+    return this.#injections.get(id) ?? new FaultInHand(id, this.#journal);
   }
 
   async #strike(hand: FaultInHand): Promise<Result<null, ApiError>> {
@@ -197,12 +197,12 @@ export class FaultDesk {
 
   /** Tells every member what it feels of the faults that are active now. */
   async #spread(): Promise<void> {
-    const { crew } = this.#site;
-    followProcesses(crew, this.#openHands);
-    this.#toldOf = crew.ids.join();
-    const active = this.#book.open.map(activeFaultOf);
+    const { memberProcesses } = this.#site;
+    followProcesses(memberProcesses, this.#openHands);
+    this.#toldOf = memberProcesses.ids.join();
+    const active = this.#journal.open.map(activeFaultOf);
     // A member that does not answer reads it later; whether it is felt, probes tell.
-    await crew.setFaults((id) => feltBy(id, active, crew.ids));
+    await memberProcesses.setFaults((id) => feltBy(id, active, memberProcesses.ids));
   }
 
   /** Returns why some are stuck, by fault. */
@@ -223,11 +223,11 @@ export class FaultDesk {
   async #lift(hands: readonly FaultInHand[]): Promise<void> {
     const open = hands.filter(({ entry }) => entry.record.state !== 'healed');
     if (open.length === 0 || this.#site.isClosing()) return;
-    followProcesses(this.#site.crew, open);
+    followProcesses(this.#site.memberProcesses, open);
     for (const hand of open) {
       for (const timer of this.#timers.get(hand.id) ?? []) clearTimeout(timer);
       this.#timers.delete(hand.id);
-      hand.mend([...hand.members, ...this.#site.crew.ids]);
+      hand.mend([...hand.members, ...this.#site.memberProcesses.ids]);
     }
     await this.#spread();
   }
@@ -254,7 +254,7 @@ export class FaultDesk {
   #setTimers(hand: FaultInHand): void {
     const { endsAtMs, request } = hand.entry.record;
     const after = (delayMs: number, act: () => Promise<unknown>): NodeJS.Timeout =>
-      setTimeout(() => void this.#unattended.run(act), Math.max(0, delayMs));
+      setTimeout(() => void this.#backgroundTasks.run(act), Math.max(0, delayMs));
     const timers = endsAtMs === null ? [] : [after(endsAtMs - Date.now(), () => this.#undo([hand]))];
     const { fault } = request;
     if (fault.kind === 'lieAboutSync' && fault.powerCutAfterMs !== null)
@@ -271,13 +271,13 @@ export class FaultDesk {
   /** Follows who comes, goes and ends; strikes off what is over by itself, or because somebody saw to it. */
   #look(): void {
     const hands = this.#openHands;
-    followProcesses(this.#site.crew, hands);
+    followProcesses(this.#site.memberProcesses, hands);
     const over = hands.filter((hand) => this.#isOver(hand));
     for (const { id } of over) this.#seenOver.add(id);
-    if (over.length > 0) void this.#unattended.run(() => this.#undo(over));
+    if (over.length > 0) void this.#backgroundTasks.run(() => this.#undo(over));
     // Links with who is new are a part of what was struck, and those of who is gone are not.
-    else if (hands.length > 0 && this.#site.crew.ids.join() !== this.#toldOf)
-      void this.#unattended.run(() => this.#spread());
+    else if (hands.length > 0 && this.#site.memberProcesses.ids.join() !== this.#toldOf)
+      void this.#backgroundTasks.run(() => this.#spread());
   }
 
   #isOver({ id, entry }: FaultInHand): boolean {

@@ -1,27 +1,27 @@
 /** What the end of a member's process changes in the faults that are active. */
-import type { Crew } from '../../supervisor/member-processes.ts';
+import type { MemberProcesses } from '../../supervisor/member-processes.ts';
 import { type FaultEntry, rowOf } from './fault-entry.ts';
 import type { FaultInHand } from './fault-in-hand.ts';
 
-export function followProcesses(crew: Crew, hands: readonly FaultInHand[]): void {
+export function followProcesses(memberProcesses: MemberProcesses, hands: readonly FaultInHand[]): void {
   for (const hand of hands) {
-    for (const id of felled(crew, hand.entry)) {
+    for (const id of felled(memberProcesses, hand.entry)) {
       hand.did('ended while it was struck', id);
-      const launch = crew.get(id)?.launches ?? 0;
+      const launch = memberProcesses.get(id)?.launches ?? 0;
       hand.update({ owed: [...hand.entry.owed, { kind: 'start', member: id, launch }] });
     }
-    const gone = outlived(crew, hand.entry);
+    const gone = outlived(memberProcesses, hand.entry);
     if (gone.length > 0) hand.mend(gone);
   }
 }
 
 /** Members that ended by themselves under a condition: healing it starts them. A broken link ends nobody. */
-function felled(crew: Crew, entry: FaultEntry): readonly number[] {
+function felled(memberProcesses: MemberProcesses, entry: FaultEntry): readonly number[] {
   const { lasts, layer } = rowOf(entry);
   if (lasts === 'deed' || layer === 'links') return [];
   const { members, injectedAtMs } = entry.record;
   return members.filter((id) => {
-    const member = crew.get(id);
+    const member = memberProcesses.get(id);
     const fell = member?.isDown === true && (member.fellAtMs ?? 0) >= injectedAtMs;
     const isOwed = entry.owed.some((step) => step.kind === 'start' && step.member === id);
     return fell && !isOwed && !entry.mended.includes(id);
@@ -29,9 +29,12 @@ function felled(crew: Crew, entry: FaultEntry): readonly number[] {
 }
 
 /** What is bound to a process ended with it. */
-function outlived(crew: Crew, entry: FaultEntry): readonly number[] {
+function outlived(memberProcesses: MemberProcesses, entry: FaultEntry): readonly number[] {
   if (rowOf(entry).lasts !== 'process') return [];
   return entry.struck
-    .filter(({ member, launch }) => !entry.mended.includes(member) && crew.get(member)?.launches !== launch)
+    .filter(
+      ({ member, launch }) =>
+        !entry.mended.includes(member) && memberProcesses.get(member)?.launches !== launch,
+    )
     .map(({ member }) => member);
 }

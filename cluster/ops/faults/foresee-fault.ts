@@ -10,6 +10,6 @@ export function foreseeFault(site: FaultSite, request: FaultRequest): FaultPlan 
   if (!planned.ok) return { request, members: [], links: [], refusal: planned.error };
   const { record, peers } = planned.value;
   const { members } = record;
-  const links = struckLinks(record.request.fault, { all: site.crew.ids, members, peers });
+  const links = struckLinks(record.request.fault, { all: site.memberProcesses.ids, members, peers });
   return { request: record.request, members, links: [...links], refusal: null };
 }

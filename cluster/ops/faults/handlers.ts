@@ -2,9 +2,9 @@
 
 import { ok } from '../../base/result.ts';
 import type { Handlers } from '../../server/handlers.ts';
-import type { FaultDesk } from './fault-service.ts';
+import type { FaultService } from './fault-service.ts';
 
-export function faultHandlers(faults: FaultDesk) {
+export function faultHandlers(faults: FaultService) {
   return {
     partition: ({ groups }) => faults.partition(groups),
     heal: () => faults.healAll(),

@@ -9,7 +9,7 @@ import { Scope } from '../../base/scope.ts';
 import { type Script, startScriptedServer } from '../../client/testing/scripted-server.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import { FaultInHand } from './fault-in-hand.ts';
-import { FaultBook } from './fault-journal.ts';
+import { FaultJournal } from './fault-journal.ts';
 import { HarmfulLoads } from './harmful-loads.ts';
 
 let scope = new Scope();
@@ -24,10 +24,10 @@ async function clear(path: string, script: Script) {
   scope.add(() => rmSync(dataFolder, { recursive: true }));
   const server = await startScriptedServer({ script });
   scope.add(() => server.close());
-  const book = new FaultBook(dataFolder);
+  const journal = new FaultJournal(dataFolder);
   const request = faultRequest.parse({ fault: { kind: 'load', how: 'watchStorm', path }, target: '1' });
   const times = { injectedAtMs: 1, endsAtMs: null, healedAtMs: null };
-  book.hold({
+  journal.hold({
     record: { id: 'f1', request, members: [1], state: 'active', done: [], undo: [], ...times },
     ...{ peers: null, mended: [], struck: [], owed: [] },
   });
@@ -37,7 +37,7 @@ async function clear(path: string, script: Script) {
     dataFolder,
   });
   const view = () => ({ connect: server.servers }) as EnsembleView;
-  const cleared = await loads.clear(new FaultInHand('f1', book), { view, isClosing: () => false });
+  const cleared = await loads.clear(new FaultInHand('f1', journal), { view, isClosing: () => false });
   const deleted = server.requests.flatMap(({ request: one }) => (one.kind === 'delete' ? [one.path] : []));
   return { done: cleared.ok ? cleared.value : cleared.error.code, deleted };
 }

@@ -4,22 +4,25 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import { memberFolders } from '../../supervisor/data-folder.ts';
-import type { Roster } from '../../supervisor/ensemble-store.ts';
+import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { endOrphan } from '../../supervisor/process-record.ts';
 import type { UndoStep } from './fault-entry.ts';
 import { FaultInHand } from './fault-in-hand.ts';
-import type { FaultBook } from './fault-journal.ts';
+import type { FaultJournal } from './fault-journal.ts';
 import { putBack } from './put-back.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 
-type Folders = Pick<Roster, 'path' | 'member'>;
+type Folders = Pick<EnsembleStore, 'path' | 'member'>;
 
 /** Returns what was undone or not, a line each. What takes a working ensemble stays on record, as stuck. */
-export async function clearLeftovers(book: FaultBook, roster: Folders): Promise<readonly string[]> {
+export async function clearLeftovers(
+  journal: FaultJournal,
+  ensembleStore: Folders,
+): Promise<readonly string[]> {
   const lines: string[] = [];
-  for (const { record } of book.open.toReversed()) {
+  for (const { record } of journal.open.toReversed()) {
     const { kind } = record.request.fault;
-    const hand = new FaultInHand(record.id, book);
+    const hand = new FaultInHand(record.id, journal);
     for (const step of hand.entry.owed.toReversed()) {
       const later = whenLed(step);
       if (later !== null) {
@@ -27,7 +30,7 @@ export async function clearLeftovers(book: FaultBook, roster: Folders): Promise<
         continue;
       }
       try {
-        const done = await undoAtRest(roster, hand, step);
+        const done = await undoAtRest(ensembleStore, hand, step);
         if (done !== null) lines.push(`member ${step.member}: ${done}`);
         hand.settle(step);
       } catch (failure) {
@@ -51,7 +54,7 @@ function whenLed({ kind, member }: UndoStep): string | null {
 }
 
 /** Null: there is nothing to it, since every member is started, with a sound configuration. */
-async function undoAtRest(roster: Folders, hand: FaultInHand, step: UndoStep): Promise<string | null> {
+async function undoAtRest(ensembleStore: Folders, hand: FaultInHand, step: UndoStep): Promise<string | null> {
   switch (step.kind) {
     case 'start':
     case 'resume':
@@ -61,9 +64,9 @@ async function undoAtRest(roster: Folders, hand: FaultInHand, step: UndoStep): P
     case 'endLoad':
       return null;
     case 'files':
-      return putBack(roster, { kept: hand.foldersOf(step.member).data, step });
+      return putBack(ensembleStore, { kept: hand.foldersOf(step.member).data, step });
     case 'correct':
-      clearStrayFolder(memberFolders(roster.path, step.member).data);
+      clearStrayFolder(memberFolders(ensembleStore.path, step.member).data);
       return null;
     case 'endZombie':
       if ((await endOrphan(hand.foldersOf(step.member).processFile)) === null) return 'its zombie is gone';

@@ -22,7 +22,7 @@ export async function misconfigure(
   if (!owed.ok) return owed;
   const ended = await endProcess(site, hand, { member, how: 'stop' });
   if (!ended.ok) return ended;
-  site.crew.mislead(id, hand.id, { what, port });
+  site.memberProcesses.mislead(id, hand.id, { what, port });
   hand.did(`is told something wrong: ${what}`, id);
   if (ended.value === 'ended') await startAgain(hand, member);
   return ok(null);

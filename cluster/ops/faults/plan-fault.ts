@@ -49,7 +49,7 @@ export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Resul
     },
     peers: peers.value === null ? null : [...peers.value],
     mended: [],
-    struck: struck.map((member) => ({ member, launch: site.crew.get(member)?.launches ?? 0 })),
+    struck: struck.map((member) => ({ member, launch: site.memberProcesses.get(member)?.launches ?? 0 })),
     owed: [],
   };
   const strikesNothing =
@@ -59,16 +59,23 @@ export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Resul
     : ok(entry);
 }
 
-function crowdOf({ crew, roster, view }: FaultSite, kind: FaultRequest['fault']['kind']): Crowd {
+function crowdOf(
+  { memberProcesses, ensembleStore, view }: FaultSite,
+  kind: FaultRequest['fault']['kind'],
+): Crowd {
   if (kind === 'zombie') {
-    const members = [...buried(roster.path, roster.record).keys()].sort((one, other) => one - other);
+    const members = [...buried(ensembleStore.path, ensembleStore.record).keys()].sort(
+      (one, other) => one - other,
+    );
     return { members, voters: members, running: [], leader: null };
   }
   const { members, leader } = view();
   return {
     members: members.map(({ id }) => id),
     voters: members.filter(({ standing }) => standing === 'voter').map(({ id }) => id),
-    running: crew.members.filter((member) => !member.isDown && !member.isStill).map(({ id }) => id),
+    running: memberProcesses.members
+      .filter((member) => !member.isDown && !member.isStill)
+      .map(({ id }) => id),
     leader,
   };
 }

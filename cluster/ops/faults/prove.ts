@@ -6,7 +6,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { createZkClient } from '../../client/client.ts';
 import type { Member } from '../../supervisor/member.ts';
 import { nextLook } from '../membership/environment.ts';
-import type { FaultBook } from './fault-journal.ts';
+import type { FaultJournal } from './fault-journal.ts';
 import type { FaultSite } from './fault-site.ts';
 
 /** Links are used several times a second, and reports come as often. */
@@ -27,11 +27,11 @@ interface Since {
 }
 
 /** Looks until everything is as it should be, or its time is up. */
-export async function proveHealed(site: FaultSite, book: FaultBook): Promise<readonly HealProbe[]> {
+export async function proveHealed(site: FaultSite, journal: FaultJournal): Promise<readonly HealProbe[]> {
   const [startedMs, sinceMs] = [performance.now(), Date.now()];
   const before = new Map(site.view().members.map(({ id, report }) => [id, report?.applied ?? 0]));
   for (;;) {
-    const probes = await lookForRemains(site, { book, sinceMs, before });
+    const probes = await lookForRemains(site, { journal, sinceMs, before });
     const isDone = probes.every(({ ok: isOk }) => isOk) || site.isClosing();
     if (isDone || performance.now() - startedMs > proofTimeoutMs) return probes;
     await nextLook(site);
@@ -55,10 +55,10 @@ export function verdictOf({ stuck, probes }: HealReport): Result<null, ApiError>
 }
 
 async function lookForRemains(
-  { crew, view }: FaultSite,
-  { book, sinceMs, before }: Since & { readonly book: FaultBook },
+  { memberProcesses, view }: FaultSite,
+  { journal, sinceMs, before }: Since & { readonly journal: FaultJournal },
 ): Promise<readonly HealProbe[]> {
-  const processes = crew.members.map((member) => processProbe(member, { book, sinceMs }));
+  const processes = memberProcesses.members.map((member) => processProbe(member, { journal, sinceMs }));
   const { members, health } = view();
   const up = members.filter(({ process, standing }) => process.kind === 'up' && standing !== 'lost');
   const diverged = health.reasons.flatMap((reason) => (reason.kind === 'diverged' ? [reason.member] : []));
@@ -68,30 +68,30 @@ async function lookForRemains(
   const links = up.flatMap((to) =>
     up.filter(({ id }) => id !== to.id).map(({ id }) => linkProbe(id, to, sinceMs)),
   );
-  const running = crew.members.filter(({ state, isStill }) => state.kind === 'up' && !isStill);
+  const running = memberProcesses.members.filter(({ state, isStill }) => state.kind === 'up' && !isStill);
   const [ports, clients] = await Promise.all([
     Promise.all(running.map(portProbes)),
-    Promise.all(up.filter((member) => wereClientsStruck(member, book)).map(clientProbe)),
+    Promise.all(up.filter((member) => wereClientsStruck(member, journal)).map(clientProbe)),
   ]);
-  const kept = { what: 'files kept aside', ok: book.isEmpty, found: book.isEmpty ? 'none' : 'some' };
+  const kept = { what: 'files kept aside', ok: journal.isEmpty, found: journal.isEmpty ? 'none' : 'some' };
   return [...processes, ...stores, ...links, ...clients, ...ports.flat(), kept];
 }
 
 /** One that was down before anything struck it is nobody's business here, nor is one that was ended on purpose. */
 function processProbe(
   { id, state, isStill, fellAtMs }: Member,
-  { book, sinceMs }: { readonly book: FaultBook; readonly sinceMs: number },
+  { journal, sinceMs }: { readonly journal: FaultJournal; readonly sinceMs: number },
 ): HealProbe {
   const what = `process of member ${id}`;
   if (isStill) return { what, ok: false, found: 'stands still' };
-  const isOwed = book.open.some(({ owed }) =>
+  const isOwed = journal.open.some(({ owed }) =>
     owed.some((step) => step.kind === 'start' && step.member === id),
   );
   // While the fault was active, or right after it: healing may have started it with what was left.
   const fell =
     state.kind === 'crashed' &&
     fellAtMs !== null &&
-    book.all.some(
+    journal.all.some(
       ({ record: { members, injectedAtMs, healedAtMs } }) =>
         members.includes(id) &&
         fellAtMs >= injectedAtMs &&
@@ -122,8 +122,8 @@ function storeProbe(
 }
 
 /** Of a member that serves clients now. */
-function wereClientsStruck({ id, report }: MemberView, book: FaultBook): boolean {
-  const wereStruck = book.all.some(
+function wereClientsStruck({ id, report }: MemberView, journal: FaultJournal): boolean {
+  const wereStruck = journal.all.some(
     ({ record }) => record.request.fault.kind === 'clientLinks' && record.members.includes(id),
   );
   return wereStruck && report?.serving === true && !report.clientsAway;

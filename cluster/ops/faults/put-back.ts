@@ -2,7 +2,7 @@
 import { existsSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
-import type { Roster } from '../../supervisor/ensemble-store.ts';
+import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import type { UndoStep } from './fault-entry.ts';
 import { undoEdits } from './file-edits.ts';
@@ -12,13 +12,13 @@ import { undoEdits } from './file-edits.ts';
  * to the archive, as every directory that is given up. Throws what the operating system says.
  */
 export function putBack(
-  roster: Pick<Roster, 'path' | 'member'>,
+  ensembleStore: Pick<EnsembleStore, 'path' | 'member'>,
   { kept, step }: { readonly kept: string; readonly step: Extract<UndoStep, { readonly kind: 'files' }> },
 ): string {
   const { member, incarnation } = step;
-  const { path } = roster;
+  const { path } = ensembleStore;
   const { data } = memberFolders(path, member);
-  const isStillOurs = roster.member(member)?.incarnation === incarnation;
+  const isStillOurs = ensembleStore.member(member)?.incarnation === incarnation;
   if (isStillOurs && undoEdits({ data, kept }, step) === 'undone') return 'its files are as they were';
   const isWhole = step.edits.some(({ kind, file }) => kind === 'remove' && file === '') && existsSync(kept);
   if (!isWhole) return 'has gone on without what was damaged';

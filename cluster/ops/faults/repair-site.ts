@@ -36,17 +36,18 @@ export async function repairSite(
   site: FaultSite,
   { request: { what, member }, hands, spread }: Repair,
 ): Promise<Result<{ readonly mended: string[] }, ApiError>> {
-  const { crew } = site;
+  const { memberProcesses } = site;
   const concerned = hands.filter(({ entry }) => rowOf(entry).site === what);
   // A stray process speaks for a member that need not be there any more.
   const all = new Set([
-    ...crew.ids,
+    ...memberProcesses.ids,
     ...(what === 'strays' ? concerned.flatMap(({ members }) => members) : []),
   ]);
   if (member !== null && !all.has(member)) return fail(unknownMember(member));
   const ids = member === null ? [...all] : [member];
   const { name, part } = places[what];
-  const felt = (id: number): string => (part === null ? '' : JSON.stringify(crew.faultsOf(id)[part]));
+  const felt = (id: number): string =>
+    part === null ? '' : JSON.stringify(memberProcesses.faultsOf(id)[part]);
   const before = new Map(ids.map((id) => [id, felt(id)]));
   const corrected = new Set<number>();
   for (const hand of concerned) {
@@ -90,7 +91,7 @@ async function correctAll(
     // One that refused to start with the mistake has nothing more in its way.
     for (const due of hand.entry.owed.filter(({ member }) => member === step.member)) {
       if (due.kind !== 'start') continue;
-      const started = await start(site.crew, due);
+      const started = await start(site.memberProcesses, due);
       if (!started.ok) return started;
       hand.settle(due);
     }

@@ -6,7 +6,7 @@ import { invalidInput } from '../../supervisor/failures.ts';
 import { ScheduledFaults } from './scheduled-faults.ts';
 
 /** Faults that end when their time is over, or stick, or are refused. */
-class Desk {
+class PeerDispatcher {
   readonly records: FaultRecord[] = [];
   ends: FaultRecord['state'] = 'healed';
   refuses = false;
@@ -40,11 +40,11 @@ const schedule = faultSchedule.parse({
   rounds: 2,
 });
 
-let desk: Desk;
+let service: PeerDispatcher;
 let faults: ScheduledFaults;
 beforeEach(() => {
-  desk = new Desk();
-  faults = new ScheduledFaults(desk, { run: async (act) => void (await act()) });
+  service = new PeerDispatcher();
+  faults = new ScheduledFaults(service, { run: async (act) => void (await act()) });
 });
 
 const end = () => expect.poll(() => faults.view()?.state, { timeout: 10_000 }).not.toBe('running');
@@ -53,27 +53,27 @@ it('strikes with one fault after the other, round after round', async () => {
   expect(faults.start(schedule)).toMatchObject({ ok: true, value: { state: 'running', injected: 0 } });
   expect(faults.start(schedule)).toMatchObject({ ok: false, error: { code: 'wrongState' } });
   await end();
-  const kinds = desk.records.map(({ request }) => request.fault.kind);
+  const kinds = service.records.map(({ request }) => request.fault.kind);
   expect(kinds).toEqual(['kill', 'slowDisk', 'kill', 'slowDisk']);
   expect(faults.view()).toMatchObject({ state: 'done', injected: 4, skipped: 0, round: 1, step: 1 });
 });
 
 it('heals what is active when it is stopped, and sends no more', async () => {
   faults.start(faultSchedule.parse({ steps: [{ ...schedule.steps[0], durationMs: 60_000 }] }));
-  await expect.poll(() => desk.records.length).toBe(1);
+  await expect.poll(() => service.records.length).toBe(1);
   expect(await faults.stop()).toMatchObject({ state: 'halted', injected: 1, nextAtMs: null });
-  expect(desk.records.map(({ state }) => state)).toEqual(['healed']);
+  expect(service.records.map(({ state }) => state)).toEqual(['healed']);
 });
 
 it('ends when a fault cannot be undone', async () => {
-  desk.ends = 'stuck';
+  service.ends = 'stuck';
   faults.start(schedule);
   await end();
   expect(faults.view()).toMatchObject({ state: 'stuck', injected: 1 });
 });
 
 it('goes on past faults that strike nobody at the moment, and says why', async () => {
-  desk.refuses = true;
+  service.refuses = true;
   faults.start(schedule);
   await end();
   expect(faults.view()).toMatchObject({ state: 'done', skipped: 4, problem: 'Nobody leads at the moment.' });

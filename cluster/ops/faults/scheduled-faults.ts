@@ -7,27 +7,27 @@ import type { ApiError } from '../../api/errors.ts';
 import type { FaultSchedule, ScheduleView } from '../../api/fault-plans.ts';
 import type { FaultRecord, FaultRequest } from '../../api/faults.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { Unattended } from '../../supervisor/background-tasks.ts';
+import type { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 
 /** How often it is looked whether a fault is healed by now. */
 const lookMs = 200;
 
-interface Desk {
+interface PeerDispatcher {
   inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>>;
   heal(id: string): Promise<unknown>;
   list(): readonly FaultRecord[];
 }
 
 export class ScheduledFaults {
-  readonly #desk: Desk;
-  readonly #unattended: Pick<Unattended, 'run'>;
+  readonly #service: PeerDispatcher;
+  readonly #backgroundTasks: Pick<BackgroundTasks, 'run'>;
   #view: ScheduleView | null = null;
   #halt = new AbortController();
   #ended: Promise<void> = Promise.resolve();
 
-  constructor(desk: Desk, unattended: Pick<Unattended, 'run'>) {
-    this.#desk = desk;
-    this.#unattended = unattended;
+  constructor(service: PeerDispatcher, backgroundTasks: Pick<BackgroundTasks, 'run'>) {
+    this.#service = service;
+    this.#backgroundTasks = backgroundTasks;
   }
 
   view(): ScheduleView | null {
@@ -50,7 +50,7 @@ export class ScheduledFaults {
     };
     this.#view = view;
     this.#halt = new AbortController();
-    this.#ended = this.#unattended.run(() => this.#follow(schedule, this.#halt.signal));
+    this.#ended = this.#backgroundTasks.run(() => this.#follow(schedule, this.#halt.signal));
     return ok(view);
   }
 
@@ -86,7 +86,7 @@ export class ScheduledFaults {
 
   /** Whether it is healed at the end; one that is not injected has nothing to heal. */
   async #strike(request: FaultRequest, signal: AbortSignal): Promise<boolean> {
-    const injected = await this.#desk.inject(request);
+    const injected = await this.#service.inject(request);
     if (!injected.ok) {
       this.#change({ skipped: (this.#view?.skipped ?? 0) + 1, problem: injected.error.what });
       return true;
@@ -94,13 +94,13 @@ export class ScheduledFaults {
     this.#change({ injected: (this.#view?.injected ?? 0) + 1 });
     const { id } = injected.value;
     while (this.#stateOf(id) === 'active' && !signal.aborted) await pause(lookMs, signal);
-    if (signal.aborted) await this.#desk.heal(id);
+    if (signal.aborted) await this.#service.heal(id);
     return this.#stateOf(id) !== 'stuck';
   }
 
   /** Undefined: it is forgotten. */
   #stateOf(id: string): FaultRecord['state'] | undefined {
-    return this.#desk.list().findLast((record) => record.id === id)?.state;
+    return this.#service.list().findLast((record) => record.id === id)?.state;
   }
 
   #end(state: ScheduleView['state']): void {

@@ -4,11 +4,11 @@ import { isFelt } from '../../fault/felt-faults.ts';
 import { activeFaultOf, type FaultEntry, rowOf, type UndoStep } from './fault-entry.ts';
 import type { FaultSite } from './fault-site.ts';
 
-type Surroundings = Pick<FaultSite, 'crew' | 'roster' | 'zombies'>;
+type HostContext = Pick<FaultSite, 'memberProcesses' | 'ensembleStore' | 'zombies'>;
 
 /** Nothing of it is felt, and nothing is left to be undone. One that was stuck may be over, too: its members were replaced. */
-export function isOver(site: Surroundings, entry: FaultEntry): boolean {
-  const isDone = rowOf(entry).lasts === 'deed' || !isFelt(activeFaultOf(entry), site.crew.ids);
+export function isOver(site: HostContext, entry: FaultEntry): boolean {
+  const isDone = rowOf(entry).lasts === 'deed' || !isFelt(activeFaultOf(entry), site.memberProcesses.ids);
   return (
     entry.record.state !== 'healed' &&
     isDone &&
@@ -18,11 +18,11 @@ export function isOver(site: Surroundings, entry: FaultEntry): boolean {
 
 /** Whether something that was to be undone has been seen to by somebody else. */
 function isMoot(
-  { crew, roster, zombies }: Surroundings,
+  { memberProcesses, ensembleStore, zombies }: HostContext,
   { fault, step }: { readonly fault: string; readonly step: UndoStep },
 ): boolean {
   if (step.kind === 'endZombie') return !zombies.isWalking(fault, step.member);
-  const member = crew.get(step.member);
+  const member = memberProcesses.get(step.member);
   if (member === null) return !['endLoad', 'clearLoad'].includes(step.kind);
   const isUp = member.state.kind === 'up';
   switch (step.kind) {
@@ -31,7 +31,7 @@ function isMoot(
     case 'resume':
       return member.launches !== step.launch || !member.isStill;
     case 'files':
-      return isUp || roster.member(step.member)?.incarnation !== step.incarnation;
+      return isUp || ensembleStore.member(step.member)?.incarnation !== step.incarnation;
     case 'correct':
     case 'takeOut':
     case 'endLoad':

@@ -26,8 +26,8 @@ export async function strikeFiles(site: FaultSite, hand: FaultInHand, fault: Fil
     return outcome;
   });
   if (!ended.ok) return ended;
-  for (const member of site.crew.members.filter(({ id }) => hand.members.includes(id))) {
-    const struck = await site.crew.whileDown(member.id, () => edit(site, hand, { member, fault }));
+  for (const member of site.memberProcesses.members.filter(({ id }) => hand.members.includes(id))) {
+    const struck = await site.memberProcesses.whileDown(member.id, () => edit(site, hand, { member, fault }));
     if (!struck.ok) return struck;
   }
   if (fault.leave === 'running') await Promise.all(wereUp.map((member) => startAgain(hand, member)));
@@ -43,7 +43,7 @@ async function edit(
   const planned = await planEdits(site, hand, { member, fault });
   if (!planned.ok) return planned;
   const edits = planned.value;
-  const incarnation = site.roster.member(id)?.incarnation ?? 0;
+  const incarnation = site.ensembleStore.member(id)?.incarnation ?? 0;
   const log = [...logFiles(folders.data)];
   const owed = hand.owe({ kind: 'files', member: id, incarnation, log, edits });
   if (!owed.ok) return owed;

@@ -32,7 +32,7 @@ export async function addUnreachable(site: FaultSite, hand: FaultInHand): Outcom
   const { state, error, member: id } = added.value;
   if (state !== 'done') return fail(error ?? notAdded(id));
   hand.did('was added, and is a voter', id);
-  const joined = site.crew.get(id);
+  const joined = site.memberProcesses.get(id);
   return joined === null
     ? fail(notAdded(id))
     : misconfigure(site, hand, { member: joined, what: 'ownAddress' });
@@ -40,7 +40,7 @@ export async function addUnreachable(site: FaultSite, hand: FaultInHand): Outcom
 
 /** The leader is asked to take in who is there; it refuses. */
 export async function addTwice(site: FaultSite, hand: FaultInHand): Outcome {
-  const leader = site.crew.get(site.view().leader ?? 0);
+  const leader = site.memberProcesses.get(site.view().leader ?? 0);
   if (leader === null) return fail(noLeader());
   for (const member of hand.members) {
     const seat = { member, incarnation: drawIncarnation() };

@@ -16,7 +16,7 @@ export async function strikeEach(
 ): Outcome<null> {
   const outcomes = await Promise.all(
     hand.members.map((id) => {
-      const member = site.crew.get(id);
+      const member = site.memberProcesses.get(id);
       return member === null ? Promise.resolve(fail(unknownMember(id))) : strike(member);
     }),
   );

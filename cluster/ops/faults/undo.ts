@@ -6,7 +6,7 @@ import { unreachable } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
-import type { Crew } from '../../supervisor/member-processes.ts';
+import type { MemberProcesses } from '../../supervisor/member-processes.ts';
 import { attempt } from './attempt.ts';
 import type { UndoStep } from './fault-entry.ts';
 import type { FaultInHand } from './fault-in-hand.ts';
@@ -57,9 +57,9 @@ export async function undoDeeds(
 function undoStep(site: FaultSite, hand: FaultInHand, step: UndoStep): Undone {
   switch (step.kind) {
     case 'start':
-      return start(site.crew, step);
+      return start(site.memberProcesses, step);
     case 'resume':
-      return resume(site.crew.get(step.member), step);
+      return resume(site.memberProcesses.get(step.member), step);
     case 'files':
       return putFilesBack(site, hand, step);
     case 'correct':
@@ -78,8 +78,11 @@ function undoStep(site: FaultSite, hand: FaultInHand, step: UndoStep): Undone {
 }
 
 /** Starts a member that a fault had ended. */
-export async function start(crew: Crew, { member: id, launch }: StepOf<'start'>): Undone {
-  const member = crew.get(id);
+export async function start(
+  memberProcesses: MemberProcesses,
+  { member: id, launch }: StepOf<'start'>,
+): Undone {
+  const member = memberProcesses.get(id);
   if (member === null || !member.isDown) return ok(null);
   // Nobody has tried since; or somebody has, and it ended by itself.
   const isOurs = member.launches === launch || member.fellAtMs !== null;
@@ -88,7 +91,7 @@ export async function start(crew: Crew, { member: id, launch }: StepOf<'start'>)
   // Somebody else starts it at this very moment.
   if (started.ok || !member.isDown) return ok('was started');
   // Another fault misleads it, and starts it when that one is healed.
-  return crew.mistakeOf(id) === null ? started : ok('did not start, because of another fault');
+  return memberProcesses.mistakeOf(id) === null ? started : ok('did not start, because of another fault');
 }
 
 async function resume(member: Member | null, { launch }: StepOf<'resume'>): Undone {
@@ -99,21 +102,21 @@ async function resume(member: Member | null, { launch }: StepOf<'resume'>): Undo
 
 async function putFilesBack(site: FaultSite, hand: FaultInHand, step: StepOf<'files'>): Undone {
   const { member: id } = step;
-  const member = site.crew.get(id);
-  const act = async (): Undone => ok(putBack(site.roster, { kept: hand.foldersOf(id).data, step }));
+  const member = site.memberProcesses.get(id);
+  const act = async (): Undone => ok(putBack(site.ensembleStore, { kept: hand.foldersOf(id).data, step }));
   // One that runs has gone on without them.
-  return member === null || !member.isDown ? act() : site.crew.whileDown(id, act);
+  return member === null || !member.isDown ? act() : site.memberProcesses.whileDown(id, act);
 }
 
 /** One that runs reads it right away; whether one that is down is started is decided elsewhere. */
-export async function correct({ crew }: FaultSite, hand: FaultInHand, id: number): Undone {
-  const isNews = crew.correct(id, hand.id);
-  const member = crew.get(id);
+export async function correct({ memberProcesses }: FaultSite, hand: FaultInHand, id: number): Undone {
+  const isNews = memberProcesses.correct(id, hand.id);
+  const member = memberProcesses.get(id);
   if (member === null) return ok(null);
   const wasUp = isNews && !member.isDown;
   // Before its folders are touched: it may be at work in the wrong one.
   if (wasUp) await stopForNow(hand, member);
-  const isRight = crew.mistakeOf(id) === null;
+  const isRight = memberProcesses.mistakeOf(id) === null;
   if (isRight) clearStrayFolder(member.folders.data);
   if (!isNews) return ok(null);
   const started = wasUp ? await member.start() : ok(null);
@@ -129,14 +132,14 @@ async function stopForNow(hand: FaultInHand, member: Member): Promise<void> {
   await member.stop();
 }
 
-async function takeOut({ roster, changes }: FaultSite, member: number): Undone {
-  if (roster.member(member) === null) return ok(null);
+async function takeOut({ ensembleStore, changes }: FaultSite, member: number): Undone {
+  if (ensembleStore.member(member) === null) return ok(null);
   if (changes.unfinished?.member === member) changes.abandon();
   const removed = await changes.carryOut({ kind: 'remove', member });
   if (!removed.ok) return removed;
   const { state, error, archive } = removed.value;
   if (state !== 'done') return fail(error ?? notTakenOut(member));
-  if (archive !== null) removeArchived(join(roster.path, archive));
+  if (archive !== null) removeArchived(join(ensembleStore.path, archive));
   return ok('was taken out again');
 }
 

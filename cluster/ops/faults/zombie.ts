@@ -6,7 +6,7 @@ import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { noMemberFaults } from '../../fault/member-faults.ts';
 import type { EnsembleRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
-import type { Roster } from '../../supervisor/ensemble-store.ts';
+import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import { Member } from '../../supervisor/member.ts';
 import { configurationOf } from '../../supervisor/member-facts.ts';
@@ -29,7 +29,7 @@ export function buried(dataFolder: string, { removed }: EnsembleRecord): Readonl
 }
 
 export interface Graveyard {
-  readonly roster: Roster;
+  readonly ensembleStore: EnsembleStore;
   readonly spawn: SpawnPort;
   readonly memberModule: string;
   readonly drill: DrillOptions | null;
@@ -45,8 +45,8 @@ export class Zombies {
 
   /** On a copy of the directory, so that the archive stays what it was. */
   async raise(hand: FaultInHand, id: number): Promise<Result<null, ApiError>> {
-    const { roster, spawn, memberModule, drill } = this.#graveyard;
-    const graves = buried(roster.path, roster.record);
+    const { ensembleStore, spawn, memberModule, drill } = this.#graveyard;
+    const graves = buried(ensembleStore.path, ensembleStore.record);
     const grave = graves.get(id);
     if (grave === undefined) return fail(nobodyBuried([...graves.keys()]));
     const owed = hand.owe({ kind: 'endZombie', member: id });
@@ -56,11 +56,11 @@ export class Zombies {
     const [clientPort, peerPort] = ports ?? [];
     if (clientPort === undefined || peerPort === undefined) return fail(notRaised(id, 'no port is free'));
     try {
-      await cp(join(roster.path, grave.archive), folders.data, { recursive: true });
+      await cp(join(ensembleStore.path, grave.archive), folders.data, { recursive: true });
     } catch (failure) {
       return fail(notRaised(id, failure instanceof Error ? failure.message : String(failure)));
     }
-    const record = asItWas(roster.record, grave, { clientPort, peerPort });
+    const record = asItWas(ensembleStore.record, grave, { clientPort, peerPort });
     const member = new Member(id, folders, {
       reportOrder: new ReportOrder(),
       spawn,

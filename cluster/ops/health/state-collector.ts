@@ -3,11 +3,11 @@ import type { MemberView } from '../../api/ensemble.ts';
 import { needsRestart } from '../../api/settings.ts';
 import type { WorkloadView } from '../../api/workload.ts';
 import { isDirectoryLost, isDirectoryNobodys } from '../../supervisor/data-folder.ts';
-import type { Roster } from '../../supervisor/ensemble-store.ts';
-import type { Crew } from '../../supervisor/member-processes.ts';
+import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
+import type { MemberProcesses } from '../../supervisor/member-processes.ts';
 import type { Changes } from '../membership/changes.ts';
 import { settingsThatDiffer } from '../settings/settings-service.ts';
-import type { WorkloadDesk } from '../workload/workload-service.ts';
+import type { WorkloadService } from '../workload/workload-service.ts';
 import type { Seen } from './scene.ts';
 import { SteadyTime } from './steady-time.ts';
 
@@ -25,12 +25,12 @@ const clearing: ReadonlySet<WorkloadView['state']> = new Set(['starting', 'stopp
 interface Sources {
   readonly checks: { readonly periodMs: number };
   readonly changes: Pick<Changes, 'current' | 'unfinished'>;
-  readonly crew: Pick<Crew, 'startedWith'>;
-  readonly roster: Pick<Roster, 'record' | 'path'>;
-  readonly workload: Pick<WorkloadDesk, 'view'>;
+  readonly memberProcesses: Pick<MemberProcesses, 'startedWith'>;
+  readonly ensembleStore: Pick<EnsembleStore, 'record' | 'path'>;
+  readonly workload: Pick<WorkloadService, 'view'>;
 }
 
-export class Lookout {
+export class StateCollector {
   readonly #sources: Sources;
   readonly #time = new SteadyTime();
   #vanished: readonly number[] = [];
@@ -50,11 +50,11 @@ export class Lookout {
     const gapMs = nowMs - (this.#lookedMs ?? nowMs);
     if (gapMs > heldUpMaxMs) this.#sleptMs += gapMs;
     const clockSetMs = this.#time.look({ wallMs, monotonicMs: nowMs - this.#sleptMs });
-    const { changes, crew, roster, workload } = this.#sources;
-    const { settings } = roster.record;
+    const { changes, memberProcesses, ensembleStore, workload } = this.#sources;
+    const { settings } = ensembleStore.record;
     const { current, unfinished } = changes;
     const pending = members.flatMap(({ id, process }) => {
-      const known = process.kind === 'up' ? crew.startedWith(id) : null;
+      const known = process.kind === 'up' ? memberProcesses.startedWith(id) : null;
       const names = known === null ? [] : settingsThatDiffer(known, settings).filter(needsRestart);
       return names.length === 0 ? [] : [{ member: id, settings: names }];
     });
@@ -84,7 +84,7 @@ export class Lookout {
     if (nowMs - this.#directoriesMs < directoriesPeriodMs) return this.#vanished;
     this.#directoriesMs = nowMs;
     const settled = members.filter(({ standing }) => standing === 'voter' || standing === 'learner');
-    const { path } = this.#sources.roster;
+    const { path } = this.#sources.ensembleStore;
     this.#vanished = settled
       .map(({ id }) => id)
       .filter((id) => isDirectoryLost(path, id) || isDirectoryNobodys(path, id));

@@ -6,7 +6,7 @@ import type { FindingOf, MemberQuestion } from '../../member/protocol/member-que
 import { nobodyRuns, unknownMember, wrongAnswer } from '../../supervisor/failures.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 
-export type LookEnvironment = Pick<ChangeEnvironment, 'crew' | 'view' | 'isClosing'>;
+export type LookEnvironment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'isClosing'>;
 type QuestionOf<Kind extends MemberQuestion['kind']> = Extract<MemberQuestion, { readonly kind: Kind }>;
 
 /** Null: whoever knows most. */
@@ -17,7 +17,7 @@ export async function askMember<Kind extends MemberQuestion['kind']>(
 ): Promise<Result<{ readonly member: number; readonly finding: FindingOf<Kind> }, ApiError>> {
   const id = member ?? bestInformed(environment.view());
   if (id === null) return fail(nobodyRuns());
-  const asked = environment.crew.get(id);
+  const asked = environment.memberProcesses.get(id);
   if (asked === null) return fail(unknownMember(id));
   const answer = await asked.ask((request) => ({ kind: 'look', request, question }));
   if (!answer.ok) return answer;

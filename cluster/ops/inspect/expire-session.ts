@@ -16,7 +16,7 @@ export async function expireSession(
   session: string,
 ): Promise<Result<{ readonly ephemerals: number; readonly tookMs: number }, ApiError>> {
   const { leader } = environment.view();
-  const member = leader === null ? null : environment.crew.get(leader);
+  const member = leader === null ? null : environment.memberProcesses.get(leader);
   if (leader === null || member === null) return fail(nobodyExpires());
   const question = { kind: 'showSession', id: session, namesMax: 1 } as const;
   const before = await askMember(environment, leader, question);

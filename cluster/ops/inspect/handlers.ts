@@ -1,16 +1,16 @@
 /** Command handlers for logs, sessions and watches. */
 import type { Handlers } from '../../server/handlers.ts';
 import type { Znodes } from '../../server/ports.ts';
-import type { LookDesk } from './inspection-service.ts';
+import type { InspectionService } from './inspection-service.ts';
 
-export function inspectionHandlers(looks: LookDesk, znodes: Znodes) {
+export function inspectionHandlers(inspection: InspectionService, znodes: Znodes) {
   return {
-    'znode.acls': (input) => looks.readAcls(input),
-    'log.search': (input) => looks.searchLog(input),
-    'log.find': (input) => looks.findInLog(input),
-    'session.list': (input) => looks.listSessions(input, znodes.session),
-    'session.show': (input) => looks.showSession(input, znodes.session),
-    'session.expire': (input) => looks.expireSession(input),
-    'watch.list': (input) => looks.listWatches(input),
+    'znode.acls': (input) => inspection.readAcls(input),
+    'log.search': (input) => inspection.searchLog(input),
+    'log.find': (input) => inspection.findInLog(input),
+    'session.list': (input) => inspection.listSessions(input, znodes.session),
+    'session.show': (input) => inspection.showSession(input, znodes.session),
+    'session.expire': (input) => inspection.expireSession(input),
+    'watch.list': (input) => inspection.listWatches(input),
   } satisfies Handlers;
 }

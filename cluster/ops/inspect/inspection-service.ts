@@ -9,7 +9,7 @@ import { listWatches } from './watches.ts';
 
 type Answer<Name extends CommandName> = Promise<Result<CommandOutput<Name>, ApiError>>;
 
-export class LookDesk {
+export class InspectionService {
   readonly #environment: LookEnvironment;
 
   constructor(environment: LookEnvironment) {

@@ -27,7 +27,7 @@ const snapshotTimeoutMs = 12_000;
 /** An election was a moment ago: the leader has not heard from everybody yet. */
 const settleMs = 2_000;
 
-type Environment = Pick<ChangeEnvironment, 'crew' | 'view' | 'onChange' | 'isClosing'>;
+type Environment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'onChange' | 'isClosing'>;
 
 /** Who it would be asked of, and what speaks against it. */
 export function planAction(request: ActionRequest, view: EnsembleView): ActionPlan {
@@ -161,10 +161,10 @@ async function takeSnapshots(
 }
 
 async function ask(
-  { crew }: Environment,
+  { memberProcesses }: Environment,
   { member, operation }: { readonly member: number; readonly operation: MemberOperationRequest },
 ): Promise<Result<null, ApiError>> {
-  const asked = crew.get(member);
+  const asked = memberProcesses.get(member);
   if (asked === null) return fail(unknownMember(member));
   const answer = await requestOf(asked, operation);
   if (!answer.ok) return answer;

@@ -50,7 +50,7 @@ export async function agree(
     if (agreed !== null && isDone(agreed)) return ok(null);
     const nowMs = performance.now();
     if (nowMs - startedMs > agreeTimeoutMs) return fail(late(member, { otherwise, last }));
-    const leader = agreed === null ? null : environment.crew.get(agreed.leader);
+    const leader = agreed === null ? null : environment.memberProcesses.get(agreed.leader);
     if (leader !== null && agreed?.settled === true && nowMs - askedMs > repeatAfterMs) {
       const answer = await requestOf(leader, operation);
       if (answer.ok && answer.value === null) askedMs = nowMs;

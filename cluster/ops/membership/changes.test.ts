@@ -6,8 +6,8 @@ import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
 import { defaultSettings } from '../../api/settings.ts';
 import { defaultTiming } from '../../member/protocol/member-messages.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
-import { Roster } from '../../supervisor/ensemble-store.ts';
-import { Crew } from '../../supervisor/member-processes.ts';
+import { EnsembleStore } from '../../supervisor/ensemble-store.ts';
+import { MemberProcesses } from '../../supervisor/member-processes.ts';
 import { sampleReport } from '../../supervisor/testing/sample-report.ts';
 import { Changes } from './changes.ts';
 
@@ -75,10 +75,10 @@ function learnerEnsemble(begun: () => void) {
     if (state.isBroken) throw new Error('EIO: i/o error');
     return Object.assign(Object.create(null), { leader: 1, members: [1, 2].map((id) => member(id, state)) });
   };
-  const roster = new Roster(folder, record);
+  const ensembleStore = new EnsembleStore(folder, record);
   const changes = new Changes({
-    roster,
-    crew: Object.create(Crew.prototype),
+    ensembleStore,
+    memberProcesses: Object.create(MemberProcesses.prototype),
     view,
     onChange: () => () => undefined,
     isClosing: () => false,
@@ -88,20 +88,20 @@ function learnerEnsemble(begun: () => void) {
       if (kind === 'changeBegun') begun();
     },
   });
-  return { told, state, roster, changes };
+  return { told, state, ensembleStore, changes };
 }
 
 const promoteSecond = { kind: 'promote', member: 2 } as const;
 
 describe('a change whose step the operating system fails', () => {
   it('ends as failed, stays on record, and can be gone on with', async () => {
-    const { told, state, roster, changes } = learnerEnsemble(() => {
+    const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
       state.isBroken = true;
     });
     const ended = await changes.carryOut(promoteSecond);
     expect(ended).toMatchObject({ ok: true, value: { state: 'failed', step: 'catchUp' } });
     expect(changes.current?.error?.what).toContain('EIO: i/o error');
-    expect(roster.record.change).toMatchObject({ kind: 'promote', state: 'failed' });
+    expect(ensembleStore.record.change).toMatchObject({ kind: 'promote', state: 'failed' });
     expect(told).toEqual(['changeBegun', 'changeFailed']);
     expect(changes.unfinished).not.toBeNull();
     await changes.close();
@@ -113,7 +113,7 @@ describe('a change that cannot be recorded any more', () => {
 
   it('fails before the step that is not on record, and goes on once the disk takes it', async () => {
     let isFull = true;
-    const { told, state, roster, changes } = learnerEnsemble(() => {
+    const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
       if (isFull) renameSync(folder, away());
     });
     expect(await changes.carryOut(promoteSecond)).toMatchObject({
@@ -127,14 +127,14 @@ describe('a change that cannot be recorded any more', () => {
     state.secondVotes = true;
     expect(changes.resume().ok).toBe(true);
     await expect.poll(() => changes.current?.state).toBe('done');
-    expect(roster.record.change).toBeNull();
+    expect(ensembleStore.record.change).toBeNull();
     expect(told).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
     await changes.close();
   });
 
   it('is not called done before its end is on record, and nothing is done twice', async () => {
     let isFull = true;
-    const { told, state, roster, changes } = learnerEnsemble(() => {
+    const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
       state.secondVotes = true;
       if (isFull) renameSync(folder, away());
     });
@@ -144,7 +144,7 @@ describe('a change that cannot be recorded any more', () => {
     isFull = false;
     expect(changes.resume().ok).toBe(true);
     await expect.poll(() => changes.current?.state).toBe('done');
-    expect(roster.record.change).toBeNull();
+    expect(ensembleStore.record.change).toBeNull();
     expect(told).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
     await changes.close();
   });

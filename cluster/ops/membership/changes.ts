@@ -38,7 +38,7 @@ export class Changes {
   /** A change on record that nobody carries out any more was interrupted. */
   constructor(options: ChangesOptions) {
     this.#options = options;
-    const { change } = options.roster.record;
+    const { change } = options.ensembleStore.record;
     this.#current = change?.state === 'running' ? { ...change, state: 'interrupted' } : change;
   }
 
@@ -105,7 +105,7 @@ export class Changes {
   abandon(): Result<EnsembleChange, ApiError> {
     const change = this.unfinished;
     if (change === null) return fail(nothingToContinue());
-    const saved = this.#options.roster.update({ change: null });
+    const saved = this.#options.ensembleStore.update({ change: null });
     if (!saved.ok) return fail(notRecorded(saved.error));
     const abandoned: ChangeRecord = { ...change, state: 'abandoned' };
     this.#show(abandoned);
@@ -127,7 +127,7 @@ export class Changes {
 
   #start(change: ChangeRecord, event: 'changeBegun'): Result<EnsembleChange, ApiError> {
     if (this.#closed) return fail(closing());
-    const saved = this.#options.roster.update({ change });
+    const saved = this.#options.ensembleStore.update({ change });
     if (!saved.ok) return fail(notRecorded(saved.error));
     this.#show(change);
     this.#tell(change, event);
@@ -143,7 +143,7 @@ export class Changes {
       change = { ...change, step, progress: null, cut: null };
       this.#show(change);
       if (this.#isDone(step, change)) continue;
-      const saved = this.#options.roster.update({ change });
+      const saved = this.#options.ensembleStore.update({ change });
       const taken = saved.ok ? await this.#take(step, change) : fail(stepNotRecorded(change, saved.error));
       if (this.#closed) return;
       if (!taken.ok) {
@@ -168,7 +168,7 @@ export class Changes {
    * the record still says that it is under way, and going on with it finds every step done.
    */
   #finish(change: ChangeRecord): void {
-    const saved = this.#options.roster.update({ change: change.state === 'failed' ? change : null });
+    const saved = this.#options.ensembleStore.update({ change: change.state === 'failed' ? change : null });
     const ended: ChangeRecord =
       saved.ok || change.state === 'failed'
         ? change
@@ -204,13 +204,18 @@ export class Changes {
 
   #isDone(step: ChangeStep, change: ChangeRecord): boolean {
     const view = this.#options.view();
-    return isStepDone(step, { change, record: this.#options.roster.record, agreed: agreedOf(view), view });
+    return isStepDone(step, {
+      change,
+      record: this.#options.ensembleStore.record,
+      agreed: agreedOf(view),
+      view,
+    });
   }
 
   #situation(): Situation {
-    const { roster } = this.#options;
-    const record = { ...roster.record, change: this.#openChange() };
-    return { record, view: this.#options.view(), path: roster.path, nowMs: Date.now() };
+    const { ensembleStore } = this.#options;
+    const record = { ...ensembleStore.record, change: this.#openChange() };
+    return { record, view: this.#options.view(), path: ensembleStore.path, nowMs: Date.now() };
   }
 
   #openChange(): ChangeRecord | null {

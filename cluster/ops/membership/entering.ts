@@ -4,7 +4,7 @@ import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { clearUnfinishedMember } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
-import type { Roster } from '../../supervisor/ensemble-store.ts';
+import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { closing, notRecorded } from '../../supervisor/failures.ts';
 import { planPorts } from '../../supervisor/ports.ts';
 import { agree } from './agree.ts';
@@ -22,14 +22,14 @@ const silentMsMin = 2_000;
 
 /** Puts the member on record, then starts its process, which makes the directory and waits to be taken in. */
 export async function makeDirectory(environment: ChangeEnvironment, change: ChangeRecord): Outcome {
-  const { roster, crew } = environment;
+  const { ensembleStore, memberProcesses } = environment;
   const { member } = change;
-  const recorded = await recordMember(roster, change);
+  const recorded = await recordMember(ensembleStore, change);
   if (!recorded.ok) return recorded;
-  const process = crew.get(member) ?? crew.enlist(member);
-  if (roster.member(member)?.standing === 'making') {
-    clearUnfinishedMember(roster.path, roster.record, member);
-    crew.mayMake(member);
+  const process = memberProcesses.get(member) ?? memberProcesses.enlist(member);
+  if (ensembleStore.member(member)?.standing === 'making') {
+    clearUnfinishedMember(ensembleStore.path, ensembleStore.record, member);
+    memberProcesses.mayMake(member);
   }
   // Started with all others a moment ago; its own deadline ends the wait.
   while (process.state.kind === 'starting') await nextLook(environment);
@@ -37,24 +37,24 @@ export async function makeDirectory(environment: ChangeEnvironment, change: Chan
   if (kind === 'up') return ok(null);
   if (kind === 'paused') return process.resume();
   const started = await process.start();
-  return mayComeLater(roster, change) ? ok(null) : started;
+  return mayComeLater(ensembleStore, change) ? ok(null) : started;
 }
 
 /**
  * ZooKeeper takes an observer in whether it runs or not. So does a client's `reconfig` here, once the
  * directory is made: if its ports are held, say, the member shows as crashed, with the reason.
  */
-function mayComeLater(roster: Roster, { member, place, promote }: ChangeRecord): boolean {
-  return place !== null && !promote && roster.member(member)?.standing !== 'making';
+function mayComeLater(ensembleStore: EnsembleStore, { member, place, promote }: ChangeRecord): boolean {
+  return place !== null && !promote && ensembleStore.member(member)?.standing !== 'making';
 }
 
 /** Ports and incarnation are durable before anything uses them. */
 async function recordMember(
-  roster: Roster,
+  ensembleStore: EnsembleStore,
   { member, newIncarnation, place: wanted }: ChangeRecord,
 ): Outcome {
-  const { members, clientPortBase } = roster.record;
-  if (roster.member(member) !== null) return ok(null);
+  const { members, clientPortBase } = ensembleStore.record;
+  if (ensembleStore.member(member) !== null) return ok(null);
   const taken = new Set(
     members.flatMap(({ clientPort, peerPort, adminPort }) => [clientPort, peerPort, adminPort]),
   );
@@ -78,13 +78,13 @@ async function recordMember(
     ...(wanted?.announced === undefined ? {} : { announced: wanted.announced }),
   } as const;
   const sorted = [...members, entry].sort((left, right) => left.id - right.id);
-  const saved = roster.update({ members: sorted });
+  const saved = ensembleStore.update({ members: sorted });
   return saved.ok ? saved : fail(notRecorded(saved.error));
 }
 
 /** A member that does not answer now reads it when it wakes up; what counts is that the leader knows. */
-export async function introduce({ crew }: ChangeEnvironment): Outcome {
-  await crew.introduce();
+export async function introduce({ memberProcesses }: ChangeEnvironment): Outcome {
+  await memberProcesses.introduce();
   return ok(null);
 }
 
@@ -114,7 +114,8 @@ export async function catchUp(
     if (environment.isClosing()) return fail(closing());
     const view = environment.view();
     const agreed = agreedOf(view);
-    if (isStepDone('catchUp', { change, record: environment.roster.record, agreed, view })) return ok(null);
+    if (isStepDone('catchUp', { change, record: environment.ensembleStore.record, agreed, view }))
+      return ok(null);
     const learner = view.members.find(({ id }) => id === member);
     const state = learner?.process.kind ?? 'stopped';
     if (state === 'crashed' || state === 'stopped') {

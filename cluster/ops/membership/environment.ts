@@ -1,12 +1,12 @@
 /** What the steps of a change work with. */
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Stop } from '../../base/scope.ts';
-import type { Roster } from '../../supervisor/ensemble-store.ts';
-import type { Crew } from '../../supervisor/member-processes.ts';
+import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
+import type { MemberProcesses } from '../../supervisor/member-processes.ts';
 
 export interface ChangeEnvironment {
-  readonly roster: Roster;
-  readonly crew: Crew;
+  readonly ensembleStore: EnsembleStore;
+  readonly memberProcesses: MemberProcesses;
   view(): EnsembleView;
   /** Calls back after each change of `view()`. */
   onChange(listener: () => void): Stop;

@@ -35,25 +35,28 @@ export function removeSeat(
 }
 
 /** The process of a seat that was given up ends by itself as well; whichever comes first. */
-export async function stopProcess({ crew }: ChangeEnvironment, { member }: ChangeRecord): Outcome {
-  await crew.get(member)?.stop('removed');
+export async function stopProcess({ memberProcesses }: ChangeEnvironment, { member }: ChangeRecord): Outcome {
+  await memberProcesses.get(member)?.stop('removed');
   return ok(null);
 }
 
 /** Moves the directory aside, then puts on record that its seat is no more. */
-export async function archive({ roster, crew }: ChangeEnvironment, change: ChangeRecord): Outcome {
+export async function archive(
+  { ensembleStore, memberProcesses }: ChangeEnvironment,
+  change: ChangeRecord,
+): Outcome {
   const { member, kind } = change;
-  const archived = moveAside(roster.path, change);
+  const archived = moveAside(ensembleStore.path, change);
   if (!archived.ok) return archived;
   const removed = withTombstones(
-    roster.record.removed,
-    tombstonesOf(change, { archived: archived.value, known: roster.member(member) }),
+    ensembleStore.record.removed,
+    tombstonesOf(change, { archived: archived.value, known: ensembleStore.member(member) }),
   );
-  const members = membersAfter(roster.record.members, change);
-  const saved = roster.update({ members, removed });
+  const members = membersAfter(ensembleStore.record.members, change);
+  const saved = ensembleStore.update({ members, removed });
   if (!saved.ok) return fail(notRecorded(saved.error));
-  if (kind === 'remove') await crew.dismiss(member);
-  void crew.introduce();
+  if (kind === 'remove') await memberProcesses.dismiss(member);
+  void memberProcesses.introduce();
   return ok(null);
 }
 

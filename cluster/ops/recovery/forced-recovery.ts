@@ -55,13 +55,13 @@ function keptBy({ survey }: RecoveryPreview, member: number): Pick<PermittedCut,
 }
 
 async function carryOut(environment: RecoveryEnvironment, { id, survivor }: RecoveryPlan): Outcome {
-  const { crew, offline, roster, changes, event } = environment;
+  const { memberProcesses, offline, ensembleStore, changes, event } = environment;
   const told = (step: string): void =>
     event({ kind: 'recoveryStep', level: 'info', member: survivor, facts: { step } });
-  const stopped = crew.members.filter(({ isDown }) => !isDown);
-  const written = await crew.whileAllDown(() => {
+  const stopped = memberProcesses.members.filter(({ isDown }) => !isDown);
+  const written = await memberProcesses.whileAllDown(() => {
     told('stopped');
-    const job = { dataFolder: roster.path, plan: id };
+    const job = { dataFolder: ensembleStore.path, plan: id };
     return offline.run('recover', job, { timeoutMs: recoverTimeoutMs });
   });
   if (!written.ok) {
@@ -70,12 +70,12 @@ async function carryOut(environment: RecoveryEnvironment, { id, survivor }: Reco
   }
   told('written');
   // The plan took the directory as it is, be it an older copy.
-  forgetLife(memberFolders(roster.path, survivor).lifeFile);
-  const saved = roster.update(
-    afterForcedRecovery(roster.record, { outcome: written.value, nowMs: Date.now() }),
+  forgetLife(memberFolders(ensembleStore.path, survivor).lifeFile);
+  const saved = ensembleStore.update(
+    afterForcedRecovery(ensembleStore.record, { outcome: written.value, nowMs: Date.now() }),
   );
   changes.forget();
-  const started = (await crew.get(survivor)?.start()) ?? ok(null);
+  const started = (await memberProcesses.get(survivor)?.start()) ?? ok(null);
   if (!saved.ok) return fail(notRecorded(saved.error));
   if (!started.ok) return started;
   const leads = await untilLeading(environment, survivor);

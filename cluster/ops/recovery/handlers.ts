@@ -2,9 +2,9 @@
 
 import { ok } from '../../base/result.ts';
 import type { Handlers } from '../../server/handlers.ts';
-import type { RecoveryDesk } from './recovery-service.ts';
+import type { RecoveryService } from './recovery-service.ts';
 
-export function recoveryHandlers(recovery: RecoveryDesk) {
+export function recoveryHandlers(recovery: RecoveryService) {
   return {
     'recovery.survey': () => recovery.survey(),
     'recovery.plan': ({ survivor }) => recovery.plan(survivor),

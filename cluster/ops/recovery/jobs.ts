@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { directoryAct } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
-import { recoveryOutcome, recoveryPreview, refounding, refoundWish } from '../../api/recovery.ts';
+import { rebuildSource, recoveryOutcome, recoveryPreview, refounding } from '../../api/recovery.ts';
 
 const dataFolder = z.string();
 
@@ -19,7 +19,7 @@ export const recoveryJobs = {
   },
   /** Prepares a new founding from a backup, under the id of its plan. Null: only plans it, and members may run. */
   prepareRefounding: {
-    input: refoundWish
+    input: rebuildSource
       .omit({ backup: true })
       .extend({ dataFolder, file: z.string(), termSeen: z.number(), plan: z.string().nullable() }),
     output: refounding,

@@ -4,16 +4,16 @@ import type { DirectoryAct } from '../../api/faults.ts';
 import {
   type GivenWord,
   givenWordsMax,
+  type RebuildSource,
   type RecoveryOutcome,
   type RecoveryPreview,
   type RecoverySurvey,
   type Refounding,
   type RefoundRequest,
-  type RefoundWish,
 } from '../../api/recovery.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { closing, unknownMember } from '../../supervisor/failures.ts';
-import { Shelf } from '../backup/backup-store.ts';
+import { BackupStore } from '../backup/backup-store.ts';
 import { noSuchBackup } from '../backup/refusals.ts';
 import type { JobInput } from '../jobs/jobs.ts';
 import { changeRunning } from '../membership/refusals.ts';
@@ -29,7 +29,7 @@ const planTimeoutMs = 120_000;
 /** Copying a large directory. */
 const directoryTimeoutMs = 600_000;
 
-export class RecoveryDesk {
+export class RecoveryService {
   readonly #environment: RecoveryEnvironment;
   #isUnderWay = false;
   /** What operators answer for, oldest first. */
@@ -57,7 +57,7 @@ export class RecoveryDesk {
   }
 
   /** What founding the ensemble anew from a backup would mean, or what speaks against it. */
-  async planRefounding(wish: RefoundWish): Promise<Result<Refounding, ApiError>> {
+  async planRefounding(wish: RebuildSource): Promise<Result<Refounding, ApiError>> {
     const source = this.#foundingSource(wish);
     return source.ok ? prepareRefounding(this.#environment, { ...source.value, plan: null }) : source;
   }
@@ -70,10 +70,10 @@ export class RecoveryDesk {
   }
 
   readonly archive = {
-    list: () => listArchive(this.#environment.roster.path),
+    list: () => listArchive(this.#environment.ensembleStore.path),
     // Recoveries and membership changes write to the archive.
     prune: (names: readonly string[]) =>
-      this.#alone(() => pruneArchive(this.#environment.roster.path, names)),
+      this.#alone(() => pruneArchive(this.#environment.ensembleStore.path, names)),
   };
 
   get words(): readonly GivenWord[] {
@@ -95,14 +95,14 @@ export class RecoveryDesk {
 
   /** In the ensemble of a drill: what an operator with a shell could do to a member's files, wise or not. */
   async actOnDirectory(act: DirectoryAct): Promise<Result<{ readonly what: string }, ApiError>> {
-    const { isClosing, drill, crew, offline, roster, event } = this.#environment;
+    const { isClosing, drill, memberProcesses, offline, ensembleStore, event } = this.#environment;
     const { member, act: kind } = act;
     if (isClosing()) return fail(closing());
     if (drill === null) return fail(onlyInDrills());
-    const missing = [member, act.from].find((id) => id !== null && crew.get(id) === null) ?? null;
+    const missing = [member, act.from].find((id) => id !== null && memberProcesses.get(id) === null) ?? null;
     if (missing !== null) return fail(unknownMember(missing));
-    const job = { dataFolder: roster.path, act };
-    const done = await crew.whileDown(member, () =>
+    const job = { dataFolder: ensembleStore.path, act };
+    const done = await memberProcesses.whileDown(member, () =>
       offline.run('actOnDirectory', job, { timeoutMs: directoryTimeoutMs }),
     );
     if (done.ok)
@@ -110,16 +110,20 @@ export class RecoveryDesk {
     return done;
   }
 
-  #foundingSource({ backup, epoch }: RefoundWish): Result<FoundingSource, ApiError> {
-    const { roster, drill } = this.#environment;
+  #foundingSource({ backup, epoch }: RebuildSource): Result<FoundingSource, ApiError> {
+    const { ensembleStore, drill } = this.#environment;
     if (epoch === 'kept' && drill?.safeguards.epochBump !== 'off') return fail(backInTime());
-    const file = new Shelf(roster.path).find(backup);
+    const file = new BackupStore(ensembleStore.path).find(backup);
     return file === null ? fail(noSuchBackup(backup)) : ok({ file, epoch });
   }
 
   #plan(survivor: JobInput<'planRecovery'>['survivor']): Promise<Result<RecoveryPreview, ApiError>> {
-    const { offline, roster } = this.#environment;
-    return offline.run('planRecovery', { dataFolder: roster.path, survivor }, { timeoutMs: planTimeoutMs });
+    const { offline, ensembleStore } = this.#environment;
+    return offline.run(
+      'planRecovery',
+      { dataFolder: ensembleStore.path, survivor },
+      { timeoutMs: planTimeoutMs },
+    );
   }
 
   async #alone<Value>(act: () => Promise<Result<Value, ApiError>>): Promise<Result<Value, ApiError>> {

@@ -1,6 +1,6 @@
 /** Founds the ensemble anew from a backup, when all its data directories are lost (`refounding.ts`). */
 import type { ApiError } from '../../api/errors.ts';
-import type { Refounding, RefoundWish } from '../../api/recovery.ts';
+import type { RebuildSource, Refounding } from '../../api/recovery.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { notRecorded } from '../../supervisor/failures.ts';
 import type { RecoveryEnvironment } from './environment.ts';
@@ -13,7 +13,7 @@ const prepareTimeoutMs = 900_000;
 
 type Outcome = Promise<Result<Refounding, ApiError>>;
 
-export interface FoundingSource extends Pick<RefoundWish, 'epoch'> {
+export interface FoundingSource extends Pick<RebuildSource, 'epoch'> {
   /** The backup. */
   readonly file: string;
 }
@@ -42,14 +42,14 @@ export async function refound(environment: RecoveryEnvironment, wish: PlannedFou
 }
 
 async function carryOut(environment: RecoveryEnvironment, wish: PlannedFounding): Outcome {
-  const { crew, roster, changes } = environment;
-  const stopped = crew.members.filter(({ isDown }) => !isDown);
-  const founded = await crew.whileAllDown(async () => {
+  const { memberProcesses, ensembleStore, changes } = environment;
+  const stopped = memberProcesses.members.filter(({ isDown }) => !isDown);
+  const founded = await memberProcesses.whileAllDown(async () => {
     const prepared = await prepareRefounding(environment, wish);
     if (!prepared.ok) return prepared;
-    const installed = finishRefounding(roster.path);
+    const installed = finishRefounding(ensembleStore.path);
     if (!installed.ok) return fail(notRecorded(installed.error));
-    const saved = roster.update(installed.value ?? {});
+    const saved = ensembleStore.update(installed.value ?? {});
     return saved.ok ? prepared : fail(notRecorded(saved.error));
   });
   if (!founded.ok) {
@@ -57,7 +57,7 @@ async function carryOut(environment: RecoveryEnvironment, wish: PlannedFounding)
     return founded;
   }
   changes.forget();
-  const started = await Promise.all(crew.members.map((member) => member.start()));
+  const started = await Promise.all(memberProcesses.members.map((member) => member.start()));
   const leads = await untilLeading(environment, null);
   if (leads.ok) return founded;
   return started.find((one) => !one.ok) ?? leads;
@@ -65,9 +65,9 @@ async function carryOut(environment: RecoveryEnvironment, wish: PlannedFounding)
 
 /** `plan` null: nothing is prepared, and members may run. */
 export function prepareRefounding(
-  { offline, roster, view }: RecoveryEnvironment,
+  { offline, ensembleStore, view }: RecoveryEnvironment,
   wish: FoundingSource & { readonly plan: string | null },
 ): Outcome {
-  const job = { ...wish, dataFolder: roster.path, termSeen: view().term };
+  const job = { ...wish, dataFolder: ensembleStore.path, termSeen: view().term };
   return offline.run('prepareRefounding', job, { timeoutMs: prepareTimeoutMs });
 }

@@ -13,8 +13,8 @@ export async function untilLeading(
   environment: RecoveryEnvironment,
   member: number | null,
 ): Promise<Result<null, ApiError>> {
-  const { roster, view, isClosing } = environment;
-  if (roster.record.settings.elections === 'manual') return ok(null);
+  const { ensembleStore, view, isClosing } = environment;
+  if (ensembleStore.record.settings.elections === 'manual') return ok(null);
   for (const startedMs = performance.now(); ; await nextLook(environment)) {
     const { leader } = view();
     if (leader !== null && (member === null || leader === member)) return ok(null);

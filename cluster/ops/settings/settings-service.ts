@@ -3,59 +3,59 @@ import type { ApiError } from '../../api/errors.ts';
 import {
   type EnsembleSettings,
   mergeSettings,
-  type SettingsWish,
+  type SettingsUpdate,
   settingsProblem,
 } from '../../api/settings.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { Roster } from '../../supervisor/ensemble-store.ts';
+import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { closing, invalidInput, notRecorded } from '../../supervisor/failures.ts';
-import type { Crew } from '../../supervisor/member-processes.ts';
+import type { MemberProcesses } from '../../supervisor/member-processes.ts';
 import { ownerCredential } from '../../supervisor/owner-key.ts';
 import { preparedFor } from '../../supervisor/plan.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { tlsPortProblem } from '../../supervisor/tls-ports.ts';
 
-export interface SettingsDeskOptions {
-  readonly roster: Roster;
-  readonly crew: Crew;
+export interface SettingsServiceOptions {
+  readonly ensembleStore: EnsembleStore;
+  readonly memberProcesses: MemberProcesses;
   readonly isClosing: () => boolean;
   readonly event: (event: NewEvent) => void;
   readonly changed: () => void;
 }
 
-export class SettingsDesk {
-  readonly #options: SettingsDeskOptions;
+export class SettingsService {
+  readonly #options: SettingsServiceOptions;
 
-  constructor(options: SettingsDeskOptions) {
+  constructor(options: SettingsServiceOptions) {
     this.#options = options;
   }
 
   /** For the scheme `digest`: proves to the members that their owner asks. */
   get ownerCredential(): string {
-    return ownerCredential(this.#options.roster.record.secret);
+    return ownerCredential(this.#options.ensembleStore.record.secret);
   }
 
   /** What a member reads only at its start holds from its next one on (`api/settings`, `needsRestart`). */
-  async change(wish: SettingsWish): Promise<Result<null, ApiError>> {
-    const { roster, crew, event, changed, isClosing } = this.#options;
+  async change(wish: SettingsUpdate): Promise<Result<null, ApiError>> {
+    const { ensembleStore, memberProcesses, event, changed, isClosing } = this.#options;
     if (isClosing()) return fail(closing());
-    const before = roster.record.settings;
+    const before = ensembleStore.record.settings;
     const settings = mergeSettings(before, wish);
     const names = settingsThatDiffer(before, settings);
     if (names.length === 0) return ok(null);
     const problem =
       settingsProblem(settings) ??
-      (names.includes('clients.tlsPortBase') ? tlsPortProblem(settings, roster.record.members) : null);
+      (names.includes('clients.tlsPortBase') ? tlsPortProblem(settings, ensembleStore.record.members) : null);
     if (problem !== null) return fail(invalidInput(`${problem[0]?.toUpperCase()}${problem.slice(1)}.`));
-    const prepared = await preparedFor(roster.path, settings);
+    const prepared = await preparedFor(ensembleStore.path, settings);
     if (!prepared.ok) return fail(notRecorded(prepared.error));
     // Making certificates takes a moment: after another change this one starts from what that one left.
-    if (isClosing() || roster.record.settings !== before) return this.change(wish);
-    const saved = roster.update({ settings });
+    if (isClosing() || ensembleStore.record.settings !== before) return this.change(wish);
+    const saved = ensembleStore.update({ settings });
     if (!saved.ok) return fail(notRecorded(saved.error));
     event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings: names.join(', ') } });
     changed();
-    return crew.applySettings();
+    return memberProcesses.applySettings();
   }
 }
 

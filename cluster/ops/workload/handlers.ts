@@ -2,9 +2,9 @@
 
 import { ok } from '../../base/result.ts';
 import type { Handlers } from '../../server/handlers.ts';
-import type { WorkloadDesk } from './workload-service.ts';
+import type { WorkloadService } from './workload-service.ts';
 
-export function workloadHandlers(workload: WorkloadDesk) {
+export function workloadHandlers(workload: WorkloadService) {
   return {
     'workload.start': (request) => workload.start(request),
     'workload.stop': ({ cuts }) => workload.stop(cuts),

@@ -24,7 +24,7 @@ const beginTimeoutMs = 30_000;
 /** Beyond the deadline of the operations under way: members are read, and the history is judged. */
 const judgeTimeoutMs = 120_000;
 
-export interface WorkloadDeskOptions extends ClientsHost {
+export interface WorkloadServiceOptions extends ClientsHost {
   view(): EnsembleView;
   onChange(listener: () => void): Stop;
   isClosing(): boolean;
@@ -44,15 +44,15 @@ const off: WorkloadView = {
   historyFile: null,
 };
 
-export class WorkloadDesk {
-  readonly #options: WorkloadDeskOptions;
+export class WorkloadService {
+  readonly #options: WorkloadServiceOptions;
   readonly #listeners = new Set<() => void>();
   #view = off;
   #process: ClientsProcess | null = null;
   #awaited: Awaited | null = null;
   #forgotten: PermittedCut[] = [];
 
-  constructor(options: WorkloadDeskOptions) {
+  constructor(options: WorkloadServiceOptions) {
     this.#options = options;
   }
 

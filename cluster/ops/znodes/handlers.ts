@@ -4,15 +4,15 @@ import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import { ok } from '../../base/result.ts';
 import type { Handlers } from '../../server/handlers.ts';
 import type { Outcome, Znodes } from '../../server/ports.ts';
-import type { LookDesk } from '../inspect/inspection-service.ts';
+import type { InspectionService } from '../inspect/inspection-service.ts';
 import { decodeBytes, encodeBytes } from './client/znode-convert.ts';
-import type { TreeDesk } from './tree-service.ts';
+import type { TreeService } from './tree-service.ts';
 
-export function treeHandlers(tree: TreeDesk, looks: LookDesk, znodes: Znodes) {
+export function treeHandlers(tree: TreeService, inspection: InspectionService, znodes: Znodes) {
   return {
-    'tree.children': (input) => listChildren(input, znodes, looks),
+    'tree.children': (input) => listChildren(input, znodes, inspection),
     'tree.natures': async ({ paths }) => {
-      const natures = await looks.describeZnodes(paths);
+      const natures = await inspection.describeZnodes(paths);
       return natures.ok ? ok([...natures.value]) : natures;
     },
     'tree.search': (input) => tree.search(input),
@@ -35,14 +35,14 @@ export function treeHandlers(tree: TreeDesk, looks: LookDesk, znodes: Znodes) {
 async function listChildren(
   input: CommandInput<'tree.children'>,
   znodes: Znodes,
-  looks: LookDesk,
+  inspection: InspectionService,
 ): Outcome<CommandOutput<'tree.children'>> {
   const listing = await znodes.listing(input);
   if (!listing.ok) return listing;
   const { path, children } = listing.value;
   const above = path === '/' ? '' : path;
   const paths = children.map(({ name }) => `${above}/${name}`);
-  const natures = await looks.describeZnodes(paths);
+  const natures = await inspection.describeZnodes(paths);
   const natureAt = (at: number) => (natures.ok ? (natures.value[at] ?? null) : null);
   return ok({
     ...listing.value,

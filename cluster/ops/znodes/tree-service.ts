@@ -24,7 +24,7 @@ import { type Reporter, Works } from './works.ts';
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 type WorkOf<Kind extends TreeWork['kind']> = Extract<TreeWork, { readonly kind: Kind }>;
 
-export interface TreeDeskOptions extends ChangeEnvironment {
+export interface TreeServiceOptions extends ChangeEnvironment {
   readonly sources: Sources;
   readonly restorer: Restorer;
   /** Takes a backup, and answers its name. */
@@ -32,14 +32,14 @@ export interface TreeDeskOptions extends ChangeEnvironment {
   readonly event: (event: NewEvent) => void;
 }
 
-export class TreeDesk {
+export class TreeService {
   readonly files: TravelFiles;
   readonly works = new Works();
-  readonly #options: TreeDeskOptions;
+  readonly #options: TreeServiceOptions;
 
-  constructor(options: TreeDeskOptions) {
+  constructor(options: TreeServiceOptions) {
     this.#options = options;
-    this.files = new TravelFiles(options.roster.path);
+    this.files = new TravelFiles(options.ensembleStore.path);
   }
 
   async search({ from, ...query }: SearchRequest): Outcome<{ readonly id: number }> {
@@ -145,14 +145,14 @@ export class TreeDesk {
     what: { readonly paths: readonly string[]; readonly seen: string; readonly sparesEphemerals: boolean },
     reporter: Reporter,
   ): Outcome<Deletion> {
-    const { sources, roster, view, event } = this.#options;
+    const { sources, ensembleStore, view, event } = this.#options;
     reporter.step('reading');
     const servers = view()
       .members.filter(({ process, report }) => process.kind === 'up' && report?.serving === true)
       .map(({ clientPort }) => `127.0.0.1:${clientPort}`)
       .join(',');
     if (servers === '') return fail(nobodyTakesIt());
-    const credential = ownerCredential(roster.record.secret);
+    const credential = ownerCredential(ensembleStore.record.secret);
     const input = { ...what, paths: [...what.paths], live: await sources.now(), servers, credential };
     const done = await sources.run('deleteTrees', input, {
       signal: reporter.signal,

@@ -10,7 +10,7 @@ import { Monitoring, type MonitoringOptions } from './monitoring.ts';
 import { Transfers, type TransfersOptions } from './transfers.ts';
 import { answerWord } from './words.ts';
 
-export interface AdminDeskOptions extends MonitoringOptions, TransfersOptions {
+export interface AdminServiceOptions extends MonitoringOptions, TransfersOptions {
   readonly member: MemberFacts;
   readonly self: Seat;
   readonly post: Post;
@@ -18,12 +18,12 @@ export interface AdminDeskOptions extends MonitoringOptions, TransfersOptions {
   readonly begin: (operation: Operation) => boolean;
 }
 
-export class AdminDesk {
-  readonly #options: AdminDeskOptions;
+export class AdminService {
+  readonly #options: AdminServiceOptions;
   readonly #monitoring: Monitoring;
   readonly #transfers: Transfers;
 
-  constructor(options: AdminDeskOptions) {
+  constructor(options: AdminServiceOptions) {
     this.#options = options;
     this.#monitoring = new Monitoring(options);
     this.#transfers = new Transfers(options);

@@ -16,15 +16,15 @@ import type { Checkpoints } from '../upkeep/checkpoints.ts';
 import type { SessionClock } from '../upkeep/session-clock.ts';
 import type { Links } from './links.ts';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './peer-message.ts';
-import type { Roster } from './peer-registry.ts';
+import type { PeerRegistry } from './peer-registry.ts';
 import type { Post } from './post.ts';
 
-export interface DeskOptions {
+export interface PeerDispatcherOptions {
   readonly self: Seat;
   readonly network: Network;
   readonly post: Post;
   readonly trace: Trace;
-  readonly roster: Roster;
+  readonly peerRegistry: PeerRegistry;
   readonly links: Links;
   readonly fence: Fence;
   readonly driver: ConsensusDriver;
@@ -38,19 +38,19 @@ export interface DeskOptions {
   readonly removed: () => void;
 }
 
-export class Desk {
-  readonly #options: DeskOptions;
+export class PeerDispatcher {
+  readonly #options: PeerDispatcherOptions;
 
-  constructor(options: DeskOptions) {
+  constructor(options: PeerDispatcherOptions) {
     this.#options = options;
     options.post.open((message) => this.#handle(options.self, message));
   }
 
   received(from: Seat, frame: Uint8Array): void {
-    const { roster, links, trace, network, safeguards } = this.#options;
-    if (roster.wasRemoved(from)) {
+    const { peerRegistry, links, trace, network, safeguards } = this.#options;
+    if (peerRegistry.wasRemoved(from)) {
       links.knocked(from.id);
-      const tells = safeguards.givenUpSeats === 'on' && roster.refuseNow(from);
+      const tells = safeguards.givenUpSeats === 'on' && peerRegistry.refuseNow(from);
       if (tells) network.reply(from, encodePeerMessage({ kind: 'removed', seat: from }));
       return;
     }
@@ -64,13 +64,13 @@ export class Desk {
   }
 
   #handle(from: Seat, message: PeerMessage): void {
-    const { roster } = this.#options;
+    const { peerRegistry } = this.#options;
     if (message.kind === 'removed') {
-      if (roster.isSelf(message.seat)) this.#options.removed();
+      if (peerRegistry.isSelf(message.seat)) this.#options.removed();
       return;
     }
     // Another directory under this member's own number is never a peer.
-    if (from.id === this.#options.self.id && !roster.isSelf(from)) return;
+    if (from.id === this.#options.self.id && !peerRegistry.isSelf(from)) return;
     this.#deliver(from, message);
   }
 

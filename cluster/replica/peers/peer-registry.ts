@@ -9,7 +9,7 @@ import type { Clock } from '../../ports/clock.ts';
 /** A removed process is told so at most this often, in milliseconds. */
 const refusalPeriodMs = 500;
 
-export class Roster {
+export class PeerRegistry {
   readonly #self: Seat;
   readonly #clock: Clock;
   /** The membership that is committed: a removal that may yet be taken back refuses nobody. */

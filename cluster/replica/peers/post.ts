@@ -3,20 +3,24 @@ import { assert } from '../../base/assert.ts';
 import type { MemberId } from '../../base/ids.ts';
 import type { Network } from '../../ports/network.ts';
 import { encodePeerMessage, type PeerMessage } from './peer-message.ts';
-import type { Roster } from './peer-registry.ts';
+import type { PeerRegistry } from './peer-registry.ts';
 
 export class Post {
   readonly #self: MemberId;
   readonly #network: Network;
-  readonly #roster: Roster;
+  readonly #peerRegistry: PeerRegistry;
   #toSelf: ((message: PeerMessage) => void) | null = null;
   /** What consensus said last: mostly to several members, one after the other. */
   #said: { readonly message: Uint8Array; readonly frame: Uint8Array } | null = null;
 
-  constructor(options: { readonly self: MemberId; readonly network: Network; readonly roster: Roster }) {
+  constructor(options: {
+    readonly self: MemberId;
+    readonly network: Network;
+    readonly peerRegistry: PeerRegistry;
+  }) {
     this.#self = options.self;
     this.#network = options.network;
-    this.#roster = options.roster;
+    this.#peerRegistry = options.peerRegistry;
   }
 
   /** Says who takes what this member says to itself. Called once, before anything is sent. */
@@ -36,7 +40,7 @@ export class Post {
   /** To everyone else with a seat. */
   announce(message: PeerMessage): void {
     const frame = encodePeerMessage(message);
-    for (const peer of this.#roster.peers) this.#network.send(peer, frame);
+    for (const peer of this.#peerRegistry.peers) this.#network.send(peer, frame);
   }
 
   #encode(message: PeerMessage): Uint8Array {

@@ -9,7 +9,7 @@ import type { CurrentSettings } from '../current-settings.ts';
 import type { Forwarder } from '../forwarding/forwarder.ts';
 import type { Intake } from '../forwarding/intake.ts';
 import type { Links } from '../peers/links.ts';
-import type { Roster } from '../peers/peer-registry.ts';
+import type { PeerRegistry } from '../peers/peer-registry.ts';
 import type { Post } from '../peers/post.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { Vitals } from '../vitals.ts';
@@ -35,7 +35,7 @@ const leftoversMax = 1_666;
 /** A quota may be exceeded by every write: one line now and then says enough. */
 const quotaPeriodMs = 60_000;
 
-export interface ChoresOptions {
+export interface PeriodicTasksOptions {
   readonly clock: Clock;
   readonly trace: Trace;
   readonly tickMs: number;
@@ -47,7 +47,7 @@ export interface ChoresOptions {
   readonly sessionClock: SessionClock;
   readonly clients: Clients;
   readonly links: Links;
-  readonly roster: Roster;
+  readonly peerRegistry: PeerRegistry;
   readonly vitals: Vitals;
   readonly snapshots: Snapshots;
   readonly checkpoints: Checkpoints;
@@ -56,14 +56,14 @@ export interface ChoresOptions {
   readonly description: Description;
 }
 
-export class Chores {
-  readonly #options: ChoresOptions;
+export class PeriodicTasks {
+  readonly #options: PeriodicTasksOptions;
   readonly #service: Service;
   readonly #standstill: Standstill;
   #ticks = 0;
   #openTerm: Term | null = null;
 
-  constructor(options: ChoresOptions) {
+  constructor(options: PeriodicTasksOptions) {
     this.#options = options;
     const { tickMs, clock, currentSettings } = options;
     const shortestSessionMs = (): number => currentSettings.clients.sessionTimeoutMinMs;
@@ -117,9 +117,10 @@ export class Chores {
    * or when somebody says so.
    */
   #watchLeader(): void {
-    const { forwarder, trace, clients, diskWatch, roster } = this.#options;
+    const { forwarder, trace, clients, diskWatch, peerRegistry } = this.#options;
     const change = this.#service.tick({
-      connected: forwarder.connected && roster.hasSeat && diskWatch.state.kind === 'ok' && !clients.away,
+      connected:
+        forwarder.connected && peerRegistry.hasSeat && diskWatch.state.kind === 'ok' && !clients.away,
       stalledTicks: forwarder.stalledTicks,
     });
     if (change === 'began') {

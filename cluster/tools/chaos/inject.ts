@@ -1,4 +1,4 @@
-/** Strikes through the ensemble's own fault desk, which knows how to undo what it did. */
+/** Injects faults through the ensemble's fault service, which can undo them. */
 import { type Fault, faultRequest } from '../../api/faults.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { Arena, Strike } from './arena.ts';

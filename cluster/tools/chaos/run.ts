@@ -1,7 +1,8 @@
 /** A real ensemble under load and under faults; then everything heals, and every promise is looked at. */
 
 import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '../../api/workload.ts';
-import { createSupervisor, type Supervisor } from '../../app/supervisor.ts';
+import { createSupervisor } from '../../app/create-supervisor.ts';
+import type { Supervisor } from '../../app/supervisor.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import type { Arena } from './arena.ts';

@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { durationMs } from '../../drill/duration.ts';
 import { deviations } from '../../drill/run/outcome.ts';
-import type { DrillDesk } from '../../ops/drills/drill-service.ts';
+import type { DrillService } from '../../ops/drills/drill-service.ts';
 import type { Job } from './jobs.ts';
 
 export interface JobResult {
@@ -16,7 +16,7 @@ export interface JobResult {
 }
 
 export interface RunJobsOptions {
-  readonly desk: DrillDesk;
+  readonly service: DrillService;
   readonly atOnce: number;
   readonly holdMs: number;
   readonly calledOff: () => boolean;
@@ -44,7 +44,7 @@ export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Pr
   return results;
 }
 
-async function runJob(job: Job, { desk, holdMs }: RunJobsOptions): Promise<JobResult> {
+async function runJob(job: Job, { service, holdMs }: RunJobsOptions): Promise<JobResult> {
   const startedMs = performance.now();
   const ended = (report: DrillReport | null, found: readonly string[]): JobResult => ({
     job,
@@ -53,7 +53,7 @@ async function runJob(job: Job, { desk, holdMs }: RunJobsOptions): Promise<JobRe
     tookMs: performance.now() - startedMs,
   });
   const { drill, operator, kind } = job;
-  const begun = await desk.begin({
+  const begun = await service.begin({
     drill,
     operator,
     autopilot: kind === 'autopilot',

@@ -8,7 +8,7 @@ import { isSession } from '../owner.ts';
 import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import { type ComparedZnode, type Comparison, compareTrees, type Part, placeOf } from './compare-trees.ts';
-import { QueueNumbers } from './sequence-counters.ts';
+import { SequenceCounters } from './sequence-counters.ts';
 import { correction, creation, plainCreation } from './znode-writes.ts';
 
 /** What happens to znodes that are there. */
@@ -42,7 +42,7 @@ export function* mergeTrees({ source, into, existing, onCounterLost }: Merge): G
   const staying = new Set<string>();
   /** An ephemeral znode that is there: it can have nothing below it. */
   let held = ephemeralAbove(into);
-  const numbers = new QueueNumbers(source, into, (path) => onCounterLost?.(path));
+  const numbers = new SequenceCounters(source, into, (path) => onCounterLost?.(path));
   if (held === null) yield* parentsOf({ source, into });
   for (const compared of compareTrees(into, source)) {
     const path = placeOf(into, compared.below);

@@ -19,7 +19,7 @@ const numbered = /[0-9]{10}$/;
 /** Comes and goes, and is counted. */
 const countedName = 'muster-restore';
 
-export class QueueNumbers {
+export class SequenceCounters {
   readonly #source: Part;
   readonly #into: Part;
   readonly #counted = new Set<string>();

@@ -1,7 +1,7 @@
 /** What every part of the form of a connection is given. */
-import type { ConnectionWish } from '../../../cluster/api/connections.ts';
+import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
 
-export interface WishFields {
-  readonly wish: ConnectionWish;
-  readonly onChange: (change: Partial<ConnectionWish>) => void;
+export interface ConnectionFieldProps {
+  readonly wish: ConnectionSettings;
+  readonly onChange: (change: Partial<ConnectionSettings>) => void;
 }

@@ -1,7 +1,7 @@
 /** Writes a connection down: where the servers are, what depends on them, who logs in, and how they are spoken to. */
 import { useState } from 'react';
 import {
-  type ConnectionWish,
+  type ConnectionSettings,
   environment as environments,
   protection as protections,
 } from '../../../cluster/api/connections.ts';
@@ -13,7 +13,7 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { AttemptResult } from './attempt-result.tsx';
-import type { WishFields } from './connection-fields.ts';
+import type { ConnectionFieldProps } from './connection-fields.ts';
 import { environmentLooks, protectionLevels } from './connection-words.ts';
 import { LoginFields } from './login-fields.tsx';
 import { usePassword } from './password-field.tsx';
@@ -21,7 +21,7 @@ import { TlsFields } from './tls-fields.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
 
 /** The careful choice comes first: nobody harms a production because he did not read. */
-const blank: ConnectionWish = {
+const blank: ConnectionSettings = {
   ...{ name: '', servers: '', environment: 'production', protection: 'readOnly', tls: null, login: null },
 };
 const usualProtection = { development: 'off', staging: 'confirm', production: 'readOnly' } as const;
@@ -34,7 +34,7 @@ export function ConnectionForm(props: {
   const t = useTranslate();
   const { again, enter } = useConnections();
   const { known } = props;
-  const [wish, setWish] = useState<ConnectionWish>(known === null ? blank : wishOf(known));
+  const [wish, setWish] = useState<ConnectionSettings>(known === null ? blank : wishOf(known));
   const [id, setId] = useState(known?.id ?? null);
   const password = usePassword(known?.id ?? null);
   const attempt = useCommand('connection.try');
@@ -43,7 +43,7 @@ export function ConnectionForm(props: {
   const isReady = wish.name.trim() !== '' && wish.servers.trim() !== '' && wish.login?.user !== '';
   const isBusy = [attempt, save, open].some(({ state }) => state.kind === 'running');
   const typed = wish.login === null ? null : password.value;
-  const change = (changed: Partial<ConnectionWish>): void => {
+  const change = (changed: Partial<ConnectionSettings>): void => {
     setWish({ ...wish, ...changed });
     attempt.clear();
   };
@@ -99,7 +99,7 @@ export function ConnectionForm(props: {
   );
 }
 
-function Place({ wish, onChange }: WishFields) {
+function Place({ wish, onChange }: ConnectionFieldProps) {
   const t = useTranslate();
   return (
     <div className="grid grid-cols-[minmax(10rem,1fr)_minmax(0,2.5fr)] gap-3">
@@ -132,7 +132,7 @@ function Place({ wish, onChange }: WishFields) {
   );
 }
 
-function Safety({ wish, onChange }: WishFields) {
+function Safety({ wish, onChange }: ConnectionFieldProps) {
   const t = useTranslate();
   const { environment, protection } = wish;
   const isProduction = environment === 'production';
@@ -174,6 +174,6 @@ function Safety({ wish, onChange }: WishFields) {
   );
 }
 
-function wishOf({ name, servers, environment, protection, tls, login }: SavedConnection): ConnectionWish {
+function wishOf({ name, servers, environment, protection, tls, login }: SavedConnection): ConnectionSettings {
   return { name, servers, environment, protection, tls, login };
 }

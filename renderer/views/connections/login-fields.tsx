@@ -1,12 +1,12 @@
 /** Who logs in at the servers of a connection, if anybody. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
-import type { WishFields } from './connection-fields.ts';
+import type { ConnectionFieldProps } from './connection-fields.ts';
 import { PasswordField, type PasswordState } from './password-field.tsx';
 
 const helps = { digest: 'connections.digestHelp', sasl: 'connections.saslHelp' } as const;
 
-export function LoginFields(props: WishFields & { readonly password: PasswordState }) {
+export function LoginFields(props: ConnectionFieldProps & { readonly password: PasswordState }) {
   const t = useTranslate();
   const { wish, onChange } = props;
   const { login } = wish;

@@ -1,12 +1,12 @@
 /** Whether the servers are spoken to with TLS, and whose certificates count. */
-import type { ConnectionWish } from '../../../cluster/api/connections.ts';
+import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { PathField } from '../path-field.tsx';
-import type { WishFields } from './connection-fields.ts';
+import type { ConnectionFieldProps } from './connection-fields.ts';
 
-type Tls = NonNullable<ConnectionWish['tls']>;
+type Tls = NonNullable<ConnectionSettings['tls']>;
 const plain: Tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true };
 
 const files: readonly (readonly [keyof Omit<Tls, 'verifiesHost'>, LabelKey, LabelKey])[] = [
@@ -15,7 +15,7 @@ const files: readonly (readonly [keyof Omit<Tls, 'verifiesHost'>, LabelKey, Labe
   ['keyFile', 'connections.keyFile', 'connections.keyHelp'],
 ];
 
-export function TlsFields({ wish, onChange }: WishFields) {
+export function TlsFields({ wish, onChange }: ConnectionFieldProps) {
   const t = useTranslate();
   const { tls } = wish;
   return (

@@ -8,7 +8,7 @@ const dayMs = 24 * 60 * 60 * 1_000;
 export const catalogueOrders = ['level', 'stalest', 'weakest', 'title'] as const;
 export type CatalogueOrder = (typeof catalogueOrders)[number];
 
-export interface CatalogueWish {
+export interface CatalogueFilter {
   /** In title, id or incident, in either language. */
   readonly search: string;
   readonly mode: DrillSummary['mode'] | null;
@@ -19,7 +19,7 @@ export interface CatalogueWish {
   readonly order: CatalogueOrder;
 }
 
-export const wholeCatalogue: CatalogueWish = {
+export const wholeCatalogue: CatalogueFilter = {
   search: '',
   mode: null,
   level: null,
@@ -41,7 +41,7 @@ export function practiceOf({ lastPassedAtMs }: DrillSummary, nowMs: number): Pra
 
 export function chosenDrills(
   drills: readonly DrillSummary[],
-  wish: CatalogueWish,
+  wish: CatalogueFilter,
   nowMs: number,
 ): readonly DrillSummary[] {
   const words = wish.search.toLowerCase().split(/\s+/).filter(Boolean);

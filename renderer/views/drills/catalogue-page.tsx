@@ -16,8 +16,8 @@ import { useOperations } from '../operations-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
 import {
+  type CatalogueFilter,
   type CatalogueOrder,
-  type CatalogueWish,
   catalogueOrders,
   chosenDrills,
   nextDrill,
@@ -61,7 +61,7 @@ export function CataloguePage() {
 function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const [wish, setWish] = useState<CatalogueWish>(wholeCatalogue);
+  const [wish, setWish] = useState<CatalogueFilter>(wholeCatalogue);
   const next = nextDrill(drills, nowMs);
   const shown = chosenDrills(drills, wish, nowMs);
   return (
@@ -119,14 +119,14 @@ function NextOne({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowM
 }
 
 function Filters(props: {
-  readonly wish: CatalogueWish;
-  readonly onChange: (wish: CatalogueWish) => void;
+  readonly wish: CatalogueFilter;
+  readonly onChange: (wish: CatalogueFilter) => void;
   readonly shown: number;
   readonly total: number;
 }) {
   const t = useTranslate();
   const { wish } = props;
-  const change = (part: Partial<CatalogueWish>) => props.onChange({ ...wish, ...part });
+  const change = (part: Partial<CatalogueFilter>) => props.onChange({ ...wish, ...part });
   return (
     <search aria-label={t('drills.filter')} className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-2">
       <TextInput

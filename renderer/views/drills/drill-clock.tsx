@@ -16,7 +16,7 @@ export function DrillClock() {
   const own = useSelect(selectOwnRun);
   const elsewhere = useSelect(selectRunElsewhere);
   if (own !== null) return <OwnClock run={own} />;
-  return elsewhere === null ? null : <WayThere run={elsewhere} />;
+  return elsewhere === null ? null : <ConnectionTarget run={elsewhere} />;
 }
 
 function OwnClock({ run }: { readonly run: DrillRunView }) {
@@ -50,7 +50,7 @@ function OwnClock({ run }: { readonly run: DrillRunView }) {
   );
 }
 
-function WayThere({ run }: { readonly run: DrillRunView }) {
+function ConnectionTarget({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const { visit } = useOperations();
   return (

@@ -80,10 +80,11 @@ export function stageFor({ width, height, rem, members }: Room): Stage {
   return { width, height, rem, radius, centre, ring, labels, middle };
 }
 
-function labelsFor({ width, rem, members }: Room): Labels {
+function labelsFor({ width, height, rem, members }: Room): Labels {
   const isCrowd = members > fewMembers;
   if (width >= (isCrowd ? besideFrom.many : besideFrom.few) * rem) return 'beside';
-  return isCrowd ? 'tag' : 'below';
+  const isLow = members > 3 && height < 18 * rem;
+  return isCrowd || isLow ? 'tag' : 'below';
 }
 
 /** How far down and how far out the members of a ring of radius 1 stand. */

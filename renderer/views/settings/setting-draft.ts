@@ -1,5 +1,5 @@
 /** Settings while they are edited: texts by name, and what the server is asked for. */
-import { type SettingsWish, type ShownSettings, settingsWish } from '../../../cluster/api/settings.ts';
+import { type SettingsUpdate, type ShownSettings, settingsUpdate } from '../../../cluster/api/settings.ts';
 import { type SettingName, settingRows } from './setting-fields.ts';
 
 /** What differs from the settings in force, as it was typed. */
@@ -31,14 +31,14 @@ export function isValidSetting(name: SettingName, text: string): boolean {
 }
 
 /** What to ask the server for; null when a value cannot be. */
-export function wishOf(draft: SettingDraft): SettingsWish | null {
+export function wishOf(draft: SettingDraft): SettingsUpdate | null {
   const groups = { clients: {}, snapshots: {}, identities: {} };
   const plain: Record<string, unknown> = { ...groups };
   for (const [name, text] of draft) {
     const { group, own } = partsOf(name);
     Object.assign(group === null ? plain : groups[group], { [own]: typedValue(name, text.trim()) });
   }
-  const wish = settingsWish.safeParse(plain);
+  const wish = settingsUpdate.safeParse(plain);
   return wish.success ? wish.data : null;
 }
 

@@ -1,7 +1,7 @@
 /** The whole console in a test: real store, real bridge, a scripted server, and a layout that has room. */
 import { act, type ReactNode } from 'react';
 import { openConsole } from '../../bridge/console.ts';
-import { ManualSurroundings } from '../../bridge/testing/manual-surroundings.ts';
+import { ManualBrowserContext } from '../../bridge/testing/manual-browser-context.ts';
 import { MemoryPreferences } from '../../bridge/testing/memory-preferences.ts';
 import { ScriptedServer, scriptedToken } from '../../bridge/testing/scripted-server.ts';
 import { loadCatalogue } from '../../i18n/catalogues.ts';
@@ -36,7 +36,7 @@ await Promise.all([loadCatalogue('en'), loadCatalogue('zh')]);
 
 export class ScriptedConsole {
   readonly server = new ScriptedServer();
-  readonly surroundings = new ManualSurroundings(this.server);
+  readonly context = new ManualBrowserContext(this.server);
   readonly preferences = new MemoryPreferences();
   #stop: () => void = () => undefined;
 
@@ -46,7 +46,7 @@ export class ScriptedConsole {
     location.hash = hash;
     const store = createStore(initialState(initialPreferences('en', 'light'), noon));
     const preferences = { client: this.preferences, initial: structuredClone(this.preferences.stored) };
-    const opened = openConsole({ store, token, surroundings: this.surroundings, preferences });
+    const opened = openConsole({ store, token, context: this.context, preferences });
     this.#stop = opened.stop;
     return <App store={store} operations={opened.operations} />;
   }
@@ -59,7 +59,7 @@ export class ScriptedConsole {
   /** Lets time pass, and React draw what came of it. */
   async pass(spanMs: number): Promise<void> {
     await act(async () => {
-      await this.surroundings.pass(spanMs);
+      await this.context.pass(spanMs);
       await screensLoaded();
     });
   }
@@ -68,7 +68,7 @@ export class ScriptedConsole {
   async play(run: (server: ScriptedServer) => void): Promise<void> {
     await act(() => {
       run(this.server);
-      return this.surroundings.pass(0);
+      return this.context.pass(0);
     });
   }
 }

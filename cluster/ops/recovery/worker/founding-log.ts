@@ -24,7 +24,7 @@ import type { RestoreStep } from '../../../zk/restore/restore-step.ts';
 import { SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
 import { createStore, type Store } from '../../../zk/store.ts';
 
-export interface FoundingWish {
+export interface RebuildOptions {
   readonly membership: Membership;
   /** Of the entries that bring the tree. */
   readonly term: Term;
@@ -42,7 +42,7 @@ export interface FoundingLog {
 }
 
 /** Throws `MalformedInput` when the snapshot is none, or too large. */
-export function foundingLog({ membership, term: at, snapshot, nowMs }: FoundingWish): FoundingLog {
+export function foundingLog({ membership, term: at, snapshot, nowMs }: RebuildOptions): FoundingLog {
   const writer = new LogWriter({ membership, term: at, nowMs });
   const restore = writer.restoreId;
   const builder = new ChunkBuilder({ latest: restore });
@@ -78,7 +78,7 @@ class LogWriter implements FoundingLog {
   /** A life that no process of the member has had: its own begin later. */
   readonly #origin: Origin;
 
-  constructor({ membership, term: at, nowMs }: Omit<FoundingWish, 'snapshot'>) {
+  constructor({ membership, term: at, nowMs }: Omit<RebuildOptions, 'snapshot'>) {
     const [first] = membership.voters;
     assert(first !== undefined, 'an ensemble without voters');
     const founder: { readonly id: MemberId; readonly incarnation: Incarnation } = first;

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Refounding, RefoundWish, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import type { RebuildSource, Refounding, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
 import type { Entry } from '../../../base/entry.ts';
 import { clusterId, incarnation, memberId, type Term, term } from '../../../base/ids.ts';
 import type { Membership, Seat } from '../../../base/membership.ts';
@@ -33,7 +33,7 @@ const entriesPerWrite = 100;
 /** An epoch above it is of a server that counts otherwise: there are 2²¹ terms. */
 const epochMax = 2 ** 20;
 
-export interface FoundingWish extends Pick<RefoundWish, 'epoch'> {
+export interface RebuildOptions extends Pick<RebuildSource, 'epoch'> {
   /** The data folder. */
   readonly path: string;
   readonly survey: Survey;
@@ -47,7 +47,7 @@ export interface FoundingWish extends Pick<RefoundWish, 'epoch'> {
  * Once its plan is carried out it is decided on, and `finishRefounding` puts it in place. `file`: a backup, or a
  * real server's snapshot. Throws `UnusableFile`.
  */
-export async function refoundFrom(file: string, wish: FoundingWish): Promise<Result<Refounding, Refusal>> {
+export async function refoundFrom(file: string, wish: RebuildOptions): Promise<Result<Refounding, Refusal>> {
   const { path, survey, epoch } = wish;
   const [refusal] = againstRefounding(survey);
   if (refusal !== undefined) return fail(refusal);
@@ -83,7 +83,7 @@ export async function refoundFrom(file: string, wish: FoundingWish): Promise<Res
 }
 
 /** Above every term that clients can have seen zxids of: those known, and elections that nobody remembers. */
-function termAbove(tree: OpenTree, { survey: { record, members }, termSeen }: FoundingWish): Term {
+function termAbove(tree: OpenTree, { survey: { record, members }, termSeen }: RebuildOptions): Term {
   const left = members.map(({ finding }) => (finding.kind === 'foreign' ? termOf(finding.inspection) : 0));
   const epoch = epochOf(tree);
   return term(Math.max(epoch > epochMax ? 0 : epoch, record.recoveredTerm, termSeen, ...left) + unseenTerms);

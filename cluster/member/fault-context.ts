@@ -9,7 +9,7 @@ import { createRandom } from '../node/random.ts';
 import { Starving } from '../node/starvation.ts';
 import type { Disk } from '../ports/disk.ts';
 
-export class Surroundings {
+export class FaultContext {
   readonly ports: FaultyPorts;
   readonly #starving: Starving;
   #starvation = '';

@@ -14,7 +14,7 @@ export interface SocketListener {
   closed(code: number): void;
 }
 
-export interface Surroundings {
+export interface BrowserContext {
   /** Wall milliseconds of this machine. */
   now(): number;
   /** Calls once, after this many milliseconds. */
@@ -25,7 +25,7 @@ export interface Surroundings {
 }
 
 /** The browser's own clock, timers and WebSocket to `url`. */
-export function browserSurroundings(url: string): Surroundings {
+export function browserContext(url: string): BrowserContext {
   return {
     now: () => Date.now(),
     after(delayMs, run) {

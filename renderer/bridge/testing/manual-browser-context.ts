@@ -1,7 +1,7 @@
 /** Surroundings whose time stands still until told to pass, and whose sockets end at a scripted server. */
 import type { Stop } from '../../../cluster/base/scope.ts';
 import { noon } from '../../store/testing/samples.ts';
-import type { Socket, SocketListener, Surroundings } from '../surroundings.ts';
+import type { BrowserContext, Socket, SocketListener } from '../browser-context.ts';
 import type { ScriptedServer } from './scripted-server.ts';
 
 interface Timer {
@@ -9,7 +9,7 @@ interface Timer {
   readonly run: () => void;
 }
 
-export class ManualSurroundings implements Surroundings {
+export class ManualBrowserContext implements BrowserContext {
   /** Whether a connection attempt reaches the server. */
   reachable = true;
   /** Whether messages of the server arrive: false plays one that hangs. */
