@@ -40,14 +40,14 @@ describe('the layer check', () => {
 
   it('finds every forbidden import, and nothing else', () => {
     expect(forbiddenImports(graph)).toEqual([
-      'cluster/server/imports-bin.ts imports cluster/bin/program.ts, but nobody imports a composition root',
-      'cluster/server/imports-missing.ts imports cluster/server/missing.ts, which does not exist',
       'cluster/misc/homeless.ts belongs to no layer of build/layers.js',
       'cluster/raft/imports-node.ts imports node:fs, but cluster/raft knows no Node API',
       'cluster/raft/imports-package.ts imports the package zod, but cluster/raft may not',
       'cluster/raft/imports-testing.ts imports cluster/raft/testing/fake.ts, which is for tests only',
       'cluster/raft/imports-type.ts imports cluster/wal/segment.ts, but cluster/raft may not import cluster/wal',
       'cluster/raft/imports-wal.ts imports cluster/wal/segment.ts, but cluster/raft may not import cluster/wal',
+      'cluster/server/imports-bin.ts imports cluster/bin/program.ts, but nobody imports a composition root',
+      'cluster/server/imports-missing.ts imports cluster/server/missing.ts, which does not exist',
       'renderer/ui/reads-store.ts imports renderer/store/store.ts, but renderer/ui may not import renderer/store',
     ]);
   });

@@ -121,12 +121,12 @@ function campaignTotal(drills: readonly ListedDrill[], reports: readonly DrillRe
   return campaignScore({ title: '', drills: weights }, reports.map(pastRunOf), Date.now()).total;
 }
 
-interface HostContext extends Context {
+interface RunContext extends Context {
   readonly service: DrillService;
   readonly signals: StopSignals;
 }
 
-async function runOne(listed: ListedDrill, context: HostContext): Promise<Result<DrillReport, CliFailure>> {
+async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<DrillReport, CliFailure>> {
   const { options, service, signals, runLine } = context;
   const isPerson = options.operator === 'person';
   // There the report is all that is printed.

@@ -4,10 +4,10 @@ import { isFelt } from '../../fault/felt-faults.ts';
 import { activeFaultOf, type FaultEntry, rowOf, type UndoStep } from './fault-entry.ts';
 import type { FaultSite } from './fault-site.ts';
 
-type HostContext = Pick<FaultSite, 'memberProcesses' | 'ensembleStore' | 'zombies'>;
+type FaultContext = Pick<FaultSite, 'memberProcesses' | 'ensembleStore' | 'zombies'>;
 
 /** Nothing of it is felt, and nothing is left to be undone. One that was stuck may be over, too: its members were replaced. */
-export function isOver(site: HostContext, entry: FaultEntry): boolean {
+export function isOver(site: FaultContext, entry: FaultEntry): boolean {
   const isDone = rowOf(entry).lasts === 'deed' || !isFelt(activeFaultOf(entry), site.memberProcesses.ids);
   return (
     entry.record.state !== 'healed' &&
@@ -18,7 +18,7 @@ export function isOver(site: HostContext, entry: FaultEntry): boolean {
 
 /** Whether something that was to be undone has been seen to by somebody else. */
 function isMoot(
-  { memberProcesses, ensembleStore, zombies }: HostContext,
+  { memberProcesses, ensembleStore, zombies }: FaultContext,
   { fault, step }: { readonly fault: string; readonly step: UndoStep },
 ): boolean {
   if (step.kind === 'endZombie') return !zombies.isWalking(fault, step.member);
