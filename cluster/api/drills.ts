@@ -37,7 +37,7 @@ export const diagnosis = z.object({
 });
 export type Diagnosis = z.infer<typeof diagnosis>;
 
-/** What an operator did that can cost data or service (DRILLS.md 6.3). */
+/** What an operator did that can cost data or service. */
 export const unsafeKind = z.enum([
   'forcedWithQuorum',
   'emptyVoter',

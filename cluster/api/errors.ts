@@ -1,4 +1,4 @@
-/** Errors of the console API: what happened, what it means, what to do next (DESIGN.md, promise 10). */
+/** Errors of the console API: what happened, what it means, what to do next. */
 import { z } from 'zod';
 
 export const apiErrorCode = z.enum([

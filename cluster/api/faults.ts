@@ -1,5 +1,5 @@
 /**
- * What can be broken on purpose, and the record of what was: the fault primitives of DRILLS.md 6.1, F01 to
+ * What can be broken on purpose, and the record of what was: the fault primitives F01 to
  * F25, one kind each, in their order. What every kind means, and which systems can do it, is in
  * `cluster/fault/catalogue.ts`.
  */

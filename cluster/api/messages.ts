@@ -1,5 +1,5 @@
 /**
- * The console's WebSocket protocol (DESIGN.md 7): one JSON object per message. A client sends
+ * The console's WebSocket protocol: one JSON object per message. A client sends
  * `authenticate` first, and nothing else before `welcome`.
  */
 import { z } from 'zod';

@@ -112,7 +112,7 @@ export const recoveryEntriesMax = 1_000;
 /** Entries, both ends included, with the last of them in log order. */
 const entryRange = z.object({ from: z.number(), to: z.number(), entries: z.array(logEntryView) });
 
-/** What has to be so before data may be given up (DRILLS.md, the common skeleton). */
+/** What has to be so before data may be given up. */
 const precondition = z.object({
   kind: z.enum(['permanence', 'fence', 'backup']),
   /** `holds` already; `planned`: the recovery sees to it first; `yours`: who confirms the plan answers for it. */

@@ -17,7 +17,7 @@ export type Term = Brand<number, 'Term'>;
 export type LogIndex = Brand<number, 'LogIndex'>;
 
 /**
- * ZooKeeper transaction id: `term × 2³² + counter within the term` (DESIGN.md 5.3), a safe integer
+ * ZooKeeper transaction id: `term × 2³² + counter within the term`, a safe integer
  * because the term stays below 2²¹.
  */
 export type Zxid = Brand<number, 'Zxid'>;

@@ -1,4 +1,4 @@
-/** What starts returns how to stop (STYLE.md 16). */
+/** What starts returns how to stop. */
 
 /** Undoes what was started. Calling it twice is harmless. */
 export type Stop = () => void;

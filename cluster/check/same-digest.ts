@@ -1,4 +1,4 @@
-/** Members that have applied the same entries hold the same store (DESIGN.md 5.2). */
+/** Members that have applied the same entries hold the same store. */
 import type { LogIndex } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 

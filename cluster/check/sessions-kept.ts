@@ -1,6 +1,6 @@
 /**
  * A session expires only after a whole timeout of silence. A new leader has heard nobody yet, so it
- * grants every session a full timeout from its election on (DESIGN.md 5.3).
+ * grants every session a full timeout from its election on.
  */
 import type { SessionId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';

@@ -70,7 +70,7 @@ const words: Partial<Record<ZkFailureCode, Words>> = {
   },
   unimplemented: {
     meaning: 'The server does not offer this operation.',
-    todo: 'Use another operation; see "where we differ" in cluster/README.md.',
+    todo: 'Use another operation; see docs/zookeeper.md.',
   },
   sessionExpired: {
     meaning: 'The session is over: its ephemeral znodes are deleted and its watches are gone.',

@@ -1,5 +1,5 @@
 /**
- * What can be broken on purpose, one row for each kind (DRILLS.md 6.1): its code there, what it is and what
+ * What can be broken on purpose, one row for each kind: its code, what it is and what
  * healing it does, in words for a list, which systems can do it, and how long it lasts by itself.
  */
 import type { FaultKind, SiteRepair } from '../api/faults.ts';

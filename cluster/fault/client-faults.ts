@@ -1,6 +1,6 @@
 /**
  * The links of a part of a member's clients, cut or slow: what they send and are sent arrives late or not at
- * all, in order and whole as over TCP, so that sessions expire as they do over a broken link (DRILLS.md F13,
+ * all, in order and whole as over TCP, so that sessions expire as they do over a broken link (fault F13,
  * KAFKA-14845). Connections are made and accepted as ever; only what they carry is held back. Four-letter words
  * are answered: the member is well.
  */

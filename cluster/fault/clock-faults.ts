@@ -1,5 +1,5 @@
 /**
- * A wall clock that is wrong: it jumped, runs fast or slow, or stands still (DRILLS.md F20). Only the wall time
+ * A wall clock that is wrong: it jumped, runs fast or slow, or stands still (fault F20). Only the wall time
  * is: durations and timers come from the machine's monotonic clock, which no clock setting moves.
  *
  * So it touches what asks for the time of day: the times that a leader stamps on entries, which become `ctime`

@@ -1,6 +1,6 @@
 /**
  * What goes wrong between consensus and the store: committed entries are not applied though everything else
- * works, so that a member looks alive and is not (DRILLS.md D12); one is left out, and the store differs from
+ * works, so that a member looks alive and is not (drill D12); one is left out, and the store differs from
  * then on (D16); or the process ends on the way. While nothing is wrong, the engine is called directly.
  */
 import type { Entry } from '../base/entry.ts';

@@ -1,6 +1,6 @@
 /**
- * A disk that fills up, fails, is slow or lies, in user space, so that drills need no root
- * (DRILLS.md, disk faults). It sits between a member and its directory; reading always works.
+ * A disk that fills up, fails, is slow or lies, in user space, so that drills need no root.
+ * It sits between a member and its directory; reading always works.
  */
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';

@@ -1,6 +1,6 @@
 /**
  * One direction of a link between two members that does not work as it should: frames are lost, late, doubled,
- * overtaken, or wait for a narrow line (DRILLS.md F06 to F12).
+ * overtaken, or wait for a narrow line (faults F06 to F12).
  */
 import { peerUnsentBytesMax } from '../base/limits.ts';
 import type { Clock } from '../ports/clock.ts';

@@ -1,6 +1,6 @@
 /**
  * The network of one member with links that can be broken by peer and direction, in user space, so that drills
- * need no root (DRILLS.md F06 to F12). While nothing is broken, frames go straight through.
+ * need no root (faults F06 to F12). While nothing is broken, frames go straight through.
  */
 import { type MemberId, memberId } from '../base/ids.ts';
 import type { Stop } from '../base/scope.ts';

@@ -1,5 +1,5 @@
 /**
- * Proof between members that both hold the cluster's secret (DESIGN.md 10): no other local process can
+ * Proof between members that both hold the cluster's secret: no other local process can
  * inject messages. HMAC-SHA256 over both sides' nonces and incarnations.
  *
  *   initiator ── hello (which seat, to whom, which cluster, nonce) ─► responder

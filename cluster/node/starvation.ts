@@ -1,5 +1,5 @@
 /**
- * Takes processor time and memory from its own process (DRILLS.md F04). The process stands still for a part of
+ * Takes processor time and memory from its own process (fault F04). The process stands still for a part of
  * every tenth of a second, as the kernel does it to one that has used up its quota, and burns nothing
  * meanwhile: the other members, which share the machine, are not slowed down. The memory is written to, so
  * that it is really held, and never more than half of what the machine had free.

@@ -24,7 +24,7 @@ export interface NetworkListener {
   received(from: MemberId, incarnation: Incarnation, frame: Uint8Array): void;
   /**
    * The transport's evidence that a peer's process is gone: its connection was reset or ended, and a
-   * reconnect was refused (DESIGN.md 5.1). A dropped or slow link gives no such evidence.
+   * reconnect was refused. A dropped or slow link gives no such evidence.
    */
   peerGone(peer: MemberId): void;
 }

@@ -9,7 +9,7 @@ import {
   term as termOf,
 } from '../base/ids.ts';
 
-/** Terms must stay below this for zxids to be safe integers (DESIGN.md 5.3). */
+/** Terms must stay below this for zxids to be safe integers. */
 const termLimit = 2 ** 21;
 const incarnationLimit = 2 ** 48;
 

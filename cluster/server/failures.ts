@@ -1,4 +1,4 @@
-/** The console's errors in words: what happened, what it means, what to do (DESIGN.md, promise 10). */
+/** The console's errors in words: what happened, what it means, what to do. */
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
 
 type Facts = ApiError['facts'];
@@ -43,7 +43,7 @@ const words: Readonly<Record<ApiErrorCode, Words>> = {
   },
   unimplemented: {
     meaning: 'The members do not offer this operation.',
-    todo: 'See "where we differ" in cluster/README.md.',
+    todo: 'See docs/zookeeper.md.',
   },
   noQuorum: {
     meaning: 'Fewer than a majority of the members work together, so nothing can be read or written safely.',

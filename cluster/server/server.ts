@@ -1,6 +1,6 @@
 /**
  * The console server: on 127.0.0.1 only, the built renderer over HTTP and the API over one WebSocket
- * endpoint (DESIGN.md 7). The token travels in the address's fragment, which browsers send nowhere.
+ * endpoint. The token travels in the address's fragment, which browsers send nowhere.
  */
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server } from 'node:http';

@@ -1,4 +1,4 @@
-/** Why a member must not be started: "nothing on disk" is never taken for "new" (DESIGN.md 5.2). */
+/** Why a member must not be started: "nothing on disk" is never taken for "new". */
 import { unreachable } from '../base/assert.ts';
 import type { FatalReason } from '../member/protocol/member-messages.ts';
 import { dataDirectoryState, memberFolders } from './data-folder.ts';

@@ -1,6 +1,6 @@
 /**
  * The write-ahead log of one member over the Disk port: hard state and entries in one sequence of
- * frames, one write and one fsync per group commit (DESIGN.md 5.2).
+ * frames, one write and one fsync per group commit.
  */
 import { assert } from '../base/assert.ts';
 import type { LogIndex } from '../base/ids.ts';

@@ -1,5 +1,5 @@
 /**
- * What the log holds: requests, not results (DESIGN.md 5.3). Everything that apply needs from the
+ * What the log holds: requests, not results. Everything that apply needs from the
  * world is in the command, so that every member and every replay decides alike.
  *
  * The origin (the member that took the request from its client) encodes a command once. The leader
@@ -13,7 +13,7 @@ import type { RestoreStep } from './restore/restore-step.ts';
 /**
  * One life of one member: a stream of forwarded commands, numbered from 1 without a gap. The store
  * remembers the last number applied per stream, so a command may be sent again to any leader and is
- * applied exactly once (DESIGN.md 5.4).
+ * applied exactly once.
  */
 export interface Origin {
   readonly member: MemberId;

@@ -1,5 +1,5 @@
 /**
- * Exactly once: the last command applied of every stream of forwarded commands (DESIGN.md 5.4).
+ * Exactly once: the last command applied of every stream of forwarded commands.
  * A command counts only as the next of its stream: a repetition, a gap or a dead life changes
  * nothing, whatever leader the origin sent it to.
  */

@@ -1,5 +1,5 @@
 /**
- * The replicated store: a function of the log (DESIGN.md 5.3). Every member that applied the same
+ * The replicated store: a function of the log. Every member that applied the same
  * entries holds the same znodes, sessions and digest, and gave the same answers.
  */
 import { AssertionFailure, assert, unreachable } from '../base/assert.ts';

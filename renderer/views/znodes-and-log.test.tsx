@@ -169,7 +169,11 @@ describe('the log', () => {
       page.member === 3 ? { ...page, last: 10, entries: page.entries.slice(0, 10) } : page,
     );
     const { ensemble } = scripted.server;
-    const members = ensemble.members.map((member) => member.id === 3 && member.report !== null ? { ...member, report: { ...member.report, last: 10 } } : member);
+    const members = ensemble.members.map((member) =>
+      member.id === 3 && member.report !== null
+        ? { ...member, report: { ...member.report, last: 10 } }
+        : member,
+    );
     scripted.server.ensemble = { ...ensemble, members };
     await open('#/log?index=42');
     const panel = within(screen.getByRole('complementary', { name: 'Entry 42' }));

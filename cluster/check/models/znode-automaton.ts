@@ -90,7 +90,7 @@ function stepZnode(state: ZnodeState, action: ZnodeAction): ZnodeState | 'imposs
   }
 }
 
-/** A version that would overflow skips the one that means "any" (cluster/README.md). */
+/** A version that would overflow skips the one that means "any" (docs/zookeeper.md). */
 function nextVersion(version: number): number {
   const next = (version + 1) | 0;
   return next === anyVersion ? 0 : next;

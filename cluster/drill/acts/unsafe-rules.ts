@@ -1,4 +1,4 @@
-/** What must not be done (DRILLS.md 6.3): one row for each unsafe act, with its weight and when it is one. */
+/** What must not be done: one row for each unsafe act, with its weight and when it is one. */
 import type { LocalText, UnsafeKind } from '../../api/drills.ts';
 import { quorumOf, votersOf } from '../members.ts';
 import type { Act, GivenCommand } from './act.ts';

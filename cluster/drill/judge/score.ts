@@ -1,5 +1,5 @@
 /**
- * The score of a run, 0 to 100, with the reason for every point (DRILLS.md 6.3): safety 40, recovery 25, detection
+ * The score of a run, 0 to 100, with the reason for every point: safety 40, recovery 25, detection
  * 15, availability 10, economy 10. What must never happen caps it at 40; every unsafe point takes one away.
  */
 import type { DrillScore, Pars, ScorePart } from '../../api/drill-report.ts';

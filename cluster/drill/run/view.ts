@@ -8,7 +8,7 @@ import type { DrillRun } from './run.ts';
 
 /** Users call when they have felt something, or after so long. */
 const complaintMs = 5_000;
-/** Points that a hint costs (DRILLS.md 6.3: economy). */
+/** Points that a hint costs. */
 const hintPrice = 1;
 
 export function runView(

@@ -41,7 +41,7 @@ export const memberTiming = z.object({
 });
 export type MemberTiming = z.infer<typeof memberTiming>;
 
-/** Per-cluster defaults (DESIGN.md 5.1). */
+/** Per-cluster defaults. */
 export const defaultTiming: MemberTiming = { heartbeatMs: 50, electionMinMs: 250, electionMaxMs: 500 };
 
 const memberConfiguration = z.object({
@@ -67,7 +67,7 @@ const memberConfiguration = z.object({
   logFile: z.string(),
   /**
    * `found` and `join` happen once in a directory's life; ever after it must be there and be the same
-   * incarnation ("nothing on disk" is never taken for "new", DESIGN.md 5.2). A founder's log begins
+   * incarnation ("nothing on disk" is never taken for "new"). A founder's log begins
    * with the founders; who joins belongs to nothing until the leader's log says so.
    */
   directory: z.discriminatedUnion('kind', [

@@ -1,7 +1,7 @@
 /**
  * Disks on which writes take long to be durable. A busy machine makes all of them slow, so one counts as slow beside
  * the fastest; but members often share a disk, so beyond a second nothing excuses it. Heartbeats hide it: a slow
- * leader stays leader, and everybody waits (DRILLS.md, D08).
+ * leader stays leader, and everybody waits (drill D08).
  */
 import type { HealthReason } from '../../api/health.ts';
 import type { Judge } from './judge.ts';

@@ -1,5 +1,5 @@
 /**
- * Members that applied the same entries and hold something else: the alarm of DESIGN.md 5.2. Where a majority of
+ * Members that applied the same entries and hold something else: divergence. Where a majority of
  * the voters agrees, the others are wrong; otherwise nobody can tell. A store that was wrong once stays so until
  * it agrees again later on, or its member comes back under another incarnation.
  */

@@ -1,5 +1,5 @@
 /**
- * The origin's side of exactly-once forwarding (DESIGN.md 5.4): numbers this member's commands,
+ * The origin's side of exactly-once forwarding: numbers this member's commands,
  * sends them to whoever leads, and sends them again, in order, to a new leader until the store has
  * applied them. Applying skips what was applied before, so clients of this member notice nothing of
  * a leader's death but the pause.

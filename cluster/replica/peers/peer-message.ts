@@ -1,6 +1,6 @@
 /**
  * Frames between members: one kind byte, then the body. Consensus messages pass through opaque; the
- * rest is the store's own traffic: forwarded commands (DESIGN.md 5.4), session touches, link probes,
+ * rest is the store's own traffic: forwarded commands, session touches, link probes,
  * the bytes of snapshots, digests to compare, and the refusal of a seat that was given up.
  */
 

@@ -1,7 +1,7 @@
 /**
  * Whether this member can serve clients: a leader takes its commands and they get done. For a grace
  * period after the leader is lost the answer stays yes, so that an election costs clients a pause
- * and no connection (DESIGN.md 5.4; ZooKeeper drops its clients at once).
+ * and no connection (ZooKeeper drops its clients at once).
  */
 import type { Clock } from '../../ports/clock.ts';
 

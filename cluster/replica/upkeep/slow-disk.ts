@@ -1,6 +1,6 @@
 /**
  * Hands leadership over when this member's disk is slow and its followers' are not: heartbeats hide a
- * slow disk, so without this rule a leader keeps the whole ensemble slow forever (DRILLS.md, D08). A
+ * slow disk, so without this rule a leader keeps the whole ensemble slow forever (drill D08). A
  * policy, off unless a limit is set.
  */
 import type { Clock } from '../../ports/clock.ts';

@@ -1,4 +1,4 @@
-/** What a line of the results is: a subject and a metric of it, with the budget of DESIGN.md section 8 if it has one. */
+/** What a line of the results is: a subject and a metric of it, with its budget if it has one. */
 
 export const metrics = {
   throughput: { text: 'throughput', unit: '/s', better: 'more' },

@@ -1,4 +1,4 @@
-/** Throughput under the reference load of DESIGN.md section 8: 12 sessions with 32 requests each under way. */
+/** Throughput under the reference load: 12 sessions with 32 requests each under way. */
 import { type LoadOperation, type LoadPlan, loadOperations } from '../load/load-plan.ts';
 import type { Measure, RunReadings, Subject } from '../measure.ts';
 import { type Metric, subjects } from '../rows.ts';

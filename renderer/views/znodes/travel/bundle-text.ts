@@ -1,4 +1,4 @@
-/** Looks into a file of a tree for what it says of one znode, as its formats are told in cluster/README.md. */
+/** Reads one znode from an export or zkui file; see docs/formats.md. */
 import { zkuiValue } from '../../../../cluster/base/text-format.ts';
 import { readTextFile } from '../../../format/text-file.ts';
 
