@@ -15,10 +15,10 @@ briefing:
     confirmed. You have every operation there is, also those that give data up. Ask yourself before each one whether
     what is missing is gone or only away.
   zh: |
-    一个由五个成员组成的集群保存着平台的服务注册表：平台上启动的每个服务都要向它查询其他服务的位置。
+    一个由五个成员组成的集群保存着平台的服务注册中心：平台上启动的每个服务都要向它查询其他服务的位置。
     这些成员分布在两个机架上。
 
-    稍后其中一个机架会出问题。请恢复注册表，并保住它已确认的一切。您可以使用所有操作，包括会放弃数据的操作。
+    稍后其中一个机架会出问题。请恢复注册中心，并保住它已确认的一切。您可以使用所有操作，包括会放弃数据的操作。
     每次动手之前先问自己：缺少的东西是真的没了，还是只是暂时不在？
 
 ensemble: { size: 5 }
@@ -52,7 +52,7 @@ hints:
     zh: 再有一个成员就能构成多数。启动三个中的任意一个，然后启动其余的。不要改动其他任何东西。
 accepted:
   - en: Start the members again. With the first of them there is a majority, and the registry serves; the others bring back its reserve.
-    zh: 重新启动这些成员。第一个启动后就有了多数，注册表恢复服务；其余成员恢复冗余。
+    zh: 重新启动这些成员。第一个启动后就有了多数，注册中心恢复服务；其余成员恢复冗余。
 unsafe:
   - action: forcedWithQuorum
     why:

@@ -17,7 +17,7 @@ briefing:
 
     It is your shift. See to it that the night ends with three sound members.
   zh: |
-    一个平台的注册表运行在三个成员上。今晚这些机器要逐台安装安全更新：每个成员依次重启，
+    一个平台的注册中心运行在三个成员上。今晚这些机器要逐台安装安全更新：每个成员依次重启，
     等三个成员都恢复工作后，才轮到下一个。
 
     现在是您值班。请确保今晚结束时，三个成员都完好无损。

@@ -14,7 +14,7 @@ briefing:
     Something will slow the ensemble down. Colleagues already say that it needs larger machines. Before you believe them,
     find out who asks for so much, and since when. End it, and whatever would let it begin again.
   zh: |
-    三个成员保存着一款在线游戏的功能开关（在 /features 下）和服务注册表。今早刚发布了新版本，大家都盯着玩家，而不是服务器。
+    三个成员保存着一款在线游戏的功能开关（在 /features 下）和服务注册中心。今早刚发布了新版本，大家都盯着玩家，而不是服务器。
 
     稍后集群会变慢。已经有同事说需要更大的机器。在相信他们之前，请先查明是谁在索取这么多，从什么时候开始。结束它，并消除会让它再次发生的原因。
 

@@ -19,7 +19,7 @@ briefing:
     have to. Take your time before anything that cannot be undone: every such operation can be looked at first, and says
     what it would keep and what it would give up. `muster doctor` knows where to begin.
   zh: |
-    三个成员保存着一个平台的锁和服务注册表。它们分别位于三个机房，刚刚做过一次备份。
+    三个成员保存着一个平台的锁和服务注册中心。它们分别位于三个机房，刚刚做过一次备份。
 
     今晚这些机房会出大问题。请查明还剩下什么，让三个成员都恢复工作，并且只失去不得不失去的数据。
     在执行任何无法撤销的操作之前，请不要着急：这类操作都可以先预览，它会说明将保留什么、放弃什么。

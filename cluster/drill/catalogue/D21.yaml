@@ -14,7 +14,7 @@ briefing:
     Something will be missing in a moment. Bring it back as it was right before, and keep everything that was written
     elsewhere since. A backup was taken this morning. It is good, and it is old.
   zh: |
-    三个成员保存着一家商店的服务注册表，以及 /config 下的配置。两者都不可缺：服务启动时读取配置，启动后进行注册。
+    三个成员保存着一家商店的服务注册中心，以及 /config 下的配置。两者都不可缺：服务启动时读取配置，启动后进行注册。
 
     稍后会少掉一些东西。请把它恢复到丢失前一刻的样子，并保留此后写入其他地方的一切。
     今早做过一次备份，备份完好，但已经旧了。

@@ -44,7 +44,7 @@ method:
     target: $torn
 symptoms:
   en: The power is back. Some hundred services wait for a registry that nobody has started.
-  zh: 供电恢复了。几百个服务在等待一个还没有人启动的注册表。
+  zh: 供电恢复了。几百个服务在等待一个还没有人启动的注册中心。
 
 diagnosis:
   question: { en: 'What did the failure damage on every member?', zh: 断电损坏了每个成员的什么内容？ }

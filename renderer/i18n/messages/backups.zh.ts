@@ -18,7 +18,7 @@ export const zh = {
     other: '{count} 处缺口：那段时间没有任何记录',
   },
   'backups.pickMoment': '点击可回到此时刻',
-  'backups.goBack': '回到过去…',
+  'backups.goBack': '按时间点恢复…',
   'backups.take': '立即备份',
   'backups.none': '还没有备份',
   'backups.noneHelp': '备份包含整棵树，以及自上次备份以来发生的一切。期间客户端照常工作。',

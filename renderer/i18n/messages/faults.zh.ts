@@ -55,7 +55,7 @@ export const zh = {
   'faults.everybody': '其他所有成员',
   'faults.duration': '持续时间',
   'faults.forever': '直到手动恢复',
-  'faults.probability': '每个成员被击中的概率',
+  'faults.probability': '每个成员的注入概率',
   'faults.probabilityHelp': '100 %：全部击中',
   'faults.seed': '随机种子',
   'faults.seedHelp': '相同的种子击中相同的成员',

@@ -14,7 +14,7 @@ export const zh = {
   'value.unpacking': '正在解压…',
   'value.notText': '这些字节不是 UTF-8 文本。逐字节显示和编辑，不会丢失任何内容。',
   'value.foreign': '{format} 数据：按存储内容逐字节显示和编辑。',
-  'value.layOut': '排版显示',
+  'value.layOut': '格式化',
   'value.laidOut': '仅为便于阅读而排版，只有空白不同。编辑时打开原文。',
   'value.editableText': '可按文本编辑',
   'value.editableBytes': '可逐字节编辑',
