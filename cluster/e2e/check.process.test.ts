@@ -64,7 +64,10 @@ describe('muster check', () => {
     });
     const file = saved('h.json', JSON.stringify(events));
     const { code, stdout } = await check(file, '--model', 'register', '--budget', '0.001');
-    expect([code, stdout]).toEqual([2, expect.stringMatching(/^UNKNOWN: .* no answer within 0\.001 s/)]);
+    expect([code, stdout]).toEqual([
+      2,
+      expect.stringMatching(/^UNKNOWN: .* too long for 0\.001 s\. Raise --budget/),
+    ]);
   });
 
   it('answers in JSON', async () => {
@@ -98,7 +101,7 @@ describe('muster check', () => {
     [['nowhere', '--model', 'kv'], /nowhere cannot be read/],
     [['h', '--model', 'queue'], /Allowed choices are register, kv, znode/],
     [['h'], /--model/],
-    [['h', '--model', 'kv', '--budget', 'soon'], /It is a number of seconds above 0/],
+    [['h', '--model', 'kv', '--budget', 'soon'], /Expected a duration/],
   ])('ends with 3 for a wrong command line (%s)', async (args, message) => {
     const { code, stderr } = await check(...args);
     expect([code, stderr]).toEqual([3, expect.stringMatching(message)]);
