@@ -14,19 +14,19 @@ interface ActionOptions extends ReachOptions {
 /** Adds the three commands. */
 export function addActionCommands(program: Command): void {
   actionCommand(program, 'transfer')
-    .description('hand leadership to a member, or to the one that is furthest')
+    .description('transfer leadership; by default to the most up-to-date member')
     .argument('[member]', 'who is to lead', parseMember)
     .addHelpText('after', '\nThe target is caught up first.\n\nExample:\n  $ muster transfer 3')
     .action((to: number | undefined, options: ActionOptions) =>
       run({ kind: 'transfer', to: to ?? null }, options),
     );
   actionCommand(program, 'campaign')
-    .description('let a member start an election now, when nobody leads: the only kind with manual elections')
+    .description('start an election when there is no leader; required with manual elections')
     .argument('<member>', 'who is to campaign', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster campaign 2')
     .action((member: number, options: ActionOptions) => run({ kind: 'campaign', member }, options));
   actionCommand(program, 'snapshot')
-    .description('have a member, or every running one, take a snapshot now')
+    .description('take a snapshot on one member or all running members')
     .argument('[member]', 'who is to take one', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster snapshot')
     .action((member: number | undefined, options: ActionOptions) =>

@@ -33,7 +33,7 @@ Examples:
 export function addAutopilotCommand(program: Command): void {
   const autopilot = program
     .command('autopilot')
-    .description('let Muster recover by itself what is safe to recover')
+    .description('control automatic recovery')
     .addHelpText('after', help);
   for (const name of ['on', 'off'] as const) {
     withReachOptions(autopilot.command(name))
@@ -45,7 +45,7 @@ export function addAutopilotCommand(program: Command): void {
       );
   }
   withReachOptions(autopilot.command('status'))
-    .description('show the policies, what they did last, and what needs a person')
+    .description('show policies, recent actions and problems that need an operator')
     .action((options: ReachOptions) =>
       withInstance(options, async ({ ask }) => {
         const view = await ask('ensemble.read', {});

@@ -27,20 +27,18 @@ interface ImportOptions extends ReachOptions {
 
 /** Adds `backup` with its commands, and gives it back for more of them. */
 export function addBackupCommands(program: Command): Command {
-  const backup = program
-    .command('backup')
-    .description('take backups while clients work, check them, and bring trees back');
+  const backup = program.command('backup').description('take, verify and restore backups');
   withReachOptions(backup.command('take'))
-    .description('save the whole tree with everything acknowledged so far, and read it again')
+    .description('take and verify a backup that includes all acknowledged writes')
     .option('--to <file>', 'write a copy there as well', (file) => resolve(file))
     .addHelpText('after', takeHelp)
     .action(take);
   withReachOptions(backup.command('list'))
-    .description('show the backups, what is in them, and how far back they reach')
+    .description('list backups and their point-in-time restore ranges')
     .addHelpText('after', '\nExample:\n  $ muster backup list')
     .action(list);
   withReachOptions(backup.command('verify'))
-    .description('read every byte of a backup, and bring its tree back into a store of its own')
+    .description('verify a backup by restoring it into a temporary store')
     .argument('[backup]', 'its name, or a file (default: all)')
     .addHelpText(
       'after',
@@ -48,7 +46,7 @@ export function addBackupCommands(program: Command): Command {
     )
     .action(verify);
   withReachOptions(backup.command('compare'))
-    .description('how to get from one tree to another')
+    .description('show the differences between two trees')
     .argument('<from>', 'a backup, a file, a transaction (0x…), or "now"')
     .argument('[to]', 'the same', 'now')
     .option('--path <path>', 'this znode, and all below it', '/')
@@ -63,13 +61,13 @@ export function addBackupCommands(program: Command): Command {
     )
     .action(remove);
   withReachOptions(backup.command('schedule'))
-    .description('take backups by themselves; without options, show the schedule')
+    .description('set the backup schedule; without options, show it')
     .option('--every <time>', 'such as 90s, 10m, 6h; "off" ends it', parseEvery)
     .option('--keep <count>', 'scheduled backups that are kept', parseWhole({ min: 1, max: 10_000 }))
     .addHelpText('after', '\nExample:\n  $ muster backup schedule --every 10m --keep 48')
     .action(schedule);
   withReachOptions(backup.command('import'))
-    .description('make a backup of what a real ZooKeeper server has on disk')
+    .description('create a backup from an Apache ZooKeeper data directory')
     .argument('<place>', 'its dataDir, the folder version-2, or one snapshot file', (place) => resolve(place))
     .option('--logs <folder>', 'its dataLogDir, when that is another folder', (folder) => resolve(folder))
     .option('--up-to <zxid>', 'the tree right after this transaction', parseZxid)

@@ -7,7 +7,7 @@ import { endWith, exitCodes, formatOf, printResult } from './outcome.ts';
 export function addCertificatesCommand(program: Command): void {
   const command = program
     .command('certificates')
-    .description('make certificates for TLS: an authority, the members’, and one for each client named')
+    .description('create a CA and TLS certificates for members and clients')
     .argument('[client...]', 'names of clients; ACLs know them as x509:CN=name', parseName);
   withFolderOptions(command)
     .addHelpText(

@@ -11,7 +11,7 @@ import { table } from './table.ts';
 export function addSettingsCommand(program: Command): void {
   const command = program
     .command('settings')
-    .description('show the settings of the running ensemble; with options, change them first');
+    .description('show or change the settings of the running ensemble');
   withSettingsOptions(withReachOptions(command))
     .addHelpText('after', '\nExample:\n  $ muster settings --max-client-cnxns 60 --quotas off')
     .action(changeSettings);

@@ -35,7 +35,7 @@ export function addChangeCommands(program: Command): void {
     .description('add, promote, remove or replace a member; one change at a time')
     .addHelpText('after', changesHelp);
   changeCommand(member, 'add')
-    .description('add a member under the next number, on free ports, as a learner')
+    .description('add a learner with the next free id and ports')
     .option('--promote', 'wait until it has caught up, then make it a voter')
     .action((options: ChangeOptions & { readonly promote?: boolean }) =>
       run({ kind: 'add', promote: options.promote === true }, options),
@@ -57,9 +57,11 @@ export function addChangeCommands(program: Command): void {
       .action((id: number, options: ChangeOptions) => run({ kind, member: id }, options));
   }
   changeCommand(member, 'continue')
-    .description('go on with a change that failed or was interrupted')
+    .description('resume a failed or interrupted membership change')
     .action((options: ChangeOptions) => run(null, options));
-  changeCommand(member, 'abandon').description('give up such a change where it stands').action(abandon);
+  changeCommand(member, 'abandon')
+    .description('abandon a membership change at its current step')
+    .action(abandon);
 }
 
 const changesHelp = `

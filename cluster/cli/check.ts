@@ -64,7 +64,7 @@ Examples:
 export function addCheckCommand(program: Command): void {
   program
     .command('check')
-    .description('judge whether a recorded history is linearizable')
+    .description('check a recorded history for linearizability')
     .argument('<file>', 'the history; - for standard input')
     .addOption(
       new Option('--model <model>', 'what the objects are')
@@ -217,10 +217,12 @@ function asJson(judgement: Judgement, html: string | null): Readonly<Record<stri
 
 function asText(judgement: Judgement, html: string | null): string {
   const { verdict, summary, failure, unknownOutcomes, failed, tookMs } = judgement;
-  const lines = [
-    `${wordOf[verdict]}: ${summary}`,
-    `  ${unknownOutcomes} with unknown outcome; ${failed} that failed left out; ${(tookMs / 1_000).toFixed(2)} s.`,
-  ];
+  const lines = [`${wordOf[verdict]}: ${summary}`];
+  // A history that was not read has no counts.
+  if (judgement.operations + failed > 0)
+    lines.push(
+      `  ${unknownOutcomes} with unknown outcome; ${failed} that failed left out; ${(tookMs / 1_000).toFixed(2)} s.`,
+    );
   if (failure !== null) {
     lines.push('', `The operations around it (${failure.window.length}):`);
     for (const shown of failure.window.slice(-operationsListed))

@@ -49,7 +49,7 @@ export function addConnectCommand(program: Command): void {
   program
     .command('connect')
     .argument('[servers]', 'a connection string, or the name of a saved connection; none: lists those')
-    .description('open the console for a ZooKeeper ensemble that Muster does not run; Ctrl-C disconnects')
+    .description('open the console for a remote ZooKeeper cluster; Ctrl-C disconnects')
     .option('--name <name>', 'saves it under this name (default: its first server)')
     .option('--environment <class>', 'development, staging or production (default: production)')
     .option('--digest <user>', 'proves this user for ACLs')

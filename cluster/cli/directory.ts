@@ -21,7 +21,7 @@ Example:
 
 export function addDirectoryCommand(program: Command): void {
   withReachOptions(program.command('directory'))
-    .description("in a drill: do to a member's files what one could do by hand, wise or not")
+    .description('modify the data directory of a stopped member (drills only)')
     .addArgument(new Argument('<act>', 'what to do').choices(directoryAct.shape.act.options))
     .argument('<member>', 'number of the member', parseMember)
     .option('--from <member>', 'with copyFrom: whose directory', parseMember)

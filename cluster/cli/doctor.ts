@@ -24,7 +24,7 @@ Examples:
 
 export function addDoctorCommand(program: Command): void {
   withReachOptions(program.command('doctor'))
-    .description('say what is wrong, where and since when, with what to do; or explain it')
+    .description('diagnose problems, or show a runbook page')
     .argument('[page]', 'a page of the runbook, as the findings name them; "pages" lists all')
     .addHelpText('after', help)
     .action((page: string | undefined, options: ReachOptions) =>

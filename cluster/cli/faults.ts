@@ -19,16 +19,16 @@ import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { table } from './table.ts';
 
 export function addFaultCommands(program: Command): void {
-  const command = program.command('fault').description('break things on purpose, and heal them exactly');
+  const command = program.command('fault').description('inject, list and heal faults');
   addList(command);
   addInject(command);
   withReachOptions(command.command('heal'))
-    .description('heal one fault; without an id everything, and prove it')
+    .description('heal one fault; without an id, heal all and verify the ensemble')
     .argument('[id]', 'as `muster fault list` shows it')
     .addHelpText('after', '\nExit code 1 when something resists.\n\nExample:\n  $ muster fault heal f2')
     .action((id: string | undefined, options: ReachOptions) => heal(id ?? null, options));
   withReachOptions(program.command('heal'))
-    .description('heal everything that was broken on purpose, and prove it')
+    .description('heal all injected faults and verify the ensemble')
     .addHelpText('after', '\nExample:\n  $ muster heal')
     .action((options: ReachOptions) => heal(null, options));
   addRepair(program);
@@ -36,7 +36,7 @@ export function addFaultCommands(program: Command): void {
 
 function addList(command: Command): void {
   withReachOptions(command.command('list'))
-    .description('list what was broken on purpose since the instance was started')
+    .description('list the faults injected since the instance started')
     .option('--kinds', 'list what can be broken instead, with its settings')
     .addHelpText('after', '\nExample:\n  $ muster fault list --kinds')
     .action(async (options: ReachOptions & { readonly kinds?: true }) => {
@@ -87,7 +87,7 @@ interface InjectOptions extends ReachOptions {
 
 function addInject(command: Command): void {
   withReachOptions(command.command('inject'))
-    .description('break something now')
+    .description('inject a fault')
     .argument('<kind>', 'as `muster fault list --kinds` shows it')
     .argument(
       '<target>',
@@ -175,7 +175,7 @@ function healedText({ healed, stuck, probes }: HealReport): string {
 function addRepair(program: Command): void {
   const things = siteRepair.shape.what.options;
   withReachOptions(program.command('repair'))
-    .description('mend what somebody on site can mend, whether or not it is known to be broken')
+    .description('repair a component, such as a disk, without naming the fault')
     .addArgument(new Argument('<what>', things.join(', ')).choices(things))
     .argument('[member]', 'where; everywhere when left out', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster repair links 2')

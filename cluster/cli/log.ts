@@ -22,7 +22,7 @@ interface LogOptions extends ReachOptions {
 
 export function addLogCommand(program: Command): void {
   withReachOptions(program.command('log'))
-    .description("print entries of a member's replicated log, or search the whole of it")
+    .description('print or search the Raft log of a member')
     .argument('<member>', 'number of the member', parseMember)
     .option('--from <index>', 'first entry (default: the last ones)', parseNumber)
     .option('--count <count>', `entries, at most ${logPageEntriesMax}`, parseNumber, 20)

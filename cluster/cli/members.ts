@@ -1,11 +1,12 @@
 /** `start stop kill pause resume restart partition`: what can be done to members. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { CommandName } from '../api/commands.ts';
-import { ok } from '../base/result.ts';
-import { formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
+import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 
 type MemberCommand = Extract<CommandName, `member.${string}`>;
+type Target = number | 'leader';
 
 const operations: readonly {
   readonly name: string;
@@ -14,11 +15,11 @@ const operations: readonly {
   readonly done: string;
 }[] = [
   { name: 'start', command: 'member.start', about: 'start a stopped or crashed member', done: 'started' },
-  { name: 'stop', command: 'member.stop', about: 'end a member cleanly', done: 'stopped' },
-  { name: 'kill', command: 'member.kill', about: 'kill a member with kill -9', done: 'killed' },
+  { name: 'stop', command: 'member.stop', about: 'stop a member gracefully', done: 'stopped' },
+  { name: 'kill', command: 'member.kill', about: 'kill a member with SIGKILL', done: 'killed' },
   { name: 'restart', command: 'member.restart', about: 'stop a member and start it', done: 'restarted' },
-  { name: 'pause', command: 'member.pause', about: 'freeze a member with SIGSTOP', done: 'paused' },
-  { name: 'resume', command: 'member.resume', about: 'let a frozen member go on', done: 'resumed' },
+  { name: 'pause', command: 'member.pause', about: 'pause a member with SIGSTOP', done: 'paused' },
+  { name: 'resume', command: 'member.resume', about: 'resume a paused member', done: 'resumed' },
 ];
 
 /** Adds one command per operation on a member. */
@@ -26,10 +27,13 @@ export function addMemberCommands(program: Command): void {
   for (const { name, command, about, done } of operations) {
     withReachOptions(program.command(name))
       .description(about)
-      .argument('<member>', 'number of the member, as `muster status` shows it', parseMember)
+      .argument('<member>', 'member id, as shown by `muster status`, or "leader"', parseTarget)
       .addHelpText('after', `\nExample:\n  $ muster ${name} 2`)
-      .action(async (member: number, options: ReachOptions) => {
+      .action(async (target: Target, options: ReachOptions) => {
         await withInstance(options, async ({ ask }) => {
+          const resolved = target === 'leader' ? await currentLeader(ask) : ok(target);
+          if (!resolved.ok) return resolved;
+          const member = resolved.value;
           const outcome = await ask(command, { member });
           if (!outcome.ok) return outcome;
           printResult(formatOf(options), { human: `Member ${member} ${done}.`, json: { member, done } });
@@ -37,6 +41,24 @@ export function addMemberCommands(program: Command): void {
         });
       });
   }
+}
+
+async function currentLeader(ask: Reached['ask']): Promise<Result<number, CliFailure>> {
+  const view = await ask('ensemble.read', {});
+  if (!view.ok) return view;
+  if (view.value.leader !== null) return ok(view.value.leader);
+  return fail({
+    exit: exitCodes.cannotServe,
+    code: 'noLeader',
+    what: 'The ensemble has no leader.',
+    meaning: 'An election is in progress, or there is no quorum.',
+    todo: 'Run `muster status` and use a member id.',
+    facts: {},
+  });
+}
+
+function parseTarget(text: string): Target {
+  return text === 'leader' ? text : parseMember(text);
 }
 
 export function addPartitionCommand(program: Command): void {
@@ -67,7 +89,7 @@ export function addPartitionCommand(program: Command): void {
 export function parseMember(text: string): number {
   const member = Number(text);
   if (/^[0-9]{1,3}$/.test(text) && member >= 1 && member <= 255) return member;
-  throw new InvalidArgumentError(`"${text}" is not the number of a member.`);
+  throw new InvalidArgumentError(`"${text}" is not a member id.`);
 }
 
 function parseGroups(text: string): number[][] {

@@ -62,13 +62,16 @@ export function endWith(failure: CliFailure, format: Format): void {
   process.exitCode = exit;
 }
 
+/** Kept in JSON output; in text it would only repeat the first line. */
+const usageMeaning = 'The command line is invalid.';
+
 /** A failure for people, as lines: what happened, what it means, what to do. */
 export function failureLines({
   what,
   meaning,
   todo,
 }: Pick<CliFailure, 'what' | 'meaning' | 'todo'>): readonly string[] {
-  return [what, `  ${meaning}`, `  ${todo}`];
+  return [what, ...(meaning === usageMeaning ? [] : [`  ${meaning}`]), `  ${todo}`];
 }
 
 /** Rewrites the `muster …` commands in a message so that they can be pasted into the user's shell. */
@@ -86,8 +89,7 @@ export function printError(line: string): void {
 
 /** Bad usage found after parsing the command line. */
 export function usageFailure(what: string, todo: string): CliFailure {
-  const meaning = 'The command line asks for something that cannot be; nothing was done.';
-  return { exit: exitCodes.usage, code: 'usage', what, meaning, todo, facts: {} };
+  return { exit: exitCodes.usage, code: 'usage', what, meaning: usageMeaning, todo, facts: {} };
 }
 
 /** The exit code of an error that the running instance answered. */

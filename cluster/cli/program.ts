@@ -42,7 +42,7 @@ check has its own (check --help).`;
 /** `run` carries out a further command line, to its end. */
 export function createProgram(run: RunLine): Command {
   const program = new Command('muster')
-    .description('A local ZooKeeper-compatible ensemble over Raft, made to be broken and brought back.')
+    .description('A local ZooKeeper-compatible ensemble for practising failure recovery.')
     .addHelpText('after', exitCodeHelp)
     .configureHelp({ showGlobalOptions: false })
     .version(musterVersion, '--version', 'print the version')
@@ -54,30 +54,37 @@ export function createProgram(run: RunLine): Command {
       writeOut: (text) => process.stdout.write(withOwnCommand(text)),
     })
     .exitOverride();
+  program.commandsGroup('Ensemble:');
   addUpCommand(program);
   addStatusCommand(program);
   addDoctorCommand(program);
   addAutopilotCommand(program);
+  addSettingsCommand(program);
+  addCertificatesCommand(program);
+  addConnectCommand(program);
+  program.commandsGroup('Members:');
   addMemberCommands(program);
-  addPartitionCommand(program);
-  addFaultCommands(program);
   addChangeCommands(program);
   addActionCommands(program);
-  addSettingsCommand(program);
+  program.commandsGroup('Znodes and sessions:');
   addReadCommands(program);
   addWriteCommands(program);
-  addLogCommand(program);
   addSessionCommands(program);
+  program.commandsGroup('Drills and faults:');
+  addDrillCommands(program, run);
+  addFaultCommands(program);
+  addPartitionCommand(program);
+  addDirectoryCommand(program);
   addWorkloadCommands(program);
+  program.commandsGroup('Backup and recovery:');
   addRestoreCommands(program, addBackupCommands(program));
-  addArchiveCommands(program);
-  addCheckCommand(program);
-  addWalCommands(program);
-  addCertificatesCommand(program);
   addRecoverCommand(program);
   addRefoundCommand(program);
-  addDirectoryCommand(program);
-  addDrillCommands(program, run);
-  addConnectCommand(program);
+  addArchiveCommands(program);
+  program.commandsGroup('Logs and histories:');
+  addLogCommand(program);
+  addWalCommands(program);
+  addCheckCommand(program);
+  program.commandsGroup('Help:').helpCommand(true);
   return program;
 }

@@ -11,7 +11,7 @@ const hexBytesShown = 256;
 
 export function addReadCommands(program: Command): void {
   withReachOptions(program.command('ls'))
-    .description("list a znode's children, one name a line")
+    .description('list the children of a znode, one per line')
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster ls /')
     .action(async (path: string, options: ReachOptions) => {
@@ -27,7 +27,7 @@ export function addReadCommands(program: Command): void {
       });
     });
   withReachOptions(program.command('get'))
-    .description("print a znode's value: its bytes as they are, or readable on a terminal")
+    .description('print the data of a znode; raw bytes when redirected')
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster get /config > config.bin')
     .action(async (path: string, options: ReachOptions) => {

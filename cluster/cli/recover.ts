@@ -25,7 +25,7 @@ interface RecoverOptions extends FolderOptions {
 
 export function addRecoverCommand(program: Command): void {
   withFolderOptions(program.command('recover'))
-    .description('bring back an ensemble that lost its majority for good, from one survivor')
+    .description('force recovery from one survivor after permanent quorum loss')
     .option(
       '--survivor <member>',
       'the member to go on from; without it, only what everyone holds is shown',

@@ -28,7 +28,7 @@ Example:
 
 export function addRefoundCommand(program: Command): void {
   withReachOptions(program.command('refound'))
-    .description('found the ensemble anew from a backup, when every data directory is lost')
+    .description('rebuild the ensemble from a backup when all data directories are lost')
     .argument('<backup>', 'its name, or a file')
     .option('--confirm <plan>', 'do it, as planned under this id')
     .option('--dry-run', 'show what would be done, also with --confirm; this is what happens without it')

@@ -37,20 +37,20 @@ interface ExportOptions extends ReachOptions, MomentOptions {
 /** `backup`: the command that `restore` belongs to. */
 export function addRestoreCommands(program: Command, backup: Command): void {
   withMergeOptions(withMomentOptions(withReachOptions(backup.command('restore'))), 'replace')
-    .description('bring back the whole tree, or a part of it, from a backup or as it was at a transaction')
+    .description('restore the tree or a subtree from a backup or to a point in time')
     .argument('[backup]', "its name, or a file; not needed to go back in the ensemble's own log")
     .option('--path <path>', 'only this znode and all below it, by ordinary writes', '/')
     .addHelpText('after', restoreHelp)
     .action(restore);
   withMomentOptions(withReachOptions(program.command('export')))
-    .description('write a znode and all below it to a file, as text: one JSON object a line')
+    .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
     .argument('<file>', 'where to')
     .option('--backup <backup>', 'from this backup, not from the tree as it is')
     .addHelpText('after', '\nExample:\n  $ muster export /config config.jsonl')
     .action(exportTree);
   withMergeOptions(withReachOptions(program.command('import')), 'overwrite')
-    .description('bring what `export` wrote into the tree, by ordinary writes; also lines /path=name=value')
+    .description('import an export file or zkui lines (/path=name=value)')
     .argument('<file>', 'where from')
     .argument('[path]', 'where to (default: where it was)')
     .addHelpText('after', '\nExample:\n  $ muster import config.jsonl /staging/config --dry-run')

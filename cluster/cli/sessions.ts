@@ -15,23 +15,23 @@ import { hexSession, parseSession } from './session-id.ts';
 import { table } from './table.ts';
 
 export function addSessionCommands(program: Command): void {
-  const command = program.command('session').description('who is connected, and what ends with them');
+  const command = program.command('session').description('list, inspect and expire client sessions');
   withReachOptions(command.command('list'))
-    .description('every session: its client, its timeout, its ephemeral znodes')
+    .description('list sessions with their clients, timeouts and ephemeral znodes')
     .addHelpText('after', '\nExample:\n  $ muster session list')
     .action(list);
   withReachOptions(command.command('show'))
-    .description('the ephemeral znodes and the watches of a session')
+    .description('show the ephemeral znodes and watches of a session')
     .argument('<session>', 'its id, as `muster session list` shows it', parseSession)
     .addHelpText('after', '\nExample:\n  $ muster session show 0x100000004')
     .action(show);
   withReachOptions(command.command('expire'))
-    .description('end a session as if its client had been silent: its ephemeral znodes go')
+    .description('expire a session and delete its ephemeral znodes')
     .argument('<session>', 'its id, as `muster session list` shows it', parseSession)
     .addHelpText('after', '\nExample:\n  $ muster session expire 0x100000004')
     .action(expire);
   withReachOptions(program.command('watches'))
-    .description('who waits for which znode to change')
+    .description('list watched paths and their sessions')
     .argument('[text]', 'only paths that hold this text', '')
     .addHelpText('after', '\nExample:\n  $ muster watches /locks')
     .action(listWatches);

@@ -47,16 +47,14 @@ const sliceEntries = 1_000;
 
 /** Adds `wal` with its commands. */
 export function addWalCommands(program: Command): void {
-  const wal = program
-    .command('wal')
-    .description("look into members' data directories, without changing them");
+  const wal = program.command('wal').description('inspect data directories (read-only)');
   walCommand(wal, 'inspect')
-    .description('what a directory holds: log, snapshots, term, membership, damage')
+    .description('show the log, snapshots, term, membership and any corruption')
     .argument('[member]', 'one member; without it, all of them', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster wal inspect 2')
     .action((member: number | undefined, options: WalOptions) => inspect(member ?? null, options));
   walCommand(wal, 'verify')
-    .description('read every byte, and say what is wrong and what the next start does about it')
+    .description('verify all files and report what the next start will do')
     .argument('[member]', 'one member; without it, all of them', parseMember)
     .addHelpText('after', '\nThe exit code is 1 when anything is damaged.\n\nExample:\n  $ muster wal verify')
     .action((member: number | undefined, options: WalOptions) => verify(member ?? null, options));

@@ -31,21 +31,21 @@ const count = parseWhole({ min: 1 });
 export function addWorkloadCommands(program: Command): void {
   const workload = program
     .command('workload')
-    .description('let clients work, see each second what they get, and judge what they were promised');
+    .description('run clients that measure availability and check consistency');
   addStart(workload);
   withReachOptions(workload.command('stop'))
-    .description('end the clients and judge: was anything lost, doubled, or out of order?')
+    .description('stop the clients and check for lost, duplicated or reordered writes')
     .addHelpText(
       'after',
       `\nExit code 1 when a promise was broken, or nobody can tell whether writes are lost.\n\nExample:\n  $ muster workload stop`,
     )
     .action((options: ReachOptions) => withInstance(options, (reached) => stop(reached, options)));
   withReachOptions(workload.command('status'))
-    .description('show what the clients get, second by second')
+    .description('show client results per second')
     .addHelpText('after', '\nExample:\n  $ muster workload status')
     .action((options: ReachOptions) => withInstance(options, (reached) => status(reached, options)));
   withReachOptions(workload.command('refresh'))
-    .description('tell the clients who belongs to the ensemble now')
+    .description('send the current membership to the clients')
     .addHelpText('after', '\nExample:\n  $ muster workload refresh')
     .action((options: ReachOptions) => withInstance(options, (reached) => refresh(reached, options)));
 }

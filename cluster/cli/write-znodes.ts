@@ -22,7 +22,7 @@ const standardInput = 0;
 
 export function addWriteCommands(program: Command): void {
   withReachOptions(program.command('create'))
-    .description('create a znode, open to everyone')
+    .description('create a znode with the open ACL')
     .argument('<path>', 'absolute path; its parent must exist')
     .argument('[data]', 'value as text (default: empty)')
     .option(

@@ -143,13 +143,19 @@ describe('breaking and mending', () => {
     const up = await home.up();
     const leader = leaderOf(up.ready);
     await home.json('create', '/a', 'before');
-    expect(await codeOf('kill', String(leader))).toBe(0);
+    expect(await home.json('kill', 'leader')).toMatchObject({ member: leader });
     await expect.poll(() => codeOf('set', '/a', 'after'), { timeout: 20_000 }).toBe(0);
     await expect.poll(() => statusOf('level')).toBe('degraded');
     expect(await codeOf('kill', String(leader))).toBe(1);
     expect(await codeOf('start', String(leader))).toBe(0);
     await expect.poll(() => statusOf('level')).toBe('healthy');
     expect(String((await home.run(['get', '/a'])).stdout)).toBe('after');
+  });
+
+  it('refuses "leader" as a target when there is none', async () => {
+    await home.up('--members', '1');
+    await home.json('kill', 'leader');
+    await expect.poll(() => codeOf('kill', 'leader')).toBe(4);
   });
 
   it('outlasts an election when its leader freezes, whoever served the console', async () => {

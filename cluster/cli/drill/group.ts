@@ -8,9 +8,7 @@ import { addRunCommand } from './run.ts';
 import type { RunLine } from './run-line.ts';
 
 export function addDrillCommands(program: Command, runLine: RunLine): void {
-  const drill = program
-    .command('drill')
-    .description('practise: something breaks in an ensemble of its own, you bring it back, and it is judged');
+  const drill = program.command('drill').description('practise recovery in scored drills');
   // Whichever comes next after a program was killed tidies up after it.
   drill.hook('preAction', sweepDrills);
   addLookCommands(drill);

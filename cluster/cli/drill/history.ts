@@ -25,14 +25,14 @@ const listedMax = 50;
 export function addHistoryCommands(drill: Command): void {
   drill
     .command('history')
-    .description('runs that are over, newest first')
+    .description('list finished runs, newest first')
     .argument('[drill]', 'only of this drill')
     .option('--json', 'print one JSON object instead of text')
     .addHelpText('after', '\nExample:\n  $ muster drill history D05')
     .action(history);
   drill
     .command('report')
-    .description('the report of a run: what happened, what it cost, and the score with its reasons')
+    .description('locate or open the report of a run')
     .argument('[run]', 'as `drill history` names it (default: the last one)')
     .option('--format <format>', 'html, md or json: print it instead of saying where it is', parseFormat)
     .addOption(

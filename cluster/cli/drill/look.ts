@@ -22,13 +22,13 @@ export function addLookCommands(drill: Command): void {
   const json = ['--json', 'print one JSON object instead of text'] as const;
   drill
     .command('list')
-    .description('every drill, with your last score and when you last passed it')
+    .description('list drills with your last score and last pass')
     .option(...json)
     .addHelpText('after', '\nExample:\n  $ muster drill list')
     .action(list);
   drill
     .command('show')
-    .description('what a drill is about, and where it comes from')
+    .description('show the briefing and sources of a drill')
     .argument('<drill>', 'its id, or a file')
     .option('--spoilers', 'also what goes wrong, the answer and the ways out')
     .option(...json)
@@ -36,7 +36,7 @@ export function addLookCommands(drill: Command): void {
     .action(show);
   drill
     .command('validate')
-    .description('check drill files: what is wrong is told by line and column')
+    .description('validate drill files')
     .argument('<files...>', 'YAML files')
     .option(...json)
     .addHelpText('after', '\nExample:\n  $ muster drill validate mine.yaml')

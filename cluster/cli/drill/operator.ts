@@ -17,7 +17,7 @@ function withDrill(
 
 export function addOperatorCommands(drill: Command): void {
   withReachOptions(drill.command('status'))
-    .description('the briefing of the running drill, the clock, and what you did')
+    .description('show the briefing, elapsed time and your actions')
     .addHelpText('after', '\nExample:\n  $ muster drill status')
     .action((options: ReachOptions) =>
       withDrill(options, async ({ ask }) => {
@@ -29,7 +29,7 @@ export function addOperatorCommands(drill: Command): void {
       }),
     );
   withReachOptions(drill.command('declare'))
-    .description('say that there is an incident: the time until then counts')
+    .description('declare an incident; records the time to detection')
     .addHelpText('after', '\nExample:\n  $ muster drill declare')
     .action((options: ReachOptions) =>
       withDrill(options, async ({ ask }) => {
@@ -40,7 +40,7 @@ export function addOperatorCommands(drill: Command): void {
       }),
     );
   withReachOptions(drill.command('diagnose'))
-    .description('say what is wrong, and where')
+    .description('submit the root cause and the affected members')
     .argument('<members>', 'the members it lies with, such as 2 or 1,3; none: with the clients', parseMembers)
     .argument('<cause>', 'what is behind it', parseCause)
     .addHelpText('after', `\nCauses:\n${causesText()}\n\nExample:\n  $ muster drill diagnose 2 diskSlow`)
@@ -59,7 +59,7 @@ export function addOperatorCommands(drill: Command): void {
       }),
     );
   withReachOptions(drill.command('hint'))
-    .description('take the next hint, for a point')
+    .description('show the next hint; costs one point')
     .addHelpText('after', '\nExample:\n  $ muster drill hint')
     .action((options: ReachOptions) =>
       withDrill(options, async ({ ask }) => {
@@ -74,7 +74,7 @@ export function addOperatorCommands(drill: Command): void {
       }),
     );
   withReachOptions(drill.command('abort'))
-    .description('call the running drill off; nothing of it stays')
+    .description('abort the running drill and remove its ensemble')
     .addHelpText('after', '\nExample:\n  $ muster drill abort')
     .action((options: ReachOptions) =>
       withDrill(options, async ({ ask }) => {

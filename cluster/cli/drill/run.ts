@@ -44,7 +44,7 @@ interface RunOptions extends FormatOptions {
 export function addRunCommand(drill: Command, runLine: RunLine): void {
   drill
     .command('run')
-    .description('run a drill, or several: each in an ensemble of its own, which is gone afterwards')
+    .description('run one or more drills, each in a temporary ensemble')
     .argument('<drills...>', 'their ids, or files')
     .option(
       '--operator <who>',
