@@ -108,7 +108,10 @@ describe('commands', () => {
     await context.pass(0);
     context.hangs = true;
     const answer = channel.command('member.kill', { member: 2 });
-    await context.pass(15_000);
+    await context.pass(1_000);
+    // Only this response is lost; the connection stays open.
+    context.hangs = false;
+    await context.pass(14_000);
     expect(await answer).toMatchObject({ ok: false, error: { code: 'deadline' } });
   });
 });

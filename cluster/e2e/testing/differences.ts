@@ -46,6 +46,5 @@ export const rawDifferences: readonly KnownDifference[] = [
   { where: /^checkWatches, -1 at 4$/, why: 'asked about a path that is no text, ZooKeeper cannot answer' },
   { where: /^auth, -1 at 14$/, why: 'a credential that is null is an empty one' },
   { where: /^sasl, -1 at 0$/, why: 'a token that is null is an empty one' },
-  { where: /^sasl, -1 at 4$/, why: 'a login must begin with an empty token; there any token begins one' },
   { where: /^deleteContainer, /, why: 'only servers send it; ZooKeeper obeys whoever does' },
 ];
