@@ -1,7 +1,6 @@
 /** Gathers what the supervisor knows of its ensemble, for those who judge its health. */
 import type { MemberView } from '../../api/ensemble.ts';
 import { needsRestart } from '../../api/settings.ts';
-import type { WorkloadView } from '../../api/workload.ts';
 import { isDirectoryLost, isDirectoryNobodys } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
@@ -10,6 +9,7 @@ import { settingsThatDiffer } from '../settings/settings-service.ts';
 import type { WorkloadService } from '../workload/workload-service.ts';
 import type { Seen } from './scene.ts';
 import { SteadyTime } from './steady-time.ts';
+import { WorkloadCleanup } from './workload-cleanup.ts';
 
 /** A check is this late on any machine. */
 const usualDelayMs = 150;
@@ -18,9 +18,6 @@ const heldUpKeptMs = 5_000;
 const heldUpMaxMs = 5_000;
 /** How often the members' directories are looked for. */
 const directoriesPeriodMs = 1_000;
-
-/** What a workload that was killed had written goes when the next one begins, its own when it ends. */
-const clearing: ReadonlySet<WorkloadView['state']> = new Set(['starting', 'stopping']);
 
 interface Sources {
   readonly checks: { readonly periodMs: number };
@@ -33,6 +30,7 @@ interface Sources {
 export class StateCollector {
   readonly #sources: Sources;
   readonly #time = new SteadyTime();
+  readonly #cleanup = new WorkloadCleanup();
   #vanished: readonly number[] = [];
   #directoriesMs = Number.NEGATIVE_INFINITY;
   #lookedMs: number | null = null;
@@ -65,7 +63,7 @@ export class StateCollector {
       changing: current?.state === 'running' ? current.member : null,
       pending,
       vanished: this.#vanishedOf(members, nowMs),
-      clearing: clearing.has(workload.view().state),
+      clearing: this.#cleanup.observe(workload.view().state, nowMs),
       heldUpMs: this.#heldUpMs(nowMs),
       slowDiskMs: settings.slowDiskMs,
     };
