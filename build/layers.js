@@ -97,7 +97,7 @@ export const layers = [
   nodeLayer('ops', services, ['zod']),
   // Workers run in processes of their own. They are the only part of a feature that may read storage internals.
   ...workers.map((folder) =>
-    nodeLayer(folder, [...engine, ...workers, 'check', 'client', 'supervisor', 'ops'], ['zod']),
+    nodeLayer(folder, [...engine, ...workers, 'check', 'client', 'supervisor', 'ops'], ['snappyjs', 'zod']),
   ),
   nodeLayer('remote', [...services, 'ops'], ['zod']),
   nodeLayer('app', ['supervisor', 'server', 'ops']),
@@ -106,7 +106,7 @@ export const layers = [
   nodeLayer(
     'cli',
     [...engine, ...services, ...workers, 'check', 'drill', 'ops', 'ops/drills', 'remote', 'app'],
-    ['commander', 'open', 'zod'],
+    ['commander', 'open', 'string-width', 'wrap-ansi', 'zod'],
   ),
   ...['tools', 'e2e', 'bin'].map((folder) => ({
     ...nodeLayer(folder, [], ['commander', 'ws', 'zod']),
@@ -137,7 +137,7 @@ export const layers = [
     folder: 'renderer/format',
     runtime: 'renderer',
     may: [...consoleTypes, 'renderer/i18n'],
-    packages: ['yaml'],
+    packages: ['diff', 'fuzzysort', 'jsonc-parser', 'marked', 'node-diff3', 'yaml'],
   },
   {
     folder: 'renderer/ui',
