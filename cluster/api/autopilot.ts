@@ -1,5 +1,6 @@
 /** The autopilot: active recovery, as policies that each have a switch of their own. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import { healthReason } from './health.ts';
 
 export const autopilotPolicy = z.enum([
@@ -36,8 +37,8 @@ export const autopilotView = z.object({
           /** As in the `autopilotActed` events. */
           act: z.string(),
           member: z.number().nullable(),
-          what: z.string(),
-          why: z.string(),
+          what: displayText,
+          why: displayText,
         })
         .nullable(),
     }),
@@ -47,8 +48,8 @@ export const autopilotView = z.object({
     z.object({
       sinceMs: z.number(),
       member: z.number().nullable(),
-      what: z.string(),
-      todo: z.string(),
+      what: displayText,
+      todo: displayText,
       /** Of the runbook: `muster doctor PAGE`. */
       page: z.string(),
       /** The trouble behind it, for who has words of their own. */

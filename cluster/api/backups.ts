@@ -1,16 +1,18 @@
 /** Backups of the whole tree, what they are checked for, and how they come back. */
 import { z } from 'zod';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId } from './bytes.ts';
+import { displayText } from './display-text.ts';
 import { znodePath } from './znode.ts';
 
 /** The name of a backup's file, without its folder. */
-export const backupName = z.string().regex(/^[\w][\w.-]{0,199}$/, 'not the name of a backup');
+export const backupName = z.string().regex(/^[\w][\w.-]{0,199}$/, apiMessages.notNameBackup.english);
 
 /** A file anywhere on this machine. */
 export const absoluteFile = z
   .string()
   .max(4_096)
-  .regex(/^(\/|[A-Za-z]:[\\/]|\\\\)/, 'not an absolute path');
+  .regex(/^(\/|[A-Za-z]:[\\/]|\\\\)/, apiMessages.notAbsolutePath.english);
 
 /** One of the ensemble's own backups by its name, or a file from elsewhere. */
 export const backupPlace = z.union([backupName, absoluteFile]);
@@ -46,7 +48,7 @@ export const backupView = backupTitle.extend({
   name: backupName,
   sizeBytes: z.number(),
   /** When it was last verified, and what came of it. */
-  verified: z.object({ atMs: z.number(), problem: z.string().nullable() }).nullable(),
+  verified: z.object({ atMs: z.number(), problem: displayText.nullable() }).nullable(),
 });
 export type BackupView = z.infer<typeof backupView>;
 
@@ -67,7 +69,7 @@ export const backupList = z.object({
   /** Oldest first. */
   backups: z.array(backupView),
   /** Files in the folder that are none, or are damaged at their very beginning. */
-  unreadable: z.array(z.object({ name: z.string(), problem: z.string() })),
+  unreadable: z.array(z.object({ name: z.string(), problem: displayText })),
   /** The id of the ensemble as it is now, hexadecimal: backups of another one lead nowhere from here. */
   cluster: z.string(),
   schedule: backupSchedule,
@@ -77,7 +79,7 @@ export type BackupList = z.infer<typeof backupList>;
 /** What a look into every byte came to. */
 export const backupCheck = z.object({
   title: backupTitle.nullable(),
-  problem: z.string().nullable(),
+  problem: displayText.nullable(),
   /** Whole, but too large to come back at once: parts of it do. */
   partsOnly: z.boolean(),
 });
@@ -184,7 +186,7 @@ export const serverImport = z.object({
   /** Whether the tree is the one that the server itself added up; `absent`: it did not. */
   digest: z.enum(['matches', 'differs', 'absent']),
   /** Snapshots, and ends of logs, that were of no use, and why. */
-  passedOver: z.array(z.string()),
+  passedOver: z.array(displayText),
 });
 export type ServerImport = z.infer<typeof serverImport>;
 

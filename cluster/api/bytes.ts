@@ -1,5 +1,6 @@
 /** Bytes in JSON: base64 with their length beside it, never as lossy text. */
 import { z } from 'zod';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
 
 /** Bytes that a base64 text stands for, from its length and padding alone. */
 export function base64ByteLength(base64: string): number {
@@ -11,9 +12,9 @@ export function base64ByteLength(base64: string): number {
 export const encodedBytes = z
   .object({ base64: z.base64(), length: z.number().int().nonnegative() })
   .refine((bytes) => base64ByteLength(bytes.base64) === bytes.length, {
-    message: 'length does not agree with base64',
+    message: apiMessages.lengthDoesNot.english,
   });
 export type EncodedBytes = z.infer<typeof encodedBytes>;
 
 /** A 64-bit id (zxid, session) as decimal text: JSON numbers would be rounded by other readers. */
-export const decimalId = z.string().regex(/^(0|[1-9][0-9]{0,19})$/, 'not a decimal id');
+export const decimalId = z.string().regex(/^(0|[1-9][0-9]{0,19})$/, apiMessages.notDecimalId.english);

@@ -4,6 +4,7 @@
  * so that a supervisor that was killed in the middle can say where it stands and go on.
  */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import { apiError } from './errors.ts';
 import { member } from './member-id.ts';
 
@@ -64,7 +65,7 @@ const plannedStep = z.object({
   /** Already so: nothing to do. */
   done: z.boolean(),
   /** What it works on: folders, ports, members. */
-  facts: z.record(z.string(), z.union([z.string(), z.number()])),
+  facts: z.record(z.string(), z.union([displayText, z.number()])),
 });
 export type PlannedStep = z.infer<typeof plannedStep>;
 

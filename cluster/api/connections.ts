@@ -1,5 +1,6 @@
 /** Ensembles that Muster does not run: how one is reached, and what its servers tell of themselves. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 
 /** What depends on an ensemble: said wherever one works on it. */
 export const environment = z.enum(['development', 'staging', 'production']);
@@ -89,7 +90,7 @@ export const serverLook = z.object({
     z.object({ kind: z.literal('notServing') }),
     /** It answers, and its configuration forbids the word. */
     z.object({ kind: z.literal('withheld') }),
-    z.object({ kind: z.literal('unreachable'), problem: reachProblem, words: z.string() }),
+    z.object({ kind: z.literal('unreachable'), problem: reachProblem, words: displayText }),
   ]),
 });
 export type ServerLook = z.infer<typeof serverLook>;
@@ -99,7 +100,7 @@ export type ServerFacts = z.infer<typeof serverFacts>;
 const sessionState = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('connected'), server: z.string() }),
   /** `words`: why the last attempt failed; null: none has. */
-  z.object({ kind: z.literal('connecting'), words: z.string().nullable() }),
+  z.object({ kind: z.literal('connecting'), words: displayText.nullable() }),
 ]);
 
 export const foreignView = z.object({

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { autopilotView } from './autopilot.ts';
 import { ensembleChange } from './changes.ts';
+import { displayText } from './display-text.ts';
 import { busyClient, health } from './health.ts';
 import { membershipView, standing } from './membership.ts';
 import { shownSettings } from './settings.ts';
@@ -25,7 +26,7 @@ export const processState = z.discriminatedUnion('kind', [
     exitCode: z.number().nullable(),
     signal: z.string().nullable(),
     /** What the member said before it died, or null: killed without a word. */
-    reason: z.string().nullable(),
+    reason: displayText.nullable(),
     /** The same as a word of the program, such as `corrupt`; null: none. */
     code: z.string().nullable(),
     /** Somebody asked for it. */
@@ -151,7 +152,7 @@ export const memberReport = z.object({
   /** Its disk lost something that a leader has yet to replace: it does not campaign. */
   repairing: z.boolean(),
   /** Why it keeps out of everything for good, or null. */
-  fenced: z.string().nullable(),
+  fenced: displayText.nullable(),
   disk: diskState,
   /** Newest first. */
   snapshots: z.array(snapshotView),

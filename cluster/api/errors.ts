@@ -1,5 +1,6 @@
 /** Errors of the console API: what happened, what it means, what to do next. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 
 export const apiErrorCode = z.enum([
   // Answers of the store (`KeeperException.Code`).
@@ -42,9 +43,9 @@ export type ApiErrorCode = z.infer<typeof apiErrorCode>;
 /** English sentences for the CLI and logs; a translating client goes by `code` and `facts`. */
 export const apiError = z.object({
   code: apiErrorCode,
-  what: z.string(),
-  meaning: z.string(),
-  todo: z.string(),
-  facts: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
+  what: displayText,
+  meaning: displayText,
+  todo: displayText,
+  facts: z.record(z.string(), z.union([displayText, z.number(), z.boolean(), z.null()])),
 });
 export type ApiError = z.infer<typeof apiError>;

@@ -1,5 +1,6 @@
 /** API commands for fault injection. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import { faultPlan, faultSchedule, linkWay, linkWaysMax, scheduleView } from './fault-plans.ts';
 import { faultRecord, faultRequest, healReport, siteRepair } from './faults.ts';
 import { member } from './member-id.ts';
@@ -56,7 +57,7 @@ export const faultCommands = {
     access: 'write',
     timeoutMinutes: 3,
     input: siteRepair,
-    output: z.object({ mended: z.array(z.string()) }),
+    output: z.object({ mended: z.array(displayText) }),
   },
   'faultSchedule.start': {
     description: 'Injects faults one at a time until it is stopped or all faults are healed.',

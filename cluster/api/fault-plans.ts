@@ -3,6 +3,7 @@
  * which inject one fault after the other while nobody watches.
  */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import { apiError } from './errors.ts';
 import { faultRequest } from './faults.ts';
 import { member } from './member-id.ts';
@@ -62,6 +63,6 @@ export const scheduleView = z.object({
   /** Faults that could not be injected when their time came, such as one of the leader while nobody led. */
   skipped: z.number(),
   /** Why the last of them could not. */
-  problem: z.string().nullable(),
+  problem: displayText.nullable(),
 });
 export type ScheduleView = z.infer<typeof scheduleView>;

@@ -4,6 +4,8 @@
  * `cluster/fault/catalogue.ts`.
  */
 import { z } from 'zod';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
+import { displayText } from './display-text.ts';
 import { member } from './member-id.ts';
 
 /** A week: timers know no longer times. */
@@ -19,7 +21,7 @@ export const faultTarget = z
   .string()
   .regex(
     /^(?:leader|followers?|minority|majority|all|random(?::[1-7])?|[1-9][0-9]{0,2}(?:,[1-9][0-9]{0,2})*)$/,
-    'not a target: members such as 1,3, or leader, follower, followers, minority, majority, all, random, random:2',
+    apiMessages.notTargetMembers.english,
   );
 export type FaultTarget = z.infer<typeof faultTarget>;
 
@@ -29,7 +31,7 @@ export type CrashPoint = z.infer<typeof crashPoint>;
 
 /** Whose links to the targets are concerned; null: everybody's. */
 const peers = z
-  .union([faultTarget, z.string().regex(/^\$[a-z][A-Za-z0-9]*$/, 'not a name of the cast')])
+  .union([faultTarget, z.string().regex(/^\$[a-z][A-Za-z0-9]*$/, apiMessages.notNameCast.english)])
   .nullable()
   .default(null);
 
@@ -192,7 +194,7 @@ export const faultRecord = z.object({
   endsAtMs: z.number().nullable(),
   healedAtMs: z.number().nullable(),
   /** What was done and undone, one line each, oldest first. */
-  done: z.array(z.object({ atMs: z.number(), member: member.nullable(), what: z.string() })),
+  done: z.array(z.object({ atMs: z.number(), member: member.nullable(), what: displayText })),
   /** What healing it does, or did. */
   undo: z.array(z.string()),
 });
@@ -201,9 +203,9 @@ export type FaultRecord = z.infer<typeof faultRecord>;
 /** One look at whether something injected is still felt. */
 export const healProbe = z.object({
   /** Such as `link 1 > 3` or `disk of member 2`. */
-  what: z.string(),
+  what: displayText,
   ok: z.boolean(),
-  found: z.string(),
+  found: displayText,
 });
 export type HealProbe = z.infer<typeof healProbe>;
 
@@ -212,7 +214,7 @@ export const healReport = z.object({
   /** Faults that were active before. */
   healed: z.array(z.string()),
   /** Faults that resist, each with the reason. */
-  stuck: z.array(z.object({ id: z.string(), reason: z.string() })),
+  stuck: z.array(z.object({ id: z.string(), reason: displayText })),
   probes: z.array(healProbe),
 });
 export type HealReport = z.infer<typeof healReport>;

@@ -3,38 +3,62 @@
  * The console has its own words, in both of its languages.
  */
 import { unreachable } from '../base/assert.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { healthMessages } from '../base/i18n/messages/health.en.ts';
 import { spanText } from '../base/span-text.ts';
 import type { HealthReason } from './health.ts';
 
 /** Without a capital and a full stop: it stands in a list. */
-export function reasonSentence(reason: HealthReason): string {
+export function reasonSentence(reason: HealthReason): DisplayText {
   switch (reason.kind) {
     case 'noQuorum':
-      return `voters that can work together: ${reason.working}; needed: ${reason.needed}`;
+      return healthMessages.votersCanWork({ working: reason.working, needed: reason.needed });
     case 'noLeader':
-      return 'no member leads';
+      return healthMessages.noMemberLeads;
     case 'electionStorm':
-      return `election after election: ${reason.termsPerMinute} terms a minute, now term ${reason.term}`;
+      return healthMessages.electionAfterElection({ perMinute: reason.termsPerMinute, term: reason.term });
     case 'partitioned':
-      return `the members fell apart: ${reason.groups.map((group) => group.join(',')).join(' | ')}`;
+      return healthMessages.membersFellApart({
+        groups: reason.groups.map((group) => group.join(',')).join(' | '),
+      });
     case 'linkCut':
-      return `the link from ${reason.from} to ${reason.to} is cut: ${reason.to} has not heard ${reason.from} for ${spanText(reason.silentMs)}; the way back works`;
+      return healthMessages.linkFromCut({
+        from: reason.from,
+        to: reason.to,
+        to2: reason.to,
+        from2: reason.from,
+        silent: spanText(reason.silentMs),
+      });
     case 'linkDead':
-      return `the link between ${reason.members.join(' and ')} is dead: neither has heard the other for ${spanText(reason.silentMs)}`;
+      return healthMessages.linkBetweenDead({
+        members: reason.members.join(' and '),
+        silent: spanText(reason.silentMs),
+      });
     case 'linkSlow':
-      return `the link between ${reason.members.join(' and ')} is slow: ${reason.roundTripMs} ms there and back, the fastest takes ${reason.fastestMs} ms`;
+      return healthMessages.linkBetweenSlow({
+        members: reason.members.join(' and '),
+        roundTrip: reason.roundTripMs,
+        fastest: reason.fastestMs,
+      });
     case 'linkLossy':
-      return `the link between ${reason.members.join(' and ')} loses messages: ${reason.losses} times within ten seconds`;
+      return healthMessages.linkBetweenLoses({
+        members: reason.members.join(' and '),
+        losses: reason.losses,
+      });
     case 'voterUnknown':
-      return `member ${reason.member} is one of ${reason.voters} voters, and nobody runs it`;
+      return healthMessages.memberOneVoters({ member: reason.member, voters: reason.voters });
     case 'removedKnocks':
-      return `somebody runs the old directory of member ${reason.member}, which was removed: heard by ${reason.heardBy.join(', ')}`;
+      return healthMessages.somebodyRunsOld({ member: reason.member, heardBy: reason.heardBy.join(', ') });
     case 'sessionsExpiring':
-      return `${reason.expired} sessions expired within ${spanText(reason.withinMs)}, ${reason.left} are left`;
+      return healthMessages.sessionsExpiredWithin({
+        expired: reason.expired,
+        within: spanText(reason.withinMs),
+        left: reason.left,
+      });
     case 'znodesGone':
-      return `${reason.before - reason.left} of ${reason.before} znodes were deleted within seconds`;
+      return healthMessages.znodesWereDeleted({ gone: reason.before - reason.left, before: reason.before });
     case 'evenVoters':
-      return `${reason.voters} voters bear no more losses than ${reason.voters - 1}`;
+      return healthMessages.votersBearNo({ voters: reason.voters, fewer: reason.voters - 1 });
     default:
       return memberSentence(reason);
   }
@@ -43,7 +67,7 @@ export function reasonSentence(reason: HealthReason): string {
 type MemberReason = Extract<HealthReason, { readonly member: number }>;
 
 function memberSentence(reason: Exclude<MemberReason, { kind: 'voterUnknown' | 'removedKnocks' }>): string {
-  const member = `member ${reason.member}`;
+  const member = healthMessages.member({ member: reason.member });
   switch (reason.kind) {
     case 'memberDown':
       return `${member} is ${reason.state}`;
@@ -62,7 +86,7 @@ function memberSentence(reason: Exclude<MemberReason, { kind: 'voterUnknown' | '
     case 'applyStalled':
       return `${member} answers and applies nothing: it stands at entry ${reason.applied}, ${reason.behind} behind`;
     case 'diverged':
-      return `${member} differs from ${reason.majority.length === 0 ? 'another, and no majority says who is right,' : reason.majority.join(', ')} at entry ${reason.index}`;
+      return `${member} differs from ${reason.majority.length === 0 ? healthMessages.anotherAndNo : reason.majority.join(', ')} at entry ${reason.index}`;
     case 'memberLost':
       return `${member} was given up by a forced recovery: \`muster member replace ${reason.member}\``;
     case 'memberRepairing':
@@ -70,9 +94,9 @@ function memberSentence(reason: Exclude<MemberReason, { kind: 'voterUnknown' | '
     case 'memberFenced':
       return `${member} keeps out: ${reason.reason}`;
     case 'diskTrouble':
-      return `the disk of ${member} ${reason.disk === 'full' ? 'is full' : 'does not take writes'}`;
+      return `the disk of ${member} ${reason.disk === 'full' ? healthMessages.full : healthMessages.doesNotTake}`;
     case 'slowDisk':
-      return `the disk of ${member} is slow: fsync p99 ${reason.fsyncP99Ms} ms${reason.othersMs === null ? '' : `, the fastest other takes ${reason.othersMs} ms`}`;
+      return `the disk of ${member} is slow: fsync p99 ${reason.fsyncP99Ms} ms${reason.othersMs === null ? '' : healthMessages.fastestOtherTakes({ others: reason.othersMs })}`;
     case 'clockOff':
       return `the clock of ${member} is ${spanText(Math.abs(reason.offsetMs))} ${reason.offsetMs > 0 ? 'ahead' : 'behind'}`;
     case 'overload':
@@ -89,10 +113,10 @@ function memberSentence(reason: Exclude<MemberReason, { kind: 'voterUnknown' | '
 }
 
 const problems = {
-  missing: 'is gone',
-  elsewhere: 'is not where its configuration says',
-  damaged: 'is damaged',
-  foreign: 'and its configuration name different members',
-  outdated: 'is an older copy',
-  givenUp: 'was given up',
-} as const satisfies Record<Extract<HealthReason, { kind: 'directoryRefused' }>['problem'], string>;
+  missing: healthMessages.gone,
+  elsewhere: healthMessages.notWhereConfiguration,
+  damaged: healthMessages.damaged,
+  foreign: healthMessages.andConfigurationName,
+  outdated: healthMessages.olderCopy,
+  givenUp: healthMessages.givenUp,
+} as const satisfies Record<Extract<HealthReason, { kind: 'directoryRefused' }>['problem'], DisplayText>;

@@ -4,6 +4,7 @@
  * is in `runbook.ts`.
  */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 
 const member = z.number();
 
@@ -28,7 +29,7 @@ export const healthReason = z.discriminatedUnion('kind', [
     member,
     state: z.enum(['stopped', 'starting', 'stopping', 'crashed']),
     /** What it said before it ended; null: nothing. */
-    words: z.string().nullable(),
+    words: displayText.nullable(),
   }),
   /** It ended again and again. */
   z.object({
@@ -36,7 +37,7 @@ export const healthReason = z.discriminatedUnion('kind', [
     member,
     crashes: z.number(),
     withinMs: z.number(),
-    words: z.string().nullable(),
+    words: displayText.nullable(),
   }),
   /**
    * Its data directory is not there, or is not taken: the member may not start on it. `elsewhere`: it was told to
@@ -46,7 +47,7 @@ export const healthReason = z.discriminatedUnion('kind', [
     kind: z.literal('directoryRefused'),
     member,
     problem: z.enum(['missing', 'elsewhere', 'damaged', 'foreign', 'outdated', 'givenUp']),
-    words: z.string().nullable(),
+    words: displayText.nullable(),
   }),
   z.object({ kind: z.literal('memberPaused'), member }),
   z.object({ kind: z.literal('memberSilent'), member, silentMs: z.number() }),
@@ -84,7 +85,7 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** `majority` agree on something else; empty: nobody can tell who is right. */
   z.object({ kind: z.literal('diverged'), member, index: z.number(), majority: z.array(member) }),
   z.object({ kind: z.literal('memberRepairing'), member }),
-  z.object({ kind: z.literal('memberFenced'), member, reason: z.string() }),
+  z.object({ kind: z.literal('memberFenced'), member, reason: displayText }),
   /** Given up by a forced recovery, and not replaced yet. */
   z.object({ kind: z.literal('memberLost'), member }),
   /** Ahead of the true time, or, below 0, behind it. */

@@ -91,15 +91,22 @@ export function parseClientMessage(text: string): Result<ClientMessage, string> 
   return parse(clientMessage, text);
 }
 
-/** Reads one message of the server. */
-export function parseServerMessage(text: string): Result<ServerMessage, string> {
-  return parse(serverMessage, text);
+/** Reads one message of the server. A client that translates passes `restoreMessages` as `revive`. */
+export function parseServerMessage(
+  text: string,
+  revive = (json: unknown) => json,
+): Result<ServerMessage, string> {
+  return parse(serverMessage, text, revive);
 }
 
-function parse<Message>(schema: z.ZodType<Message>, text: string): Result<Message, string> {
+function parse<Message>(
+  schema: z.ZodType<Message>,
+  text: string,
+  revive = (json: unknown) => json,
+): Result<Message, string> {
   const json = parseJson(text);
   if (!json.ok) return json;
-  const message = schema.safeParse(json.value);
+  const message = schema.safeParse(revive(json.value));
   return message.success ? ok(message.data) : fail(describeProblem(message.error));
 }
 

@@ -1,5 +1,6 @@
 /** API commands for manual recovery. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import { directoryAct } from './faults.ts';
 import { member } from './member-id.ts';
 import {
@@ -59,7 +60,7 @@ export const recoveryCommands = {
     access: 'write',
     timeoutMinutes: 10,
     input: directoryAct,
-    output: z.object({ what: z.string() }),
+    output: z.object({ what: displayText }),
   },
   'recovery.run': {
     description: 'Stops all members, forces the planned recovery and waits until the survivor leads.',

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { backupPlace } from './backups.ts';
 import { decimalId } from './bytes.ts';
+import { displayText } from './display-text.ts';
 import { snapshotView } from './ensemble.ts';
 import { logEntryView } from './log.ts';
 import { member } from './member-id.ts';
@@ -36,14 +37,14 @@ export const directoryContent = z.object({
     ])
     .nullable(),
   /** Why it keeps out of everything for good, or null. */
-  fenced: z.string().nullable(),
+  fenced: displayText.nullable(),
   /** What the next start cuts off: a last write that was never acknowledged. */
   torn: z.object({ file: z.string(), offset: z.number(), bytes: z.number() }).nullable(),
   damage: z.array(
     z.object({
       file: z.string(),
       offset: z.number().nullable(),
-      what: z.string(),
+      what: displayText,
       cure: z.enum(['secondCopy', 'olderSnapshot', 'snapshotCovers', 'peers']),
     }),
   ),
@@ -60,9 +61,9 @@ export const surveyedDirectory = z.discriminatedUnion('kind', [
       code: z.string(),
       file: z.string(),
       offset: z.number().nullable(),
-      what: z.string(),
-      meaning: z.string(),
-      todo: z.string(),
+      what: displayText,
+      meaning: displayText,
+      todo: displayText,
     }),
   }),
   /** Another directory than the one that belongs here. */
@@ -75,7 +76,7 @@ export const surveyedDirectory = z.discriminatedUnion('kind', [
       .nullable(),
     /** The last zxid of each of the latest terms in its log, oldest first. */
     termEnds: z.array(decimalId).optional(),
-    problem: z.string().nullable(),
+    problem: displayText.nullable(),
   }),
 ]);
 export type SurveyedDirectory = z.infer<typeof surveyedDirectory>;
@@ -117,7 +118,7 @@ const precondition = z.object({
   kind: z.enum(['permanence', 'fence', 'backup']),
   /** `holds` already; `planned`: the recovery sees to it first; `yours`: who confirms the plan answers for it. */
   state: z.enum(['holds', 'planned', 'yours']),
-  what: z.string(),
+  what: displayText,
 });
 export type RecoveryPrecondition = z.infer<typeof precondition>;
 
@@ -142,7 +143,7 @@ export const recoveryPlan = z.object({
   /** Data directories, earlier ones included, that can never come back. */
   seatsGivenUp: z.number(),
   /** In English, for the command line; what they say is in the survey, in `unseen` and in `contradictions`. */
-  warnings: z.array(z.string()),
+  warnings: z.array(displayText),
   /** Members that hold different entries of one term there: one of them is wrong. */
   contradictions: z.array(z.object({ members: z.array(member), index: z.number() })),
 });
@@ -164,9 +165,9 @@ export const givenWordsMax = 100;
 
 const recoveryRefusal = z.object({
   code: z.string(),
-  what: z.string(),
-  meaning: z.string(),
-  todo: z.string(),
+  what: displayText,
+  meaning: displayText,
+  todo: displayText,
 });
 export type RecoveryRefusal = z.infer<typeof recoveryRefusal>;
 

@@ -1,5 +1,7 @@
 /** How an ensemble behaves where there is a choice: one set for all its members, kept in its data folder. */
 import { z } from 'zod';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import {
   type ClientSettings,
   clientDefaults,
@@ -112,10 +114,10 @@ export function settingBounds(name: string): { readonly min: number; readonly ma
 }
 
 /** What is wrong with settings that are each in order, or null. */
-export function settingsProblem({ clients }: EnsembleSettings): string | null {
+export function settingsProblem({ clients }: EnsembleSettings): DisplayText | null {
   const { sessionTimeoutMinMs, sessionTimeoutMaxMs } = clients;
   if (sessionTimeoutMinMs <= sessionTimeoutMaxMs) return null;
-  return `the shortest session timeout (${sessionTimeoutMinMs} ms) is above the longest (${sessionTimeoutMaxMs} ms)`;
+  return apiMessages.shortestSessionTimeout({ min: sessionTimeoutMinMs, max: sessionTimeoutMaxMs });
 }
 
 function merge<Group extends object>(

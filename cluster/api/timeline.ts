@@ -1,5 +1,6 @@
 /** Timeline events: past tense, one line each, sequence-numbered, about something that can be linked to. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import { healthReason } from './health.ts';
 
 /** `kind` picks the sentence (translated in the renderer); `facts` fill it in. */
@@ -74,7 +75,7 @@ export const timelineEvent = z.object({
     'autopilotNeedsPerson',
   ]),
   member: z.number().nullable(),
-  facts: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
+  facts: z.record(z.string(), z.union([displayText, z.number(), z.boolean(), z.null()])),
   /** The trouble it is about, for who has words of their own; `facts.reason` says it in English. */
   finding: healthReason.optional(),
 });

@@ -3,6 +3,7 @@
  * operation with a deadline. What they see, second by second, is how an ensemble's service is measured.
  */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 
 /**
  * `mixed`: registers, conditional writes, locks, watches. `cloud`: service discovery and leader election. `iot`:
@@ -64,7 +65,7 @@ export const workloadSecondsKept = 600;
 export const workloadView = z.object({
   state: z.enum(['off', 'starting', 'running', 'stopping', 'failed']),
   /** Why it failed. */
-  problem: z.string().nullable(),
+  problem: displayText.nullable(),
   request: workloadRequest.nullable(),
   /** Oldest first, at most `workloadSecondsKept`. */
   seconds: z.array(workloadSecond),
@@ -137,15 +138,15 @@ export const workloadVerdict = z.object({
   /** `unknown` is never shown as `ok`. */
   linearizability: z.object({
     verdict: z.enum(['ok', 'illegal', 'unknown']),
-    summary: z.string(),
+    summary: displayText,
     /** The smallest history that shows it, as SVG. */
     counterExample: z.string().nullable(),
   }),
   /** Promises of sessions, watches, ephemerals, locks and sums that were broken, each a sentence. */
-  broken: z.array(z.string()).max(100),
+  broken: z.array(displayText).max(100),
   /** Members that were read at the end. */
   read: z.number(),
   /** Running members that could not be, with the reason; or that none runs. */
-  unread: z.array(z.string()),
+  unread: z.array(displayText),
 });
 export type WorkloadVerdict = z.infer<typeof workloadVerdict>;

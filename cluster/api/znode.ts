@@ -1,15 +1,13 @@
 /** Znodes as the console and the CLI see them: values lossless, ids decimal, children in pages. */
 import { z } from 'zod';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId, encodedBytes } from './bytes.ts';
 
 /** Longest path accepted from a client of the console, in characters (own choice). */
 export const znodePathLengthMax = 65_536;
 
 const pathOfForm = (form: RegExp) =>
-  z
-    .string()
-    .regex(form, 'a path is made of names with one slash before each, such as /app/config')
-    .max(znodePathLengthMax);
+  z.string().regex(form, apiMessages.pathMadeNames.english).max(znodePathLengthMax);
 
 /** Only that it looks like a path: the store says precisely what is wrong with it. */
 export const znodePath = pathOfForm(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+)$/);

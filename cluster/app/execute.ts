@@ -6,6 +6,7 @@ import {
   isCommandName,
   parseInput,
 } from '../api/commands.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { fail } from '../base/result.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Outcome } from '../server/ports.ts';
@@ -28,7 +29,7 @@ export async function execute(
 ): Outcome<unknown> {
   const { name, input } = command;
   if (!isCommandName(name))
-    return fail(apiFailure('unknownCommand', `There is no command "${name}".`, { name }));
+    return fail(apiFailure('unknownCommand', serverMessages.thereNoCommand({ name }), { name }));
   return run(name, { input, sources });
 }
 
@@ -42,7 +43,7 @@ async function run<Name extends CommandName>(
     const act = () => handle(name, parsed.value, sources);
     return interceptor === null ? act() : interceptor.intercept({ name, input: parsed.value }, act);
   }
-  return fail(apiFailure('invalidInput', `Input of ${name}: ${parsed.error}`, { name }));
+  return fail(apiFailure('invalidInput', serverMessages.input({ name, error: parsed.error }), { name }));
 }
 
 async function handle<Name extends CommandName>(
@@ -50,5 +51,5 @@ async function handle<Name extends CommandName>(
   input: CommandInput<Name>,
   { handlers }: Sources,
 ): Outcome<CommandOutput<Name>> {
-  return handlers[name]?.(input) ?? fail(apiFailure('refused', `There is no ${name} for this ensemble.`));
+  return handlers[name]?.(input) ?? fail(apiFailure('refused', serverMessages.thereNoFor({ command: name })));
 }

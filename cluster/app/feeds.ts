@@ -2,6 +2,7 @@
 
 import type { View } from '../api/views.ts';
 import { unreachable } from '../base/assert.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { consoleEnsemblePeriodMs } from '../base/limits.ts';
 import { openLogFeed } from '../ops/inspect/log-feed.ts';
 import { openTimelineFeed } from '../ops/inspect/timeline-feed.ts';
@@ -61,7 +62,7 @@ export function openFeed(
     case 'metrics':
       return openMetricsFeed(sources.metrics, sink);
     case 'foreign':
-      return troubledFeed(sink, apiFailure('refused', 'This ensemble is no connection.'));
+      return troubledFeed(sink, apiFailure('refused', serverMessages.thisEnsembleNo));
     default:
       return unreachable(view);
   }

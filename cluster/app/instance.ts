@@ -4,6 +4,8 @@
  */
 import type { ProcessState } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
+import { errorText } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { Scope, type Stop } from '../base/scope.ts';
 import { MetricRecorder } from '../ops/metrics/recorder.ts';
@@ -51,9 +53,9 @@ export interface RunningInstance {
 
 export interface InstanceFailure {
   readonly code: string;
-  readonly what: string;
-  readonly meaning: string;
-  readonly todo: string;
+  readonly what: DisplayText;
+  readonly meaning: DisplayText;
+  readonly todo: DisplayText;
   readonly facts: ApiError['facts'];
 }
 
@@ -159,7 +161,7 @@ function consoleFailure(
   { consolePort, instancesFolder }: InstanceOptions,
   failure: unknown,
 ): InstanceFailure {
-  const problem = failure instanceof Error ? failure.message : String(failure);
+  const problem = errorText(failure);
   const taken = (failure as NodeJS.ErrnoException | null)?.code === 'EADDRINUSE';
   return {
     code: taken ? 'consolePortInUse' : 'consoleUnavailable',

@@ -171,7 +171,7 @@ describe('a member that misbehaves', () => {
       dataFolder: supervisor.dataFolder,
       spawn: spawnWith((id) => (id === 2 ? ['--nonsense'] : [])),
     });
-    if (!again.ok) throw new Error(again.error.what);
+    if (!again.ok) throw new Error(String(again.error.what));
     const state = await eventually('member 2 crashed', () => {
       const now = processOf(again.value.view(), 2);
       return now.kind === 'crashed' && now;
@@ -186,7 +186,7 @@ describe('a member that misbehaves', () => {
       dataFolder: supervisor.dataFolder,
       spawn: spawnWith((id) => (id === 2 ? ['--refuse'] : [])),
     });
-    if (!again.ok) throw new Error(again.error.what);
+    if (!again.ok) throw new Error(String(again.error.what));
     const state = await eventually('member 2 crashed', () => {
       const now = processOf(again.value.view(), 2);
       return now.kind === 'crashed' && now;

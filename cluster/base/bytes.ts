@@ -4,11 +4,13 @@
  * end in a `MalformedInput`.
  */
 import { assert } from './assert.ts';
+import { LocalizedError } from './i18n/error.ts';
+import type { DisplayText } from './i18n/message.ts';
 import { decodeUtf8Part, encodeUtf8Into, utf8ByteLength } from './utf8.ts';
 
 /** The input does not follow its format. Thrown inside a decoder, turned into a value at its edge. */
-export class MalformedInput extends Error {
-  constructor(message: string) {
+export class MalformedInput extends LocalizedError {
+  constructor(message: DisplayText) {
     super(message);
     this.name = 'MalformedInput';
   }

@@ -1,5 +1,7 @@
 /** ZooKeeper connection strings: `host:port,host:port/chroot`. */
 
+import type { DisplayText } from './i18n/message.ts';
+import { baseMessages } from './i18n/messages/base.en.ts';
 import { isValidPath } from './path.ts';
 import { fail, ok, type Result } from './result.ts';
 
@@ -15,12 +17,12 @@ const defaultPort = 2181;
  * Reads a server list. The port may be left out; an IPv6 host stands in brackets. A path behind the
  * list (ZooKeeper's "chroot") is an error: paths are always whole here.
  */
-export function parseServers(text: string): Result<readonly ServerAddress[], string> {
+export function parseServers(text: string): Result<readonly ServerAddress[], DisplayText> {
   const servers: ServerAddress[] = [];
   const parts = text.split(',').filter((part) => part.trim() !== '');
   for (const part of parts.length === 0 ? [text] : parts) {
     const server = parseServer(part.trim());
-    if (server === null) return fail(`"${part}" is not host:port in the server list "${text}"`);
+    if (server === null) return fail(baseMessages.notHostPort({ part, text }));
     servers.push(server);
   }
   return ok(servers);
@@ -33,11 +35,10 @@ export interface ConnectString {
 }
 
 /** Reads a connection string as ZooKeeper's clients take it: `host:port,host:port/path`. */
-export function parseConnectString(typed: string): Result<ConnectString, string> {
+export function parseConnectString(typed: string): Result<ConnectString, DisplayText> {
   const text = typed.replace(/(?<=^|,)\s*(zk|zookeeper|tcp):\/\//gi, '');
   const [scheme] = /^\s*[\w+]+:\/\//.exec(text) ?? [];
-  if (scheme !== undefined)
-    return fail(`Remove "${scheme.trim()}": a connection string is host:port,host:port/chroot`);
+  if (scheme !== undefined) return fail(baseMessages.removeConnectionString({ scheme: scheme.trim() }));
   const slash = text.indexOf('/');
   const servers = parseServers((slash === -1 ? text : text.slice(0, slash)).trim());
   if (!servers.ok) return servers;
@@ -47,8 +48,7 @@ export function parseConnectString(typed: string): Result<ConnectString, string>
     const hosts = text.split(',').map((part) => part.replace(/\/.*/, '').trim());
     return fail(`The chroot comes once, after the last server: ${hosts.join(',')}${first}`);
   }
-  if (chroot !== '' && !isValidPath(chroot))
-    return fail(`"${chroot}" behind the servers is not the path of a znode`);
+  if (chroot !== '' && !isValidPath(chroot)) return fail(baseMessages.behindServersNot({ path: chroot }));
   return ok({ servers: servers.value, chroot });
 }
 

@@ -1,4 +1,5 @@
 /** What changed between two values of JSON, as a value of JSON itself: small where little changed. */
+import { isDisplayText } from './i18n/message.ts';
 
 /** Changed parts by their keys, or their places in a list; a list of one holds what comes in the place of all. */
 export type Difference = readonly [unknown] | { readonly [key: string]: Difference };
@@ -6,6 +7,7 @@ export type Difference = readonly [unknown] | { readonly [key: string]: Differen
 /** Null: they are the same. */
 export function differenceOf(before: unknown, after: unknown): Difference | null {
   if (Object.is(before, after)) return null;
+  if (isDisplayText(before) && isDisplayText(after) && String(before) === String(after)) return null;
   if (!hasParts(before) || !hasParts(after) || Array.isArray(before) !== Array.isArray(after)) return [after];
   const keys = Object.keys(after);
   if (keys.length !== Object.keys(before).length) return [after];
@@ -35,5 +37,5 @@ function isWhole(difference: Difference): difference is readonly [unknown] {
 }
 
 function hasParts(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
+  return typeof value === 'object' && value !== null && !isDisplayText(value);
 }

@@ -1,5 +1,6 @@
 /** Decodes users' text files, for the server, the CLI and the console: UTF-8 or UTF-16, with any line ends. */
 import { MalformedInput } from './bytes.ts';
+import { baseMessages } from './i18n/messages/base.en.ts';
 
 // Available on every supported runtime; pure folders compile without its types.
 declare class TextDecoder {
@@ -10,7 +11,7 @@ declare class TextDecoder {
 
 export class InputTooLarge extends MalformedInput {
   constructor(bytesMax: number) {
-    super(`it exceeds the limit of ${Math.floor(bytesMax / 2 ** 20)} MiB`);
+    super(baseMessages.exceedsLimitMib({ size: Math.floor(bytesMax / 2 ** 20) }));
   }
 }
 
@@ -56,7 +57,7 @@ export class TextFileDecoder {
 
   #invalid(text: string, character: string): MalformedInput {
     this.#normalize(text.slice(0, Math.max(0, text.indexOf(character))));
-    return new MalformedInput(`line ${this.#line} is not UTF-8 text; save the file as UTF-8`);
+    return new MalformedInput(baseMessages.lineNotUtf({ line: this.#line }));
   }
 }
 

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import type { ServerImport, TreeSource } from '../api/backups.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { parseId } from '../base/ids.ts';
 import { fail, ok } from '../base/result.ts';
 import { parseDuration, parseWhole, parseZxid } from './option-values.ts';
@@ -119,7 +120,7 @@ async function verify(place: string | undefined, options: ReachOptions): Promise
     const unreadable = listed?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
     const checked: {
       readonly backup: string;
-      readonly problem: string | null;
+      readonly problem: DisplayText | null;
       readonly partsOnly?: boolean;
     }[] = [...unreadable];
     for (const backup of places) {

@@ -30,7 +30,7 @@ export function addDirectoryCommand(program: Command): void {
       withInstance(options, async ({ ask }) => {
         const done = await ask('directory.act', { member, act, from: options.from ?? null });
         if (!done.ok) return done;
-        printResult(formatOf(options), { human: done.value.what, json: done.value });
+        printResult(formatOf(options), { human: String(done.value.what), json: done.value });
         return ok(null);
       }),
     );

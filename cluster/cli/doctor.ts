@@ -119,7 +119,7 @@ function findingLines(
   const text = reasonSentence(finding);
   const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${spanText(nowMs - finding.sinceMs)}`;
   return [
-    `${text.charAt(0).toUpperCase()}${text.slice(1)}`,
+    `${String(text).charAt(0).toUpperCase()}${String(text).slice(1)}`,
     `  since  ${since}`,
     ...details(finding, ensemble).map((line, at) => `  ${at === 0 ? 'shown' : '     '}  ${line}`),
     `  do     ${firstAid(finding, ensemble.health)}`,

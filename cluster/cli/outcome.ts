@@ -1,6 +1,7 @@
 /** How every command of the CLI ends: what goes to standard output and error, and the exit code. */
 import type { ApiErrorCode } from '../api/errors.ts';
 import { escapeControls, withCommand } from '../base/command-text.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { musterCommand } from '../server/invocation.ts';
 import { fitTerminal } from './wrap.ts';
 
@@ -19,10 +20,10 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 export interface CliFailure {
   readonly exit: ExitCode;
   readonly code: string;
-  readonly what: string;
-  readonly meaning: string;
-  readonly todo: string;
-  readonly facts: Readonly<Record<string, string | number | boolean | null>>;
+  readonly what: DisplayText;
+  readonly meaning: DisplayText;
+  readonly todo: DisplayText;
+  readonly facts: Readonly<Record<string, DisplayText | number | boolean | null>>;
 }
 
 export type Format = 'human' | 'json';
@@ -71,7 +72,7 @@ export function failureLines({
   meaning,
   todo,
 }: Pick<CliFailure, 'what' | 'meaning' | 'todo'>): readonly string[] {
-  return [what, ...(meaning === usageMeaning ? [] : [`  ${meaning}`]), `  ${todo}`];
+  return [String(what), ...(meaning === usageMeaning ? [] : [`  ${meaning}`]), `  ${todo}`];
 }
 
 /** Rewrites the `muster …` commands in a message so that they can be pasted into the user's shell. */
@@ -88,7 +89,7 @@ export function printError(line: string): void {
 }
 
 /** Bad usage found after parsing the command line. */
-export function usageFailure(what: string, todo: string): CliFailure {
+export function usageFailure(what: DisplayText, todo: DisplayText): CliFailure {
   return { exit: exitCodes.usage, code: 'usage', what, meaning: usageMeaning, todo, facts: {} };
 }
 

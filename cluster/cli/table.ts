@@ -1,8 +1,11 @@
 /** Columns of text for a terminal, the first row as heading. */
+
+import type { DisplayText } from '../base/i18n/message.ts';
 import { columnsOf } from './wrap.ts';
 
 /** Pads every cell to its column's width; two spaces between columns. */
-export function table(rows: readonly (readonly string[])[]): string {
+export function table(cells: readonly (readonly DisplayText[])[]): string {
+  const rows = cells.map((row) => row.map(String));
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((row) => (row[column] ?? '').length)),
   );

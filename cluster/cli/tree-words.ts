@@ -38,7 +38,7 @@ function reachText({ follows }: BackupView, backups: readonly BackupView[]): str
 
 function verifiedText({ verified }: BackupView): string {
   if (verified === null) return 'never';
-  return verified.problem ?? new Date(verified.atMs).toISOString().slice(0, 19).replace('T', ' ');
+  return verified.problem?.toString() ?? new Date(verified.atMs).toISOString().slice(0, 19).replace('T', ' ');
 }
 
 export function differenceText({ listed, lostCounters, ...counts }: TreeDifference): string {

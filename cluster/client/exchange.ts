@@ -6,6 +6,9 @@
  * order of their numbers; it is empty without a link.
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
+import { errorText } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { clientMessages } from '../base/i18n/messages/client.en.ts';
 import { type Zxid, zxid } from '../base/ids.ts';
 import { zkClientInFlightMax, zkClientSetWatchesBytesMax, zkClientUnsentBytesMax } from '../base/limits.ts';
 import { fail, ok } from '../base/result.ts';
@@ -76,7 +79,7 @@ export class Exchange {
   }
 
   /** The connection is gone: what it had sent will not be answered. */
-  detach(reason: string): void {
+  detach(reason: DisplayText): void {
     this.#link = null;
     this.#credentialsInFlight = [];
     for (const call of this.#inFlight.takeAll())
@@ -84,7 +87,7 @@ export class Exchange {
   }
 
   /** The session is over and a new one follows: what was not sent yet goes there. */
-  renew(reason: string): void {
+  renew(reason: DisplayText): void {
     this.#link = null;
     this.#credentialsInFlight = [];
     for (const call of this.#inFlight.takeAll())
@@ -93,7 +96,7 @@ export class Exchange {
   }
 
   /** The session is over, or the client: nothing that was asked will be answered. */
-  end(code: 'sessionExpired' | 'clientClosed', reason: string): void {
+  end(code: 'sessionExpired' | 'clientClosed', reason: DisplayText): void {
     this.#link = null;
     const sent = this.#inFlight.takeAll();
     const unsent = [...this.#waiting.takeAll(), ...this.#credentials];
@@ -135,13 +138,14 @@ export class Exchange {
   }
 
   /** Gives up on calls whose deadline has passed. */
-  expireCalls(nowMs: number, lastLoss: string | null): void {
+  expireCalls(nowMs: number, lastLoss: DisplayText | null): void {
     for (const call of this.#inFlight.overdue(nowMs)) {
-      this.#lose(call, { code: 'operationTimeout', sent: true, reason: 'no answer within its deadline' });
+      this.#lose(call, { code: 'operationTimeout', sent: true, reason: clientMessages.noAnswerWithin });
     }
     const unsent = this.#credentials.filter((call) => call.done !== null && call.deadlineMs <= nowMs);
     this.#credentials = this.#credentials.filter((call) => !unsent.includes(call));
-    const reason = lastLoss === null ? 'not sent within its deadline' : `not connected: ${lastLoss}`;
+    const reason =
+      lastLoss === null ? clientMessages.notSentWithin : clientMessages.notConnected({ lastLoss });
     for (const call of [...this.#waiting.overdue(nowMs), ...unsent]) {
       this.#lose(call, { code: 'connectionLoss', sent: false, reason });
     }
@@ -149,21 +153,22 @@ export class Exchange {
   }
 
   /** Takes one packet. Returns why the connection cannot go on, or null. */
-  receive(frame: Uint8Array): string | null {
+  receive(frame: Uint8Array): DisplayText | null {
     this.#lastReceivedMs = performance.now();
     try {
       const reader = new ByteReader(frame);
       const problem = this.#dispatch(readReplyHeader(reader), reader);
       if (problem !== null) return problem;
     } catch (failure) {
-      if (failure instanceof MalformedInput) return `not understood: ${failure.message}`;
+      if (failure instanceof MalformedInput)
+        return clientMessages.notUnderstood({ message: errorText(failure) });
       throw failure;
     }
     if (this.#waiting.length > 0) this.#scheduleFlush();
     return null;
   }
 
-  #dispatch(header: ReplyHeader, reader: ByteReader): string | null {
+  #dispatch(header: ReplyHeader, reader: ByteReader): DisplayText | null {
     // An event's zxid is not one that everything before has been told of.
     const isAnswer = header.xid !== reservedXids.watchEvent;
     if (isAnswer && header.zxid > this.#lastZxid) this.#lastZxid = header.zxid;
@@ -177,7 +182,9 @@ export class Exchange {
         return this.#credentialAnswered(header.errorCode);
       case reservedXids.setWatches:
         if (header.errorCode !== zkErrorCodes.ok) {
-          this.#watches.loseAll(`the server refused setWatches: ${errorOfCode(header.errorCode)}`);
+          this.#watches.loseAll(
+            clientMessages.serverRefusedSetwatches({ errorOfCode: errorOfCode(header.errorCode) }),
+          );
         }
         break;
       default:
@@ -189,7 +196,9 @@ export class Exchange {
   #answered(header: ReplyHeader, reader: ByteReader): void {
     const call = this.#inFlight.first();
     if (call === null || call.xid !== header.xid) {
-      throw new MalformedInput(`answer to request ${header.xid}, expected one to ${call?.xid ?? 'none'}`);
+      throw new MalformedInput(
+        clientMessages.answerRequestExpected({ xid: header.xid, call: call?.xid ?? 'none' }),
+      );
     }
     const { request, watcher } = call;
     if (header.errorCode !== zkErrorCodes.ok) {
@@ -207,7 +216,7 @@ export class Exchange {
   }
 
   /** A server that refuses a credential closes the connection, so that one is over. */
-  #credentialAnswered(errorCode: number): string | null {
+  #credentialAnswered(errorCode: number): DisplayText | null {
     const call = this.#credentialsInFlight.shift();
     if (call === undefined) return null;
     if (errorCode === zkErrorCodes.ok) {
@@ -216,12 +225,12 @@ export class Exchange {
     }
     this.#credentials = this.#credentials.filter((known) => known !== call);
     this.#settle(call)?.(fail(refusal(call.request, errorOfCode(errorCode))), null);
-    return 'a credential was refused';
+    return clientMessages.credentialRefused;
   }
 
   #lose(
     call: Call,
-    loss: { readonly code: LossCode; readonly sent: boolean; readonly reason: string },
+    loss: { readonly code: LossCode; readonly sent: boolean; readonly reason: DisplayText },
   ): void {
     this.#settle(call)?.(fail(noAnswer(call.request, loss)), null);
   }

@@ -1,4 +1,6 @@
 /** Why a request failed, in ZooKeeper's names and in words: what happened, what it means, what to do. */
+
+import { concatText, type DisplayText } from '../base/i18n/message.ts';
 import type { ZkError } from '../zk/errors.ts';
 import type { ClientRequest } from '../zk/requests.ts';
 
@@ -16,7 +18,7 @@ export interface ZkFailure {
   readonly path: string | null;
   /** The first part of a multi that failed; null for other operations. */
   readonly part: number | null;
-  readonly what: string;
+  readonly what: DisplayText;
   readonly meaning: string;
   readonly todo: string;
 }
@@ -126,7 +128,7 @@ export function noAnswer(
   loss: {
     readonly code: 'connectionLoss' | 'operationTimeout' | 'sessionExpired' | 'clientClosed';
     readonly sent: boolean;
-    readonly reason: string;
+    readonly reason: DisplayText;
   },
 ): ZkFailure {
   const outcome = loss.sent && isWrite(request) ? 'unknown' : 'notDone';
@@ -137,14 +139,14 @@ export function noAnswer(
     operation: request.kind,
     path: pathOf(request, null),
     part: null,
-    what: `${describe(request, null)}: ${loss.code}, ${loss.reason}`,
+    what: concatText`${describe(request, null)}: ${loss.code}, ${loss.reason}`,
     ...(told ?? lostWords[outcome]),
   };
 }
 
 /** One line for logs and command lines. */
-export function formatFailure({ what, meaning, todo }: ZkFailure): string {
-  return `${what}. ${meaning} ${todo}`;
+export function formatFailure({ what, meaning, todo }: ZkFailure): DisplayText {
+  return concatText`${what}. ${meaning} ${todo}`;
 }
 
 function describe(request: ClientRequest, part: number | null): string {

@@ -2,6 +2,8 @@
 
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
 import { createFrameSplitter } from '../base/frames.ts';
+import { concatText, type DisplayText } from '../base/i18n/message.ts';
+import { clientMessages } from '../base/i18n/messages/client.en.ts';
 import { zkClientReplyBytesMax } from '../base/limits.ts';
 import { decodeConnectResponse, type ServerHello } from '../zk/wire/connect-client.ts';
 import { decodeFrame } from '../zk/wire/packet.ts';
@@ -16,7 +18,7 @@ export interface LinkEvents {
   /** The socket took everything that was sent. */
   drained(): void;
   /** The connection broke, or never came about. Nothing follows. Not called after `close`. */
-  lost(reason: string): void;
+  lost(reason: DisplayText): void;
 }
 
 export interface Link {
@@ -55,7 +57,7 @@ export function openLink(options: {
   let greeted: ServerHello | null = null;
 
   const handshakeTimer = setTimeout(() => {
-    lose(`${formatServer(server)} did not answer the handshake within ${Math.round(connectTimeoutMs)} ms`);
+    lose(clientMessages.didNotAnswer({ server: formatServer(server), Math: Math.round(connectTimeoutMs) }));
   }, connectTimeoutMs);
 
   function close(): void {
@@ -64,7 +66,7 @@ export function openLink(options: {
     socket.destroy();
   }
 
-  function lose(reason: string): void {
+  function lose(reason: DisplayText): void {
     if (phase === 'closed') return;
     close();
     events.lost(reason);
@@ -81,7 +83,7 @@ export function openLink(options: {
     }
     const decoded = decodeConnectResponse(frame);
     if (!decoded.ok) {
-      lose(`${formatServer(server)} answered the handshake with something else: ${decoded.error}`);
+      lose(clientMessages.answeredHandshakeWith({ server: formatServer(server), error: decoded.error }));
     } else if (login === null || decoded.value.timeoutMs <= 0) {
       open(decoded.value);
     } else {
@@ -95,10 +97,10 @@ export function openLink(options: {
     said: { readonly frame: Uint8Array; readonly greeted: ServerHello },
   ): void {
     const step = decodeFrame(said.frame, () => login.take(said.frame));
-    if (!step.ok) lose(`${formatServer(server)} answered the login with something else: ${step.error}`);
+    if (!step.ok) lose(clientMessages.answeredLoginWith({ server: formatServer(server), error: step.error }));
     else if (step.value.kind === 'send') socket.write(step.value.packet);
     else if (step.value.kind === 'done') open(said.greeted);
-    else lose(`${formatServer(server)}: ${step.value.why}`);
+    else lose(concatText`${formatServer(server)}: ${step.value.why}`);
   }
 
   function open(hello: ServerHello): void {
@@ -110,12 +112,12 @@ export function openLink(options: {
   socket.on('drain', () => events.drained());
   socket.on('error', (failure) => lose(`${formatServer(server)}: ${failure.message}`));
   // The end of the server's half comes before `close`, which waits for what is still unsent.
-  socket.on('end', () => lose(`${formatServer(server)} closed the connection`));
-  socket.on('close', () => lose(`${formatServer(server)} closed the connection`));
+  socket.on('end', () => lose(clientMessages.closedConnection({ server: formatServer(server) })));
+  socket.on('close', () => lose(clientMessages.closedConnection({ server: formatServer(server) })));
   socket.on('data', (bytes) => {
     const split = splitter.push(bytes);
     if (!split.ok) {
-      lose(`${formatServer(server)} sent no ZooKeeper packets: ${split.error}`);
+      lose(clientMessages.sentNoZookeeper({ server: formatServer(server), error: split.error }));
       return;
     }
     for (const frame of split.value) {

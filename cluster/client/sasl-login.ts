@@ -4,6 +4,8 @@
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { ByteReader } from '../base/bytes.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { clientMessages } from '../base/i18n/messages/client.en.ts';
 import { zkErrorCodes } from '../zk/errors.ts';
 import { opcodes } from '../zk/wire/opcodes.ts';
 import { encodePacket } from '../zk/wire/packet.ts';
@@ -17,7 +19,7 @@ export interface SaslCredential {
 export type SaslStep =
   | { readonly kind: 'send'; readonly packet: Uint8Array }
   | { readonly kind: 'done' }
-  | { readonly kind: 'refused'; readonly why: string };
+  | { readonly kind: 'refused'; readonly why: DisplayText };
 
 /** ZooKeeper's clients name this service and host, whatever server they speak to. */
 const digestUri = 'zookeeper/zk-sasl-md5';
@@ -41,20 +43,19 @@ export class SaslLogin {
     const reader = new ByteReader(frame);
     const { errorCode } = readReplyHeader(reader);
     if (errorCode !== zkErrorCodes.ok)
-      return { kind: 'refused', why: `the server does not accept the login of ${this.#credential.user}` };
+      return { kind: 'refused', why: clientMessages.serverDoesNot({ user: this.#credential.user }) };
     const said = fieldsOf(Buffer.from(reader.readBuffer() ?? []).toString('utf8'));
     if (this.#expected === null) return this.#answer(said);
     const proof = Buffer.from(said.get('rspauth') ?? '');
     const expected = Buffer.from(this.#expected);
     return proof.length === expected.length && timingSafeEqual(proof, expected)
       ? { kind: 'done' }
-      : { kind: 'refused', why: 'the server does not know the password itself' };
+      : { kind: 'refused', why: clientMessages.serverDoesNot2 };
   }
 
   #answer(asked: ReadonlyMap<string, string>): SaslStep {
     const nonce = asked.get('nonce');
-    if (nonce === undefined)
-      return { kind: 'refused', why: 'the server asks for another login than DIGEST-MD5' };
+    if (nonce === undefined) return { kind: 'refused', why: clientMessages.serverAsksFor };
     const { user, password } = this.#credential;
     const realm = asked.get('realm') ?? '';
     const ownNonce = randomBytes(16).toString('hex');

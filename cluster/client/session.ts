@@ -7,6 +7,8 @@
  */
 import { randomInt } from 'node:crypto';
 import { formatServer, type ServerAddress } from '../base/connect-string.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { clientMessages } from '../base/i18n/messages/client.en.ts';
 import type { SessionId } from '../base/ids.ts';
 import type { Stop } from '../base/scope.ts';
 import {
@@ -25,7 +27,7 @@ import { shuffled } from './socket.ts';
 
 export type ClientState =
   /** Looking for a server; `reason` is why the last connection or attempt failed, null at first. */
-  | { readonly kind: 'disconnected'; readonly reason: string | null }
+  | { readonly kind: 'disconnected'; readonly reason: DisplayText | null }
   | { readonly kind: 'connected'; readonly server: ServerAddress }
   /** The session is over. A client that renews its session goes on with `disconnected`. */
   | { readonly kind: 'expired' }
@@ -126,7 +128,7 @@ export class Session {
   /** A server forgets what was proved to it only with the connection. */
   forgetCredentials(): void {
     if (this.#exchange.forgetCredentials() && this.#state.kind === 'connected')
-      this.#drop('its identities are to be forgotten');
+      this.#drop(clientMessages.identitiesForgotten);
   }
 
   /** Ends the session on the server if one is connected, after everything asked before. */
@@ -163,7 +165,8 @@ export class Session {
         opened: (hello) => this.#opened(link, hello),
         received: (frame) => {
           const problem = this.#exchange.receive(frame);
-          if (problem !== null) this.#drop(`${formatServer(server)} answered: ${problem}`);
+          if (problem !== null)
+            this.#drop(clientMessages.answered({ server: formatServer(server), problem }));
         },
         drained: () => this.#exchange.drained(),
         lost: (reason) => this.#lost(reason),
@@ -184,12 +187,12 @@ export class Session {
     this.#enter({ kind: 'connected', server: link.server });
   }
 
-  #drop(reason: string): void {
+  #drop(reason: DisplayText): void {
     this.#link?.close();
     this.#lost(reason);
   }
 
-  #lost(reason: string): void {
+  #lost(reason: DisplayText): void {
     this.#link = null;
     if (this.#closing) {
       this.#finish();
@@ -218,7 +221,7 @@ export class Session {
     this.#link?.close();
     this.#link = null;
     this.#credentials = noSession;
-    const reason = 'the server says that the session has expired';
+    const reason = clientMessages.serverSaysSession;
     if (this.#closing) {
       this.#finish();
       return;
@@ -241,7 +244,7 @@ export class Session {
     this.#link?.close();
     this.#link = null;
     this.#enter({ kind: 'closed', ended: session === 'ended' });
-    this.#exchange.end('clientClosed', 'the client was closed');
+    this.#exchange.end('clientClosed', clientMessages.clientClosed);
     this.#closed?.();
   }
 
@@ -251,7 +254,12 @@ export class Session {
     if (this.#state.kind !== 'connected') return;
     const { sentMs, receivedMs } = this.#exchange.idle(nowMs);
     if (receivedMs > (this.#timeoutMs * 2) / 3) {
-      this.#drop(`${formatServer(this.#state.server)} has been silent for ${Math.round(receivedMs)} ms`);
+      this.#drop(
+        clientMessages.hasBeenSilent({
+          formatServer: formatServer(this.#state.server),
+          Math: Math.round(receivedMs),
+        }),
+      );
     } else if (sentMs > this.#timeoutMs / 3) {
       this.#exchange.ping();
     }

@@ -1,4 +1,6 @@
 /** The watches of one client: who is told of which znode's next change (`ZKWatchManager`). */
+
+import type { DisplayText } from '../base/i18n/message.ts';
 import type { Zxid } from '../base/ids.ts';
 import { parentPath, rootPath } from '../base/path.ts';
 import type { WatchEvent, WatchEventKind, WatcherKind, WatchMode } from '../zk/records.ts';
@@ -8,7 +10,7 @@ import type { ClientRequest } from '../zk/requests.ts';
 export type WatchNotice =
   | WatchEvent
   /** The session ended, or the server did not take the watch up again after a reconnect. */
-  | { readonly kind: 'watchLost'; readonly path: string; readonly reason: string };
+  | { readonly kind: 'watchLost'; readonly path: string; readonly reason: DisplayText };
 
 export type Watcher = (notice: WatchNotice) => void;
 
@@ -68,7 +70,7 @@ export class Watches {
   }
 
   /** Ends all watches; each watcher is told once for each path. */
-  loseAll(reason: string): void {
+  loseAll(reason: DisplayText): void {
     const told = new Map<string, Set<Watcher>>();
     for (const table of Object.values(this.#tables)) {
       for (const [path, watchers] of table) {

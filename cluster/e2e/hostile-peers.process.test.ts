@@ -27,7 +27,7 @@ describe('the peer port', () => {
   beforeAll(async () => {
     target = await startHostileTarget({}, patientTiming);
     const record = readEnsembleFile(join(target.dataFolder, 'ensemble.json'));
-    if (!record.ok) throw new Error(record.error.problem);
+    if (!record.ok) throw new Error(String(record.error.problem));
     const { clusterId: cluster, secret } = record.value;
     const life = incarnationOf(2);
     identity = {

@@ -162,7 +162,7 @@ async function appendNonsense({
   member,
 }: MemberConfiguration): Promise<void> {
   const opened = openWal(createDisk(dataFolder), { cluster: clusterId(cluster), member: memberId(member) });
-  if (!opened.ok) throw new Error(opened.error.what);
+  if (!opened.ok) throw new Error(String(opened.error.what));
   const { wal } = opened.value;
   const batch = { hardState: new Uint8Array([1, 2, 3]), entries: [] };
   const failure = await new Promise((settle) => wal.append([batch], settle));

@@ -70,7 +70,7 @@ describe('an ensemble of three real members', () => {
   it('serves its first write soon after there was nothing', async () => {
     const startedMs = performance.now();
     const started = await ensembles.start();
-    if (!started.ok) throw new Error(started.error.what);
+    if (!started.ok) throw new Error(String(started.error.what));
     const client = clientOf(started.value.view().connect);
     await write(client, '/first');
     expect(performance.now() - startedMs).toBeLessThan(soonMs);

@@ -168,7 +168,7 @@ describe('leadership', () => {
 
   it('waits for the operator when elections are manual', async () => {
     const started = await ensembles.start({ settings: { elections: 'manual' } });
-    if (!started.ok) throw new Error(started.error.what);
+    if (!started.ok) throw new Error(String(started.error.what));
     const supervisor = started.value;
     await eventually('all report', () => supervisor.view().members.every(({ report }) => report !== null));
     await new Promise((settle) => setTimeout(settle, 2_000));

@@ -25,7 +25,7 @@ async function lostEnsemble() {
   clients.push(client);
   await client.create({ path: '/backed-up', data: Buffer.from('x') });
   const backup = await supervisor.backups.take({ why: 'asked' });
-  if (!backup.ok) throw new Error(backup.error.what);
+  if (!backup.ok) throw new Error(String(backup.error.what));
   for (let handedOver = 0; handedOver < 3; handedOver += 1)
     expect(await supervisor.act({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
   await client.create({ path: '/after' });
@@ -41,7 +41,7 @@ describe('with every directory lost', () => {
     const { supervisor, client, backup } = await lostEnsemble();
     const { term } = supervisor.view();
     const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'new' });
-    if (!planned.ok) throw new Error(planned.error.what);
+    if (!planned.ok) throw new Error(String(planned.error.what));
     const { plan } = planned.value;
     const unplanned = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
     expect(unplanned).toMatchObject({ ok: false, error: { facts: { reason: 'planChanged' } } });
@@ -71,7 +71,7 @@ describe('with every directory lost', () => {
       return offline.run('prepareRefounding', job, { timeoutMs: 60_000 });
     };
     const planned = await prepare(null);
-    if (!planned.ok) throw new Error(planned.error.what);
+    if (!planned.ok) throw new Error(String(planned.error.what));
     // An earlier attempt that was killed left this.
     cpSync(join(dataFolder, 'members'), join(dataFolder, 'refounding.draft'), { recursive: true });
     expect(await prepare(planned.value.plan)).toMatchObject({ ok: true });
@@ -85,7 +85,7 @@ describe('with every directory lost', () => {
   it('in the old epoch it works too, and refuses the clients that saw more', async () => {
     const { supervisor, client, backup } = await lostEnsemble();
     const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'kept' });
-    if (!planned.ok) throw new Error(planned.error.what);
+    if (!planned.ok) throw new Error(String(planned.error.what));
     const { plan } = planned.value;
     const done = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
     expect(done).toMatchObject({ ok: true });

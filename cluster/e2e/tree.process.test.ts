@@ -51,7 +51,7 @@ async function over({ backups }: Supervisor, begun: Result<{ id: number }, ApiEr
 
 async function search(supervisor: Supervisor, wish: Partial<SearchRequest>): Promise<readonly string[]> {
   const view = await over(supervisor, await supervisor.backups.tree.search({ ...everything, ...wish }));
-  if (view.error !== null) throw new Error(view.error.what);
+  if (view.error !== null) throw new Error(String(view.error.what));
   return view.hits.map(({ path }) => path);
 }
 

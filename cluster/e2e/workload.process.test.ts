@@ -148,7 +148,7 @@ async function ensemble() {
   const load = async (fault: Partial<LoadFault>) => {
     const target = { name: 'load', load: loadFault.parse({ kind: 'load', ...fault }) };
     const started = await startLoad(host, { ...target, servers: supervisor.view().connect });
-    if (!started.ok) throw new Error(started.error);
+    if (!started.ok) throw new Error(String(started.error));
     return started.value;
   };
   return { supervisor, client, load };

@@ -32,7 +32,7 @@ it('is told by its former peers that it was removed, and ends with those words',
   const old = supervisor.view().members.find(({ id }) => id !== leaderOf(supervisor.view()));
   if (old === undefined) throw new Error('there are three members');
   const record = readEnsembleFile(join(old.dataFolder, '../../../ensemble.json'));
-  if (!record.ok) throw new Error(record.error.problem);
+  if (!record.ok) throw new Error(String(record.error.problem));
   const folder = mkdtempSync(join(tmpdir(), 'muster-zombie-'));
   folders.push(folder);
   await supervisor.operate(old.id, 'stop');

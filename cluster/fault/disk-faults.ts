@@ -2,6 +2,8 @@
  * A disk that fills up, fails, is slow or lies, in user space, so that drills need no root.
  * It sits between a member and its directory; reading always works.
  */
+
+import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 import { type AppendFile, type Disk, DiskFailure, type RecordFile } from '../ports/disk.ts';
@@ -204,9 +206,9 @@ function firstBytes(chunks: readonly Uint8Array[], count: number): readonly Uint
 }
 
 function noSpace(path: string): DiskFailure {
-  return new DiskFailure('noSpace', path, `no space left on device, writing ${path}`);
+  return new DiskFailure('noSpace', path, faultsMessages.noSpaceLeft({ path }));
 }
 
 function failed(path: string): DiskFailure {
-  return new DiskFailure('ioError', path, `input/output error, writing ${path}`);
+  return new DiskFailure('ioError', path, faultsMessages.inputOutputError({ path }));
 }

@@ -1,5 +1,7 @@
 /** Who is struck: a target of the API, such as `leader` or `random:2`, as members. What is open is drawn. */
 import type { FaultTarget } from '../api/faults.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Random } from '../ports/random.ts';
 
@@ -19,10 +21,10 @@ export function resolveTarget(
   target: FaultTarget,
   crowd: Crowd,
   random: Pick<Random, 'below'>,
-): Result<readonly number[], string> {
+): Result<readonly number[], DisplayText> {
   const { members, voters, leader } = crowd;
-  const draw = (count: number, from: readonly number[]): Result<readonly number[], string> => {
-    if (from.length < count) return fail(`${target} asks for ${count}, and there are ${from.length}.`);
+  const draw = (count: number, from: readonly number[]): Result<readonly number[], DisplayText> => {
+    if (from.length < count) return fail(faultsMessages.asksForAnd({ target, count, length: from.length }));
     const drawn = runningFirst(shuffled(from, random), crowd).slice(0, count);
     return drawn.length === 0 ? fail(nobodyIs(target)) : ok(drawn.sort(ascending));
   };
@@ -30,7 +32,7 @@ export function resolveTarget(
   const quorum = Math.floor(voters.length / 2) + 1;
   switch (target) {
     case 'leader':
-      return leader === null ? fail('Nobody leads at the moment.') : ok([leader]);
+      return leader === null ? fail(faultsMessages.nobodyLeadsAt) : ok([leader]);
     case 'follower':
       return draw(1, followers);
     case 'followers':
@@ -45,14 +47,14 @@ export function resolveTarget(
       if (target.startsWith('random')) return draw(Number(target.split(':')[1] ?? 1), voters);
       const names = target.split(',');
       const unknown = names.find((name) => !members.includes(Number(name)));
-      if (unknown !== undefined) return fail(`There is no member ${unknown}.`);
+      if (unknown !== undefined) return fail(faultsMessages.thereNoMember({ member: unknown }));
       return ok([...new Set(names.map(Number))].sort(ascending));
     }
   }
 }
 
-function nobodyIs(target: FaultTarget): string {
-  return `Nobody is meant by ${target}: there are too few members.`;
+function nobodyIs(target: FaultTarget): DisplayText {
+  return faultsMessages.nobodyMeantBy({ target });
 }
 
 function runningFirst(ids: readonly number[], { running }: Crowd): number[] {

@@ -1,5 +1,6 @@
 /** Opens a member's ports for clients: the one in the clear, and the one with TLS where there is one. */
 import { readFileSync } from 'node:fs';
+import { errorText } from '../base/i18n/error.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { StopAsync } from '../base/scope.ts';
 import { type ClientServerOptions, serveClients, type TlsOptions } from '../node/client-server.ts';
@@ -47,7 +48,7 @@ export async function openClientPorts(
       },
     });
   } catch (failure) {
-    return fail(portTaken(clientPort, messageOf(failure)));
+    return fail(portTaken(clientPort, errorText(failure)));
   }
 }
 
@@ -69,11 +70,7 @@ async function openTlsPort(
     };
     return await serveClients({ ...common, port, tls });
   } catch (failure) {
-    common.trace.emit('error', 'tlsPortNotOpen', { port, reason: messageOf(failure) });
+    common.trace.emit('error', 'tlsPortNotOpen', { port, reason: errorText(failure) });
     return null;
   }
-}
-
-function messageOf(failure: unknown): string {
-  return failure instanceof Error ? failure.message : String(failure);
 }

@@ -1,6 +1,8 @@
 /** What is wrong in and around this process, whatever of it runs yet: its ports, wrapped, and what it is starved of. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { LocalizedError } from '../base/i18n/error.ts';
+import { memberMessages } from '../base/i18n/messages/member.en.ts';
 import type { MemberId } from '../base/ids.ts';
 import { FaultyPorts } from '../fault/faulty-ports.ts';
 import { type MemberFaults, noMemberFaults } from '../fault/member-faults.ts';
@@ -35,5 +37,5 @@ export class FaultContext {
 /** Nothing of the process runs after it: no handler, no last word, no `finally`. */
 function crash(): never {
   process.kill(process.pid, 'SIGKILL');
-  throw new Error('the process has been killed');
+  throw new LocalizedError(memberMessages.processHasBeen);
 }

@@ -1,4 +1,6 @@
 /** What clients' `reconfig` requests ask the supervisor, until it answers or its time is up. */
+
+import { memberMessages } from '../base/i18n/messages/member.en.ts';
 import type { ReconfigOutcome, Reconfigure } from '../replica/clients/reconfiguration.ts';
 import type { Parent } from '../supervisor/parent.ts';
 import type { MemberMessage } from './protocol/member-messages.ts';
@@ -18,7 +20,7 @@ export class Questions {
   readonly ask: Reconfigure = ({ leaving, promoted, joining }, done) => {
     const question = this.#next;
     this.#next += 1;
-    const reason = `the supervisor did not answer within ${answerTimeoutMs / 1_000} s`;
+    const reason = memberMessages.supervisorDidNot({ answerTimeoutMs: answerTimeoutMs / 1_000 });
     const late = setTimeout(
       () => this.answered(question, { kind: 'refused', error: 'operationTimeout', reason }),
       answerTimeoutMs,

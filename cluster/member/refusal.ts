@@ -1,4 +1,8 @@
 /** Why a member ends by itself: the words for its supervisor, and the exit code. */
+
+import { errorText } from '../base/i18n/error.ts';
+import { asSentence, type DisplayText } from '../base/i18n/message.ts';
+import { memberMessages } from '../base/i18n/messages/member.en.ts';
 import type { Fatal } from '../replica/fatal.ts';
 import type { WalError } from '../wal/error.ts';
 import { type MemberExitCode, memberExitCodes } from './exit-codes.ts';
@@ -11,13 +15,14 @@ export interface Refusal {
 
 /** The data directory was not opened. `folder` is its absolute path. */
 export function dataRefused(folder: string, error: WalError): Refusal {
-  const at = error.offset === null ? error.file : `${error.file} at byte ${error.offset}`;
+  const at =
+    error.offset === null ? error.file : memberMessages.atByte({ file: error.file, offset: error.offset });
   const isDisk = error.code === 'disk' || error.code === 'noSpace';
   return {
     exitCode: isDisk ? memberExitCodes.diskFailed : memberExitCodes.dataRefused,
     reason: {
       code: error.code,
-      what: sentence(`${error.what} (${at} in ${folder})`),
+      what: asSentence(memberMessages.in({ what: error.what, at, folder })),
       meaning: error.meaning,
       todo: error.todo,
     },
@@ -33,8 +38,8 @@ export function stillFull(
     exitCode,
     reason: {
       ...reason,
-      what: `${reason.what} It stayed so for ${Math.round(waitedMs / 1_000)} s.`,
-      todo: `Free space on the disk of the data directory, then \`muster start ${member}\`.`,
+      what: memberMessages.stayedSoFor({ what: reason.what, Math: Math.round(waitedMs / 1_000) }),
+      todo: memberMessages.freeSpaceOn({ member }),
     },
   };
 }
@@ -45,9 +50,9 @@ export function otherIncarnation(folder: string, member: number): Refusal {
     exitCode: memberExitCodes.dataRefused,
     reason: {
       code: 'foreign',
-      what: `The data directory ${folder} is another incarnation than this ensemble founded.`,
-      meaning: 'It may lack what the member voted and acknowledged here, so it must not take part.',
-      todo: `Put back the directory that was here before, or take the member in anew: \`muster member replace ${member}\`.`,
+      what: memberMessages.dataDirectoryAnother({ folder }),
+      meaning: memberMessages.mayLackWhat,
+      todo: memberMessages.putBackDirectory({ member }),
     },
   };
 }
@@ -61,21 +66,21 @@ export function olderCopy(
     exitCode: memberExitCodes.dataRefused,
     reason: {
       code: 'olderCopy',
-      what: `The data directory ${folder} is an older copy: it was started ${lives} times, and this member ${seen} times.`,
-      meaning: 'It lacks what the member voted and acknowledged since, so it must not take part.',
-      todo: `Put back the directory as it was last, or take the member in anew: \`muster member replace ${member}\`. If there are only older copies of a majority, see \`muster recover\`.`,
+      what: memberMessages.dataDirectoryOlder({ folder, lives, seen }),
+      meaning: memberMessages.lacksWhatMember,
+      todo: memberMessages.putBackDirectory2({ member }),
     },
   };
 }
 
-export function portTaken(port: number, problem: string): Refusal {
+export function portTaken(port: number, problem: DisplayText): Refusal {
   return {
     exitCode: memberExitCodes.portTaken,
     reason: {
       code: 'portTaken',
-      what: `Port ${port} of 127.0.0.1 cannot be opened: ${problem}.`,
-      meaning: 'Another program took it while this member was down; the data was not touched.',
-      todo: 'End that program and start the member again, or restart the ensemble: it picks free ports.',
+      what: memberMessages.portCannotOpened({ port, problem }),
+      meaning: memberMessages.anotherProgramTook,
+      todo: memberMessages.endProgramAnd,
     },
   };
 }
@@ -83,19 +88,19 @@ export function portTaken(port: number, problem: string): Refusal {
 /** The replica cannot go on. */
 export function ended({ code, what, meaning, todo }: Fatal): Refusal {
   const exitCode = code === 'disk' ? memberExitCodes.diskFailed : memberExitCodes.dataRefused;
-  return { exitCode, reason: { code, what: sentence(what), meaning, todo } };
+  return { exitCode, reason: { code, what: asSentence(what), meaning, todo } };
 }
 
 /** An assertion failed, or something was thrown that nobody expected. */
 export function defect(failure: unknown): Refusal {
-  const message = failure instanceof Error ? failure.message : String(failure);
+  const message = errorText(failure);
   return {
     exitCode: memberExitCodes.defect,
     reason: {
       code: 'defect',
-      what: `The member found itself in an impossible state: ${message}.`,
-      meaning: 'It stopped at once, before it could do harm; what it acknowledged is on disk.',
-      todo: "Report the stack in the member's log as a defect, then start the member again.",
+      what: memberMessages.memberFoundItself({ message }),
+      meaning: memberMessages.stoppedAtOnce,
+      todo: memberMessages.reportStackIn,
     },
   };
 }
@@ -105,13 +110,9 @@ export function misused(problem: string): Refusal {
     exitCode: memberExitCodes.misused,
     reason: {
       code: 'misused',
-      what: `The member was told something that it does not understand: ${problem}`,
-      meaning: 'Supervisor and member are not of one version, or this process was started by hand.',
-      todo: 'Build Muster again and start members through `muster up`.',
+      what: memberMessages.memberToldSomething({ problem }),
+      meaning: memberMessages.supervisorAndMember,
+      todo: memberMessages.buildMusterAgain,
     },
   };
-}
-
-function sentence(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('.') ? '' : '.'}`;
 }

@@ -2,6 +2,7 @@
 import type { MemberReport } from '../api/ensemble.ts';
 import type { LogPage } from '../api/log.ts';
 import { unreachable } from '../base/assert.ts';
+import { errorText } from '../base/i18n/error.ts';
 import { clusterId, type Incarnation, memberId, term } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { Scope } from '../base/scope.ts';
@@ -241,7 +242,7 @@ async function openPeerNetwork(
     });
     return ok(opened);
   } catch (failure) {
-    return fail(portTaken(listenPort, messageOf(failure)));
+    return fail(portTaken(listenPort, errorText(failure)));
   }
 }
 
@@ -259,13 +260,9 @@ async function openAdminPort(
   try {
     return await serveAdmin({ port, trace, handle: replica.admin.answerRequest });
   } catch (failure) {
-    trace.emit('warn', 'adminPortTaken', { port, reason: messageOf(failure) });
+    trace.emit('warn', 'adminPortTaken', { port, reason: errorText(failure) });
     return nothing;
   }
-}
-
-function messageOf(failure: unknown): string {
-  return failure instanceof Error ? failure.message : String(failure);
 }
 
 /** Processor time of this process since its start. */

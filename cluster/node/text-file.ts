@@ -2,6 +2,7 @@
 import { closeSync, createReadStream, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { createGunzip, gunzipSync } from 'node:zlib';
 import { MalformedInput } from '../base/bytes.ts';
+import { baseMessages } from '../base/i18n/messages/base.en.ts';
 import { InputTooLarge, isGzip, TextFileDecoder } from '../base/text-format.ts';
 
 /** Returns the text with LF line ends; 0 is standard input. The limit also applies after decompression. */
@@ -11,7 +12,7 @@ export function readTextFile(file: string | 0, bytesMax: number): string {
 
 /** Reading a pipe or a device could block a server indefinitely. */
 export function regularFile(file: string): string {
-  if (!statSync(file).isFile()) throw new MalformedInput('it is not a regular file');
+  if (!statSync(file).isFile()) throw new MalformedInput(baseMessages.notRegularFile);
   return file;
 }
 
@@ -65,7 +66,9 @@ export async function readLines(
       take(line, number);
     }
     if (partial.length > limits.lineLengthMax)
-      throw new MalformedInput(`line ${number + 1} is longer than ${limits.lineLengthMax} characters`);
+      throw new MalformedInput(
+        baseMessages.lineLongerThan({ line: number + 1, length: limits.lineLengthMax }),
+      );
   };
   for await (const chunk of readChunks(file, limits.unpackedBytesMax)) push(decoder.decode(chunk, false));
   push(`${decoder.decode(Buffer.of(), true)}\n`);
@@ -74,7 +77,9 @@ export async function readLines(
 
 function gzipFailure(failure: unknown): unknown {
   const { code, message } = failure as NodeJS.ErrnoException;
-  return code?.startsWith('Z_') ? new MalformedInput(`it cannot be unpacked: ${message}`) : failure;
+  return code?.startsWith('Z_')
+    ? new MalformedInput(baseMessages.cannotUnpacked({ failure: message }))
+    : failure;
 }
 
 export function readBytes(file: string | 0, bytesMax: number): Buffer {

@@ -2,6 +2,8 @@
  * One member's data directory. Paths are relative to it, with `/`. Reading and renaming are
  * synchronous: they happen at start, or in bounded chunks. Appending, the hot path, is not.
  */
+import { LocalizedError } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 export interface Disk {
   /** Names in a folder, sorted; an absent folder is empty. */
   list(folder: string): readonly string[];
@@ -60,11 +62,11 @@ export interface RecordFile {
 export type DiskFailureCode = 'notFound' | 'noSpace' | 'ioError' | 'denied';
 
 /** What a disk can do to us: an expected failure, thrown by the synchronous calls. */
-export class DiskFailure extends Error {
+export class DiskFailure extends LocalizedError {
   readonly code: DiskFailureCode;
   readonly path: string;
 
-  constructor(code: DiskFailureCode, path: string, message: string) {
+  constructor(code: DiskFailureCode, path: string, message: DisplayText) {
     super(message);
     this.name = 'DiskFailure';
     this.code = code;

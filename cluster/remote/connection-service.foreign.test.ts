@@ -49,9 +49,9 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
     const usual = { environment: 'development', protection: 'off', tls: null, login: null } as const;
     const connection = { name: 'theirs', servers: apache.connect, ...usual, ...change };
     const saved = await service.seenFrom(null).save({ id: null, connection });
-    if (!saved.ok) throw new Error(saved.error.what);
+    if (!saved.ok) throw new Error(String(saved.error.what));
     const opened = await service.open({ id: saved.value.id, password, anew: false });
-    if (!opened.ok) throw new Error(opened.error.what);
+    if (!opened.ok) throw new Error(String(opened.error.what));
     const { origin, hash } = new URL(opened.value.address);
     const token = hash.replace('#token=', '');
     const reached = await connectConsole({

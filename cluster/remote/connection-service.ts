@@ -1,5 +1,6 @@
 /** Ensembles that somebody else runs, for all consoles of one process: those that are saved, and those that are open. */
 import type { CommandInput, CommandOutput } from '../api/commands.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok } from '../base/result.ts';
 import { connectConsole } from '../server/console-client.ts';
 import { apiFailure } from '../server/failures.ts';
@@ -59,7 +60,7 @@ export class ConnectionService implements ConnectionSource {
     const address = addressOf(this.#find(id));
     if (address !== null && !anew) return ok({ address });
     const connection = this.#options.store.all().find((one) => one.id === id);
-    if (connection === undefined) return fail(noWay('This connection is no longer saved.'));
+    if (connection === undefined) return fail(noWay(remoteMessages.thisConnectionNo));
     const way = connectionTarget(connection, password);
     if (!way.ok) return way;
     const connections = this.seenFrom(id);
@@ -104,7 +105,9 @@ export class ConnectionService implements ConnectionSource {
     const limits = { connectTimeoutMs: otherProcessMs, commandTimeoutMs: otherProcessMs };
     const client = await connectConsole({ url, token, ...limits });
     if (!client.ok)
-      return fail(apiFailure('operationFailed', `Its console does not answer: ${client.error.why}.`));
+      return fail(
+        apiFailure('operationFailed', remoteMessages.consoleDoesNot({ problem: client.error.why })),
+      );
     const ended = await client.value.command('connection.close', { id });
     client.value.close();
     return ended;

@@ -5,6 +5,8 @@ import { dirname } from 'node:path';
 import { z } from 'zod';
 import { type ConnectionSettings, type ConnectionView, connectionView } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
+import { errorText } from '../base/i18n/error.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { apiFailure } from '../server/failures.ts';
 import { makeFolder } from '../supervisor/make-folder.ts';
@@ -33,9 +35,9 @@ export class ConnectionStore {
     if (!known.ok) return known;
     const others = known.value.filter((one) => one.id !== id);
     if (others.some(({ name }) => name === wish.name))
-      return fail(noWay(`There is a connection "${wish.name}" already.`));
+      return fail(noWay(remoteMessages.thereConnectionAlready({ name: wish.name })));
     if (others.length >= keptMax)
-      return fail(apiFailure('tooMany', `${keptMax} connections are saved already.`));
+      return fail(apiFailure('tooMany', remoteMessages.connectionsSavedAlready({ most: keptMax })));
     const saved = { ...wish, id: id ?? randomBytes(6).toString('hex') };
     return this.#write([...others, saved], saved);
   }
@@ -56,13 +58,18 @@ export class ConnectionStore {
       text = readFileSync(this.#file, 'utf8');
     } catch (failure) {
       if ((failure as NodeJS.ErrnoException).code === 'ENOENT') return ok([]);
-      return fail(apiFailure('operationFailed', `${this.#file} cannot be read: ${String(failure)}`));
+      return fail(
+        apiFailure(
+          'operationFailed',
+          remoteMessages.cannotRead({ name: this.#file, problem: errorText(failure) }),
+        ),
+      );
     }
     try {
       return ok(store.parse(JSON.parse(text)).connections);
     } catch {
       // Written over, it would be lost.
-      return fail(noWay(`${this.#file} is no list of connections that this version reads.`));
+      return fail(noWay(remoteMessages.noListConnections({ file: this.#file })));
     }
   }
 
@@ -72,7 +79,12 @@ export class ConnectionStore {
       writeJson(this.#file, { format: 1, connections });
       return ok(outcome);
     } catch (failure) {
-      return fail(apiFailure('operationFailed', `${this.#file} cannot be written: ${String(failure)}`));
+      return fail(
+        apiFailure(
+          'operationFailed',
+          remoteMessages.cannotWritten({ file: this.#file, problem: errorText(failure) }),
+        ),
+      );
     }
   }
 }

@@ -8,6 +8,9 @@ import { createSecureContext } from 'node:tls';
 import type { ConnectionSettings } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { parseConnectString, type ServerAddress } from '../base/connect-string.ts';
+import { errorText, LocalizedError } from '../base/i18n/error.ts';
+import { concatText } from '../base/i18n/message.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { ClientTls } from '../client/socket.ts';
 import type { ClientManner } from '../ops/znodes/client/znodes.ts';
@@ -34,11 +37,12 @@ export function connectionTarget(
   password: string | null,
 ): Result<ConnectionTarget, ApiError> {
   const target = parseConnectString(connection.servers);
-  if (!target.ok) return fail(noWay(`${target.error}.`));
+  if (!target.ok) return fail(noWay(concatText`${target.error}.`));
   const tls = connection.tls === null ? ok(null) : readTls(connection.tls);
   if (!tls.ok) return tls;
   const { login } = connection;
-  if (login !== null && password === null) return fail(noWay(`The password of ${login.user} is needed.`));
+  if (login !== null && password === null)
+    return fail(noWay(remoteMessages.passwordNeeded({ user: login.user })));
   const known = login === null || password === null ? null : { ...login, password };
   return ok({
     ...target.value,
@@ -63,7 +67,7 @@ function readTls(wish: NonNullable<ConnectionSettings['tls']>): Result<ClientTls
       verifiesHost,
     });
   } catch (failure) {
-    return fail(noWay(`A file for TLS cannot be read: ${String(failure)}.`));
+    return fail(noWay(remoteMessages.fileForTls({ problem: errorText(failure) })));
   }
 }
 
@@ -78,9 +82,9 @@ function validateTls(tls: ClientTls): Result<ClientTls, ApiError> {
     return ok(tls);
   } catch (failure) {
     return fail({
-      ...noWay(`The TLS certificate or key is invalid: ${String(failure)}.`),
-      meaning: 'The files must be in PEM format, with an unencrypted key that matches the certificate.',
-      todo: 'Convert PKCS#12 with `openssl pkcs12 -in client.p12 -nodes -out client.pem`. Convert JKS to PKCS#12 with `keytool -importkeystore`. Decrypt a key with `openssl pkey`.',
+      ...noWay(remoteMessages.tlsCertificateOr({ problem: errorText(failure) })),
+      meaning: remoteMessages.filesMustIn,
+      todo: remoteMessages.convertPkcsWith,
     });
   }
 }
@@ -91,6 +95,6 @@ function read(file: string): string {
   const stats = statSync(path);
   // Reading a pipe or a device would block the supervisor.
   if (!stats.isFile() || stats.size > 4 * 1024 * 1024)
-    throw new Error(`${path} is not a regular file of at most 4 MiB`);
+    throw new LocalizedError(remoteMessages.notRegularFile({ path }));
   return readFileSync(path, 'utf8');
 }

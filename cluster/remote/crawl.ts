@@ -1,5 +1,6 @@
 /** Goes through a tree by asking for one znode after the other, as any client can: a parent before what is below it. */
 import type { ApiError } from '../api/errors.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { childPathOf } from '../base/path.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Ask } from '../ops/znodes/client/ask-znodes.ts';
@@ -68,9 +69,8 @@ function mayBePassedOver({ code }: ApiError): boolean {
 
 function tooLarge(path: string): ApiError {
   return {
-    ...apiFailure('tooMany', `There are more than ${crawledZnodesMax} znodes at and below ${path}.`),
-    meaning:
-      'Muster asks servers that it does not run for no more than that. What was found by then is shown.',
-    todo: 'Begin further down in the tree.',
+    ...apiFailure('tooMany', remoteMessages.thereMoreThan({ most: crawledZnodesMax, path })),
+    meaning: remoteMessages.musterAsksServers,
+    todo: remoteMessages.beginFurtherDown,
   };
 }

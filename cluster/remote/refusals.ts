@@ -1,19 +1,21 @@
 /** What speaks against a connection, or against a wish that only an ensemble of Muster's own can fulfil, in words. */
 import type { ApiError } from '../api/errors.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { apiFailure } from '../server/failures.ts';
 
-export function notOurs(what: string): ApiError {
+export function notOurs(what: DisplayText): ApiError {
   return {
     ...apiFailure('refused', what),
-    meaning: 'Somebody else runs this ensemble; nothing was done.',
-    todo: 'Use an ensemble that Muster runs itself for that.',
+    meaning: remoteMessages.somebodyElseRuns,
+    todo: remoteMessages.useEnsembleMuster,
   };
 }
 
-export function noWay(what: string): ApiError {
+export function noWay(what: DisplayText): ApiError {
   return {
     ...apiFailure('refused', what),
-    meaning: 'The connection cannot be used like that; nothing was done.',
-    todo: 'Correct it, then repeat.',
+    meaning: remoteMessages.connectionCannotUsed,
+    todo: remoteMessages.correctThenRepeat,
   };
 }

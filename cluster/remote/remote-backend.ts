@@ -12,6 +12,7 @@ import {
 } from '../api/commands.ts';
 import type { ZnodeNature } from '../api/tree-listing.ts';
 import type { View } from '../api/views.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { consoleEnsemblePeriodMs } from '../base/limits.ts';
 import { fail, ok } from '../base/result.ts';
 import { znodeHandlers } from '../ops/znodes/client/handlers.ts';
@@ -49,9 +50,11 @@ function remoteHandlers(sources: RemoteSources): Handlers {
       if (answer.ok) return answer;
       const { problem, words } = answer.error;
       return fail({
-        ...apiFailure('refused', `Server ${member} cannot be asked: ${words}.`, { problem }),
-        meaning: 'It may run all the same: the others say more.',
-        todo: 'Look at the Overview.',
+        ...apiFailure('refused', remoteMessages.serverCannotAsked({ server: member, problem: words }), {
+          problem,
+        }),
+        meaning: remoteMessages.mayRunAll,
+        todo: remoteMessages.lookAtOverview,
       });
     },
     'znode.acls': (input) => readAcls(input, sources),
@@ -71,7 +74,7 @@ export function remoteBackend(sources: RemoteSources): Backend {
     purpose: 'foreign',
     async execute({ name, input }) {
       if (!isCommandName(name))
-        return fail(apiFailure('unknownCommand', `There is no command "${name}".`, { name }));
+        return fail(apiFailure('unknownCommand', remoteMessages.thereNoCommand({ name }), { name }));
       return run(name, { input, sources });
     },
     openFeed: (view, sink) => openFeed(view, { sources, sink }),
@@ -83,15 +86,13 @@ async function run<Name extends CommandName>(
   { input, sources }: { readonly input: unknown; readonly sources: RemoteSources },
 ): Outcome<CommandOutput<Name>> {
   const handler: Handlers[Name] = remoteHandlers(sources)[name];
-  if (handler === undefined) return fail(notOurs(`There is no ${name} for this ensemble.`));
+  if (handler === undefined) return fail(notOurs(remoteMessages.thereNoFor({ command: name })));
   if (sources.ensemble.protection === 'readOnly' && isWriteCommand(name))
-    return fail(
-      apiFailure('readOnly', `${name} changes something, and this connection is read-only.`, { name }),
-    );
+    return fail(apiFailure('readOnly', remoteMessages.changesSomethingAnd({ command: name }), { name }));
   const parsed = parseInput(name, input);
   return parsed.ok
     ? handler(parsed.value)
-    : fail(apiFailure('invalidInput', `Input of ${name}: ${parsed.error}`, { name }));
+    : fail(apiFailure('invalidInput', remoteMessages.input({ name, error: parsed.error }), { name }));
 }
 
 function openFeed(
@@ -110,7 +111,7 @@ function openFeed(
     case 'children':
       return openZnodesFeed(view, { znodes: sources.ensemble.znodes, sink });
     default:
-      return troubledFeed(sink, notOurs('There is no such view of this ensemble.'));
+      return troubledFeed(sink, notOurs(remoteMessages.thereNoSuch));
   }
 }
 

@@ -5,6 +5,7 @@
 import type { ConnectionView, ForeignView, Protection } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { formatServer } from '../base/connect-string.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Stop } from '../base/scope.ts';
 import type { ServingEnsemble } from '../ops/znodes/client/quorum.ts';
@@ -90,7 +91,7 @@ export class RemoteEnsemble {
     const { environment, name: own } = this.connection;
     const isLower = protection !== 'readOnly' && this.#protection === 'readOnly';
     if (environment === 'production' && isLower && name !== own)
-      return fail(noWay(`"${name}" is not the name of this connection, "${own}".`));
+      return fail(noWay(remoteMessages.notNameThis({ typed: name, name: own })));
     this.#protection = protection;
     this.#changed();
     return ok(null);

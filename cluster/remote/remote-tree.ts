@@ -2,6 +2,7 @@
 import type { CommandInput, CommandOutput } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
 import { type Deletion, hitsListedMax, type SearchHit, type TreeWork } from '../api/tree-work.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { isSpecialPath } from '../base/path.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Ask } from '../ops/znodes/client/ask-znodes.ts';
@@ -25,7 +26,7 @@ export class RemoteTree {
   }
 
   async search({ from, path, ...query }: CommandInput<'tree.search'>): Outcome<{ readonly id: number }> {
-    if (from.backup !== null) return fail(notOurs('There are no backups of this ensemble.'));
+    if (from.backup !== null) return fail(notOurs(remoteMessages.thereNoBackups));
     const wantsData = query.text !== '' && query.where !== 'path';
     let match: ReturnType<typeof matcherOf>;
     try {
@@ -51,7 +52,7 @@ export class RemoteTree {
       const crawled = await crawl(this.#ask, { from: path, wantsData, signal: reporter.signal, meet }).catch(
         (failure) => {
           if (failure?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw failure;
-          return fail(notAPattern(query.text, 'matching takes too long; avoid nested repetition'));
+          return fail(notAPattern(query.text, remoteMessages.matchingTakesToo));
         },
       );
       return crawled.ok ? ok({ kind: 'search' as const, zxid: String(zxid) }) : crawled;
@@ -95,8 +96,7 @@ export class RemoteTree {
   }
 
   begin(work: TreeWork): Result<{ readonly id: number }, ApiError> {
-    if (work.kind !== 'delete' || work.withBackup)
-      return fail(notOurs('Here subtrees can only be deleted, and without a backup.'));
+    if (work.kind !== 'delete' || work.withBackup) return fail(notOurs(remoteMessages.hereSubtreesCan));
     return ok(
       this.works.begin(async (reporter) => {
         const deleted = await this.#delete(work, reporter);

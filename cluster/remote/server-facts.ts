@@ -1,5 +1,6 @@
 /** What Apache's servers answer to `srvr` and `mntr`, read into facts. */
 import type { ServerFacts, ServerLook } from '../api/connections.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 
 /** `mntr is not executed because it is not in the whitelist.` */
 const withheld = /is not executed because it is not in the whitelist/;
@@ -19,7 +20,8 @@ export function stateOf(
   if (notServing.test(text)) return { kind: 'notServing' };
   const version = /^Zookeeper version: ([^\s,-]+)/m.exec(text)?.[1];
   if (version === undefined) {
-    const words = text === '' ? 'it hung up without an answer' : `it answered: ${text.slice(0, 100)}`;
+    const words =
+      text === '' ? remoteMessages.hungUpWithout : remoteMessages.answered({ answer: text.slice(0, 100) });
     return { kind: 'unreachable', problem: 'closed', words };
   }
   const [min = 0, average = 0, max = 0] = textAfter(text, 'Latency min/avg/max').split('/').map(Number);

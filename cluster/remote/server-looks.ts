@@ -1,6 +1,7 @@
 /** Asks each server of a connection string how it is, by the words that it lets one ask. */
 import type { ServerLook } from '../api/connections.ts';
 import { formatServer } from '../base/connect-string.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { askWord } from '../ops/inspect/ask-word.ts';
 import type { ConnectionTarget } from './connection-target.ts';
 import { isWithheld, receivedIn, stateOf } from './server-facts.ts';
@@ -62,7 +63,10 @@ export class ServerLooks {
   ask(number: number, word: string): ReturnType<typeof askWord> {
     const server = this.#way.servers[number - 1];
     return server === undefined
-      ? Promise.resolve({ ok: false, error: { problem: 'other', words: `there is no server ${number}` } })
+      ? Promise.resolve({
+          ok: false,
+          error: { problem: 'other', words: remoteMessages.thereNoServer({ server: number }) },
+        })
       : askWord(server, { word, tls: this.#way.tls, deadlineMs: answerMs });
   }
 }

@@ -4,6 +4,7 @@
  */
 import type { ServerLook } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
+import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { apiFailure } from '../server/failures.ts';
 
 type Version = readonly [major: number, minor: number];
@@ -33,6 +34,10 @@ export function lacking(skill: Skill, servers: readonly ServerLook[]): string | 
 
 /** Says so, and since when it is there. */
 export function tooOld(skill: Skill, version: string): ApiError {
-  const what = `A server is of ZooKeeper ${version}, and this came with ${since[skill].join('.')}.`;
-  return { ...apiFailure('unimplemented', what), meaning: 'Nothing was sent.', todo: 'Upgrade the servers.' };
+  const what = remoteMessages.serverZookeeperAnd({ version, since: since[skill].join('.') });
+  return {
+    ...apiFailure('unimplemented', what),
+    meaning: remoteMessages.nothingSent,
+    todo: remoteMessages.upgradeServers,
+  };
 }

@@ -1,4 +1,6 @@
 /** What a member can tell about itself: the source of its report and of its four-letter words. */
+
+import type { DisplayText } from '../base/i18n/message.ts';
 import type { SessionId } from '../base/ids.ts';
 import type { ConsensusStatus } from '../ports/consensus.ts';
 import type { SnapshotInfo } from '../wal/snapshot-reader.ts';
@@ -33,7 +35,7 @@ export interface MemberFacts {
   /** Commands of this member's clients that are not applied yet. */
   readonly forwardsPending: number;
   /** Why this member keeps out of everything, or null. */
-  readonly fenced: string | null;
+  readonly fenced: DisplayText | null;
   readonly disk: DiskState;
   /** Newest first. */
   readonly snapshots: readonly SnapshotInfo[];

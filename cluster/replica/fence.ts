@@ -3,6 +3,9 @@
  * votes for nobody and does not campaign, but it still runs and says why. Its log may be as good as any;
  * which entry its store got wrong nobody knows, so the way out is a new directory.
  */
+
+import type { DisplayText } from '../base/i18n/message.ts';
+import { replicaMessages } from '../base/i18n/messages/replica.en.ts';
 import type { LogIndex } from '../base/ids.ts';
 import { DiskFailure } from '../ports/disk.ts';
 import type { Trace } from '../ports/trace.ts';
@@ -14,7 +17,7 @@ export class Fence {
   readonly #trace: Trace;
   readonly #eligibility: Eligibility;
   readonly #raised: () => void;
-  #reason: string | null = null;
+  #reason: DisplayText | null = null;
   /** The reason is on disk: it will be known after a restart. */
   #noted = true;
 
@@ -31,12 +34,12 @@ export class Fence {
     this.#raised = options.raised;
   }
 
-  get reason(): string | null {
+  get reason(): DisplayText | null {
     return this.#reason;
   }
 
   /** This member was fenced in an earlier life. */
-  restore(reason: string): void {
+  restore(reason: DisplayText): void {
     this.#reason = reason;
     this.#trace.emit('error', 'fenced', { reason });
   }
@@ -44,7 +47,7 @@ export class Fence {
   /** This member holds something else than the majority does at `index`. */
   raise(index: LogIndex): void {
     if (this.#reason !== null) return;
-    this.#reason = `its store differs from the majority's at entry ${index}`;
+    this.#reason = replicaMessages.storeDiffersFrom({ index });
     this.#noted = false;
     this.#trace.emit('error', 'fenced', { reason: this.#reason, index });
     this.#note();

@@ -10,6 +10,7 @@
  * peers/ (the other members), snapshots/, upkeep/ (time, disk, digests). parts.ts joins them.
  */
 import type { ClientSettings } from '../api/client-settings.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import type { SessionId } from '../base/ids.ts';
 import type { Seat } from '../base/membership.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -193,7 +194,7 @@ export class Replica implements MemberFacts {
     return this.#parts.forwarder.pending;
   }
 
-  get fenced(): string | null {
+  get fenced(): DisplayText | null {
     return this.#parts.fence.reason;
   }
 

@@ -3,6 +3,7 @@ import { isCommandName, isWriteCommand } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { ClientMessage } from '../api/messages.ts';
 import { unreachable } from '../base/assert.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { consoleCommandsMax, consoleSubscriptionsMax } from '../base/limits.ts';
 import { fail } from '../base/result.ts';
 import type { Backend } from './backend.ts';
@@ -40,7 +41,7 @@ export function createClientSession(options: {
     commandsUnderWay.add(id);
     const outcome = await backend.execute({ name, input }).catch((defect: unknown) => {
       options.onDefect(defect);
-      return fail(apiFailure('internal', `${name} failed: ${String(defect)}`));
+      return fail(apiFailure('internal', serverMessages.failed({ name, defect: String(defect) })));
     });
     commandsUnderWay.delete(id);
     if (outcome.ok) outbox.send({ kind: 'result', id, output: outcome.value });
@@ -93,7 +94,7 @@ export function createClientSession(options: {
 
 function refuseChange(name: string): ApiError | null {
   if (!isCommandName(name) || !isWriteCommand(name)) return null;
-  return apiFailure('readOnly', `${name} changes something, and this client only reads.`, { name });
+  return apiFailure('readOnly', serverMessages.changesSomethingAnd({ name }), { name });
 }
 
 function refuse(request: {
@@ -103,7 +104,7 @@ function refuse(request: {
   readonly noun: string;
 }): ApiError | null {
   const { id, taken, most, noun } = request;
-  if (taken.has(id)) return apiFailure('invalidMessage', `The ${noun} number ${id} is in use.`, { id });
-  if (taken.size >= most) return apiFailure('tooMany', `${most} ${noun}s are open already.`, { most });
+  if (taken.has(id)) return apiFailure('invalidMessage', serverMessages.numberInUse({ noun, id }), { id });
+  if (taken.size >= most) return apiFailure('tooMany', serverMessages.sOpenAlready({ most, noun }), { most });
   return null;
 }

@@ -1,4 +1,6 @@
 /** Command handlers for other instances and saved connections. Every console provides them. */
+
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { fail } from '../base/result.ts';
 import { apiFailure } from './failures.ts';
 import type { Handlers } from './handlers.ts';
@@ -13,7 +15,6 @@ export function connectionHandlers(connections: ConsoleConnections, neighbours: 
     'connection.try': (input) => connections.attempt(input),
     'connection.open': (input) => connections.open(input),
     'connection.close': (input) => connections.close(input),
-    'connection.protect': async () =>
-      fail(apiFailure('refused', 'Muster runs this ensemble itself: there is no connection to protect.')),
+    'connection.protect': async () => fail(apiFailure('refused', serverMessages.musterRunsThis)),
   } satisfies Handlers;
 }

@@ -1,5 +1,6 @@
 /** Closing a socket with a reason, and without waiting for a peer that does not answer. */
 import type { WebSocket } from 'ws';
+import type { DisplayText } from '../base/i18n/message.ts';
 
 /** How long a client gets to answer the closing handshake. */
 const closeGraceMs = 250;
@@ -7,7 +8,7 @@ const closeGraceMs = 250;
 /** Settles when the socket is closed, by the handshake or without it. */
 export function endSocket(
   socket: WebSocket,
-  why: { readonly code: number; readonly reason: string },
+  why: { readonly code: number; readonly reason: DisplayText },
 ): Promise<void> {
   if (socket.readyState === socket.CLOSED) return Promise.resolve();
   return new Promise((resolve) => {
@@ -16,6 +17,6 @@ export function endSocket(
       clearTimeout(timer);
       resolve();
     });
-    socket.close(why.code, why.reason);
+    socket.close(why.code, String(why.reason));
   });
 }

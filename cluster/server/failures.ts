@@ -1,117 +1,119 @@
 /** The console's errors in words: what happened, what it means, what to do. */
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 
 type Facts = ApiError['facts'];
 
 interface Words {
-  readonly meaning: string;
-  readonly todo: string;
+  readonly meaning: DisplayText;
+  readonly todo: DisplayText;
 }
 
 const words: Readonly<Record<ApiErrorCode, Words>> = {
   noNode: {
-    meaning: 'The path, or the parent of a znode to create, is not in the tree.',
-    todo: 'Check the path, or create the parent first.',
+    meaning: serverMessages.pathOrParent,
+    todo: serverMessages.checkPathOr,
   },
   nodeExists: {
-    meaning: 'A znode with this path is there already; nothing was changed.',
-    todo: 'Set its value instead, or choose another name.',
+    meaning: serverMessages.znodeWithThis,
+    todo: serverMessages.setValueInstead,
   },
   badVersion: {
-    meaning: 'The znode changed since that version was read; nothing was overwritten.',
-    todo: 'Read it again and repeat with its current version, or use version -1 to match any.',
+    meaning: serverMessages.znodeChangedSince,
+    todo: serverMessages.readAgainAnd,
   },
   notEmpty: {
-    meaning: 'A znode with children cannot be deleted; nothing was changed.',
-    todo: 'Delete its children first.',
+    meaning: serverMessages.znodeWithChildren,
+    todo: serverMessages.deleteChildrenFirst,
   },
   noAuth: {
-    meaning: 'The ACL of the znode does not grant this to the session of the console.',
-    todo: 'Use a client that has the right identity, or have the ACL changed by one.',
+    meaning: serverMessages.aclZnodeDoes,
+    todo: serverMessages.useClientHas,
   },
   noChildrenForEphemerals: {
-    meaning: 'The parent is ephemeral, and an ephemeral znode cannot have children.',
-    todo: 'Choose a persistent parent.',
+    meaning: serverMessages.parentEphemeralAnd,
+    todo: serverMessages.choosePersistentParent,
   },
   invalidAcl: {
-    meaning: 'The ACL is empty or has an identity or permission that the store does not accept.',
-    todo: 'Correct the ACL; world:anyone with all permissions is open to everyone.',
+    meaning: serverMessages.aclEmptyOr,
+    todo: serverMessages.correctAclWorld,
   },
   badArguments: {
-    meaning: 'The store refused the request as not well formed; nothing was changed.',
-    todo: 'Check the path: absolute, no empty, "." or ".." part, no trailing slash.',
+    meaning: serverMessages.storeRefusedRequest,
+    todo: serverMessages.checkPathAbsolute,
   },
   unimplemented: {
-    meaning: 'The members do not offer this operation.',
-    todo: 'See docs/zookeeper.md.',
+    meaning: serverMessages.membersDoNot,
+    todo: serverMessages.seeDocsZookeeper,
   },
   noQuorum: {
-    meaning: 'Fewer than a majority of the members work together, so nothing can be read or written safely.',
-    todo: '`muster status` says what is in the way: start or resume members, heal the partition or free the disk; then repeat.',
+    meaning: serverMessages.fewerThanMajority,
+    todo: serverMessages.musterStatusSays,
   },
   unreachable: {
-    meaning: 'None of the servers in the connection string takes this console in, so nothing was done.',
-    todo: 'Look at the Overview for what each server says; check the addresses, the network, TLS and the login.',
+    meaning: serverMessages.noneServersIn,
+    todo: serverMessages.lookAtOverview,
   },
   deadline: {
-    meaning: 'No answer came in time. A write may still happen, or may have happened.',
-    todo: 'Look at the health of the ensemble, then read before repeating a write.',
+    meaning: serverMessages.noAnswerCame,
+    todo: serverMessages.lookAtHealth,
   },
   outcomeUnknown: {
-    meaning: 'The connection broke before the answer came: what was asked may or may not have happened.',
-    todo: 'Look at the znode, or at `muster status`, to find out; then repeat if needed.',
+    meaning: serverMessages.connectionBrokeBefore,
+    todo: serverMessages.lookAtZnode,
   },
   unknownMember: {
-    meaning: 'The ensemble has no member with this number.',
-    todo: 'Look at `muster status` to see the members.',
+    meaning: serverMessages.ensembleHasNo,
+    todo: serverMessages.lookAtMuster,
   },
   wrongState: {
-    meaning: "The member's process is not in a state in which this can be done; nothing was changed.",
-    todo: 'Look at `muster status` to see the state of each member.',
+    meaning: serverMessages.membersProcessNot,
+    todo: serverMessages.lookAtMuster2,
   },
   operationFailed: {
-    meaning: 'The operation on the member did not succeed.',
-    todo: "Read the member's log file, named in the status, then repeat.",
+    meaning: serverMessages.operationOnMember,
+    todo: serverMessages.readMembersLog,
   },
   refused: {
-    meaning: 'It was not safe or not possible now; nothing was done.',
-    todo: 'Look at `muster status`, put right what it shows, then repeat.',
+    meaning: serverMessages.notSafeOr,
+    todo: serverMessages.lookAtMuster3,
   },
   readOnly: {
-    meaning: 'This client said that it only reads, so the server refuses it every change; nothing was done.',
-    todo: 'Switch its read-only mode off, then repeat.',
+    meaning: serverMessages.thisClientSaid,
+    todo: serverMessages.switchReadOnly,
   },
   invalidMessage: {
-    meaning: 'The message is not of this protocol and was ignored.',
-    todo: 'Use a client of the same version as the server.',
+    meaning: serverMessages.messageNotThis,
+    todo: serverMessages.useClientSame,
   },
   invalidInput: {
-    meaning: 'The input of the command does not follow its schema; nothing was done.',
-    todo: 'Correct the input and repeat.',
+    meaning: serverMessages.inputCommandDoes,
+    todo: serverMessages.correctInputAnd,
   },
   unknownCommand: {
-    meaning: 'This server has no command with that name.',
-    todo: 'Use a client of the same version as the server.',
+    meaning: serverMessages.thisServerHas,
+    todo: serverMessages.useClientSame,
   },
   notAuthenticated: {
-    meaning: 'The console serves only those who know the token of this run.',
-    todo: 'Open the address that `muster up` printed, or ask `muster status` for it.',
+    meaning: serverMessages.consoleServesOnly,
+    todo: serverMessages.openAddressMuster,
   },
   tooMany: {
-    meaning: 'A bound of the server is reached; nothing was done.',
-    todo: 'Wait for what is under way to finish, or close what is not needed.',
+    meaning: serverMessages.boundServerReached,
+    todo: serverMessages.waitForWhat,
   },
   closing: {
-    meaning: 'The instance is stopping and takes no more requests.',
-    todo: 'Start it again with `muster up`.',
+    meaning: serverMessages.instanceStoppingAnd,
+    todo: serverMessages.startAgainWith,
   },
   internal: {
-    meaning: 'This is a defect of Muster, not of what you asked.',
-    todo: 'Report it with the text above.',
+    meaning: serverMessages.thisDefectMuster,
+    todo: serverMessages.reportWithText,
   },
 };
 
 /** The error of this code; `what` says what happened, in this case. */
-export function apiFailure(code: ApiErrorCode, what: string, facts: Facts = {}): ApiError {
+export function apiFailure(code: ApiErrorCode, what: DisplayText, facts: Facts = {}): ApiError {
   return { code, what, ...words[code], facts };
 }

@@ -4,6 +4,8 @@
  */
 import type { WebSocket } from 'ws';
 import { closeCodes, type ServerMessage } from '../api/messages.ts';
+import { attachMessageKeys } from '../base/i18n/envelope.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { consoleUnsentBytesForGap, consoleUnsentBytesMax } from '../base/limits.ts';
 import { endSocket } from './end-socket.ts';
 
@@ -28,11 +30,11 @@ export function createOutbox(socket: WebSocket, drained: () => void): Outbox {
   return {
     send(message) {
       if (socket.readyState !== socket.OPEN) return;
-      const bytes = Buffer.from(JSON.stringify(message));
+      const bytes = Buffer.from(JSON.stringify(attachMessageKeys(message)));
       unsentBytes += bytes.length;
       socket.send(bytes, { binary: false }, () => sent(bytes.length));
       if (unsentBytes > consoleUnsentBytesMax) {
-        void endSocket(socket, { code: closeCodes.tooSlow, reason: 'does not read what it asked for' });
+        void endSocket(socket, { code: closeCodes.tooSlow, reason: serverMessages.doesNotRead });
       }
     },
     full() {

@@ -142,7 +142,7 @@ export class Judges {
     });
     if (!judged.ok) throw new Violation('a history', `${judged.error.place}: ${judged.error.message}`);
     this.#verdict = judged.value.verdict;
-    if (judged.value.verdict === 'illegal') throw new Violation('linearizable', judged.value.summary);
+    if (judged.value.verdict === 'illegal') throw new Violation('linearizable', String(judged.value.summary));
   }
 
   /** Of the linearizability checker; null before it was asked. */

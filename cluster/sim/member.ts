@@ -3,6 +3,7 @@
  * clock of its own. A process that ends is started again after a while, as the supervisor does.
  */
 import { assert } from '../base/assert.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Seat } from '../base/membership.ts';
 import type { SeededRandom } from '../base/seeded-random.ts';
@@ -234,7 +235,7 @@ export class SimMember implements ClientHost {
     this.#end = 'removed';
   }
 
-  #notStarted(error: { readonly code: string; readonly what: string; readonly file: string }): void {
+  #notStarted(error: { readonly code: string; readonly what: DisplayText; readonly file: string }): void {
     this.#options.trace.say(`${this.id}: did not start: ${error.what} (${error.file})`);
     if (error.code === 'disk' || error.code === 'noSpace') {
       assert(!this.hasGoodDisk, 'a good disk failed', { member: this.id, what: error.what });

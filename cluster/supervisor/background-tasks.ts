@@ -2,6 +2,8 @@
  * Work that nobody waits for, such as a look at the ensemble after each change. Should it fail, that is told: as an
  * unhandled error it would end the supervisor, and every member with it.
  */
+
+import { errorText } from '../base/i18n/error.ts';
 import type { NewEvent } from './timeline.ts';
 
 /** What fails at every look is told once in this time. */
@@ -25,10 +27,10 @@ export class BackgroundTasks {
   }
 
   report(failure: unknown): void {
-    const problem = failure instanceof Error ? failure.message : String(failure);
+    const problem = errorText(failure);
     const atMs = performance.now();
-    if (problem === this.#last.problem && atMs - this.#last.atMs < repeatAfterMs) return;
-    this.#last = { problem, atMs };
+    if (String(problem) === this.#last.problem && atMs - this.#last.atMs < repeatAfterMs) return;
+    this.#last = { problem: String(problem), atMs };
     this.#event({ kind: 'defectFound', level: 'error', member: null, facts: { problem } });
   }
 }

@@ -1,6 +1,7 @@
 /** The spawn port over `child_process.fork`. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
+import { attachMessageKeys, restoreMessages } from '../base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { deliverSignal } from './process-identity.ts';
 import type { ProcessExit, ProcessListener, SpawnedProcess, SpawnPort, SpawnRequest } from './spawn-port.ts';
@@ -25,7 +26,7 @@ function spawn(request: SpawnRequest, listener: ProcessListener): Promise<Result
     env: { ...mallocEnvironment, ...process.env },
   });
   closeSync(output);
-  child.on('message', (message) => listener.message(message));
+  child.on('message', (message) => listener.message(restoreMessages(message)));
   onEnd(child, listener.exited);
   return new Promise((settle) => {
     child.on('error', (failure) => settle(fail(failure.message)));
@@ -39,7 +40,7 @@ function spawnedProcess(child: ChildProcess): SpawnedProcess {
     pid,
     send(message) {
       // The callback takes the failure of a send to a process that has just ended.
-      if (child.connected) child.send(message, () => undefined);
+      if (child.connected) child.send(attachMessageKeys(message), () => undefined);
     },
     signal: (signal) =>
       child.exitCode === null && child.signalCode === null ? deliverSignal(pid, signal) : false,

@@ -83,7 +83,7 @@ describe('the data folder', () => {
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     await supervisor.close();
     const started = await ensembles.start({ dataFolder });
-    if (!started.ok) throw new Error(started.error.what);
+    if (!started.ok) throw new Error(String(started.error.what));
     const next = started.value;
     await eventually('the others work', () => [1, 3].every((id) => processOf(next.view(), id).kind === 'up'));
     expect(processOf(next.view(), 2)).toMatchObject({ kind: 'crashed', code: 'directoryUnreadable' });
@@ -157,7 +157,7 @@ describe('the data folder', () => {
     const folder = join(supervisor.dataFolder, 'members/2');
     rmSync(folder, { recursive: true });
     const again = await ensembles.start({ dataFolder: supervisor.dataFolder });
-    if (!again.ok) throw new Error(again.error.what);
+    if (!again.ok) throw new Error(String(again.error.what));
     await eventually('the others work', () => again.value.view().health.working === 2);
     const state = processOf(again.value.view(), 2);
     expect(state).toMatchObject({ kind: 'crashed', exitCode: null, signal: null });

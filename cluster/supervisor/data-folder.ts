@@ -16,6 +16,7 @@
  */
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { errorText } from '../base/i18n/error.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { type EnsembleRecord, readEnsembleFile, type UnreadableRecord } from './ensemble-file.ts';
 import { folderUnusable, type StartError } from './failures.ts';
@@ -56,7 +57,7 @@ export function openDataFolder(path: string): Result<DataFolder, StartError> {
     lock.value.release();
     return record;
   } catch (failure) {
-    return fail(folderUnusable(path, failure instanceof Error ? failure.message : String(failure)));
+    return fail(folderUnusable(path, errorText(failure)));
   }
 }
 
@@ -86,7 +87,7 @@ function written(path: string, write: () => void): Result<null, StartError> {
     write();
     return ok(null);
   } catch (failure) {
-    return fail(folderUnusable(path, failure instanceof Error ? failure.message : String(failure)));
+    return fail(folderUnusable(path, errorText(failure)));
   }
 }
 

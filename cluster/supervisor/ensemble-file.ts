@@ -6,6 +6,10 @@ import { announcedAddress, ensembleChange, memberPlace } from '../api/changes.ts
 import { member } from '../api/member-id.ts';
 import { standing } from '../api/membership.ts';
 import { ensembleSettings } from '../api/settings.ts';
+import { restoreMessages } from '../base/i18n/envelope.ts';
+import { errorText } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { memberTiming } from '../member/protocol/member-messages.ts';
 
@@ -89,19 +93,19 @@ export type EnsembleRecord = z.infer<typeof ensembleRecord>;
 /** `olderFormat`: of a version whose logs do not say who belongs to the ensemble. */
 export interface UnreadableRecord {
   readonly kind: 'damaged' | 'olderFormat' | 'newerFormat';
-  readonly problem: string;
+  readonly problem: DisplayText;
 }
 
 /** The record in a file, or what is wrong with it. */
 export function readEnsembleFile(path: string): Result<EnsembleRecord, UnreadableRecord> {
   try {
-    const content: unknown = JSON.parse(readFileSync(path, 'utf8'));
+    const content: unknown = restoreMessages(JSON.parse(readFileSync(path, 'utf8')));
     const written = z.object({ format: z.number() }).safeParse(content);
     if (written.success && written.data.format !== 2) {
       const kind = written.data.format < 2 ? 'olderFormat' : 'newerFormat';
       return fail({
         kind,
-        problem: `it is of format ${written.data.format}, and this version reads format 2`,
+        problem: supervisorMessages.formatAndThis({ format: written.data.format }),
       });
     }
     const parsed = ensembleRecord.safeParse(content);
@@ -109,6 +113,6 @@ export function readEnsembleFile(path: string): Result<EnsembleRecord, Unreadabl
       ? ok(parsed.data)
       : fail({ kind: 'damaged', problem: z.prettifyError(parsed.error) });
   } catch (failure) {
-    return fail({ kind: 'damaged', problem: failure instanceof Error ? failure.message : String(failure) });
+    return fail({ kind: 'damaged', problem: errorText(failure) });
   }
 }

@@ -2,6 +2,8 @@
 
 import type { ProcessState } from '../api/ensemble.ts';
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 
 /** Why an ensemble could not be started from a data folder. */
 export interface StartError {
@@ -17,112 +19,121 @@ export interface StartError {
     | 'noCertificates'
     | 'settingsContradict'
     | 'creationFailed';
-  readonly what: string;
-  readonly meaning: string;
-  readonly todo: string;
+  readonly what: DisplayText;
+  readonly meaning: DisplayText;
+  readonly todo: DisplayText;
   readonly facts: ApiError['facts'];
 }
 
 export function creationFailed(folder: string, cause: ApiError): StartError {
   return {
     code: 'creationFailed',
-    what: `The ensemble could not be created: ${cause.what}`,
-    meaning: `${cause.meaning} No member has started to work.`,
+    what: supervisorMessages.ensembleCouldNot({ what: cause.what }),
+    meaning: supervisorMessages.noMemberHas({ meaning: cause.meaning }),
     todo: cause.todo,
     facts: { ...cause.facts, folder },
   };
 }
 
-export function folderUnusable(folder: string, problem: string): StartError {
+export function folderUnusable(folder: string, problem: DisplayText): StartError {
   return {
     code: 'folderUnusable',
-    what: `The data folder ${folder} cannot be used: ${problem}`,
-    meaning: 'The operating system refused to make, read, write or lock it; no member was started.',
-    todo: 'Check its permissions and free space, or choose another folder with --data.',
+    what: supervisorMessages.dataFolderCannot({ folder, problem }),
+    meaning: supervisorMessages.operatingSystemRefused,
+    todo: supervisorMessages.checkPermissionsAnd,
     facts: { folder, problem },
   };
 }
 
 export function unknownMember(member: number): ApiError {
   return operation('unknownMember', {
-    what: `There is no member ${member}.`,
-    meaning: 'The ensemble has no member with this number; nothing was done.',
-    todo: 'Look at `muster status` to see the members.',
+    what: supervisorMessages.thereNoMember({ member }),
+    meaning: supervisorMessages.ensembleHasNo,
+    todo: supervisorMessages.lookAtMuster,
     facts: { member },
   });
 }
 
 export function memberRemoved(member: number): ApiError {
   return operation('unknownMember', {
-    what: `Member ${member} was removed from the ensemble.`,
-    meaning: 'Its data directory is archived and must not take part again; nothing was done.',
-    todo: `Take a member in anew under this number with \`muster member replace ${member}\`.`,
+    what: supervisorMessages.memberRemovedFrom({ member }),
+    meaning: supervisorMessages.dataDirectoryArchived,
+    todo: supervisorMessages.takeMemberIn({ member }),
     facts: { member },
   });
 }
 
 /** The record could not be saved, so what it would have allowed was not done. */
 export function notRecorded({ what, meaning, todo, facts }: StartError): ApiError {
-  return operation('operationFailed', { what, meaning: `${meaning} Nothing more was done.`, todo, facts });
+  return operation('operationFailed', {
+    what,
+    meaning: supervisorMessages.nothingMoreDone({ meaning }),
+    todo,
+    facts,
+  });
 }
 
 export function wrongState(member: number, state: ProcessState['kind'], wanted: string): ApiError {
   return operation('wrongState', {
     what: `Member ${member} is ${state}, so it cannot be ${wanted}.`,
-    meaning: "The member's process is not in a state in which this can be done; nothing was changed.",
-    todo: 'Look at `muster status` to see the state of each member.',
+    meaning: supervisorMessages.membersProcessNot,
+    todo: supervisorMessages.lookAtMuster2,
     facts: { member, state },
   });
 }
 
 export function closing(): ApiError {
   return operation('closing', {
-    what: 'The ensemble is being stopped.',
-    meaning: 'The instance is stopping and takes no more requests.',
-    todo: 'Start it again with `muster up`.',
+    what: supervisorMessages.ensembleBeingStopped,
+    meaning: supervisorMessages.instanceStoppingAnd,
+    todo: supervisorMessages.startAgainWith,
     facts: {},
   });
 }
 
 export function noAnswer(member: number, timeoutMs: number): ApiError {
   return operation('deadline', {
-    what: `Member ${member} did not answer within ${timeoutMs} ms.`,
-    meaning: 'Its process is paused, overloaded or about to end; what was asked may still happen.',
-    todo: 'Look at its state, then repeat.',
+    what: supervisorMessages.memberDidNot({ member, timeoutMs }),
+    meaning: supervisorMessages.processPausedOverloaded,
+    todo: supervisorMessages.lookAtState,
     facts: { member, timeoutMs },
   });
 }
 
-export function actionLate(what: string, waitedMs: number): ApiError {
+export function actionLate(what: DisplayText, waitedMs: number): ApiError {
   return operation('deadline', {
-    what: `${what} within ${waitedMs / 1_000} s.`,
-    meaning: 'It was asked for and may still happen.',
-    todo: 'Look at `muster status`, then repeat if needed.',
+    what: supervisorMessages.withinS({ what, Math: waitedMs / 1_000 }),
+    meaning: supervisorMessages.askedForAnd,
+    todo: supervisorMessages.lookAtMuster3,
     facts: { waitedMs },
   });
 }
 
 export function nobodyRuns(): ApiError {
   return operation('wrongState', {
-    what: 'No member is running.',
-    meaning: 'Only a running member can do this; nothing was done.',
-    todo: 'Start one first: `muster start 1`.',
+    what: supervisorMessages.noMemberRunning,
+    meaning: supervisorMessages.onlyRunningMember,
+    todo: supervisorMessages.startOneFirst,
     facts: {},
   });
 }
 
 export function wrongAnswer(member: number): ApiError {
   return operation('internal', {
-    what: `Member ${member} answered something else than it was asked.`,
-    meaning: 'This is a defect of Muster; what was asked may have happened.',
-    todo: 'Look at the status, and report this with the log file of the member.',
+    what: supervisorMessages.memberAnsweredSomething({ member }),
+    meaning: supervisorMessages.thisDefectMuster,
+    todo: supervisorMessages.lookAtStatus,
     facts: { member },
   });
 }
 
 export function operationFailed(
   member: number,
-  { what, meaning, todo }: { readonly what: string; readonly meaning: string; readonly todo: string },
+  {
+    what,
+    meaning,
+    todo,
+  }: { readonly what: DisplayText; readonly meaning: DisplayText; readonly todo: DisplayText },
 ): ApiError {
   return operation('operationFailed', { what, meaning, todo, facts: { member } });
 }
@@ -131,16 +142,16 @@ export function operationFailed(
 export function notSignalled(member: number, wanted: string): ApiError {
   return operationFailed(member, {
     what: `Member ${member} could not be ${wanted}.`,
-    meaning: 'Its process has just ended, or this system cannot pause processes (Windows cannot).',
-    todo: 'Look at its state, then repeat.',
+    meaning: supervisorMessages.processHasJust,
+    todo: supervisorMessages.lookAtState,
   });
 }
 
-export function invalidInput(what: string): ApiError {
+export function invalidInput(what: DisplayText): ApiError {
   return operation('invalidInput', {
     what,
-    meaning: 'The request contradicts itself; nothing was changed.',
-    todo: 'Correct the input and repeat.',
+    meaning: supervisorMessages.requestContradictsItself,
+    todo: supervisorMessages.correctInputAnd,
     facts: {},
   });
 }

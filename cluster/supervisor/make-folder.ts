@@ -4,6 +4,8 @@
  */
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { LocalizedError } from '../base/i18n/error.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 
 /** Does nothing when the folder is there. Throws the operating system's error, or that a file is in the way. */
 export function makeFolder(path: string): void {
@@ -22,6 +24,9 @@ export function makeFolder(path: string): void {
 function isFolder(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found !== undefined && !found.isDirectory())
-    throw Object.assign(new Error(`${path} is a file, not a folder`), { code: 'ENOTDIR', syscall: 'mkdir' });
+    throw Object.assign(new LocalizedError(supervisorMessages.fileNotFolder({ path })), {
+      code: 'ENOTDIR',
+      syscall: 'mkdir',
+    });
   return found !== undefined;
 }

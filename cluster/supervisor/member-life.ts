@@ -2,6 +2,7 @@
 import type { MemberReport } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import { unreachable } from '../base/assert.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import { ok, type Result } from '../base/result.ts';
 import {
   type FatalReason,
@@ -168,18 +169,18 @@ export class MemberLife {
 function notUnderstood(problem: string): FatalReason {
   return {
     code: 'protocol',
-    what: `The process sent a message that is not understood: ${problem}`,
-    meaning: 'Member and supervisor are not of one version; the process was ended.',
-    todo: 'Build Muster again, then start the member.',
+    what: supervisorMessages.processSentMessage({ problem }),
+    meaning: supervisorMessages.memberAndSupervisor,
+    todo: supervisorMessages.buildMusterAgain,
   };
 }
 
 function endedMeanwhile(pid: number): ApiError {
   return {
     code: 'operationFailed',
-    what: `Process ${pid} ended before it answered.`,
-    meaning: 'The member stopped or crashed meanwhile.',
-    todo: 'Look at its state, then repeat.',
+    what: supervisorMessages.processEndedBefore({ pid }),
+    meaning: supervisorMessages.memberStoppedOr,
+    todo: supervisorMessages.lookAtState,
     facts: { pid },
   };
 }

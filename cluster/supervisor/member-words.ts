@@ -1,6 +1,8 @@
 /** What is said about a member's process that did not start, or that ended. */
 import type { ProcessState } from '../api/ensemble.ts';
 import { unreachable } from '../base/assert.ts';
+import { concatText, type DisplayText } from '../base/i18n/message.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import type { FatalReason } from '../member/protocol/member-messages.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
@@ -12,16 +14,16 @@ export const readyTimeoutMs = 30_000;
 
 export const notReady: FatalReason = {
   code: 'notReady',
-  what: `The member was not ready within ${readyTimeoutMs / 1_000} s.`,
-  meaning: 'Its process hung while starting and was ended.',
-  todo: "Read the member's log, then start it again.",
+  what: supervisorMessages.memberNotReady({ readyTimeoutMs: readyTimeoutMs / 1_000 }),
+  meaning: supervisorMessages.processHungWhile,
+  todo: supervisorMessages.readMembersLog,
 };
 
 export const notStopped: FatalReason = {
   code: 'notStopped',
-  what: `The member did not stop within ${stopTimeoutMs / 1_000} s and was killed.`,
-  meaning: 'What it acknowledged is on disk; its next start reads it back.',
-  todo: "Read the member's log to see what held it up.",
+  what: supervisorMessages.memberDidNot2({ stopTimeoutMs: stopTimeoutMs / 1_000 }),
+  meaning: supervisorMessages.whatAcknowledgedOn,
+  todo: supervisorMessages.readMembersLog2,
 };
 
 /** It went without a word. */
@@ -30,18 +32,18 @@ export function endedEarly(
   { logFile, outputFile }: { readonly logFile: string; readonly outputFile: string },
 ): Omit<FatalReason, 'code'> {
   return {
-    what: `Member ${member} ended before it was ready.`,
-    meaning: 'It was stopped or killed, or it failed without a word.',
-    todo: `Read ${logFile} and ${outputFile}, then start it again.`,
+    what: supervisorMessages.memberEndedBefore({ member }),
+    meaning: supervisorMessages.stoppedOrKilled,
+    todo: supervisorMessages.readAndThen({ logFile, outputFile }),
   };
 }
 
-export function systemRefused(problem: string): FatalReason {
+export function systemRefused(problem: DisplayText): FatalReason {
   return {
     code: 'spawnFailed',
-    what: `The process could not be started: ${problem}`,
-    meaning: 'The operating system refused; the data was not touched.',
-    todo: 'Check free memory, disk space and permissions, then start the member again.',
+    what: supervisorMessages.processCouldNot({ problem }),
+    meaning: supervisorMessages.operatingSystemRefused2,
+    todo: supervisorMessages.checkFreeMemory,
   };
 }
 
@@ -61,8 +63,8 @@ export function crashed({ asked, exit, fatal }: Omit<ProcessEnd, 'pid'>): Proces
 }
 
 /** The three sentences as one text. */
-function reasonText({ what, meaning, todo }: FatalReason): string {
-  return `${what} ${meaning} ${todo}`;
+function reasonText({ what, meaning, todo }: FatalReason): DisplayText {
+  return concatText`${what} ${meaning} ${todo}`;
 }
 
 /** The timeline event of a process's end. */

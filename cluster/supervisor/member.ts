@@ -12,6 +12,7 @@
 import { mkdirSync } from 'node:fs';
 import type { MemberReport, ProcessState } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
+import { errorText } from '../base/i18n/error.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { FatalReason, SupervisorMessage } from '../member/protocol/member-messages.ts';
 import type { MemberFolders } from './data-folder.ts';
@@ -165,19 +166,19 @@ export class Member {
    * Tells a running process what is so from now on, answered by `done`. A paused one reads it when it
    * wakes up; one that does not run, or ended meanwhile, is told at its next start.
    */
-  async tell(messageOf: (request: number) => SupervisorMessage): Promise<Result<null, ApiError>> {
+  async tell(errorText: (request: number) => SupervisorMessage): Promise<Result<null, ApiError>> {
     const life = this.#life;
     if (life === null) return ok(null);
-    const answer = life.ask(messageOf, this.#deadline());
+    const answer = life.ask(errorText, this.#deadline());
     if (this.#state.kind !== 'up' || this.#frozen) return ok(null);
     const answered = await answer;
     return answered.ok || this.#life !== life ? ok(null) : answered;
   }
 
   /** Asks a running process; settles with its answer, or when there is none in time. */
-  async ask(messageOf: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
+  async ask(errorText: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
     if (this.#life === null || this.#state.kind !== 'up') return this.#wrongState('asked');
-    return this.#life.ask(messageOf, this.#deadline());
+    return this.#life.ask(errorText, this.#deadline());
   }
 
   async #launch(): Promise<Result<MemberLife, ApiError>> {
@@ -195,7 +196,7 @@ export class Member {
       this.#introduce(life);
       return ok(life);
     } catch (failure) {
-      return this.#couldNotStart(systemRefused(messageOf(failure)));
+      return this.#couldNotStart(systemRefused(errorText(failure)));
     }
   }
 
@@ -205,7 +206,7 @@ export class Member {
       recordProcess(this.folders.processFile, life.pid);
       life.send({ kind: 'configure', configuration: this.#host.configuration() });
     } catch (failure) {
-      life.condemn(systemRefused(messageOf(failure)));
+      life.condemn(systemRefused(errorText(failure)));
     }
   }
 
@@ -283,8 +284,4 @@ export class Member {
   #wrongState(wanted: string): Result<never, ApiError> {
     return fail(wrongState(this.id, this.#launching === null ? this.#state.kind : 'starting', wanted));
   }
-}
-
-function messageOf(failure: unknown): string {
-  return failure instanceof Error ? failure.message : String(failure);
 }

@@ -2,6 +2,8 @@
  * A program's end of the channel to the supervisor that started it: `process.send` under
  * `child_process.fork`, the parent port under Electron's `utilityProcess`.
  */
+
+import { attachMessageKeys, restoreMessages } from '../base/i18n/envelope.ts';
 import type { Result } from '../base/result.ts';
 import { flushMarker } from './spawn-port.ts';
 
@@ -35,7 +37,7 @@ export function connectParent<Incoming, Outgoing extends object>(
   listener: ParentListener<Incoming>,
 ): Parent<Outgoing> | null {
   const take = (value: unknown) => {
-    const parsed = listener.parse(value);
+    const parsed = listener.parse(restoreMessages(value));
     if (parsed.ok) listener.message(parsed.value);
     else listener.notUnderstood(parsed.error);
   };
@@ -56,12 +58,12 @@ function connectPort(port: ParentPort, receive: (value: unknown) => void): Paren
     throw failure;
   });
   return {
-    send: async (message) => port.postMessage(message),
+    send: async (message) => port.postMessage(attachMessageKeys(message)),
     sendLast: (message) =>
       new Promise((resolve) => {
         flushes.push(resolve);
         setTimeout(resolve, flushTimeoutMs);
-        port.postMessage(message);
+        port.postMessage(attachMessageKeys(message));
         port.postMessage(flushMarker);
       }),
   };
@@ -71,6 +73,6 @@ function sendToParent(message: object): Promise<void> {
   return new Promise((settle) => {
     if (!process.connected || process.send === undefined) settle();
     // A failure means that the supervisor has just gone; `disconnect` follows.
-    else process.send(message, undefined, undefined, () => settle());
+    else process.send(attachMessageKeys(message), undefined, undefined, () => settle());
   });
 }

@@ -7,6 +7,8 @@ import {
   type SettingsUpdate,
   settingsProblem,
 } from '../api/settings.ts';
+import { errorText } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { defaultTiming, type MemberTiming } from '../member/protocol/member-messages.ts';
 import { prepareTls } from './certificates/tls-folder.ts';
@@ -92,7 +94,7 @@ export async function preparedFor(
     await prepareTls(dataFolder);
     return ok(null);
   } catch (failure) {
-    return fail(noCertificates(failure instanceof Error ? failure.message : String(failure)));
+    return fail(noCertificates(errorText(failure)));
   }
 }
 
@@ -138,7 +140,7 @@ function membersDiffer(stored: number, wished: number): StartError {
   };
 }
 
-function settingsContradict(problem: string): StartError {
+function settingsContradict(problem: DisplayText): StartError {
   return {
     code: 'settingsContradict',
     what: `The settings contradict each other: ${problem}.`,
@@ -148,7 +150,7 @@ function settingsContradict(problem: string): StartError {
   };
 }
 
-function noCertificates(reason: string): StartError {
+function noCertificates(reason: DisplayText): StartError {
   return {
     code: 'noCertificates',
     what: `The certificates for TLS could not be made: ${reason}.`,

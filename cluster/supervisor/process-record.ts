@@ -5,6 +5,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { StartError } from './failures.ts';
 import { deliverSignal, isRunning, presenceOf, processStart } from './process-identity.ts';
@@ -87,9 +88,9 @@ function readRecord(file: string): ProcessRecord | null {
 function mayStillRun(file: string, pid: number): StartError {
   return {
     code: 'folderUnusable',
-    what: `Process ${pid} may be Muster's, left by an earlier run and on record in ${file}; this system does not tell.`,
-    meaning: 'Two processes on the same files would ruin them, so nothing was begun.',
-    todo: `Look at process ${pid}. If it is Muster, end it; if not, delete ${file}. Then repeat.`,
+    what: supervisorMessages.processMayMusters({ pid, file }),
+    meaning: supervisorMessages.twoProcessesOn,
+    todo: supervisorMessages.lookAtProcess({ pid, file }),
     facts: { pid, file },
   };
 }

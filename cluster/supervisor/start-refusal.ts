@@ -1,5 +1,7 @@
 /** Why a member must not be started: "nothing on disk" is never taken for "new". */
 import { unreachable } from '../base/assert.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import type { FatalReason } from '../member/protocol/member-messages.ts';
 import { dataDirectoryState, memberFolders } from './data-folder.ts';
 import type { EnsembleStore } from './ensemble-store.ts';
@@ -24,9 +26,9 @@ export function startRefusal(
     case 'present':
       return null;
     case 'absent':
-      return directoryLost(`The data directory ${folder} is gone.`, id);
+      return directoryLost(supervisorMessages.dataDirectoryGone({ folder }), id);
     case 'empty':
-      return directoryLost(`The data directory ${folder} is empty.`, id);
+      return directoryLost(supervisorMessages.dataDirectoryEmpty({ folder }), id);
     case 'unreadable':
       return directoryUnreadable(folder, id);
     default:
@@ -38,44 +40,44 @@ export function startRefusal(
 export function filesInUse(id: number): FatalReason {
   return {
     code: 'filesInUse',
-    what: `Somebody is at work on the files of member ${id}.`,
-    meaning: 'Until that is over its process must not run; nothing was done.',
-    todo: 'Repeat it in a moment.',
+    what: supervisorMessages.somebodyAtWork({ id }),
+    meaning: supervisorMessages.untilOverProcess,
+    todo: supervisorMessages.repeatInMoment,
   };
 }
 
-function directoryLost(what: string, id: number): FatalReason {
+function directoryLost(what: DisplayText, id: number): FatalReason {
   return {
     code: 'directoryVanished',
     what,
-    meaning: 'The member would come back without what it voted and acknowledged, so it was not started.',
-    todo: `Put the directory back as it was, or take the member in anew with \`muster member replace ${id}\`.`,
+    meaning: supervisorMessages.memberWouldCome,
+    todo: supervisorMessages.putDirectoryBack({ id }),
   };
 }
 
 function directoryUnreadable(folder: string, id: number): FatalReason {
   return {
     code: 'directoryUnreadable',
-    what: `The data directory ${folder} cannot be read.`,
-    meaning: 'Everything may still be in it; it was not touched, and the member was not started.',
-    todo: `Look at its permissions, and whether its disk is there and works; then \`muster start ${id}\`.`,
+    what: supervisorMessages.dataDirectoryCannot({ folder }),
+    meaning: supervisorMessages.everythingMayStill,
+    todo: supervisorMessages.lookAtPermissions({ id }),
   };
 }
 
 function givenUp(id: number): FatalReason {
   return {
     code: 'removedSeat',
-    what: `The data directory of member ${id} was given up.`,
-    meaning: 'The ensemble has gone on without it; what is in it must not take part again.',
-    todo: `Take the member in anew with \`muster member replace ${id}\`: the old directory is archived, not deleted.`,
+    what: supervisorMessages.dataDirectoryMember({ id }),
+    meaning: supervisorMessages.ensembleHasGone,
+    todo: supervisorMessages.takeMemberIn2({ id }),
   };
 }
 
 function neverMade(id: number): FatalReason {
   return {
     code: 'neverMade',
-    what: `The data directory of member ${id} was never completed.`,
-    meaning: 'The change that was to take the member in broke off; the member belongs to nothing yet.',
-    todo: 'Go on with it: `muster member continue`. Or give it up: `muster member abandon`.',
+    what: supervisorMessages.dataDirectoryMember2({ id }),
+    meaning: supervisorMessages.changeTakeMember,
+    todo: supervisorMessages.goOnWith,
   };
 }

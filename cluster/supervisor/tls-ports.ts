@@ -1,5 +1,7 @@
 /** TLS ports follow from that of member 1, as client ports do; here is whether the two rows meet. */
 import type { EnsembleSettings } from '../api/settings.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import type { MemberRecord } from './ensemble-file.ts';
 
 /** Null: no TLS. 0: any free port. */
@@ -13,9 +15,9 @@ export function tlsPortOf({ clients }: Pick<EnsembleSettings, 'clients'>, id: nu
 export function tlsPortProblem(
   settings: Pick<EnsembleSettings, 'clients'>,
   members: readonly Pick<MemberRecord, 'id' | 'clientPort'>[],
-): string | null {
+): DisplayText | null {
   const plain = new Set(members.map(({ clientPort }) => clientPort));
   const clash = members.find(({ id }) => plain.has(tlsPortOf(settings, id) ?? 0));
   if (clash === undefined) return null;
-  return `the TLS port of member ${clash.id} would be ${tlsPortOf(settings, clash.id)}, which is a client port without TLS`;
+  return supervisorMessages.tlsPortMember({ id: clash.id, tlsPortOf: tlsPortOf(settings, clash.id) });
 }

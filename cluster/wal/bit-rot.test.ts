@@ -13,7 +13,10 @@ function outcomeOf(directory: TestDirectory, ledger: Ledger, at: string): string
   const opened = directory.open();
   if (!opened.ok) {
     const { code, file, todo } = opened.error;
-    assert(file !== '' && todo.includes('muster member replace'), 'a refusal says what to do', { at, code });
+    assert(file !== '' && String(todo).includes('muster member replace'), 'a refusal says what to do', {
+      at,
+      code,
+    });
     return `refused: ${code}`;
   }
   const { restored, damage } = opened.value;

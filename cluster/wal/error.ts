@@ -1,4 +1,8 @@
 /** Why a data directory was not opened: named, located, and with what to do. */
+
+import { errorText } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { fail } from '../base/result.ts';
 import { DiskFailure } from '../ports/disk.ts';
 
@@ -28,35 +32,34 @@ export interface WalError {
   readonly file: string;
   /** Where in the file, in bytes; null when it is about the whole file. */
   readonly offset: number | null;
-  readonly what: string;
-  readonly meaning: string;
-  readonly todo: string;
+  readonly what: DisplayText;
+  readonly meaning: DisplayText;
+  readonly todo: DisplayText;
 }
 
-export const replaceMember =
-  'Leave the files as they are: the ensemble goes on while a majority works. `muster wal verify` lists everything that is wrong with them, `muster member replace N` gives member N a new directory that the others fill. Only if a majority is lost: `muster recover --survivor N`.';
+export const replaceMember = walMessages.leaveFilesAs;
 
 export function corrupt(at: {
   readonly file: string;
   readonly offset: number;
-  readonly what: string;
+  readonly what: DisplayText;
 }): WalError {
   return {
     code: 'corrupt',
     ...at,
-    meaning: 'What this member promised to remember may be damaged; it must not vote or acknowledge from it.',
+    meaning: walMessages.whatThisMember,
     todo: replaceMember,
   };
 }
 
-export function missing(file: string, what: string): WalError {
+export function missing(file: string, what: DisplayText): WalError {
   return {
     code: 'missing',
     file,
     offset: null,
     what,
-    meaning: 'Part of what this member promised to remember is gone; an empty log is not a new one.',
-    todo: `Put the file back if you still have it. Otherwise: ${replaceMember}`,
+    meaning: walMessages.partWhatThis,
+    todo: walMessages.putFileBack({ replaceMember }),
   };
 }
 
@@ -66,21 +69,20 @@ export function lost(file: string): WalError {
     code: 'notInitialised',
     file,
     offset: null,
-    what: 'the data directory has no identity file',
-    meaning:
-      'It was never initialised, or it was lost. A member that starts empty under its old identity could lose acknowledged writes.',
-    todo: `If the directory was moved, put it back. If it is lost: ${replaceMember}`,
+    what: walMessages.dataDirectoryHas,
+    meaning: walMessages.neverInitialisedOr,
+    todo: walMessages.ifDirectoryMoved({ replaceMember }),
   };
 }
 
-export function foreign(file: string, what: string): WalError {
+export function foreign(file: string, what: DisplayText): WalError {
   return {
     code: 'foreign',
     file,
     offset: null,
     what,
-    meaning: 'This is the memory of somebody else; using it would break both.',
-    todo: 'Start this member on its own directory.',
+    meaning: walMessages.thisMemorySomebody,
+    todo: walMessages.startThisMember,
   };
 }
 
@@ -89,9 +91,9 @@ export function otherFormat(file: string): WalError {
     code: 'otherFormat',
     file,
     offset: 0,
-    what: 'the file is written in another version of this format',
-    meaning: 'Another version of Muster wrote it. It is not damaged, but this version cannot read it.',
-    todo: 'Start the version of Muster that wrote it.',
+    what: walMessages.fileWrittenIn,
+    meaning: walMessages.anotherVersionMuster,
+    todo: walMessages.startVersionMuster,
   };
 }
 
@@ -103,9 +105,9 @@ export function failedDisk(failure: unknown): { readonly ok: false; readonly err
     code: 'disk',
     file: failure.path,
     offset: null,
-    what: `the disk refused: ${failure.message}`,
-    meaning: 'The member cannot read or write its data directory.',
-    todo: 'Check that the directory exists, belongs to you and has free space, then start the member again.',
+    what: walMessages.diskRefused({ message: errorText(failure) }),
+    meaning: walMessages.memberCannotRead,
+    todo: walMessages.checkDirectoryExists,
   });
 }
 
@@ -114,8 +116,8 @@ function noSpace({ path, message }: DiskFailure): WalError {
     code: 'noSpace',
     file: path,
     offset: null,
-    what: `the disk is full: ${message}`,
-    meaning: 'What a member votes and acknowledges must be kept: without room for it, it cannot take part.',
-    todo: 'Free space on the disk of the data directory, then start the member again.',
+    what: walMessages.diskFull({ message }),
+    meaning: walMessages.whatMemberVotes,
+    todo: walMessages.freeSpaceOn,
   };
 }

@@ -3,6 +3,7 @@
  * serves a member that starts and a person who looks alike.
  */
 
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { VotingBound } from '../ports/consensus.ts';
 import type { Disk } from '../ports/disk.ts';
@@ -46,10 +47,7 @@ export function examine(
 ): Result<Examined, WalError> {
   const seed = identitySeed(identity);
   const logEnd = readLogEnd(disk, seed);
-  if (logEnd === null)
-    return fail(
-      missing(logEndFile, 'the file that remembers how far the log went is lost, and its copy too'),
-    );
+  if (logEnd === null) return fail(missing(logEndFile, walMessages.fileRemembersHow));
   const hardStateCopies = readHardStates(disk, seed);
   const scan = scanSnapshots(disk, identity);
   const hardStateCopy = newestHardState(hardStateCopies);
@@ -125,7 +123,7 @@ function voteLost({ file, offset, what }: Flaw): WalError {
   return corrupt({
     file,
     offset: offset ?? 0,
-    what: `${what}, and ${hardStateFiles.join(' or ')}, which would tell the last vote, is damaged too`,
+    what: walMessages.andWhichWould({ what, hardStateFiles: hardStateFiles.join(' or ') }),
   });
 }
 
@@ -138,6 +136,6 @@ export function copiesDamaged(found: Examined, identityTwin: TwinText): readonly
   if (unread.length === 2 || logEnd.end.state === 'closed') files.push(...unread);
   for (const { sequence, start } of replay.segments)
     if (start === 'oneCopy') files.push(segmentPath(sequence));
-  const what = 'one of its two copies is damaged or missing';
+  const what = walMessages.oneTwoCopies;
   return files.map((file) => ({ file, offset: null, what, cure: 'secondCopy' }));
 }

@@ -14,6 +14,9 @@
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
+import { errorText } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { type Item, readItems, readPoint, sizeOf, writeItem, writePoint } from './item.ts';
 import type { LogPoint } from './point.ts';
 
@@ -52,7 +55,7 @@ export type FrameReading =
   | { readonly kind: 'whole'; readonly items: readonly Item[]; readonly last: LogPoint; readonly end: number }
   | {
       readonly kind: 'bad';
-      readonly reason: string;
+      readonly reason: DisplayText;
       /** `wasDurable`: something was written behind it later, so it was once whole and durable. */
       readonly proof: 'wasDurable' | 'none';
       /** What its header says, when that is whole: the log's last entry, and where the frame ends. */
@@ -67,28 +70,28 @@ export function readFrame(bytes: Uint8Array, place: Place): FrameReading {
   if (header === null) {
     const resume = findHeader(bytes, place);
     const proof = resume === null ? 'none' : 'wasDurable';
-    return { kind: 'bad', reason: 'no frame begins here', proof, known: null, resume };
+    return { kind: 'bad', reason: walMessages.noFrameBegins, proof, known: null, resume };
   }
   const begin = place.offset + frameHeaderBytes;
   const end = begin + header.length;
-  const bad = (reason: string, proof: 'wasDurable' | 'none'): FrameReading => ({
+  const bad = (reason: DisplayText, proof: 'wasDurable' | 'none'): FrameReading => ({
     kind: 'bad',
     reason,
     proof,
     known: { last: header.last, end },
     resume: end < bytes.length ? end : null,
   });
-  if (end > bytes.length) return bad('the file ends inside a frame', 'none');
+  if (end > bytes.length) return bad(walMessages.fileEndsInside, 'none');
   const payload = bytes.subarray(begin, end);
   if (crc32c(payload) !== header.checksum) {
-    const reason = "a frame's checksum does not match its bytes";
+    const reason = walMessages.framesChecksumDoes;
     return bad(reason, end < bytes.length ? 'wasDurable' : 'none');
   }
   try {
     return { kind: 'whole', items: readItems(new ByteReader(payload)), last: header.last, end };
   } catch (failure) {
     // The checksum holds, so these bytes are what was written: not a torn write, but not ours to read.
-    if (failure instanceof MalformedInput) return bad(failure.message, 'wasDurable');
+    if (failure instanceof MalformedInput) return bad(errorText(failure), 'wasDurable');
     throw failure;
   }
 }

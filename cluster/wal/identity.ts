@@ -1,6 +1,7 @@
 /** Whose data directory this is: a small text file, written once by `initialise`, and kept twice. */
 
 import { crc32c } from '../base/checksum.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import {
   type ClusterId,
   clusterId,
@@ -45,7 +46,7 @@ export function readIdentityTwin(
     // Its checksum holds: it is what somebody else wrote.
     if (twin !== null) return fail(otherFormat(identityFile));
     if (disk.exists(identityFile) || disk.exists(copyOf(identityFile))) {
-      const what = 'the identity file and its copy are damaged';
+      const what = walMessages.identityFileAnd;
       return fail(corrupt({ file: identityFile, offset: 0, what }));
     }
     return fail(lost(identityFile));

@@ -3,6 +3,7 @@
  * (ZOOKEEPER-2325), because an empty voter would forget the votes and entries it has promised to keep.
  */
 import type { Entry } from '../base/entry.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { logIndex, term } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
 import { encodeMembershipRecord } from '../base/membership-codec.ts';
@@ -80,8 +81,8 @@ function notEmpty(disk: Disk, present: string): WalError {
     code: 'alreadyInitialised',
     file: present,
     offset: null,
-    what: `the directory is not empty: it holds ${disk.list('').slice(0, 3).join(', ')}`,
-    meaning: 'Initialising it would forget what a member has promised to remember.',
-    todo: 'Choose an empty directory, or move the old one away and keep it.',
+    what: walMessages.directoryNotEmpty({ disk: disk.list('').slice(0, 3).join(', ') }),
+    meaning: walMessages.initialisingWouldForget,
+    todo: walMessages.chooseEmptyDirectory,
   };
 }

@@ -2,6 +2,7 @@
 import { unreachable } from '../base/assert.ts';
 import { type ByteReader, type ByteWriter, MalformedInput } from '../base/bytes.ts';
 import type { Entry, EntryKind } from '../base/entry.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { logIndex, term } from '../base/ids.ts';
 import type { LogPoint } from './point.ts';
 
@@ -85,11 +86,11 @@ function readItem(reader: ByteReader): Item {
       const { index, term: at } = readPoint(reader);
       const entryKind = entryKinds[reader.readUint8()];
       const payload = reader.readBuffer();
-      if (entryKind === undefined || payload === null) throw new MalformedInput('not an entry');
+      if (entryKind === undefined || payload === null) throw new MalformedInput(walMessages.notEntry);
       return { kind: 'entry', entry: { index, term: at, kind: entryKind, payload } };
     }
     default:
-      throw new MalformedInput(`unknown kind of item ${kind}`);
+      throw new MalformedInput(walMessages.unknownKindItem({ kind }));
   }
 }
 
@@ -111,7 +112,7 @@ export function writePoint(writer: ByteWriter, point: LogPoint): void {
 export function readPoint(reader: ByteReader): LogPoint {
   const index = reader.readSafeInteger();
   const at = reader.readInt32();
-  if (at < 0 || at >= termLimit) throw new MalformedInput(`not a term: ${at}`);
+  if (at < 0 || at >= termLimit) throw new MalformedInput(walMessages.notTerm({ at }));
   return { index: logIndex(index), term: term(at) };
 }
 

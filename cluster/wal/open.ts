@@ -3,6 +3,9 @@
  * what has a second copy, sets aside what nobody can use, and begins a new life in a new segment. A
  * crash at any point leaves a directory that opens to the same, or to the outcome of an earlier write.
  */
+
+import type { DisplayText } from '../base/i18n/message.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { ClusterId, MemberId } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { RestoredLog } from '../ports/consensus.ts';
@@ -34,7 +37,7 @@ export interface OpenedWal {
   /** What was found damaged this time; `restored.votingBound` says whether peers must repair something. */
   readonly damage: Damage | null;
   /** Why this member fenced itself, or null. */
-  readonly fenced: string | null;
+  readonly fenced: DisplayText | null;
 }
 
 /**
@@ -51,8 +54,11 @@ export function openWal(
   if (!read.ok) return read;
   const { identity } = read.value;
   if (identity.cluster !== expected.cluster || identity.member !== expected.member) {
-    const owner = `member ${identity.member} of cluster ${identity.cluster.toString(16)}`;
-    return fail(foreign(identityFile, `the directory belongs to ${owner}`));
+    const owner = walMessages.memberCluster({
+      member: identity.member,
+      identity: identity.cluster.toString(16),
+    });
+    return fail(foreign(identityFile, walMessages.directoryBelongs({ owner })));
   }
   try {
     const found = examine(disk, identity, guards);

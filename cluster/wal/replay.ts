@@ -1,4 +1,7 @@
 /** Reads the log back, segment by segment, and decides what its end means. Changes nothing on disk. */
+
+import type { DisplayText } from '../base/i18n/message.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Disk } from '../ports/disk.ts';
 import { type ChainLink, readChain } from './chain.ts';
@@ -30,7 +33,7 @@ export interface TornTail {
 export interface Flaw {
   readonly file: string;
   readonly offset: number | null;
-  readonly what: string;
+  readonly what: DisplayText;
 }
 
 /** A segment of the log as it was read. */
@@ -113,7 +116,7 @@ class Replaying {
     const bytes = this.#disk.read(file, { offset: 0, length: counted });
     const header = readSegmentHeader(bytes, identity, sequence);
     if (header === 'otherFormat') return otherFormat(file);
-    if (header === 'foreign') return foreign(file, 'the segment was written for another directory or place');
+    if (header === 'foreign') return foreign(file, walMessages.segmentWrittenFor);
     this.#fileEnd = { segment: sequence, bytes: sizeBytes };
     this.#beginSegment(file, { reading, follows });
     const read = this.#readFrames(bytes, {
@@ -127,7 +130,7 @@ class Replaying {
       this.#lose({
         file,
         offset: counted,
-        what: `the file had ${link.countedBytes} bytes, and has ${counted}`,
+        what: walMessages.fileHadBytes({ countedBytes: link.countedBytes, counted }),
       });
     this.#segments.push({
       sequence,
@@ -143,11 +146,11 @@ class Replaying {
     const { start } = reading;
     if (follows === 'gap') {
       const missing = segmentPath(start.previous.segment);
-      this.#lose({ file: missing, offset: null, what: 'a segment of the log is missing' });
+      this.#lose({ file: missing, offset: null, what: walMessages.segmentLogMissing });
     }
     this.#content.begin(start, follows === 'nothing' ? 'nothing' : 'predecessor');
     if (follows === 'nothing' && this.#content.isAdrift) {
-      const what = `the log begins behind entry ${start.last.index}, and no snapshot that can be read reaches it`;
+      const what = walMessages.logBeginsBehind({ index: start.last.index });
       this.#flaws.push({ file, offset: null, what });
     }
   }
@@ -183,7 +186,7 @@ class Replaying {
     }
   }
 
-  #takeItems(items: readonly Item[]): string | null {
+  #takeItems(items: readonly Item[]): DisplayText | null {
     for (const item of items) {
       const flaw = this.#content.take(item);
       if (flaw !== null) return flaw;
@@ -201,7 +204,7 @@ class Replaying {
   #compareWithNote(note: Extent): void {
     if (note.segment > this.#fileEnd.segment) {
       const file = segmentPath(note.segment);
-      this.#lose({ file, offset: null, what: 'the newest segment of the log is missing' });
+      this.#lose({ file, offset: null, what: walMessages.newestSegmentLog });
     }
     this.#sawEnd(note);
   }
@@ -216,7 +219,7 @@ class Replaying {
   }
 }
 
-const endOfFile = { kind: 'none', reason: 'the file ends too early', proof: 'none' } as const;
+const endOfFile = { kind: 'none', reason: walMessages.fileEndsToo, proof: 'none' } as const;
 
 interface FramesAt {
   readonly sequence: number;

@@ -5,6 +5,8 @@
  */
 import { unreachable } from '../base/assert.ts';
 import type { Entry } from '../base/entry.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { previousIndex, term } from '../base/ids.ts';
 import type { Item, SegmentStart, StoredHardState } from './item.ts';
 import { type LogPoint, origin } from './point.ts';
@@ -70,10 +72,10 @@ export class RestoredContent {
   }
 
   /** Takes one item in. Returns what is wrong with it, or null. */
-  take(item: Item): string | null {
+  take(item: Item): DisplayText | null {
     switch (item.kind) {
       case 'start':
-        return 'a segment begins inside a segment';
+        return walMessages.segmentBeginsInside;
       case 'hardState':
         this.#takeHardState(item.hardState);
         return null;
@@ -105,14 +107,15 @@ export class RestoredContent {
   }
 
   /** An entry replaces everything from its index on: a leader's log overruled this one. */
-  #takeEntry(entry: Entry): string | null {
+  #takeEntry(entry: Entry): DisplayText | null {
     if (this.#adrift || entry.index <= this.#base.index) {
       if (this.#beginAt(entry)) this.#entries.push(entry);
-      else if (!this.#adrift) return `entry ${entry.index} stands behind entry ${this.#base.index}`;
+      else if (!this.#adrift)
+        return walMessages.entryStandsBehind({ index: entry.index, this: this.#base.index });
       return null;
     }
     const next = this.#base.index + 1 + this.#entries.length;
-    if (entry.index > next) return `entry ${entry.index} stands where ${next} was expected`;
+    if (entry.index > next) return walMessages.entryStandsWhere({ index: entry.index, next });
     this.#entries.length = entry.index - this.#base.index - 1;
     this.#entries.push(entry);
     return null;

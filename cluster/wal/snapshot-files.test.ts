@@ -40,7 +40,7 @@ describe('a snapshot', () => {
     expect(snapshots.list()).toMatchObject([{ index: 2, term: 1, zxid: 2, digest: '0123456789abcdef' }]);
     expect(restored.snapshot).toEqual({ index: 2, term: 1, membership: founders });
     const reader = snapshots.open(logIndex(2));
-    if (!reader.ok) throw new Error(reader.error.what);
+    if (!reader.ok) throw new Error(String(reader.error.what));
     const chunks = [...reader.value.chunks()].map((chunk) =>
       chunk.ok ? decodeUtf8(chunk.value) : chunk.error.what,
     );
@@ -172,7 +172,7 @@ describe('a snapshot that rots while it is there', () => {
     const { directory, ledger, opened } = withEntries(3);
     takeSnapshot(directory, opened.snapshots, pointOf(ledger, 3));
     const opening = opened.snapshots.open(logIndex(3));
-    if (!opening.ok) throw new Error(opening.error.what);
+    if (!opening.ok) throw new Error(String(opening.error.what));
     const reader = opening.value;
     const { path, sizeBytes } = reader.info;
     const half = sizeBytes >> 1;

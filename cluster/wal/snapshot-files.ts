@@ -1,5 +1,6 @@
 /** The snapshots of one directory: the newest few generations, and at most one on its way in. */
 import { assert } from '../base/assert.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { LogIndex, Term } from '../base/ids.ts';
 import { fail, type Result } from '../base/result.ts';
 import type { Disk } from '../ports/disk.ts';
@@ -40,7 +41,7 @@ export function scanSnapshots(disk: Disk, identity: Identity): SnapshotScan {
 function openNamed(disk: Disk, path: string, { cluster }: Identity): Result<SnapshotReader, WalError> {
   const opened = SnapshotReader.open(disk, path, cluster);
   if (!opened.ok || path === snapshotPath(opened.value.info)) return opened;
-  const what = `the file holds the snapshot of entry ${opened.value.info.index}`;
+  const what = walMessages.fileHoldsSnapshot({ index: opened.value.info.index });
   return fail(corrupt({ file: path, offset: 0, what }));
 }
 
@@ -90,7 +91,7 @@ export class SnapshotFiles {
   /** Opens one of those that `list` names. */
   open(index: LogIndex): Result<SnapshotReader, WalError> {
     const reader = this.#readers.find(({ info }) => info.index === index);
-    if (reader === undefined) return fail(missing(snapshotFolder, `there is no snapshot of entry ${index}`));
+    if (reader === undefined) return fail(missing(snapshotFolder, walMessages.thereNoSnapshot({ index })));
     return SnapshotReader.open(this.#disk, reader.info.path, this.#identity.cluster);
   }
 

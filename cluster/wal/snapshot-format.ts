@@ -10,6 +10,7 @@
  */
 import { ByteReader, ByteWriter, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import { type ClusterId, type Zxid, zxid } from '../base/ids.ts';
 import { encodeMembershipRecord, readMembershipRecord } from '../base/membership-codec.ts';
 import type { SnapshotPoint } from '../ports/consensus.ts';
@@ -53,27 +54,27 @@ export function headerChecksum(header: Uint8Array): number {
 /** Length of a header, from its first `snapshotPrefixBytes`. Throws `MalformedInput`. */
 export function snapshotHeaderLength(prefix: Uint8Array): number {
   const reader = new ByteReader(prefix);
-  if (reader.readUint32() !== magic) throw new MalformedInput('not a snapshot');
+  if (reader.readUint32() !== magic) throw new MalformedInput(walMessages.notSnapshot);
   const found = reader.readUint32();
-  if (found !== version) throw new MalformedInput(`a snapshot of format ${found}`);
+  if (found !== version) throw new MalformedInput(walMessages.snapshotFormat({ found }));
   const length = reader.readUint32();
-  if (length > headerBytesMax) throw new MalformedInput('the length of the header is damaged');
+  if (length > headerBytesMax) throw new MalformedInput(walMessages.lengthHeaderDamaged);
   return length;
 }
 
 /** Throws `MalformedInput`. */
 export function decodeSnapshotHeader(bytes: Uint8Array, cluster: ClusterId): SnapshotTitle {
-  if (bytes.length <= snapshotPrefixBytes + 4) throw new MalformedInput('the file ends in its header');
+  if (bytes.length <= snapshotPrefixBytes + 4) throw new MalformedInput(walMessages.fileEndsIn);
   const checksum = new ByteReader(bytes.subarray(bytes.length - 4)).readUint32();
   if (crc32c(bytes.subarray(0, bytes.length - 4)) !== checksum)
-    throw new MalformedInput('the checksum of the header does not match');
+    throw new MalformedInput(walMessages.checksumHeaderDoes);
   const reader = new ByteReader(bytes.subarray(snapshotPrefixBytes));
-  if (reader.readInt64() !== cluster) throw new MalformedInput('a snapshot of another ensemble');
+  if (reader.readInt64() !== cluster) throw new MalformedInput(walMessages.snapshotAnotherEnsemble);
   const point = readPoint(reader);
   const id = zxid(reader.readSafeInteger());
   const digest = reader.readString();
   const record = reader.readBuffer();
-  if (digest === null || record === null) throw new MalformedInput('a field of the header is missing');
+  if (digest === null || record === null) throw new MalformedInput(walMessages.fieldHeaderMissing);
   const { membership } = readMembershipRecord(new ByteReader(record));
   return { ...point, zxid: id, digest, membership };
 }
@@ -105,7 +106,7 @@ export function encodeSnapshotFooter({ chunks, bytes, checksum }: SnapshotFooter
 
 /** Throws `MalformedInput`. */
 export function decodeSnapshotFooter(bytes: Uint8Array): SnapshotFooter {
-  if (bytes.length !== snapshotFooterBytes) throw new MalformedInput('the file has no footer');
+  if (bytes.length !== snapshotFooterBytes) throw new MalformedInput(walMessages.fileHasNo);
   const reader = new ByteReader(bytes);
   const zero = reader.readUint32();
   const footer = {
@@ -114,6 +115,6 @@ export function decodeSnapshotFooter(bytes: Uint8Array): SnapshotFooter {
     checksum: reader.readUint32(),
   };
   if (zero !== 0 || reader.readUint32() !== crc32c(bytes.subarray(0, snapshotFooterBytes - 4)))
-    throw new MalformedInput('the footer is damaged');
+    throw new MalformedInput(walMessages.footerDamaged);
   return footer;
 }

@@ -1,6 +1,8 @@
 /** Reads one snapshot: what it stands for at once, its chunks one by one, each verified. */
 import { ByteReader, MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
+import { errorText } from '../base/i18n/error.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { ClusterId, LogIndex, Term, Zxid } from '../base/ids.ts';
 import type { Membership } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -66,8 +68,7 @@ export class SnapshotReader {
       const footerAt = Math.max(0, sizeBytes - snapshotFooterBytes);
       const tail = disk.read(path, { offset: footerAt, length: snapshotFooterBytes });
       const footer = decodeSnapshotFooter(tail);
-      if (footer.bytes !== footerAt)
-        throw new MalformedInput('the length of the file is not the one it was written with');
+      if (footer.bytes !== footerAt) throw new MalformedInput(walMessages.lengthFileNot);
       const { index, term, zxid, digest } = title;
       const info = { index, term, zxid, digest, sizeBytes, path };
       return new SnapshotReader(disk, { info, title, header, footer });
@@ -92,7 +93,7 @@ export class SnapshotReader {
       yield ok(read.value.bytes);
     }
     if (count === this.#footer.chunks) return;
-    const what = `the snapshot has ${count} chunks of ${this.#footer.chunks}`;
+    const what = walMessages.snapshotHasChunks({ count, this: this.#footer.chunks });
     yield fail(corrupt({ file: path, offset: end, what }));
   }
 
@@ -122,7 +123,7 @@ export class SnapshotReader {
     const checksum = crc32c(bytes.subarray(0, Math.max(0, this.#footer.bytes - offset)), before);
     this.#raw = { bytes: offset + bytes.length, checksum };
     if (this.#raw.bytes >= this.info.sizeBytes && checksum !== this.#footer.checksum)
-      throw new MalformedInput('the checksum of the snapshot does not match its bytes');
+      throw new MalformedInput(walMessages.checksumSnapshotDoes);
   }
 
   #readChunk(offset: number, before: number): { readonly bytes: Uint8Array; readonly checksum: number } {
@@ -131,10 +132,9 @@ export class SnapshotReader {
     const length = header.readUint32();
     const checksum = header.readUint32();
     if (length === 0 || offset + chunkHeaderBytes + length > this.#footer.bytes)
-      throw new MalformedInput('the length of a chunk is damaged');
+      throw new MalformedInput(walMessages.lengthChunkDamaged);
     const bytes = this.#disk.read(path, { offset: offset + chunkHeaderBytes, length });
-    if (crc32c(bytes, before) !== checksum)
-      throw new MalformedInput("a chunk's checksum does not match its bytes");
+    if (crc32c(bytes, before) !== checksum) throw new MalformedInput(walMessages.chunksChecksumDoes);
     return { bytes, checksum };
   }
 }
@@ -143,7 +143,7 @@ function checked<Value>(file: string, offset: number, read: () => Value): Result
   try {
     return ok(read());
   } catch (failure) {
-    if (failure instanceof MalformedInput) return fail(corrupt({ file, offset, what: failure.message }));
+    if (failure instanceof MalformedInput) return fail(corrupt({ file, offset, what: errorText(failure) }));
     if (failure instanceof DiskFailure) return failedDisk(failure);
     throw failure;
   }

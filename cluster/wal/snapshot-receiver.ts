@@ -6,6 +6,9 @@
 import { assert } from '../base/assert.ts';
 import { MalformedInput } from '../base/bytes.ts';
 import { crc32c } from '../base/checksum.ts';
+import { errorText } from '../base/i18n/error.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { LogIndex, Term } from '../base/ids.ts';
 import { snapshotProgressBytes } from '../base/limits.ts';
 import { fail, type Result } from '../base/result.ts';
@@ -155,8 +158,9 @@ export class SnapshotReceiver {
     this.#disk.replace(progressOf(this.#path), checksummedText(text, this.#seed));
   }
 
-  #flaw(): string | null {
-    if (this.#offset !== this.#totalBytes) return `${this.#offset} bytes came of ${this.#totalBytes}`;
+  #flaw(): DisplayText | null {
+    if (this.#offset !== this.#totalBytes)
+      return walMessages.bytesCame({ this: this.#offset, this2: this.#totalBytes });
     const at = Math.max(0, this.#totalBytes - snapshotFooterBytes);
     try {
       const footer = decodeSnapshotFooter(
@@ -164,9 +168,9 @@ export class SnapshotReceiver {
       );
       return footer.checksum === this.#checksum && footer.bytes === at
         ? null
-        : 'the checksum of the snapshot does not match its bytes';
+        : walMessages.checksumSnapshotDoes;
     } catch (failure) {
-      if (failure instanceof MalformedInput) return failure.message;
+      if (failure instanceof MalformedInput) return errorText(failure);
       throw failure;
     }
   }

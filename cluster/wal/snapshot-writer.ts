@@ -4,6 +4,7 @@
  */
 import { assert } from '../base/assert.ts';
 import { crc32c } from '../base/checksum.ts';
+import { walMessages } from '../base/i18n/messages/wal.en.ts';
 import type { ClusterId } from '../base/ids.ts';
 import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
 import {
@@ -110,7 +111,7 @@ export class SnapshotWriter {
   ): DiskFailure | null {
     const failure = attempt(() => {
       if (crc32c(this.#disk.read(this.#temporary, range)) === expected) return;
-      throw new DiskFailure('ioError', this.#temporary, 'what was written does not read back');
+      throw new DiskFailure('ioError', this.#temporary, walMessages.whatWrittenDoes);
     });
     if (failure !== null) this.abandon();
     return failure;

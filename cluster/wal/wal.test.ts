@@ -44,7 +44,7 @@ describe('the write-ahead log', () => {
     const directory = TestDirectory.create();
     const calls: number[] = [];
     const opened = openWal(counting(directory.disk(), calls), identity);
-    if (!opened.ok) throw new Error(opened.error.what);
+    if (!opened.ok) throw new Error(String(opened.error.what));
     const batches = Array.from({ length: 50 }, (_, at) => batch([entry(at + 1, 'x')], `vote ${at}`));
     directory.append(opened.value.wal, ...batches);
     expect(calls).toEqual([1]);

@@ -3,6 +3,7 @@
  * frames, one write and one fsync per group commit.
  */
 import { assert } from '../base/assert.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import type { LogIndex } from '../base/ids.ts';
 import { walSegmentBytesMax } from '../base/limits.ts';
 import type { PersistBatch } from '../ports/consensus.ts';
@@ -175,7 +176,7 @@ export class Wal {
   }
 
   /** Remembers durably that this member diverged. Throws `DiskFailure`. */
-  fence(reason: string): void {
+  fence(reason: DisplayText): void {
     writeFence(this.#disk, reason, this.#noteSeed);
   }
 

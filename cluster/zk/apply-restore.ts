@@ -1,5 +1,6 @@
 /** Applies the steps of a restore. The last one replaces the tree, and ends every session. */
 import { assert, unreachable } from '../base/assert.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import type { SessionId } from '../base/ids.ts';
 import { configPath } from '../base/path.ts';
 import { countAllAnew } from './quota.ts';
@@ -11,7 +12,7 @@ import type { Moment, Tree } from './tree.ts';
 export type RestoreAnswer =
   | { readonly kind: 'restoreTaken' }
   /** The restore is over, and nothing changed. */
-  | { readonly kind: 'restoreRefused'; readonly reason: string }
+  | { readonly kind: 'restoreRefused'; readonly reason: DisplayText }
   | { readonly kind: 'restored'; readonly closedSessions: readonly SessionId[] };
 
 const taken = { kind: 'restoreTaken' } as const;

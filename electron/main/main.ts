@@ -36,7 +36,7 @@ async function exit(): Promise<void> {
 function exitWith(failure: CliFailure): Promise<void> {
   endWith(failure, formatOf({ json: process.argv.includes('--json') }));
   const hasTerminal = launch.kind !== 'window' || startedMarker !== undefined || process.stderr.isTTY;
-  if (!hasTerminal) dialog.showErrorBox(failure.what, `${failure.meaning}\n\n${failure.todo}`);
+  if (!hasTerminal) dialog.showErrorBox(String(failure.what), `${failure.meaning}\n\n${failure.todo}`);
   return exit();
 }
 

@@ -3,6 +3,7 @@
  * fuse is off in the packaged application.
  */
 import { appendFileSync } from 'node:fs';
+import { attachMessageKeys, restoreMessages } from '../../cluster/base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import { deliverSignal } from '../../cluster/supervisor/process-identity.ts';
 import type {
@@ -45,7 +46,7 @@ function spawn(
   keepOutput(child, request.outputFile);
   const life: Life = { child, killed: false, ended: false };
   child.on('message', (message) =>
-    message === flushMarker ? child.postMessage(flushMarker) : listener.message(message),
+    message === flushMarker ? child.postMessage(flushMarker) : listener.message(restoreMessages(message)),
   );
   return new Promise((settle) => {
     const deadline = setTimeout(() => {
@@ -79,7 +80,7 @@ function spawnedProcess(life: Life): SpawnedProcess {
   return {
     pid,
     send(message) {
-      if (!life.ended) life.child.postMessage(message);
+      if (!life.ended) life.child.postMessage(attachMessageKeys(message));
     },
     signal(signal) {
       if (life.ended || !deliverSignal(pid, signal)) return false;

@@ -64,7 +64,7 @@ export async function launchApp(home: string, ...args: readonly string[]) {
       if (!client.ok) throw new Error(client.error.why);
       const answer = await client.value.command(name, input);
       client.value.close();
-      if (!answer.ok) throw new Error(answer.error.what);
+      if (!answer.ok) throw new Error(String(answer.error.what));
       return answer.value;
     },
   };

@@ -1,6 +1,7 @@
 /** ACLs of many znodes: which differ from a wanted one, and writing it znode by znode, the lowest first. */
 import type { ZnodeAcl } from '../../cluster/api/znode.ts';
 import { aclsReadMax } from '../../cluster/api/znode-commands.ts';
+import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Failure } from '../store/failure.ts';
 import type { Channel } from './channel.ts';
@@ -57,7 +58,12 @@ export async function setAcls(
   }
   const [first] = refused;
   if (first === undefined) return ok(null);
-  const what = `${refused.length} of ${paths.length} kept their ACL. ${first.path}: ${first.failure.what}`;
+  const what = bridgeMessages.keptTheirAcl({
+    length: refused.length,
+    paths: paths.length,
+    path: first.path,
+    what: first.failure.what,
+  });
   return fail({ code: first.failure.code, what });
 }
 

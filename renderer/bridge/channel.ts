@@ -13,6 +13,8 @@ import {
 } from '../../cluster/api/messages.ts';
 import type { View } from '../../cluster/api/views.ts';
 import { unreachable } from '../../cluster/base/assert.ts';
+import { restoreMessages } from '../../cluster/base/i18n/envelope.ts';
+import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Stop } from '../../cluster/base/scope.ts';
 import { type Failure, failureOf } from '../store/failure.ts';
@@ -87,7 +89,7 @@ export class Channel {
   ): Promise<Result<CommandOutput<Name>, Failure>> {
     const approved = this.#options.approve?.(name, input) ?? true;
     if (approved === true) return this.#ask(name, input);
-    const what = 'It was not confirmed, so nothing was sent.';
+    const what = bridgeMessages.notConfirmedSo;
     return approved.then((yes) =>
       yes ? this.#ask(name, input) : fail({ code: 'notConfirmed', what } as const),
     );
@@ -98,7 +100,7 @@ export class Channel {
     input: CommandInput<Name>,
   ): Promise<Result<CommandOutput<Name>, Failure>> {
     if (this.#phase !== 'welcomed') {
-      const what = 'The console is not connected to the server.';
+      const what = bridgeMessages.consoleNotConnected;
       return Promise.resolve(fail({ code: 'notConnected', what } as const));
     }
     const id = this.#takeId();
@@ -149,7 +151,7 @@ export class Channel {
     this.#socket = null;
     this.#stopTimer();
     this.#subscriptions.forgetSocket();
-    this.#pending.failAll({ code: 'outcomeUnknown', what: 'The connection to the server broke.' });
+    this.#pending.failAll({ code: 'outcomeUnknown', what: bridgeMessages.connectionServerBroke });
     if (wasClosed || code === closeCodes.notAuthenticated) {
       this.#phase = 'closed';
       if (!wasClosed) this.#options.listener.refused();
@@ -162,7 +164,7 @@ export class Channel {
   }
 
   #receive(text: string): void {
-    const message = parseServerMessage(text);
+    const message = parseServerMessage(text, restoreMessages);
     // A server of another version: nothing it says can be trusted, a new socket may find its successor.
     if (!message.ok) return this.#drop();
     if (this.#phase === 'welcomed') this.#watchSilence();

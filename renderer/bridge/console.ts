@@ -1,5 +1,6 @@
 /** Puts the bridge together: the channel, what follows the state, and the operations of the views. */
 
+import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { fail } from '../../cluster/base/result.ts';
 import { Scope, type Stop } from '../../cluster/base/scope.ts';
 import type { Store } from '../store/store.ts';
@@ -114,8 +115,7 @@ function followPreferences(
   }: { readonly store: Store; readonly channel: Channel; readonly tracker: Tracker; readonly scope: Scope },
 ): Operations['prefer'] {
   const sync = new PreferenceSync(store, source, (what) => {
-    const advice =
-      'Preferences apply to this page only. Check that Muster is running and that its home folder is writable.';
+    const advice = bridgeMessages.preferencesApplyThis;
     void tracker.track({ kind: 'preferences' }, async () => fail({ code: 'operationFailed', what, advice }));
   });
   scope.add(sync.start());

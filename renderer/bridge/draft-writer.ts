@@ -3,6 +3,7 @@
  * found out by reading whether the draft was written.
  */
 import type { EncodedBytes } from '../../cluster/api/bytes.ts';
+import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { clientFrameBytesMax } from '../../cluster/base/limits.ts';
 import { encodeBytes } from '../format/bytes.ts';
 import { contentBytes } from '../format/value-content.ts';
@@ -32,7 +33,7 @@ export async function commitDraft(parts: Parts, path: string): Promise<void> {
   store.dispatch({ kind: 'edit.submitted', path });
   const bytes = await packBytes(contentBytes(draft.content), draft.base.packing);
   if (bytes.length > clientFrameBytesMax) {
-    const what = `${bytes.length} bytes are more than the ${clientFrameBytesMax} of a request.`;
+    const what = bridgeMessages.bytesMoreThan({ length: bytes.length, clientFrameBytesMax });
     store.dispatch({ kind: 'edit.failed', path, failure: { code: 'badArguments', what }, isWritten: false });
     return;
   }

@@ -5,6 +5,7 @@ import {
   commands,
   commandTimeoutMs,
 } from '../../cluster/api/commands.ts';
+import { bridgeMessages } from '../../cluster/base/i18n/messages/bridge.en.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
 import type { Failure } from '../store/failure.ts';
 import type { BrowserContext } from './browser-context.ts';
@@ -23,7 +24,10 @@ export class PendingCommands {
   answer<Name extends CommandName>(id: number, name: Name): Promise<Result<CommandOutput<Name>, Failure>> {
     const commandMs = commandTimeoutMs(name);
     return new Promise((resolve) => {
-      const late = { code: 'deadline', what: `No answer to ${name} within ${commandMs / 1_000} s.` } as const;
+      const late = {
+        code: 'deadline',
+        what: bridgeMessages.noAnswerWithin({ name, commandMs: commandMs / 1_000 }),
+      } as const;
       const stopDeadline = this.#context.after(commandMs, () => this.settle(id, fail(late)));
       this.#settles.set(id, (outcome) => {
         stopDeadline();
@@ -49,8 +53,7 @@ function checkedOutput<Name extends CommandName>(
   output: unknown,
 ): Result<CommandOutput<Name>, Failure> {
   const checked = commands[name].output.safeParse(output);
-  if (!checked.success)
-    return fail({ code: 'invalidMessage', what: `The answer to ${name} is not of its form.` });
+  if (!checked.success) return fail({ code: 'invalidMessage', what: bridgeMessages.answerNotForm({ name }) });
   // The table pairs each name with its schema; the compiler loses that pairing in a generic lookup.
   return ok(checked.data as CommandOutput<Name>);
 }

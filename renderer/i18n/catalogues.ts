@@ -1,23 +1,26 @@
 /** What each language says, loaded when it is first spoken. */
+
+import type { DisplayText } from '../../cluster/base/i18n/message.ts';
 import type { Language } from './language.ts';
-import { createSay, type Say } from './phrasebook.ts';
 import type { Catalogue } from './translate.ts';
+
+/** Translates a server message. */
+export type Localize = (text: DisplayText) => string;
 
 interface Words {
   /** By key. */
   readonly catalogue: Catalogue;
-  /** The server's sentences, which come in English. */
-  readonly say: Say;
+  readonly localize: Localize;
 }
 
 const loaders: Readonly<Record<Language, () => Promise<Words>>> = {
-  en: async () => ({ catalogue: (await import('./catalogue.en.ts')).en, say: (sentence) => sentence }),
+  en: async () => ({ catalogue: (await import('./catalogue.en.ts')).en, localize: String }),
   zh: async () => {
-    const [{ zh }, { phrases }] = await Promise.all([
+    const [{ zh }, { inChinese }] = await Promise.all([
       import('./catalogue.zh.ts'),
-      import('./server-phrases.zh.ts'),
+      import('../../cluster/base/i18n/chinese.ts'),
     ]);
-    return { catalogue: zh, say: createSay(phrases) };
+    return { catalogue: zh, localize: inChinese };
   },
 };
 const loaded = new Map<Language, Words>();

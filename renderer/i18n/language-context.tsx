@@ -1,8 +1,7 @@
 /** The language of the screen, handed to every component below. */
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
-import { loadCatalogue, wordsOf } from './catalogues.ts';
+import { type Localize, loadCatalogue, wordsOf } from './catalogues.ts';
 import { type Language, languageTags } from './language.ts';
-import type { Say } from './phrasebook.ts';
 import { createTranslate, type Translate } from './translate.ts';
 
 interface LanguageContextValue {
@@ -10,7 +9,7 @@ interface LanguageContextValue {
   /** BCP 47, for Intl. */
   readonly tag: string;
   readonly t: Translate;
-  readonly say: Say;
+  readonly localize: Localize;
 }
 
 const LanguageContext = createContext<LanguageContextValue | null>(null);
@@ -39,7 +38,7 @@ export function LanguageProvider(props: { readonly language: Language; readonly 
             language,
             tag: languageTags[language],
             t: createTranslate(language, words.catalogue),
-            say: words.say,
+            localize: words.localize,
           },
     [language, words],
   );
@@ -57,9 +56,9 @@ export function useTranslate(): Translate {
   return useLanguageContext().t;
 }
 
-/** What the server said in English, in the current language; null for what has no words in it. */
-export function useSay(): Say {
-  return useLanguageContext().say;
+/** Translates server messages into the current language. */
+export function useLocalize(): Localize {
+  return useLanguageContext().localize;
 }
 
 /** The language itself, for texts that come in several. */

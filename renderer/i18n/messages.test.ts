@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import type { Template } from '../../cluster/base/i18n/template.ts';
 import { en } from './catalogue.en.ts';
 import { zh } from './catalogue.zh.ts';
 import { preferredLanguage } from './language.ts';
-import type { Message } from './message.ts';
 import { type Catalogue, createTranslate, type MessageKey } from './translate.ts';
 
 const renderer = fileURLToPath(new URL('..', import.meta.url));
@@ -18,7 +18,7 @@ const code = readdirSync(renderer, { recursive: true, encoding: 'utf8' })
   .map((file) => readFileSync(join(renderer, file), 'utf8'))
   .join('\n');
 
-const forms = (message: Message) => (typeof message === 'string' ? [message] : [message.one, message.other]);
+const forms = (message: Template) => (typeof message === 'string' ? [message] : [message.one, message.other]);
 const parameters = (text: string) => [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name).sort();
 
 describe('messages', () => {

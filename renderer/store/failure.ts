@@ -1,5 +1,6 @@
 /** Why a command did not succeed, as the console shows it. */
 import type { ApiError } from '../../cluster/api/errors.ts';
+import { concatText, type DisplayText } from '../../cluster/base/i18n/message.ts';
 
 /** The server's errors, and those that only a client can have. */
 export type FailureCode = ApiError['code'] | 'notConnected' | 'notConfirmed';
@@ -7,9 +8,9 @@ export type FailureCode = ApiError['code'] | 'notConnected' | 'notConfirmed';
 /** What happened in this very case, in English. */
 export interface Failure {
   readonly code: FailureCode;
-  readonly what: string;
+  readonly what: DisplayText;
   /** What it means and what to do, in English, where the server knows more than the code tells. */
-  readonly advice?: string;
+  readonly advice?: DisplayText;
 }
 
 /** Codes that stand for many cases, each with its own way out. */
@@ -18,6 +19,6 @@ const ofManyCases: readonly FailureCode[] = ['refused', 'operationFailed', 'wron
 /** The part of a server's error that the console keeps. */
 export function failureOf({ code, what, meaning, todo }: ApiError): Failure {
   return ofManyCases.includes(code) && meaning !== ''
-    ? { code, what, advice: `${meaning} ${todo}` }
+    ? { code, what, advice: concatText`${meaning} ${todo}` }
     : { code, what };
 }

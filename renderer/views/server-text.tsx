@@ -1,14 +1,17 @@
-/** What the server says in English, in the language of the screen; marked as English where it has no words for it. */
-import { useSay } from '../i18n/language-context.tsx';
+/** A server message in the current language. Text without a key is marked as English for screen readers. */
+
+import type { DisplayText } from '../../cluster/base/i18n/message.ts';
+import { useLanguage, useLocalize } from '../i18n/language-context.tsx';
 import { CodeText } from './code-text.tsx';
 
-export function ServerText({ text }: { readonly text: string }) {
-  const said = useSay()(text);
-  return said === null ? (
+export function ServerText({ text }: { readonly text: DisplayText }) {
+  const localize = useLocalize();
+  const language = useLanguage();
+  return typeof text === 'string' && language !== 'en' ? (
     <span lang="en">
       <CodeText text={text} />
     </span>
   ) : (
-    <CodeText text={said} />
+    <CodeText text={localize(text)} />
   );
 }

@@ -1,4 +1,7 @@
 /** What a history that is not linearizable shows, for a person: few operations, and how far an order of them got. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import type { Operation } from '../history-operations.ts';
 import type { Automaton } from '../models/model.ts';
 import type { Problem } from './problem.ts';
@@ -9,7 +12,7 @@ import { prefixOf } from './window.ts';
 
 export interface Failure {
   readonly key: string | null;
-  readonly summary: string;
+  readonly summary: DisplayText;
   /** Operations that suffice to see it, in the order of their calls. */
   readonly window: readonly ShownOperation[];
   /** The longest order of them that explains every answer, as indices of `window`. */
@@ -60,7 +63,13 @@ export function describeFailure({ key, operations, problem, finding, isOver }: F
   const culprit = window.find(({ isCulprit }) => isCulprit);
   return {
     key,
-    summary: `no order explains ${culprit?.text} by process ${culprit?.process} (${culprit?.place})${key === null ? '' : ` on ${key}`}: ${describeStates(statesAtFailure)}.`,
+    summary: checkMessages.noOrderExplains({
+      text: culprit?.text,
+      process: culprit?.process,
+      place: culprit?.place,
+      key: key === null ? '' : checkMessages.on({ key }),
+      states: describeStates(statesAtFailure),
+    }),
     window,
     order: order.flatMap((at) => positionOf.get(at) ?? []),
     statesBefore: statesOf(automaton, initials),
@@ -99,7 +108,7 @@ function statesOf(automaton: Automaton, states: readonly number[]): readonly str
   return [...new Set(states)].slice(0, statesListed).map((state) => automaton.describeState(state));
 }
 
-function describeStates(states: readonly string[]): string {
-  if (states.length === 0) return 'there are too many possible states to list';
-  return `possible states before its return include ${states.slice(0, statesNamed).join(', ')}`;
+function describeStates(states: readonly string[]): DisplayText {
+  if (states.length === 0) return checkMessages.thereTooMany;
+  return checkMessages.possibleStatesBefore({ states: states.slice(0, statesNamed).join(', ') });
 }

@@ -1,5 +1,7 @@
 /** Judges a history: is there an order in which every operation takes effect at one instant between its call and its return? */
 import { unreachable } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { HistoryEvent, HistoryProblem, Value } from '../history.ts';
 import { type Operation, pairOperations } from '../history-operations.ts';
@@ -33,7 +35,7 @@ export type Verdict = 'ok' | 'illegal' | 'unknown';
 export interface Judgement {
   readonly verdict: Verdict;
   /** One sentence for a person. */
-  readonly summary: string;
+  readonly summary: DisplayText;
   readonly model: ModelName;
   readonly operations: number;
   /** Of these, whose outcome is unknown. */
@@ -148,11 +150,11 @@ function summaryOf(
   verdict: Verdict,
   reasons: ReadonlySet<string>,
   facts: { readonly operations: number; readonly keys: number; readonly budgetMs: number },
-): string {
+): DisplayText {
   const what = `${facts.operations} operations on ${facts.keys} ${facts.keys === 1 ? 'object' : 'objects'}`;
-  if (verdict === 'ok') return `${what} are linearizable.`;
+  if (verdict === 'ok') return checkMessages.linearizable({ what });
   const why = reasons.has('time')
-    ? `no answer within ${facts.budgetMs / 1_000} s; give it more time`
-    : 'too many ways to follow at once; record shorter histories or fewer clients per object';
-  return `Whether ${what} are linearizable is unknown: ${why}.`;
+    ? checkMessages.noAnswerWithin({ facts: facts.budgetMs / 1_000 })
+    : checkMessages.tooManyWays;
+  return checkMessages.whetherLinearizableUnknown({ what, why });
 }

@@ -3,6 +3,8 @@
  * never goes back behind what a session knows, and one's own writes in every later read.
  */
 
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { zxid } from '../../base/ids.ts';
 import { type HistoryEvent, isObject, numberIn } from '../history.ts';
 import { RealTimeOrder } from '../real-time-order.ts';
@@ -14,12 +16,12 @@ import { isAfter, type Write } from './writes.ts';
 export function judgeSessions(
   { events, notes }: WorkloadHistory,
   writes: ReadonlyMap<string, readonly Write[]>,
-): readonly string[] {
-  const broken = [...disorder(events)];
+): readonly DisplayText[] {
+  const broken: DisplayText[] = [...disorder(events)];
   for (const { process, calledAt, observed } of notesOf(notes, 'read')) {
     const { key, seen, known } = observed;
     if (observed.zxid < known)
-      broken.push(`${process} was shown ${key} as of ${observed.zxid}, though it knew of ${known}`);
+      broken.push(checkMessages.shownAsThough({ process, key, zxid: observed.zxid, known }));
     const all = writes.get(key) ?? [];
     const own = all.filter(
       (write) => write.outcome === 'ok' && write.returnedAt < calledAt && clientOf(write.process) === process,
@@ -29,8 +31,8 @@ export function judgeSessions(
     // Without an answer, a deletion may have come at any time.
     const isGone = seen === null && all.some((write) => write.deletes && !isAfter(last, write));
     if (isGone || (seen !== null && seen.zxid >= last.zxid)) continue;
-    const what = seen === null ? 'nothing' : `what was written at ${seen.zxid}`;
-    broken.push(`${process} wrote ${key} at ${last.zxid}, and was then shown ${what}`);
+    const what = seen === null ? 'nothing' : checkMessages.whatWrittenAt({ zxid: seen.zxid });
+    broken.push(checkMessages.wroteAtAnd({ process, key, zxid: last.zxid, what }));
   }
   return broken;
 }

@@ -1,6 +1,8 @@
 /** The verdict on a workload: its history and what the members hold at the end, before every judge. */
 import { lostWritesListedMax, type WorkloadVerdict, type WorkloadView } from '../../api/workload.ts';
 import { assert } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { pairOperations } from '../history-operations.ts';
 import { judgeHistory } from '../linearizability/judge.ts';
 import { drawTimeline } from '../linearizability/picture/draw.ts';
@@ -25,7 +27,7 @@ export interface WorkloadEvidence {
   readonly history: WorkloadHistory;
   readonly totals: WorkloadView['totals'];
   readonly trees: readonly MemberTree[];
-  readonly unread: readonly string[];
+  readonly unread: readonly DisplayText[];
   /** Writes that were acknowledged after the history was full: nothing is known of them but their number. */
   readonly unrecorded: number;
   /** What recoveries and restores took back. */
@@ -136,12 +138,16 @@ const linesOf = ({ znodes }: MemberTree): readonly string[] =>
     .map(({ path, data }) => `${path} ${data}`)
     .sort();
 
-function differenceOf([one, other]: readonly MemberTree[]): string {
+function differenceOf([one, other]: readonly MemberTree[]): DisplayText {
   assert(one !== undefined && other !== undefined, 'two trees differ');
   const [first, second] = [linesOf(one), linesOf(other)];
   const example =
     first.find((line) => !second.includes(line)) ?? second.find((line) => !first.includes(line));
-  return `${one.member} and ${other.member} hold different znodes, such as ${example?.slice(0, 200)}`;
+  return checkMessages.andHoldDifferent({
+    one: one.member,
+    other: other.member,
+    example: example?.slice(0, 200),
+  });
 }
 
 /** The worst of what members hold: a write that one of them lost is lost. */

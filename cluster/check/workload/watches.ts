@@ -3,6 +3,9 @@
  * guide, "What ZooKeeper guarantees about watches"). Of the changes only those count whose transaction is certain:
  * acknowledged writes, and ephemeral znodes that appeared.
  */
+
+import { type DisplayText, termText } from '../../base/i18n/message.ts';
+import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
 import type { Write } from './writes.ts';
 
@@ -10,7 +13,7 @@ import type { Write } from './writes.ts';
 export function judgeWatches(
   { notes }: WorkloadHistory,
   writes: ReadonlyMap<string, readonly Write[]>,
-): readonly string[] {
+): readonly DisplayText[] {
   const acknowledged = [...writes.values()]
     .flat()
     .filter(({ outcome, deletes }) => outcome === 'ok' && !deletes);
@@ -25,7 +28,7 @@ export function judgeWatches(
   return notesOf(notes, 'watched').flatMap(({ process, observed: { key, of, since, known } }) => {
     const missed = changes[of].get(key)?.find((zxid) => zxid > since && zxid <= known);
     if (missed === undefined) return [];
-    return `${process} watched the ${of} of ${key} since ${since} and knew of ${known}, but was not told of the change at ${missed}`;
+    return checkMessages.watchedSinceAnd({ process, of: termText(of), key, since, known, missed });
   });
 }
 

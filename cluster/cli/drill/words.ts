@@ -15,7 +15,7 @@ export function clockText(ms: number): string {
 
 /** A dash: it never came so far. */
 export function spanOrDash(ms: number | null): string {
-  return ms === null ? '-' : spanText(ms);
+  return ms === null ? '-' : String(spanText(ms));
 }
 
 /** `today`, `3 days ago`; null: never. */

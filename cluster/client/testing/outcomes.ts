@@ -5,7 +5,7 @@ import type { ClientState } from '../session.ts';
 /** The value of an outcome that must be a success. */
 export async function done<Value>(outcome: Outcome<Value>): Promise<Value> {
   const settled = await outcome;
-  if (!settled.ok) throw new Error(settled.error.what);
+  if (!settled.ok) throw new Error(String(settled.error.what));
   return settled.value;
 }
 

@@ -68,10 +68,10 @@ export function isAlarmed({ ensemble, before }: Observation): boolean {
   if (before === null) return false;
   const known = new Set(before.health.reasons.map(reasonKey));
   const news = ensemble.health.reasons.filter((reason) => !known.has(reasonKey(reason)));
-  const asked = new Set(before.autopilot.needsPerson.map(({ what }) => what));
+  const asked = new Set(before.autopilot.needsPerson.map(({ what }) => String(what)));
   return (
     news.some((reason) => suffersFrom(reason) !== 'nothing') ||
-    ensemble.autopilot.needsPerson.some(({ what }) => !asked.has(what))
+    ensemble.autopilot.needsPerson.some(({ what }) => !asked.has(String(what)))
   );
 }
 

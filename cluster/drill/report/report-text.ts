@@ -51,7 +51,7 @@ export function reportText(report: DrillReport, earlier: readonly PastRun[], lan
         ]),
     verdict === null || verdict.unread.length === 0
       ? ''
-      : `${words.notRead} ${verdict.unread.map(plain).join('; ')}`,
+      : `${words.notRead} ${verdict.unread.map(String).map(plain).join('; ')}`,
     `## ${words.incident}`,
     `${words.answer}: ${plain(answer)}`,
     listOf(drill.accepted.map(say)),

@@ -107,10 +107,16 @@ export const dataSection: Section = ({ verdict, injectedAtMs }, { words }) => {
   return section(words.data, [
     html`<p>${said} <span class="quiet">${counts.join(' · ')}</span></p>`,
     ...(unread.length === 0 ? [] : [html`<p>${words.notRead} ${unread.join('; ')}</p>`]),
-    ...(broken.length === 0 ? [] : [html`<ul>${broken.map((line) => html`<li>${line}</li>`)}</ul>`]),
+    ...(broken.length === 0 ? [] : [html`<ul>${broken.map((line) => html`<li>${String(line)}</li>`)}</ul>`]),
     ...(linearizability.counterExample === null
       ? []
-      : [counterExample(linearizability.counterExample, linearizability.summary, words.smallestHistory)]),
+      : [
+          counterExample(
+            linearizability.counterExample,
+            String(linearizability.summary),
+            words.smallestHistory,
+          ),
+        ]),
     ...(lost.length === 0 ? [] : [lostTable({ lost, lostCount, injectedAtMs }, words)]),
   ]);
 };

@@ -141,7 +141,7 @@ describe.skipIf(!apache.ok)(title, () => {
     const ours = await ensembles.startHealthy();
     const { backups } = ours;
     const imported = await backups.import({ place: take('production'), logs: null, upTo: null });
-    if (!imported.ok) throw new Error(imported.error.what);
+    if (!imported.ok) throw new Error(String(imported.error.what));
     expect(imported.value).toMatchObject({ digest: 'matches', passedOver: [] });
     const { name } = imported.value.backup;
     const request = { backup: name, upTo: null, path: '/', existing: 'replace', confirm: null } as const;
@@ -168,7 +168,7 @@ describe.skipIf(!apache.ok)(title, () => {
     await done(writer.addAuth(operator));
     await fill(writer);
     const taken = await ours.backups.take({ why: 'asked' });
-    if (!taken.ok) throw new Error(taken.error.what);
+    if (!taken.ok) throw new Error(String(taken.error.what));
     const another = await prepareApacheEnsemble({
       members: 1,
       tickMs: 2_000,
@@ -231,7 +231,7 @@ async function churn(client: ZkClient): Promise<void> {
   const rounds = Array.from({ length: 60 }, async (_, round) => {
     const path = `/app/b/r${round}`;
     const created = await client.create({ path, mode: round % 3 === 0 ? 'ephemeral' : 'persistent' });
-    if (!created.ok && created.error.code !== 'nodeExists') throw new Error(created.error.what);
+    if (!created.ok && created.error.code !== 'nodeExists') throw new Error(String(created.error.what));
     await done(client.setData({ path: '/app/a', data: encodeUtf8(String(round)) }));
     const refused = await client.multi([
       { kind: 'setData', path: '/app/a', data: null, version: -1 },

@@ -7,6 +7,7 @@
  *   known:  configure ──► starting … ──► ready ──► report, event …
  */
 import { z } from 'zod';
+import { displayText } from '../../api/display-text.ts';
 import { memberReport } from '../../api/ensemble.ts';
 import { safeguards } from '../../api/faults.ts';
 import { logPage } from '../../api/log.ts';
@@ -141,16 +142,16 @@ const memberEvent = z.object({
     'fenced',
   ]),
   level: z.enum(['info', 'warn', 'error']),
-  facts: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
+  facts: z.record(z.string(), z.union([displayText, z.number(), z.boolean(), z.null()])),
 });
 export type MemberEvent = z.infer<typeof memberEvent>;
 
 /** Why a member refuses to run, in the three sentences of promise 10. */
 const fatalReason = z.object({
   code: z.string(),
-  what: z.string(),
-  meaning: z.string(),
-  todo: z.string(),
+  what: displayText,
+  meaning: displayText,
+  todo: displayText,
 });
 export type FatalReason = z.infer<typeof fatalReason>;
 

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
 import { memberPlace } from '../../api/changes.ts';
+import { displayText } from '../../api/display-text.ts';
 import { member } from '../../api/member-id.ts';
 import type { ConsensusRefusal } from '../../ports/consensus.ts';
 
@@ -77,7 +78,7 @@ export const reconfigOutcome = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('refused'),
     error: z.enum(['reconfigInProgress', 'newConfigNoQuorum', 'badArguments', 'operationTimeout']),
-    reason: z.string(),
+    reason: displayText,
   }),
 ]);
 export type ReconfigOutcome = z.infer<typeof reconfigOutcome>;

@@ -5,6 +5,9 @@
  */
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/autopilot.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { closing, notRecorded } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
@@ -147,7 +150,7 @@ export class Autopilot {
 
   async #follow(policy: AutopilotPolicy, { act, why }: Extract<Advice, { kind: 'act' }>): Promise<void> {
     const atMs = Date.now();
-    const tell = (level: NewEvent['level'], reason: string): void => {
+    const tell = (level: NewEvent['level'], reason: DisplayText): void => {
       this.#last.set(policy, { atMs, act: act.kind, member: act.member, what: actText(act), why: reason });
       const facts = { policy, act: act.kind, reason };
       this.#options.event({ kind: 'autopilotActed', level, member: act.member, facts });
@@ -159,11 +162,12 @@ export class Autopilot {
     tell('info', why);
     // The system may refuse in the middle of it: a full disk, say.
     const outcome = await carryOut(this.#options, act).catch((failure: unknown) =>
-      fail({ what: failure instanceof Error ? failure.message : String(failure) }),
+      fail({ what: errorText(failure) }),
     );
     this.#underWay.delete(act);
     this.#deeds = this.#deeds.map((one) => (one === deed ? { ...deed, endedMs: performance.now() } : one));
-    if (!outcome.ok && !this.#options.isClosing()) tell('warn', `it did not work: ${outcome.error.what}`);
+    if (!outcome.ok && !this.#options.isClosing())
+      tell('warn', autopilotMessages.didNotWork({ what: outcome.error.what }));
   }
 
   async #readBackups(steadyMs: number): Promise<void> {

@@ -4,6 +4,8 @@ import { firstAid, lossesOf } from '../../api/first-aid.ts';
 import { type Finding, type Health, isMixedUp } from '../../api/health.ts';
 import { reasonSentence } from '../../api/health-words.ts';
 import { pageOf } from '../../api/runbook.ts';
+import { asSentence } from '../../base/i18n/message.ts';
+import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { found, type Need, type Situation } from './situation.ts';
 
 /** Policies that take care of a trouble while they are on. */
@@ -81,7 +83,7 @@ function needFor(finding: Finding, health: Health): Need {
   const text = reasonSentence(finding);
   return {
     member: 'member' in finding ? finding.member : null,
-    what: `${text.charAt(0).toUpperCase()}${text.slice(1)}.`,
+    what: asSentence(text),
     todo: firstAid(finding, health),
     page: pageOf(finding),
     finding,
@@ -94,10 +96,15 @@ function quorumNeed(situation: Situation): Need | null {
   if (health.level !== 'noQuorum' && health.level !== 'stopped') return null;
   const { gone, left, needed, aid } = lossesOf(health);
   if (aid !== null) {
-    const some = `${gone.length} of ${health.total} voters cannot come back as they are (${gone.join(', ')}), and ${needed} are needed.`;
+    const some = autopilotMessages.votersCannotCome({
+      length: gone.length,
+      total: health.total,
+      gone: gone.join(', '),
+      needed,
+    });
     return {
       member: null,
-      what: left === 0 ? 'Every data directory is gone or refused.' : some,
+      what: left === 0 ? autopilotMessages.everyDataDirectory : some,
       todo: aid,
       page: left === 0 ? 'older-backup' : 'lost-majority',
     };
@@ -107,8 +114,8 @@ function quorumNeed(situation: Situation): Need | null {
   if (first !== undefined && left - stopped.length < needed) {
     return {
       member: first.member,
-      what: `Members that were stopped are missing for a quorum: ${stopped.map(({ member }) => member).join(', ')}.`,
-      todo: `\`muster start ${first.member}\`.`,
+      what: autopilotMessages.membersWereStopped({ stopped: stopped.map(({ member }) => member).join(', ') }),
+      todo: autopilotMessages.musterStart({ member: first.member }),
       page: 'no-quorum',
     };
   }
@@ -119,8 +126,8 @@ function quorumNeed(situation: Situation): Need | null {
     .sort((a, b) => (b.report?.last ?? 0) - (a.report?.last ?? 0))[0];
   return {
     member: furthest?.id ?? null,
-    what: 'Nobody leads, and elections are manual.',
-    todo: `\`muster campaign ${furthest?.id ?? 'N'}\`.`,
+    what: autopilotMessages.nobodyLeadsAnd,
+    todo: autopilotMessages.musterCampaign({ furthest: furthest?.id ?? 'N' }),
     page: 'no-leader',
   };
 }

@@ -1,6 +1,8 @@
 /** Carries out what a policy decided, through the operations that a person has as well. */
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
+import { type DisplayText, termText } from '../../base/i18n/message.ts';
+import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isDirectoryLost } from '../../supervisor/data-folder.ts';
 import { notRecorded, unknownMember } from '../../supervisor/failures.ts';
@@ -96,29 +98,29 @@ async function untilEnded(operations: Operations): Promise<Result<null, ApiError
 }
 
 /** As a sentence without its subject. */
-export function actText(act: Act): string {
+export function actText(act: Act): DisplayText {
   switch (act.kind) {
     case 'start':
     case 'resume':
     case 'restart':
     case 'replace':
-      return `${act.kind} member ${act.member}`;
+      return autopilotMessages.member({ kind: termText(act.kind), member: act.member });
     case 'transfer':
-      return `transfer leadership from member ${act.member} to member ${act.to}`;
+      return autopilotMessages.transferLeadershipFrom({ member: act.member, to: act.to });
     case 'continue':
-      return `continue replacing member ${act.member}`;
+      return autopilotMessages.continueReplacingMember({ member: act.member });
     case 'sendClientsAway':
-      return `send the clients of member ${act.member} to others`;
+      return autopilotMessages.sendClientsMember({ member: act.member });
     case 'letClientsBack':
-      return `let clients back to member ${act.member}`;
+      return autopilotMessages.letClientsBack({ member: act.member });
     case 'readOnly':
-      return `turn read-only service ${act.mode}`;
+      return autopilotMessages.turnReadOnly({ mode: termText(act.mode) });
     case 'scheduleBackups':
-      return 'schedule backups';
+      return autopilotMessages.scheduleBackups;
     case 'takeBackup':
-      return 'take a backup';
+      return autopilotMessages.takeBackup;
     case 'verifyBackup':
-      return 'verify the newest backup';
+      return autopilotMessages.verifyNewestBackup;
     default:
       return unreachable(act);
   }

@@ -4,6 +4,7 @@ import type { BackupSchedule, BackupView } from '../../api/backups.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Finding, HealthReason } from '../../api/health.ts';
 import type { PageName } from '../../api/runbook.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { agreedOf, isMajority } from '../membership/agreed.ts';
 
 export type Act =
@@ -45,15 +46,15 @@ export interface Situation {
 /** What a person has to decide on, or to do with their hands. */
 export interface Need {
   readonly member: number | null;
-  readonly what: string;
-  readonly todo: string;
+  readonly what: DisplayText;
+  readonly todo: DisplayText;
   readonly page: PageName;
   /** The trouble behind it. */
   readonly finding?: HealthReason;
 }
 
 export type Advice =
-  | { readonly kind: 'act'; readonly act: Act; readonly why: string }
+  | { readonly kind: 'act'; readonly act: Act; readonly why: DisplayText }
   | ({ readonly kind: 'ask' } & Need);
 
 /** Depends on its input alone. */

@@ -11,6 +11,10 @@ import {
   backupSchedule,
   backupView,
 } from '../../api/backups.ts';
+import { restoreMessages } from '../../base/i18n/envelope.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { syncFolder } from '../../supervisor/sync-folder.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
@@ -69,7 +73,7 @@ export class BackupStore {
 
   async list(): Promise<Pick<BackupList, 'backups' | 'unreadable'>> {
     const backups: BackupView[] = [];
-    const unreadable: { name: string; problem: string }[] = [];
+    const unreadable: { name: string; problem: DisplayText }[] = [];
     const { found, problem: ofNotes } = this.#readNotes();
     if (ofNotes !== null) unreadable.push({ name: notesFile, problem: ofNotes });
     for (const name of this.#names) {
@@ -77,14 +81,14 @@ export class BackupStore {
         const title = await readBackupTitle(join(this.folder, name));
         backups.push(this.view(name, title, found.verified[name] ?? null));
       } catch (failure) {
-        unreadable.push({ name, problem: messageOf(failure) });
+        unreadable.push({ name, problem: errorText(failure) });
       }
     }
     return { backups, unreadable };
   }
 
   /** Notes what a look into every byte came to. Notes that cannot be read stay: the schedule is in them. */
-  noteVerified(name: string, problem: string | null): NonNullable<BackupView['verified']> {
+  noteVerified(name: string, problem: DisplayText | null): NonNullable<BackupView['verified']> {
     const verified = { atMs: Date.now(), problem };
     const { found, problem: unread } = this.#readNotes();
     const names = new Set(this.#names);
@@ -110,7 +114,7 @@ export class BackupStore {
   }
 
   /** Why the schedule cannot be read, or null. */
-  get problem(): string | null {
+  get problem(): DisplayText | null {
     return this.#readNotes().problem;
   }
 
@@ -137,14 +141,17 @@ export class BackupStore {
   }
 
   /** If they cannot be read, what was known last holds. */
-  #readNotes(): { readonly found: Notes; readonly problem: string | null } {
+  #readNotes(): { readonly found: Notes; readonly problem: DisplayText | null } {
     const file = join(this.folder, notesFile);
     try {
       const isThere = statSync(file, { throwIfNoEntry: false }) !== undefined;
-      this.#known = isThere ? notes.parse(JSON.parse(readFileSync(file, 'utf8'))) : noNotes;
+      this.#known = isThere ? notes.parse(restoreMessages(JSON.parse(readFileSync(file, 'utf8')))) : noNotes;
       return { found: this.#known, problem: null };
     } catch (failure) {
-      return { found: this.#known, problem: `the schedule cannot be read: ${messageOf(failure)}` };
+      return {
+        found: this.#known,
+        problem: backupMessages.scheduleCannotRead({ failure: errorText(failure) }),
+      };
     }
   }
 
@@ -158,8 +165,4 @@ export class BackupStore {
 export function backupFileName({ takenAtMs, zxid }: Pick<BackupTitle, 'takenAtMs' | 'zxid'>): string {
   const time = new Date(takenAtMs).toISOString().replaceAll(':', '');
   return `${time}-${BigInt(zxid).toString(16)}${suffix}`;
-}
-
-function messageOf(failure: unknown): string {
-  return failure instanceof Error ? failure.message : String(failure);
 }

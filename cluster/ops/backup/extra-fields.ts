@@ -4,6 +4,7 @@
  */
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { MalformedInput } from '../../base/bytes.ts';
+import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 
 export interface Extras {
   /** The replicated state but for its znodes, as an image of the store; null: the tree is from elsewhere. */
@@ -66,5 +67,5 @@ function joined(pieces: readonly Buffer[] | undefined): Uint8Array | null {
 }
 
 function broken(): MalformedInput {
-  return new MalformedInput('the backup is damaged: what follows its snapshot is not understood');
+  return new MalformedInput(backupMessages.backupDamagedWhat);
 }

@@ -17,6 +17,9 @@ import { z } from 'zod';
 import { type BackupTitle, backupTitle } from '../../api/backups.ts';
 import { assert } from '../../base/assert.ts';
 import { MalformedInput } from '../../base/bytes.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import { syncFolder } from '../../supervisor/sync-folder.ts';
 import { decodeExtras, type Extras, encodeExtras } from './extra-fields.ts';
 
@@ -63,11 +66,11 @@ export async function* readSnapshot(path: string): AsyncGenerator<Uint8Array, vo
   try {
     for await (const bytes of compressed.pipe(plain)) yield bytes;
   } catch (failure) {
-    throw isZlibFailure(failure) ? damaged(failure.message) : failure;
+    throw isZlibFailure(failure) ? damaged(errorText(failure)) : failure;
   } finally {
     compressed.destroy();
   }
-  if (hash.digest('hex') !== sha256) throw damaged('its checksum does not match its bytes');
+  if (hash.digest('hex') !== sha256) throw damaged(backupMessages.checksumDoesNot);
 }
 
 /** What ZooKeeper has no place for. Throws as `readBackupTitle`. */
@@ -141,8 +144,9 @@ async function readTitle(path: string): Promise<FileTitle> {
   const bytes = await readStart(path);
   const checked = bytes.subarray(0, checkedBytes);
   if (bytes.length < titleBytes || !beginsAsBackup(checked))
-    throw new MalformedInput('this is no backup: it begins otherwise');
-  if (bytes.readUInt16LE(checkedBytes) !== (crc32(checked) & 0xffff)) throw damaged('its title is garbled');
+    throw new MalformedInput(backupMessages.thisNoBackup);
+  if (bytes.readUInt16LE(checkedBytes) !== (crc32(checked) & 0xffff))
+    throw damaged(backupMessages.titleGarbled);
   return parseTitle(checked.toString('latin1', gzipHead.length, checkedBytes - 1));
 }
 
@@ -150,7 +154,7 @@ function parseTitle(text: string): FileTitle {
   try {
     return fileTitle.parse(JSON.parse(text));
   } catch {
-    throw new MalformedInput('the backup was written by another version');
+    throw new MalformedInput(backupMessages.backupWrittenBy);
   }
 }
 
@@ -164,8 +168,8 @@ async function readStart(path: string): Promise<Buffer> {
   }
 }
 
-function damaged(what: string): MalformedInput {
-  return new MalformedInput(`the backup is damaged: ${what}`);
+function damaged(what: DisplayText): MalformedInput {
+  return new MalformedInput(backupMessages.backupDamaged({ what }));
 }
 
 function isZlibFailure(failure: unknown): failure is Error {

@@ -1,14 +1,16 @@
 /** What speaks against something with backups, in words. */
 import type { BackupView, RestorePlan } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { concatText } from '../../base/i18n/message.ts';
+import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 
 export function noSuchBackup(backup: string): ApiError {
   return {
     code: 'refused',
-    what: `There is no backup ${backup}.`,
-    meaning: 'Nothing was done.',
-    todo: '`muster backup list` shows those that are there; any other file is named by its path.',
+    what: backupMessages.thereNoBackup({ backup }),
+    meaning: backupMessages.nothingDone,
+    todo: backupMessages.musterBackupList,
     facts: { backup, reason: 'noSuchBackup' },
   };
 }
@@ -19,10 +21,10 @@ export function notConfirmed({ id, difference }: RestorePlan, confirmed: string 
     code: 'refused',
     what:
       confirmed === null
-        ? `This has to be confirmed. Znodes it would overwrite: ${difference.changed}; delete: ${difference.removed}.`
-        : `The plan ${confirmed} is not the plan for this situation, which is ${id}.`,
-    meaning: 'Znodes that are there would go, or say something else; these are untouched.',
-    todo: `Look at the plan (--dry-run), then repeat with --confirm ${id}.`,
+        ? backupMessages.thisHasConfirmed({ changed: difference.changed, removed: difference.removed })
+        : backupMessages.planNotPlan({ confirmed, id }),
+    meaning: backupMessages.znodesThereWould,
+    todo: backupMessages.lookAtPlan({ id }),
     facts: { reason: 'notConfirmed', plan: id },
   };
 }
@@ -30,23 +32,23 @@ export function notConfirmed({ id, difference }: RestorePlan, confirmed: string 
 export function nobodyTakesIt(): ApiError {
   return {
     code: 'noQuorum',
-    what: 'No member of the ensemble serves clients.',
-    meaning: 'A tree comes back through the members that work, and none does.',
-    todo: 'Start the members first. When a majority of them is lost for good, see `muster recover --help`.',
+    what: backupMessages.noMemberEnsemble,
+    meaning: backupMessages.treeComesBack,
+    todo: backupMessages.startMembersFirst,
     facts: {},
   };
 }
 
 /** A restore by ordinary writes that stopped: so many znodes, or some fewer, were written, and nothing undoes that. */
 export function stoppedHalfway(error: ApiError, written: number): ApiError {
-  const done = `Only a part came back: up to ${written} znodes were written before, and stay so.`;
-  return { ...error, meaning: `${error.meaning} ${done}`, facts: { ...error.facts, written } };
+  const done = backupMessages.onlyPartCame({ written });
+  return { ...error, meaning: concatText`${error.meaning} ${done}`, facts: { ...error.facts, written } };
 }
 
 /** `before`: the backup that was taken first; null: none was. */
 export function withWayBack(error: ApiError, before: Pick<BackupView, 'name'> | null): ApiError {
   if (before === null) return error;
-  const meaning = `${error.meaning} As it was before: backup ${before.name}.`;
+  const meaning = backupMessages.asBeforeBackup({ meaning: error.meaning, name: before.name });
   return { ...error, meaning, facts: { ...error.facts, before: before.name } };
 }
 
@@ -59,9 +61,9 @@ export async function onFiles<Value>(work: () => Value | Promise<Value>): Promis
     if (syscall === undefined) throw failure;
     return fail({
       code: 'operationFailed',
-      what: `The operating system refused: ${message}.`,
-      meaning: 'A file could not be read or written; no half-written one was left.',
-      todo: 'Check the path, its permissions and the free space, then repeat.',
+      what: backupMessages.operatingSystemRefused({ message }),
+      meaning: backupMessages.fileCouldNot,
+      todo: backupMessages.checkPathPermissions,
       facts: { system: code },
     });
   }

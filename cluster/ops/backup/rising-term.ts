@@ -3,6 +3,7 @@
  * zxids have to lie above: the leader begins a term that is higher than any of them.
  */
 import type { ApiError } from '../../api/errors.ts';
+import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { actionLate, closing } from '../../supervisor/failures.ts';
 import { requestOf } from '../../supervisor/member-asks.ts';
@@ -35,7 +36,7 @@ export async function riseAbove(
     )
       return ok(null);
     if (performance.now() > untilMs)
-      return fail(leader === null ? noLeader() : actionLate('No new term began', timeoutMs));
+      return fail(leader === null ? noLeader() : actionLate(backupMessages.noNewTerm, timeoutMs));
     if (leader !== null && member !== null && report?.role === 'leader' && report.term <= above) {
       const asked = await requestOf(member, { kind: 'newTerm', above });
       if (asked.ok && asked.value !== null) {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { BackupTitle } from '../../api/backups.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { ok } from '../../base/result.ts';
 import { BackupStore, backupFileName } from './backup-store.ts';
 import { writeBackup } from './file-format.ts';
@@ -13,7 +14,7 @@ let backupStore: BackupStore;
 let schedule: Schedule;
 let taken = 0;
 const failures: string[] = [];
-const failed = (reason: string): void => void failures.push(reason);
+const failed = (reason: DisplayText): void => void failures.push(String(reason));
 
 async function take(why: BackupTitle['why'] = 'scheduled', takenAtMs = taken + 1) {
   taken += 1;

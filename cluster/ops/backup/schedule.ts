@@ -1,6 +1,9 @@
 /** Takes backups by themselves, so often, and lets the oldest of these go. */
 import type { BackupSchedule, BackupView } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { BackupStore } from './backup-store.ts';
 
@@ -15,7 +18,7 @@ export interface ScheduleOptions {
   /** Tells by itself what goes wrong with it. */
   readonly take: (isEarly: boolean) => Promise<Result<BackupView, ApiError>>;
   /** Something else went wrong: older backups could not be looked through, or let go. */
-  readonly failed: (reason: string) => void;
+  readonly failed: (reason: DisplayText) => void;
 }
 
 export class Schedule {
@@ -31,8 +34,7 @@ export class Schedule {
   constructor(options: ScheduleOptions) {
     this.#options = options;
     const { problem } = options.backupStore;
-    if (problem !== null)
-      options.failed(`${problem}; none are taken until it is set again, by \`muster backup schedule\``);
+    if (problem !== null) options.failed(backupMessages.noneTakenUntil({ problem }));
     this.#wait();
   }
 
@@ -62,7 +64,7 @@ export class Schedule {
       const taken = await take(true);
       if (taken.ok) await this.#retain(taken.value);
     } catch (failure) {
-      failed(failure instanceof Error ? failure.message : String(failure));
+      failed(errorText(failure));
     } finally {
       this.#isTakingEarly = false;
     }
@@ -102,7 +104,7 @@ export class Schedule {
         await this.#retain(taken.value);
       }
     } catch (failure) {
-      failed(failure instanceof Error ? failure.message : String(failure));
+      failed(errorText(failure));
     }
     const { everyMs } = this.current;
     if (everyMs === null) this.#in(null);

@@ -4,6 +4,7 @@ import type { PastRun } from '../../api/drill-report.ts';
 import type { DrillSummary, LocalText } from '../../api/drills.ts';
 import { textIn } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { durationMs } from '../../drill/duration.ts';
 import { freshnessOf } from '../../drill/history/past-run.ts';
 import { unavailableReason } from '../../drill/platform.ts';
@@ -62,5 +63,7 @@ export function briefingOf(
 /** The error for a drill that cannot run on this operating system; null if it can. */
 export function platformRefusal(drill: ListedDrill['drill']): ApiError | null {
   const reason = unavailableReason(drill, process.platform);
-  return reason === null ? null : refused(`${drill.id}: ${textIn(reason, 'en')}`, 'See `muster drill list`.');
+  return reason === null
+    ? null
+    : refused(`${drill.id}: ${textIn(reason, 'en')}`, drillsMessages.seeMusterDrill);
 }

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { CampaignView } from '../../api/drill-campaigns.ts';
 import type { PastRun } from '../../api/drill-report.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok } from '../../base/result.ts';
 import { campaign, campaignScore } from '../../drill/history/campaign.ts';
 import type { Outcome } from '../../server/ports.ts';
@@ -37,10 +38,11 @@ export class Campaigns {
   }: CommandInput<'drill.beginCampaign'>): Outcome<CommandOutput<'drill.beginCampaign'>> {
     const levels = new Map(this.#parts.catalogue.read().drills.map(({ drill }) => [drill.id, drill.level]));
     const missing = drills.find((id) => !levels.has(id));
-    if (missing !== undefined) return fail(refused(`There is no drill ${missing}.`, 'Leave it out.'));
+    if (missing !== undefined)
+      return fail(refused(drillsMessages.thereNoDrill({ missing }), drillsMessages.leaveOut));
     const others = this.#read();
     if (others.length >= keptMax)
-      return fail(refused(`There are ${keptMax} campaigns already.`, 'Delete one that is over.'));
+      return fail(refused(drillsMessages.thereCampaignsAlready({ keptMax }), drillsMessages.deleteOneOver));
     const begunAtMs = Date.now();
     const kept: KeptCampaign = {
       id: begunAtMs.toString(36),

@@ -3,6 +3,9 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { drillLengthMax } from '../../api/drill-authoring.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Drill } from '../../drill/drill-file.ts';
 import type { DrillProblem } from '../../drill/read/problem.ts';
@@ -108,14 +111,14 @@ export function readDrillFile(
       file,
       others.map(({ drill }) => drill),
     );
-  return fail([{ origin: file, line: 1, column: 1, path: '', reason: read.error, possible: [] }]);
+  return fail([{ origin: file, line: 1, column: 1, path: '', reason: String(read.error), possible: [] }]);
 }
 
-export function readDrillText(file: string): Result<string, string> {
+export function readDrillText(file: string): Result<string, DisplayText> {
   try {
     return ok(readTextFile(regularFile(file), 4 * drillLengthMax));
   } catch (failure) {
-    return fail(`It cannot be read: ${failure instanceof Error ? failure.message : String(failure)}.`);
+    return fail(drillsMessages.cannotRead({ failure: errorText(failure) }));
   }
 }
 

@@ -5,6 +5,8 @@ import type { WorkloadVerdict } from '../../api/workload.ts';
 import type { Ask } from '../../app/execute.ts';
 import type { Sources } from '../../app/feeds.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { LocalizedError } from '../../base/i18n/error.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { compareDigests } from '../../drill/digests.ts';
 import type { Drill } from '../../drill/drill-file.ts';
 import { permittedCuts } from '../../drill/judge/loss.ts';
@@ -65,7 +67,7 @@ export async function debrief(options: DebriefOptions): Promise<Debriefed> {
  */
 async function heal({ ask, onDefect }: DebriefOptions): Promise<void> {
   const healed = await ask('fault.heal', { id: null });
-  if (!healed.ok) onDefect(new Error(`A drill's faults were not healed: ${healed.error.what}`));
+  if (!healed.ok) onDefect(new LocalizedError(drillsMessages.drillsFaultsWere({ what: healed.error.what })));
 }
 
 async function settledDigests(supervisor: Supervisor): Promise<Debriefed['digests']> {
@@ -99,7 +101,10 @@ async function verdictOf(options: DebriefOptions): Promise<WorkloadVerdict | nul
 async function rollBack({ drill, names, seen, sources, onDefect }: DebriefOptions): Promise<void> {
   for (const { command, with: args } of drill.rollbacks) {
     const done = await executeInDrill({ command, input: resolve(args, names, seen) }, sources);
-    if (!done.ok) onDefect(new Error(`The rollback ${command} of ${drill.id} failed: ${done.error.what}`));
+    if (!done.ok)
+      onDefect(
+        new LocalizedError(drillsMessages.rollbackFailed({ command, id: drill.id, what: done.error.what })),
+      );
   }
 }
 

@@ -4,6 +4,7 @@ import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { messageBytesMax } from '../../api/messages.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { pageBeside } from '../../drill/report/report-page.ts';
 import { reportText } from '../../drill/report/report-text.ts';
@@ -20,7 +21,7 @@ export function documentOf(
   const other = beside === null ? null : history.report(beside);
   const stored = history.fileOf(run, `report.${language === 'en' ? '' : 'zh.'}${format}`);
   if (report === null && stored === null)
-    return fail(refused(`There is no report of a run ${run}.`, 'Reports are kept for the newest runs.'));
+    return fail(refused(drillsMessages.thereNoReport({ run }), drillsMessages.reportsKeptFor));
   const text =
     report === null
       ? readFileSync(stored ?? '', 'utf8')
@@ -29,7 +30,9 @@ export function documentOf(
         : reportText(report, history.runs(), language);
   // With room for what JSON makes of its quotes and line ends.
   return Buffer.byteLength(text) > messageBytesMax * 0.8
-    ? fail(refused('The report is too long to be shown here.', `Open ${history.folderOf(run)} instead.`))
+    ? fail(
+        refused(drillsMessages.reportTooLong, drillsMessages.openInstead({ history: history.folderOf(run) })),
+      )
     : ok({ text, order: report === null ? null : orderOf(report) });
 }
 

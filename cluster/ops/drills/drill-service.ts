@@ -6,6 +6,7 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import type { DrillRunView } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { RunningInstance } from '../../app/instance.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { consoleEnsemblePeriodMs } from '../../base/limits.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
@@ -80,7 +81,8 @@ export class DrillService implements ConsoleDrills {
 
   /** Founds a run's ensemble and lets it go. It has a console of its own, at which this run is shown. */
   async begin({ seed, keep, ...order }: RunOrder): Promise<Result<BegunRun, ApiError>> {
-    if (this.#isClosed) return fail(refused('Muster is being stopped.', 'Start it again first.'));
+    if (this.#isClosed)
+      return fail(refused(drillsMessages.musterBeingStopped, drillsMessages.startAgainFirst));
     const unsupported = platformRefusal(order.drill);
     if (unsupported !== null) return fail(unsupported);
     const run = `${order.drill.id}-${randomInt(36 ** 6)
@@ -148,9 +150,7 @@ export class DrillService implements ConsoleDrills {
 
   async start({ drill, ...order }: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>> {
     if (this.#begun.size > 0)
-      return fail(
-        refused('A drill is running here already.', 'Finish it, or call it off with `drill.abort`.'),
-      );
+      return fail(refused(drillsMessages.drillRunningHere, drillsMessages.finishOrCall));
     const listed = this.#find(drill);
     if (!listed.ok) return listed;
     const begun = await this.begin({ ...order, drill: listed.value.drill, keep: false });
@@ -184,7 +184,7 @@ export class DrillService implements ConsoleDrills {
   diagnose(answer: CommandInput<'drill.diagnose'>): Outcome<CommandOutput<'drill.diagnose'>> {
     return this.#speak((run) =>
       run.view().elapsedMs === null
-        ? fail(refused('The ensemble is still being prepared: nothing is wrong yet.', 'Wait for the clock.'))
+        ? fail(refused(drillsMessages.ensembleStillBeing, drillsMessages.waitForClock))
         : ok(run.diagnose(answer)),
     );
   }
@@ -193,7 +193,7 @@ export class DrillService implements ConsoleDrills {
     return this.#speak((run) => {
       const next = run.hint();
       return next === null
-        ? fail(refused('There are no more hints.', 'Read those you have again, or call it off.'))
+        ? fail(refused(drillsMessages.thereNoMore, drillsMessages.readThoseYou))
         : ok(next);
     });
   }
@@ -212,7 +212,7 @@ export class DrillService implements ConsoleDrills {
   async report({ run }: CommandInput<'drill.report'>): Outcome<DrillReport> {
     const report = this.#options.history.report(run);
     return report === null
-      ? fail(refused(`There is no report of a run ${run}.`, 'See `muster drill history`.'))
+      ? fail(refused(drillsMessages.thereNoReport({ run }), drillsMessages.seeMusterDrill2))
       : ok(report);
   }
 
@@ -235,14 +235,14 @@ export class DrillService implements ConsoleDrills {
   #find(id: string): Result<ListedDrill, ApiError> {
     const listed = this.#options.catalogue.find(id);
     return listed === null
-      ? fail(refused(`There is no drill ${id}.`, 'See `muster drill list`.'))
+      ? fail(refused(drillsMessages.thereNoDrill({ missing: id }), drillsMessages.seeMusterDrill))
       : ok(listed);
   }
 
   async #speak<Value>(act: (run: RunningDrill) => Result<Value, ApiError>): Outcome<Value> {
     const run = this.#shown?.run;
     if (run === undefined || run.isOver)
-      return fail(refused('No drill is running here.', 'Start one with `muster drill run ID`.'));
+      return fail(refused(drillsMessages.noDrillRunning, drillsMessages.startOneWith));
     return act(run);
   }
 

@@ -2,6 +2,7 @@
 import { describeProblem } from '../../api/problem.ts';
 import { execute } from '../../app/execute.ts';
 import type { Sources } from '../../app/feeds.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail } from '../../base/result.ts';
 import { commandsInDrills } from '../../drill/read/command-problems.ts';
 import { apiFailure } from '../../server/failures.ts';
@@ -16,8 +17,8 @@ export async function executeInDrill(
 ): Outcome<unknown> {
   const parsed = inputs.get(command)?.safeParse(input);
   if (parsed === undefined)
-    return fail(apiFailure('unknownCommand', `Drills have no command "${command}".`, { name: command }));
+    return fail(apiFailure('unknownCommand', drillsMessages.drillsHaveNo({ command }), { name: command }));
   if (parsed.success) return execute({ name: command, input: parsed.data }, sources);
-  const what = `Input of ${command} in a drill: ${describeProblem(parsed.error)}`;
+  const what = drillsMessages.inputInDrill({ command, describeProblem: describeProblem(parsed.error) });
   return fail(apiFailure('invalidInput', what, { name: command }));
 }

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wr
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drill-report.ts';
+import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { pastRunOf } from '../../drill/history/past-run.ts';
 import { reportPage } from '../../drill/report/report-page.ts';
 import { reportText } from '../../drill/report/report-text.ts';
@@ -36,7 +37,7 @@ export class DrillHistory {
     const draft = `${folder}${draftSuffix}`;
     makeFolder(draft);
     const content = {
-      [files.report]: JSON.stringify(report),
+      [files.report]: JSON.stringify(attachMessageKeys(report)),
       [files.summary]: JSON.stringify(pastRunOf(report)),
       'report.html': reportPage(report, earlier, 'en'),
       'report.zh.html': reportPage(report, earlier, 'zh'),
@@ -101,7 +102,7 @@ export class DrillHistory {
 /** Undefined: a crash or a full disk cut the file short. One such run must not hide the others. */
 function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return restoreMessages(JSON.parse(text));
   } catch {
     return undefined;
   }

@@ -4,6 +4,9 @@ import type { OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import type { Ask } from '../../app/execute.ts';
+import { LocalizedError } from '../../base/i18n/error.ts';
+import { concatText } from '../../base/i18n/message.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { type Comparison, compareDigests } from '../../drill/digests.ts';
 import type { Drill } from '../../drill/drill-file.ts';
 import { type Observation, type PastLook, withLook } from '../../drill/observation.ts';
@@ -120,8 +123,9 @@ export class Observer {
   }
 
   #listen({ policies, needsPerson }: AutopilotView): void {
-    for (const { last } of policies) if (last !== null) this.autopilotTold.add(`${last.what}: ${last.why}`);
-    for (const { what, todo } of needsPerson) this.autopilotTold.add(`${what} ${todo}`);
+    for (const { last } of policies)
+      if (last !== null) this.autopilotTold.add(String(concatText`${last.what}: ${last.why}`));
+    for (const { what, todo } of needsPerson) this.autopilotTold.add(String(concatText`${what} ${todo}`));
   }
 
   #keepSeconds(seconds: readonly WorkloadSecond[]): void {
@@ -133,6 +137,6 @@ export class Observer {
 /** Of a command that only reads what this process knows: it has no reason to fail. */
 async function value<Value>(outcome: Outcome<Value>): Promise<Value> {
   const answer = await outcome;
-  if (!answer.ok) throw new Error(`the drill cannot look at its own ensemble: ${answer.error.what}`);
+  if (!answer.ok) throw new LocalizedError(drillsMessages.drillCannotLook({ what: answer.error.what }));
   return answer.value;
 }

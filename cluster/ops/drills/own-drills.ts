@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import { drillFileName, type OwnDrill } from '../../api/drill-authoring.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { DrillProblem } from '../../drill/read/problem.ts';
 import { readDrill } from '../../drill/read/read-drill.ts';
@@ -31,7 +32,7 @@ export class OwnDrills {
     if ('file' in wanted) return this.#read(wanted.file);
     const path = this.#catalogue.fileOf(wanted.drill);
     return path === null
-      ? fail(refused(`There is no drill ${wanted.drill}.`, 'Choose one of the list.'))
+      ? fail(refused(drillsMessages.thereNoDrill({ missing: wanted.drill }), drillsMessages.chooseOneList))
       : sourceOf(path);
   }
 
@@ -43,9 +44,9 @@ export class OwnDrills {
     const names = this.#names();
     const isThere = names.some((name) => name.toLowerCase() === file.toLowerCase());
     if (isThere && !replace)
-      return fail(refused(`There is a file ${file} already.`, 'Choose another name, or replace it.'));
+      return fail(refused(drillsMessages.thereFileAlready({ file }), drillsMessages.chooseAnotherName));
     if (!isThere && names.length >= filesMax)
-      return fail(refused(`There are ${filesMax} files already.`, 'Delete one that you no longer need.'));
+      return fail(refused(drillsMessages.thereFilesAlready({ filesMax }), drillsMessages.deleteOneYou));
     makeFolder(this.#folder);
     const path = join(this.#folder, file);
     // As a whole or not at all: a full disk must not cost the drill that was there.
@@ -117,9 +118,9 @@ function shown({ line, column, path, reason, possible }: DrillProblem) {
 
 function sourceOf(path: string): Result<{ readonly text: string }, ApiError> {
   const read = readDrillText(path);
-  return read.ok ? ok({ text: read.value }) : fail(refused(read.error, 'Look at it with another program.'));
+  return read.ok ? ok({ text: read.value }) : fail(refused(read.error, drillsMessages.lookAtWith));
 }
 
 function noFile(file: string): ApiError {
-  return refused(`There is no file ${file}.`, 'Choose one of the list.');
+  return refused(drillsMessages.thereNoFile({ file }), drillsMessages.chooseOneList);
 }

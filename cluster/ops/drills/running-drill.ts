@@ -9,6 +9,8 @@ import { asking } from '../../app/execute.ts';
 import type { Sources } from '../../app/feeds.ts';
 import type { InstanceFailure, RunningInstance } from '../../app/instance.ts';
 import { assert, unreachable } from '../../base/assert.ts';
+import { concatText } from '../../base/i18n/message.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import type { Ending, RunRecord } from '../../drill/judge/run-record.ts';
@@ -187,7 +189,8 @@ export class RunningDrill {
     while (this.#ending === null) {
       const begun = await asking(this.#ownSources(instance))('workload.start', drill.workload);
       if (begun.ok) return;
-      if (this.#clock.nowMs() > beginTimeoutMs) this.abort(`${begun.error.what} ${begun.error.meaning}`);
+      if (this.#clock.nowMs() > beginTimeoutMs)
+        this.abort(String(concatText`${begun.error.what} ${begun.error.meaning}`));
       else await this.#pause.last(lookEveryMs);
     }
   }
@@ -223,7 +226,7 @@ export class RunningDrill {
     const watched = work
       .catch((defect: unknown) => {
         this.#options.instanceContext.onDefect(defect);
-        this.abort(`Something in Muster broke: ${String(defect)}`);
+        this.abort(String(drillsMessages.somethingInMuster({ defect: String(defect) })));
       })
       .finally(() => this.#underWay.delete(watched));
     this.#underWay.add(watched);

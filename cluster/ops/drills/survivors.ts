@@ -1,6 +1,8 @@
 /** What could still be saved when everything is broken: where the loss that nobody can help begins. */
 import type { RecoverySurvey } from '../../api/recovery.ts';
 import type { Ask } from '../../app/execute.ts';
+import { LocalizedError } from '../../base/i18n/error.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { Drill } from '../../drill/drill-file.ts';
 import { type Names, resolve } from '../../drill/names.ts';
 import type { Observation } from '../../drill/observation.ts';
@@ -16,7 +18,8 @@ export async function savableZxid(
     case 'survivors': {
       const members = expectedLoss.of.map((name) => Number(resolve(name, names, seen)));
       const survey = await ask('recovery.survey', {});
-      if (!survey.ok) throw new Error(`The directories cannot be surveyed: ${survey.error.what}`);
+      if (!survey.ok)
+        throw new LocalizedError(drillsMessages.directoriesCannotSurveyed({ what: survey.error.what }));
       return newest(zxidsOf(survey.value, members));
     }
     case 'backup':
@@ -34,7 +37,7 @@ function zxidsOf({ members }: RecoverySurvey, of: readonly number[]): readonly s
 
 async function backups(ask: Ask): Promise<readonly string[]> {
   const listed = await ask('backup.list', {});
-  if (!listed.ok) throw new Error(`The backups cannot be listed: ${listed.error.what}`);
+  if (!listed.ok) throw new LocalizedError(drillsMessages.backupsCannotListed({ what: listed.error.what }));
   return listed.value.backups.map(({ zxid }) => zxid);
 }
 

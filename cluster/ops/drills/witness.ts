@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { CommandName } from '../../api/commands.ts';
 import type { OperatorAction } from '../../api/drills.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail } from '../../base/result.ts';
 import { beyondOperators } from '../../drill/acts/act.ts';
 import { judgeAct } from '../../drill/acts/judge-act.ts';
@@ -43,7 +44,7 @@ export class Witness implements CommandInterceptor {
         command: name,
         input,
         outcome: outcome.ok ? 'done' : 'refused',
-        problem: outcome.ok ? null : outcome.error.what,
+        problem: outcome.ok ? null : String(outcome.error.what),
       },
       situation,
     );
@@ -54,8 +55,8 @@ export class Witness implements CommandInterceptor {
 
 function notForOperators(name: CommandName): ReturnType<typeof apiFailure> {
   return {
-    ...apiFailure('refused', `${name} is not for the operator of a drill.`, { reason: 'drill' }),
-    meaning: 'It would show, or undo, what the drill has broken. Nothing was done.',
-    todo: 'Find out what is wrong (`muster doctor`), and mend it as on a real site: `muster repair` and the commands for members.',
+    ...apiFailure('refused', drillsMessages.notForOperator({ name }), { reason: 'drill' }),
+    meaning: drillsMessages.wouldShowOr,
+    todo: drillsMessages.findOutWhat,
   };
 }

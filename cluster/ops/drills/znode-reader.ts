@@ -1,5 +1,6 @@
 /** Reads the znodes that probes ask for: through a session of its own, each confirmed by the leader. */
 import { createHash } from 'node:crypto';
+import { LocalizedError } from '../../base/i18n/error.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 
@@ -85,7 +86,7 @@ export class ZnodeReader {
 }
 
 /** The connection broke on the way. */
-class Unreadable extends Error {}
+class Unreadable extends LocalizedError {}
 
 function unreadable(failure: unknown): undefined {
   if (!(failure instanceof Unreadable)) throw failure;

@@ -1,5 +1,7 @@
 /** Deeds touch files and processes, and either can be refused: that is an answer, and no end of the supervisor. */
 import type { ApiError } from '../../api/errors.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, type Result } from '../../base/result.ts';
 
 export async function attempt<Value>(
@@ -8,12 +10,12 @@ export async function attempt<Value>(
   try {
     return await act();
   } catch (failure) {
-    const problem = failure instanceof Error ? failure.message : String(failure);
+    const problem = errorText(failure);
     return fail({
       code: 'operationFailed',
-      what: `The system refused: ${problem}.`,
-      meaning: 'What was begun is on record, and is undone with the next `muster fault heal`.',
-      todo: 'Check free space and permissions of the data folder, then repeat.',
+      what: faultsMessages.systemRefused({ problem }),
+      meaning: faultsMessages.whatBegunOn,
+      todo: faultsMessages.checkFreeSpace,
       facts: { problem },
     });
   }

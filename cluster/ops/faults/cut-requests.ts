@@ -2,6 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { LinkWay } from '../../api/fault-plans.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../api/faults.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { FaultEntry } from './fault-entry.ts';
 
@@ -15,9 +17,9 @@ export function isCut({ record }: FaultEntry): boolean {
 export function cutRequests(
   links: readonly LinkWay[],
   members: readonly number[],
-): Result<readonly FaultRequest[], string> {
+): Result<readonly FaultRequest[], DisplayText> {
   const wrong = links.find(({ from, to }) => from === to || !members.includes(from) || !members.includes(to));
-  if (wrong !== undefined) return fail(`There is no link ${wrong.from} > ${wrong.to}.`);
+  if (wrong !== undefined) return fail(faultsMessages.thereNoLink({ from: wrong.from, to: wrong.to }));
   const deaf = members.filter((id) => links.some(({ to }) => to === id));
   return ok(
     deaf.map((id) => {

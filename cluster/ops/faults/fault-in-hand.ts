@@ -1,6 +1,8 @@
 /** One fault while it is injected or undone: whatever undoing it takes is on record before it is done. */
 import type { ApiError } from '../../api/errors.ts';
 import { assert } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import type { Result } from '../../base/result.ts';
 import { type MemberFolders, memberFolders } from '../../supervisor/data-folder.ts';
 import type { FaultEntry, UndoStep } from './fault-entry.ts';
@@ -58,13 +60,13 @@ export class FaultInHand {
   }
 
   /** It resists, and is tried again with every `heal`. */
-  stick(reason: string): void {
-    this.did(`could not be undone: ${reason}`);
+  stick(reason: DisplayText): void {
+    this.did(faultsMessages.couldNotUndone({ reason }));
     this.#journal.note(this.id, { state: 'stuck' });
   }
 
   /** What was really done, one line. */
-  did(what: string, member: number | null = null): void {
+  did(what: DisplayText, member: number | null = null): void {
     const line = { atMs: Date.now(), member, what };
     this.#journal.note(this.id, { done: [...this.entry.record.done, line] });
   }

@@ -8,6 +8,10 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import type { ApiError } from '../../api/errors.ts';
 import { assert } from '../../base/assert.ts';
+import { restoreMessages } from '../../base/i18n/envelope.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { archivePath } from '../../supervisor/data-folder.ts';
 import { folderUnusable, notRecorded } from '../../supervisor/failures.ts';
@@ -100,7 +104,7 @@ export class FaultJournal {
   }
 
   /** Reads what an earlier supervisor left. When that cannot be read, it is moved to the archive, and the failure says so. */
-  load(): Result<null, string> {
+  load(): Result<null, DisplayText> {
     if (this.isEmpty) return ok(null);
     const read = this.#read();
     if (!read.ok) return fail(this.#setAside(read.error));
@@ -109,26 +113,26 @@ export class FaultJournal {
     return ok(null);
   }
 
-  #read(): Result<readonly FaultEntry[], string> {
+  #read(): Result<readonly FaultEntry[], DisplayText> {
     try {
       const text = readFileSync(join(this.#folder, fileName), 'utf8');
-      const parsed = bookFile.safeParse(JSON.parse(text));
+      const parsed = bookFile.safeParse(restoreMessages(JSON.parse(text)));
       return parsed.success ? ok(parsed.data.entries) : fail(z.prettifyError(parsed.error));
     } catch (failure) {
-      return fail(messageOf(failure));
+      return fail(errorText(failure));
     }
   }
 
   /** Files of members may be kept in it. */
-  #setAside(problem: string): string {
+  #setAside(problem: DisplayText): DisplayText {
     const archive = archivePath('faults', Date.now());
     try {
       makeFolder(dirname(join(this.#dataFolder, archive)));
       renameSync(this.#folder, join(this.#dataFolder, archive));
     } catch (failure) {
-      return `${this.#folder} cannot be read, nor moved aside: ${problem}; ${messageOf(failure)}`;
+      return faultsMessages.cannotReadNor({ this: this.#folder, problem, failure: errorText(failure) });
     }
-    return `what was broken before cannot be read and is in ${archive}: ${problem}`;
+    return faultsMessages.whatBrokenBefore({ archive, problem });
   }
 
   #write(): Result<null, ApiError> {
@@ -145,7 +149,7 @@ export class FaultJournal {
         if (!kept.has(name)) rmSync(join(this.#folder, name), { recursive: true, force: true });
       return ok(null);
     } catch (failure) {
-      return fail(notRecorded(folderUnusable(this.#folder, messageOf(failure))));
+      return fail(notRecorded(folderUnusable(this.#folder, errorText(failure))));
     }
   }
 
@@ -157,8 +161,4 @@ export class FaultJournal {
     this.#healed.delete(first);
     this.#entries.delete(first);
   }
-}
-
-function messageOf(failure: unknown): string {
-  return failure instanceof Error ? failure.message : String(failure);
 }

@@ -30,13 +30,13 @@ async function inject(
   rest: { readonly target: string; readonly durationMs?: number },
 ): Promise<FaultRecord> {
   const injected = await supervisor.faults.inject(faultRequest.parse({ fault, ...rest }));
-  if (!injected.ok) throw new Error(injected.error.what);
+  if (!injected.ok) throw new Error(String(injected.error.what));
   return injected.value;
 }
 
 async function healAll(supervisor: Supervisor) {
   const healed = await supervisor.faults.heal(null);
-  if (!healed.ok) throw new Error(healed.error.what);
+  if (!healed.ok) throw new Error(String(healed.error.what));
   const { probes, ...report } = healed.value;
   return { ...report, stillFelt: probes.filter(({ ok }) => !ok), looked: probes.length > 0 };
 }

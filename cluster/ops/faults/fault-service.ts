@@ -6,6 +6,8 @@
 import type { ApiError } from '../../api/errors.ts';
 import type { FaultPlan, LinkWay } from '../../api/fault-plans.ts';
 import type { FaultRecord, FaultRequest, HealReport, SiteRepair } from '../../api/faults.ts';
+import { type DisplayText, joinText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { feltBy } from '../../fault/felt-faults.ts';
 import { BackgroundTasks } from '../../supervisor/background-tasks.ts';
@@ -77,7 +79,12 @@ export class FaultService {
     const read = this.#journal.load();
     const lines = read.ok ? await clearLeftovers(this.#journal, this.#site.ensembleStore) : [read.error];
     if (lines.length === 0) return;
-    this.#event({ kind: 'faultsCleared', level: 'warn', member: null, facts: { done: lines.join('; ') } });
+    this.#event({
+      kind: 'faultsCleared',
+      level: 'warn',
+      member: null,
+      facts: { done: joinText(lines, '; ') },
+    });
     if (this.#journal.open.length > 0) void this.#backgroundTasks.run(() => this.#healWhenLed());
   }
 
@@ -107,7 +114,8 @@ export class FaultService {
   /** Heals one fault, or, with null, everything, and then looks whether anything is still felt. */
   async heal(id: string | null): Promise<Result<HealReport, ApiError>> {
     if (this.#site.isClosing()) return fail(closing());
-    if (id !== null && this.#journal.get(id) === null) return fail(invalidInput(`There is no fault ${id}.`));
+    if (id !== null && this.#journal.get(id) === null)
+      return fail(invalidInput(faultsMessages.thereNoFault({ id })));
     if (id === null) this.schedule.halt();
     this.#seenOver.clear();
     this.#journal.catchUp();
@@ -131,7 +139,7 @@ export class FaultService {
   }
 
   /** Mends what is broken of a kind at a place, as somebody on site would, and says where something was wrong. */
-  async repair(request: SiteRepair): Promise<Result<{ readonly mended: string[] }, ApiError>> {
+  async repair(request: SiteRepair): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
     const hands = this.#openHands;
     const mended = await repairSite(this.#site, { request, hands, spread: () => this.#spread() });
     this.#look();
@@ -206,7 +214,7 @@ export class FaultService {
   }
 
   /** Returns why some are stuck, by fault. */
-  async #undo(hands: readonly FaultInHand[]): Promise<ReadonlyMap<string, string>> {
+  async #undo(hands: readonly FaultInHand[]): Promise<ReadonlyMap<string, DisplayText>> {
     for (const { id } of hands) this.#beingUndone.add(id);
     try {
       const [striking] = await Promise.all([this.#injections.callOff(hands), this.#lift(hands)]);
@@ -232,7 +240,7 @@ export class FaultService {
     await this.#spread();
   }
 
-  async #undoNow(wanted: readonly FaultInHand[]): Promise<ReadonlyMap<string, string>> {
+  async #undoNow(wanted: readonly FaultInHand[]): Promise<ReadonlyMap<string, DisplayText>> {
     // At the end everything is undone at rest.
     if (this.#site.isClosing()) return new Map();
     const hands = wanted.filter(({ entry }) => entry.record.state !== 'healed').reverse();

@@ -1,4 +1,6 @@
 /** What the end of a member's process changes in the faults that are active. */
+
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
 import { type FaultEntry, rowOf } from './fault-entry.ts';
 import type { FaultInHand } from './fault-in-hand.ts';
@@ -6,7 +8,7 @@ import type { FaultInHand } from './fault-in-hand.ts';
 export function followProcesses(memberProcesses: MemberProcesses, hands: readonly FaultInHand[]): void {
   for (const hand of hands) {
     for (const id of felled(memberProcesses, hand.entry)) {
-      hand.did('ended while it was struck', id);
+      hand.did(faultsMessages.endedWhileStruck, id);
       const launch = memberProcesses.get(id)?.launches ?? 0;
       hand.update({ owed: [...hand.entry.owed, { kind: 'start', member: id, launch }] });
     }

@@ -1,6 +1,8 @@
 /** Clients that do harm, of every fault that asked for some. */
 import type { ApiError } from '../../api/errors.ts';
 import type { LoadFault } from '../../api/faults.ts';
+import { type DisplayText, joinText, termText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { StopAsync } from '../../base/scope.ts';
 import { createZkClient } from '../../client/client.ts';
@@ -43,7 +45,7 @@ export class HarmfulLoads {
     const started = await startLoad(this.#host, { name: `load-${hand.id}`, load, servers });
     if (!started.ok) return fail(notBegun(member, started.error));
     this.#ends.set(hand.id, started.value);
-    hand.did(`${load.clients} clients make a ${load.how} at ${servers}`);
+    hand.did(faultsMessages.clientsMakeAt({ clients: load.clients, how: termText(load.how), servers }));
     return ok(null);
   }
 
@@ -56,7 +58,10 @@ export class HarmfulLoads {
   }
 
   /** Removes what the clients wrote, once they are gone. What somebody else put beside it stays. */
-  async clear(hand: FaultInHand, { view, isClosing }: Ensemble): Promise<Result<string | null, ApiError>> {
+  async clear(
+    hand: FaultInHand,
+    { view, isClosing }: Ensemble,
+  ): Promise<Result<DisplayText | null, ApiError>> {
     const { fault } = hand.entry.record.request;
     const znodes = fault.kind === 'load' ? znodesOfLoad(fault).filter((path) => path !== '/') : [];
     if (znodes.length === 0) return ok(null);
@@ -70,8 +75,13 @@ export class HarmfulLoads {
       );
       const notYet = refused.find(({ code }) => !finalCodes.has(code));
       if (notYet !== undefined) return fail(notCleared(hand.members[0] ?? 1, notYet.what));
-      const left = refused.map(({ what }) => what).join('; ');
-      return ok(`what its clients wrote is removed${left === '' ? '' : `, but for what must stay: ${left}`}`);
+      const left = joinText(
+        refused.map(({ what }) => what),
+        '; ',
+      );
+      return ok(
+        faultsMessages.whatClientsWrote({ left: left === '' ? '' : faultsMessages.butForWhat({ left }) }),
+      );
     } finally {
       await client.close();
     }
@@ -91,18 +101,18 @@ export async function endLoad(
   return wasThere;
 }
 
-function notBegun(member: number, problem: string): ApiError {
+function notBegun(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: `The load did not begin: ${problem}.`,
-    meaning: 'Its clients were sent away again.',
-    todo: 'Look at `muster status`: the members must take clients. Then repeat.',
+    what: faultsMessages.loadDidNot({ problem }),
+    meaning: faultsMessages.clientsWereSent,
+    todo: faultsMessages.lookAtMuster,
   });
 }
 
-function notCleared(member: number, problem: string): ApiError {
+function notCleared(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: `What the clients of a load wrote is still there: ${problem}`,
-    meaning: 'The clients are gone; removing their znodes takes a majority that works.',
-    todo: 'Look at `muster status`, then `muster heal` again.',
+    what: faultsMessages.whatClientsLoad({ problem }),
+    meaning: faultsMessages.clientsGoneRemoving,
+    todo: faultsMessages.lookAtMuster2,
   });
 }

@@ -1,5 +1,7 @@
 /** Injections under way: whoever undoes a fault waits until it has struck, or calls it off. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import type { FaultInHand } from './fault-in-hand.ts';
 
 /** How long the kill switch waits for an injection that is under way: that one then undoes itself. */
@@ -24,7 +26,7 @@ export class Injections {
   }
 
   /** Lets injections end; returns those that do not in time. */
-  async callOff(hands: readonly FaultInHand[]): Promise<ReadonlyMap<string, string>> {
+  async callOff(hands: readonly FaultInHand[]): Promise<ReadonlyMap<string, DisplayText>> {
     for (const hand of hands) hand.isCalledOff = true;
     const ends = hands.flatMap(({ id }) => this.#underWay.get(id)?.ended ?? []);
     if (ends.length === 0) return new Map();
@@ -32,8 +34,6 @@ export class Injections {
     await Promise.race([Promise.allSettled(ends), sleep(calledOffMs, null, { signal: late.signal })]);
     late.abort();
     const striking = hands.filter(({ id }) => this.#underWay.has(id));
-    return new Map(
-      striking.map(({ id }) => [id, 'It is still being injected, and undoes itself after that.']),
-    );
+    return new Map(striking.map(({ id }) => [id, faultsMessages.stillBeingInjected]));
   }
 }

@@ -3,6 +3,9 @@
  * was killed, or after they were ended for good.
  */
 import { unreachable } from '../../base/assert.ts';
+import { errorText, LocalizedError } from '../../base/i18n/error.ts';
+import { type DisplayText, termText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { memberFolders } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { endOrphan } from '../../supervisor/process-record.ts';
@@ -18,8 +21,8 @@ type Folders = Pick<EnsembleStore, 'path' | 'member'>;
 export async function clearLeftovers(
   journal: FaultJournal,
   ensembleStore: Folders,
-): Promise<readonly string[]> {
-  const lines: string[] = [];
+): Promise<readonly DisplayText[]> {
+  const lines: DisplayText[] = [];
   for (const { record } of journal.open.toReversed()) {
     const { kind } = record.request.fault;
     const hand = new FaultInHand(record.id, journal);
@@ -31,30 +34,34 @@ export async function clearLeftovers(
       }
       try {
         const done = await undoAtRest(ensembleStore, hand, step);
-        if (done !== null) lines.push(`member ${step.member}: ${done}`);
+        if (done !== null) lines.push(faultsMessages.member({ member: step.member, done }));
         hand.settle(step);
       } catch (failure) {
-        const problem = failure instanceof Error ? failure.message : String(failure);
-        lines.push(`member ${step.member}: ${kind} could not be undone: ${problem}`);
+        const problem = errorText(failure);
+        lines.push(faultsMessages.memberCouldNot({ member: step.member, kind: termText(kind), problem }));
       }
     }
     const isOver = hand.entry.owed.length === 0;
     const state = isOver ? 'healed' : 'stuck';
     const healedAtMs = isOver ? Date.now() : null;
     hand.update({ mended: [...record.members], record: { ...hand.entry.record, state, healedAtMs } });
-    if (isOver) lines.push(`${kind} of ${record.members.join(',')} is over`);
+    if (isOver) lines.push(faultsMessages.over({ kind: termText(kind), record: record.members.join(',') }));
   }
   return lines;
 }
 
 /** What takes a working ensemble, in words; null: this does not. */
-function whenLed({ kind, member }: UndoStep): string | null {
-  if (kind === 'takeOut') return `member ${member}: is taken out again when a majority works`;
-  return kind === 'clearLoad' ? 'what harmful clients wrote is removed when a majority works' : null;
+function whenLed({ kind, member }: UndoStep): DisplayText | null {
+  if (kind === 'takeOut') return faultsMessages.memberTakenOut({ member });
+  return kind === 'clearLoad' ? faultsMessages.whatHarmfulClients : null;
 }
 
 /** Null: there is nothing to it, since every member is started, with a sound configuration. */
-async function undoAtRest(ensembleStore: Folders, hand: FaultInHand, step: UndoStep): Promise<string | null> {
+async function undoAtRest(
+  ensembleStore: Folders,
+  hand: FaultInHand,
+  step: UndoStep,
+): Promise<DisplayText | null> {
   switch (step.kind) {
     case 'start':
     case 'resume':
@@ -69,8 +76,9 @@ async function undoAtRest(ensembleStore: Folders, hand: FaultInHand, step: UndoS
       clearStrayFolder(memberFolders(ensembleStore.path, step.member).data);
       return null;
     case 'endZombie':
-      if ((await endOrphan(hand.foldersOf(step.member).processFile)) === null) return 'its zombie is gone';
-      throw new Error('its process may still run');
+      if ((await endOrphan(hand.foldersOf(step.member).processFile)) === null)
+        return faultsMessages.zombieGone;
+      throw new LocalizedError(faultsMessages.processMayStill);
     default:
       return unreachable(step);
   }

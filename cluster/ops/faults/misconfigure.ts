@@ -1,5 +1,7 @@
 /** Restarts members with a mistake in their configuration. */
 import type { ApiError } from '../../api/errors.ts';
+import { termText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
@@ -23,15 +25,15 @@ export async function misconfigure(
   const ended = await endProcess(site, hand, { member, how: 'stop' });
   if (!ended.ok) return ended;
   site.memberProcesses.mislead(id, hand.id, { what, port });
-  hand.did(`is told something wrong: ${what}`, id);
+  hand.did(faultsMessages.toldSomethingWrong({ what: termText(what) }), id);
   if (ended.value === 'ended') await startAgain(hand, member);
   return ok(null);
 }
 
 function noPort(member: number): ApiError {
   return operationFailed(member, {
-    what: `No free port was found to mislead member ${member} with.`,
-    meaning: 'Nothing was changed.',
-    todo: 'End programs that hold ports, then repeat.',
+    what: faultsMessages.noFreePort({ member }),
+    meaning: faultsMessages.nothingChanged,
+    todo: faultsMessages.endProgramsHold,
   });
 }

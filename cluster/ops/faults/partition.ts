@@ -1,4 +1,7 @@
 /** Groups of members that are to hear only each other, as sides of partitions. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 
 /**
@@ -8,12 +11,12 @@ import { fail, ok, type Result } from '../../base/result.ts';
 export function sidesOf(
   members: readonly number[],
   groups: readonly (readonly number[])[],
-): Result<readonly (readonly number[])[], string> {
+): Result<readonly (readonly number[])[], DisplayText> {
   const named = groups.flat();
   const unknown = named.find((id) => !members.includes(id));
-  if (unknown !== undefined) return fail(`There is no member ${unknown}.`);
+  if (unknown !== undefined) return fail(faultsMessages.thereNoMember({ member: unknown }));
   const twice = named.find((id, at) => named.indexOf(id) !== at);
-  if (twice !== undefined) return fail(`Member ${twice} is named twice.`);
+  if (twice !== undefined) return fail(faultsMessages.memberNamedTwice({ twice }));
   const alone = members.filter((id) => !named.includes(id)).map((id) => [id]);
   const sides = [...groups, ...alone].sort((one, other) => one.length - other.length);
   return ok(sides.slice(0, -1));

@@ -2,6 +2,8 @@
 import { randomInt } from 'node:crypto';
 import type { ApiError } from '../../api/errors.ts';
 import type { FaultRequest, FaultTarget } from '../../api/faults.ts';
+import { type DisplayText, termText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import { faultCatalogue, isFaultSupported } from '../../fault/catalogue.ts';
@@ -23,7 +25,15 @@ export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Resul
   const { fault, target } = request;
   const row = faultCatalogue[fault.kind];
   if (!isFaultSupported(fault.kind, process.platform))
-    return fail(invalidInput(`This system (${process.platform}) cannot do ${fault.kind}: ${row.what.en}.`));
+    return fail(
+      invalidInput(
+        faultsMessages.thisSystemCannot({
+          platform: process.platform,
+          kind: termText(fault.kind),
+          en: row.what.en,
+        }),
+      ),
+    );
   const seed = request.seed ?? String(randomInt(2 ** 32));
   const random = createSeededRandom(seed);
   const crowd = crowdOf(site, fault.kind);
@@ -55,7 +65,7 @@ export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Resul
   const strikesNothing =
     rowOf(entry).layer === 'links' && struck.length > 0 && !isFelt(activeFaultOf(entry), crowd.members);
   return strikesNothing
-    ? fail(invalidInput(`With the target ${target}, ${fault.kind} concerns no link.`))
+    ? fail(invalidInput(faultsMessages.withTargetConcerns({ target, kind: termText(fault.kind) })))
     : ok(entry);
 }
 
@@ -84,7 +94,7 @@ function peersOf(
   fault: FaultRequest['fault'],
   crowd: Crowd,
   random: SeededRandom,
-): Result<readonly number[] | null, string> {
+): Result<readonly number[] | null, DisplayText> {
   const wanted: FaultTarget | null = 'peers' in fault ? fault.peers : null;
   return wanted === null ? ok(null) : resolveTarget(wanted, crowd, random);
 }

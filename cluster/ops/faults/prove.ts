@@ -2,6 +2,8 @@
 import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { HealProbe, HealReport } from '../../api/faults.ts';
+import { concatText, joinText, termText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createZkClient } from '../../client/client.ts';
 import type { Member } from '../../supervisor/member.ts';
@@ -41,15 +43,15 @@ export async function proveHealed(site: FaultSite, journal: FaultJournal): Promi
 /** Fails when something resists, or is still felt. */
 export function verdictOf({ stuck, probes }: HealReport): Result<null, ApiError> {
   const left = [
-    ...stuck.map(({ id, reason }) => `${id}: ${reason}`),
-    ...probes.filter(({ ok: isOk }) => !isOk).map(({ what, found }) => `${what}: ${found}`),
+    ...stuck.map(({ id, reason }) => concatText`${id}: ${reason}`),
+    ...probes.filter(({ ok: isOk }) => !isOk).map(({ what, found }) => concatText`${what}: ${found}`),
   ];
   if (left.length === 0) return ok(null);
   return fail({
     code: 'operationFailed',
-    what: `Not everything is as it should be: ${left.join('; ')}.`,
-    meaning: 'What could be undone is undone; the rest was not, or something else is wrong there.',
-    todo: 'Repeat it: `muster fault heal`. `muster status` shows what is wrong besides.',
+    what: faultsMessages.notEverythingAs({ left: joinText(left, '; ') }),
+    meaning: faultsMessages.whatCouldUndone,
+    todo: faultsMessages.repeatMusterFault,
     facts: { left: left.length },
   });
 }
@@ -73,7 +75,11 @@ async function lookForRemains(
     Promise.all(running.map(portProbes)),
     Promise.all(up.filter((member) => wereClientsStruck(member, journal)).map(clientProbe)),
   ]);
-  const kept = { what: 'files kept aside', ok: journal.isEmpty, found: journal.isEmpty ? 'none' : 'some' };
+  const kept = {
+    what: faultsMessages.filesKeptAside,
+    ok: journal.isEmpty,
+    found: journal.isEmpty ? 'none' : 'some',
+  };
   return [...processes, ...stores, ...links, ...clients, ...ports.flat(), kept];
 }
 
@@ -82,8 +88,8 @@ function processProbe(
   { id, state, isStill, fellAtMs }: Member,
   { journal, sinceMs }: { readonly journal: FaultJournal; readonly sinceMs: number },
 ): HealProbe {
-  const what = `process of member ${id}`;
-  if (isStill) return { what, ok: false, found: 'stands still' };
+  const what = faultsMessages.processMember({ id });
+  if (isStill) return { what, ok: false, found: faultsMessages.standsStill };
   const isOwed = journal.open.some(({ owed }) =>
     owed.some((step) => step.kind === 'start' && step.member === id),
   );
@@ -97,7 +103,8 @@ function processProbe(
         fellAtMs >= injectedAtMs &&
         (fellAtMs <= (healedAtMs ?? fellAtMs) || fellAtMs >= sinceMs),
     );
-  if (isOwed || fell) return { what, ok: false, found: `${state.kind} (see \`muster start ${id}\`)` };
+  if (isOwed || fell)
+    return { what, ok: false, found: faultsMessages.seeMusterStart({ kind: termText(state.kind), id }) };
   return { what, ok: state.kind !== 'starting', found: state.kind };
 }
 
@@ -107,18 +114,18 @@ function storeProbe(
   { isDiverged, before }: { readonly isDiverged: boolean; readonly before: number },
 ): readonly HealProbe[] {
   if (report === null) return [];
-  const what = `store of member ${id}`;
+  const what = faultsMessages.storeMember({ id });
   const { fenced, applied, commit } = report;
   if (fenced !== null || isDiverged)
     return [
       {
         what,
         ok: false,
-        found: `differs from the others (\`muster member replace ${id}\` takes it in anew)`,
+        found: faultsMessages.differsFromOthers({ id }),
       },
     ];
   const getsOn = applied >= commit || applied > before;
-  return [{ what, ok: getsOn, found: getsOn ? 'follows' : `applies nothing (see \`muster restart ${id}\`)` }];
+  return [{ what, ok: getsOn, found: getsOn ? 'follows' : faultsMessages.appliesNothingSee({ id }) }];
 }
 
 /** Of a member that serves clients now. */
@@ -136,17 +143,20 @@ async function clientProbe({ id, clientPort }: MemberView): Promise<HealProbe> {
   await client.close();
   // Who may not read it is answered as well.
   const isAnswered = answer.ok || answer.error.code === 'noAuth';
-  const found = isAnswered ? 'are answered' : answer.error.what;
-  return { what: `clients of member ${id}`, ok: isAnswered, found };
+  const found = isAnswered ? faultsMessages.answered : answer.error.what;
+  return { what: faultsMessages.clientsMember({ id }), ok: isAnswered, found };
 }
 
 /** Its disk and its clock, from inside. */
 async function portProbes(member: Member): Promise<readonly HealProbe[]> {
-  const [disk, clock] = [`disk of member ${member.id}`, `clock of member ${member.id}`];
+  const [disk, clock] = [
+    faultsMessages.diskMember({ id: member.id }),
+    faultsMessages.clockMember({ id: member.id }),
+  ];
   const askedAtMs = Date.now();
   const answer = await member.ask((request) => ({ kind: 'probe', request }));
   if (!answer.ok || answer.value.kind !== 'probed') {
-    const found = answer.ok ? 'answered something else' : answer.error.what;
+    const found = answer.ok ? faultsMessages.answeredSomethingElse : answer.error.what;
     return [disk, clock].map((what) => ({ what, ok: false, found }));
   }
   const { wallMs, writeMs, problem } = answer.value;
@@ -156,21 +166,21 @@ async function portProbes(member: Member): Promise<readonly HealProbe[]> {
     {
       what: disk,
       ok: problem === null && writeMs <= writeMaxMs,
-      found: problem ?? `writes in ${Math.ceil(writeMs)} ms`,
+      found: problem ?? faultsMessages.writesInMs({ Math: Math.ceil(writeMs) }),
     },
     {
       what: clock,
       ok: offMs <= clockOffMaxMs,
-      found: offMs <= clockOffMaxMs ? 'agrees' : `off by ${offMs} ms`,
+      found: offMs <= clockOffMaxMs ? 'agrees' : faultsMessages.offByMs({ offMs }),
     },
   ];
 }
 
 function linkProbe(from: number, to: MemberView, sinceMs: number): HealProbe {
-  const what = `link ${from} > ${to.id}`;
+  const what = faultsMessages.link({ from, id: to.id });
   if (to.report === null || (to.reportedAtMs ?? 0) < sinceMs)
-    return { what, ok: false, found: `member ${to.id} says nothing` };
+    return { what, ok: false, found: faultsMessages.memberSaysNothing({ id: to.id }) };
   const heardMs = to.report.links.find(({ id }) => id === from)?.heardMsAgo ?? null;
-  if (heardMs === null) return { what, ok: false, found: 'never heard' };
-  return { what, ok: heardMs <= heardMaxMs, found: `heard ${Math.round(heardMs)} ms ago` };
+  if (heardMs === null) return { what, ok: false, found: faultsMessages.neverHeard };
+  return { what, ok: heardMs <= heardMaxMs, found: faultsMessages.heardMsAgo({ Math: Math.round(heardMs) }) };
 }

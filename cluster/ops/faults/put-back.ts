@@ -1,6 +1,8 @@
 /** Puts the files of a member back where they were, if the member has not gone on without them. */
 import { existsSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
@@ -14,16 +16,16 @@ import { undoEdits } from './file-edits.ts';
 export function putBack(
   ensembleStore: Pick<EnsembleStore, 'path' | 'member'>,
   { kept, step }: { readonly kept: string; readonly step: Extract<UndoStep, { readonly kind: 'files' }> },
-): string {
+): DisplayText {
   const { member, incarnation } = step;
   const { path } = ensembleStore;
   const { data } = memberFolders(path, member);
   const isStillOurs = ensembleStore.member(member)?.incarnation === incarnation;
-  if (isStillOurs && undoEdits({ data, kept }, step) === 'undone') return 'its files are as they were';
+  if (isStillOurs && undoEdits({ data, kept }, step) === 'undone') return faultsMessages.filesAsThey;
   const isWhole = step.edits.some(({ kind, file }) => kind === 'remove' && file === '') && existsSync(kept);
-  if (!isWhole) return 'has gone on without what was damaged';
+  if (!isWhole) return faultsMessages.hasGoneOn;
   const archive = archiveName(member, Date.now());
   makeFolder(dirname(join(path, archive)));
   renameSync(kept, join(path, archive));
-  return `has gone on without its old directory, which is in ${archive}`;
+  return faultsMessages.hasGoneOn2({ archive });
 }

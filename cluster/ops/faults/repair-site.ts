@@ -1,6 +1,8 @@
 /** What somebody on site mends without knowing what was injected: a cable, a disk, a clock, a configuration. */
 import type { ApiError } from '../../api/errors.ts';
 import type { SiteRepair } from '../../api/faults.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../fault/member-faults.ts';
 import { unknownMember } from '../../supervisor/failures.ts';
@@ -12,15 +14,15 @@ import { correct, start } from './undo.ts';
 
 /** How it is called, and what a member feels of it; null: nothing that `MemberFaults` tells. */
 const places: Readonly<
-  Record<SiteRepair['what'], { readonly name: string; readonly part: keyof MemberFaults | null }>
+  Record<SiteRepair['what'], { readonly name: DisplayText; readonly part: keyof MemberFaults | null }>
 > = {
   links: { name: 'links', part: 'links' },
-  clientLinks: { name: 'links to clients', part: 'clients' },
+  clientLinks: { name: faultsMessages.linksClients, part: 'clients' },
   disk: { name: 'disk', part: 'disk' },
   clock: { name: 'clock', part: 'clock' },
   configuration: { name: 'configuration', part: null },
   load: { name: 'load', part: null },
-  strays: { name: 'process on a directory that was given up', part: null },
+  strays: { name: faultsMessages.processOnDirectory, part: null },
 };
 
 interface Repair {
@@ -35,7 +37,7 @@ interface Repair {
 export async function repairSite(
   site: FaultSite,
   { request: { what, member }, hands, spread }: Repair,
-): Promise<Result<{ readonly mended: string[] }, ApiError>> {
+): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
   const { memberProcesses } = site;
   const concerned = hands.filter(({ entry }) => rowOf(entry).site === what);
   // A stray process speaks for a member that need not be there any more.
@@ -58,7 +60,7 @@ export async function repairSite(
   }
   await spread();
   const wrong = ids.filter((id) => corrected.has(id) || felt(id) !== before.get(id));
-  return ok({ mended: wrong.map((id) => `${name} of member ${id}`) });
+  return ok({ mended: wrong.map((id) => faultsMessages.member2({ name, id })) });
 }
 
 /** What members do not feel by `MemberFaults`; returns where something was wrong. */

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiError } from '../../api/errors.ts';
 import type { FaultSchedule, ScheduleView } from '../../api/fault-plans.ts';
 import type { FaultRecord, FaultRequest } from '../../api/faults.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 
@@ -120,9 +121,9 @@ async function pause(delayMs: number, signal: AbortSignal): Promise<void> {
 function runsAlready(): ApiError {
   return {
     code: 'wrongState',
-    what: 'A schedule of faults runs already.',
-    meaning: 'There is one at a time; nothing was changed.',
-    todo: 'Stop it first, or wait until it is done.',
+    what: faultsMessages.scheduleFaultsRuns,
+    meaning: faultsMessages.thereOneAt,
+    todo: faultsMessages.stopFirstOr,
     facts: { reason: 'scheduleRuns' },
   };
 }

@@ -2,6 +2,8 @@
 import type { ApiError } from '../../api/errors.ts';
 import type { Fault } from '../../api/faults.ts';
 import { unreachable } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
@@ -89,22 +91,27 @@ function damageOf({ view }: FaultSite, fault: FileFault): FileDamage | null {
 }
 
 /** One line for each file. */
-function describeEdits(edits: readonly FileEdit[]): readonly string[] {
+function describeEdits(edits: readonly FileEdit[]): readonly DisplayText[] {
   const files = [...new Set(edits.map(({ file }) => file))];
   return files.map((file) => {
     const own = edits.filter((one) => one.file === file);
     const [first] = own;
-    if (first?.kind === 'remove') return file === '' ? 'its data directory is gone' : `${file} is gone`;
-    if (first?.kind === 'cut') return `${file} ends at byte ${first.lengthBytes}, inside its last record`;
+    if (first?.kind === 'remove')
+      return file === '' ? faultsMessages.dataDirectoryGone : faultsMessages.gone({ file });
+    if (first?.kind === 'cut') return faultsMessages.endsAtByte({ file, lengthBytes: first.lengthBytes });
     const places = own.flatMap((one) => (one.kind === 'change' ? [one.offset] : []));
-    return `${places.length === 1 ? 'a bit' : `${places.length} bits`} of ${file} changed, at byte ${places.slice(0, 5).join(', ')}`;
+    return faultsMessages.changedAtByte({
+      places: places.length === 1 ? faultsMessages.bit : faultsMessages.bits({ length: places.length }),
+      file,
+      places2: places.slice(0, 5).join(', '),
+    });
   });
 }
 
-function notChanged(member: number, problem: string): ApiError {
+function notChanged(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: `The files of member ${member} were not damaged. ${problem}`,
-    meaning: 'Whatever was begun is undone.',
-    todo: 'Choose another member or another part of its files, or let clients write first.',
+    what: faultsMessages.filesMemberWere({ member, problem }),
+    meaning: faultsMessages.whateverBegunUndone,
+    todo: faultsMessages.chooseAnotherMember,
   });
 }

@@ -1,5 +1,6 @@
 /** Membership commands as an operator gets them wrong: a member that nobody reaches, or one that is there already. */
 import type { ApiError } from '../../api/errors.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import { requestOf } from '../../supervisor/member-asks.ts';
@@ -31,7 +32,7 @@ export async function addUnreachable(site: FaultSite, hand: FaultInHand): Outcom
   if (!added.ok) return added;
   const { state, error, member: id } = added.value;
   if (state !== 'done') return fail(error ?? notAdded(id));
-  hand.did('was added, and is a voter', id);
+  hand.did(faultsMessages.addedAndVoter, id);
   const joined = site.memberProcesses.get(id);
   return joined === null
     ? fail(notAdded(id))
@@ -47,7 +48,9 @@ export async function addTwice(site: FaultSite, hand: FaultInHand): Outcome {
     const answer = await requestOf(leader, { kind: 'addLearner', seat });
     if (!answer.ok) return answer;
     hand.did(
-      answer.value === null ? 'was taken in twice' : `was refused a second time: ${answer.value}`,
+      answer.value === null
+        ? faultsMessages.takenInTwice
+        : faultsMessages.refusedSecondTime({ value: answer.value }),
       member,
     );
   }
@@ -56,8 +59,8 @@ export async function addTwice(site: FaultSite, hand: FaultInHand): Outcome {
 
 function notAdded(member: number): ApiError {
   return operationFailed(member, {
-    what: `Member ${member} was not added.`,
-    meaning: 'The change of members ended before it was a voter; what was begun is undone.',
-    todo: 'Look at `muster status`, then repeat.',
+    what: faultsMessages.memberNotAdded({ member }),
+    meaning: faultsMessages.changeMembersEnded,
+    todo: faultsMessages.lookAtMuster3,
   });
 }

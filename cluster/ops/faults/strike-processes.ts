@@ -1,5 +1,6 @@
 /** Faults of processes: killed, stopped, or standing still. */
 import type { ApiError } from '../../api/errors.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { unknownMember } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
@@ -31,7 +32,7 @@ export async function endProcess(
 ): Outcome<'ended' | 'wasDown'> {
   const { id, launches: launch } = member;
   if (member.isDown) {
-    hand.did('was down already', id);
+    hand.did(faultsMessages.downAlready, id);
     return ok('wasDown');
   }
   const owed = hand.owe({ kind: 'start', member: id, launch });
@@ -40,7 +41,7 @@ export async function endProcess(
   const ended = how === 'kill' ? await member.kill(unseen) : await member.stop();
   // It ended by itself at that very moment.
   if (!ended.ok && !member.isDown) return ended;
-  hand.did(how === 'kill' ? 'was killed' : 'was stopped', id);
+  hand.did(how === 'kill' ? faultsMessages.killed : faultsMessages.stopped, id);
   return ok('ended');
 }
 
@@ -48,18 +49,21 @@ export async function endProcess(
 export async function startAgain(hand: FaultInHand, member: Member): Promise<void> {
   if (hand.isCalledOff || !member.isDown) return;
   const started = await member.start();
-  hand.did(started.ok ? 'was started again' : `did not start: ${started.error.what}`, member.id);
+  hand.did(
+    started.ok ? faultsMessages.startedAgain : faultsMessages.didNotStart({ what: started.error.what }),
+    member.id,
+  );
 }
 
 export function pauseProcess(site: FaultSite, hand: FaultInHand, member: Member): Result<null, ApiError> {
   const { id, launches: launch } = member;
   if (member.isDown || member.isStill) {
-    hand.did(member.isDown ? 'was down already' : 'stood still already', id);
+    hand.did(member.isDown ? faultsMessages.downAlready : faultsMessages.stoodStillAlready, id);
     return ok(null);
   }
   const owed = hand.owe({ kind: 'resume', member: id, launch });
   if (!owed.ok) return owed;
   const paused = member.pause(site.drill === null ? 'asked' : 'unseen');
-  if (paused.ok) hand.did('stands still', id);
+  if (paused.ok) hand.did(faultsMessages.standsStill, id);
   return paused;
 }

@@ -3,6 +3,8 @@ import { readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
@@ -16,7 +18,7 @@ import { clearStrayFolder } from './stray-folder.ts';
 
 type StepOf<Kind extends UndoStep['kind']> = Extract<UndoStep, { readonly kind: Kind }>;
 /** What was done, in words; null: there was nothing to do. */
-type Undone = Promise<Result<string | null, ApiError>>;
+type Undone = Promise<Result<DisplayText | null, ApiError>>;
 
 /** Members start when all files are where they belong; what takes a working ensemble comes after that. */
 const phases: readonly (readonly UndoStep['kind'][])[] = [
@@ -30,8 +32,8 @@ const phases: readonly (readonly UndoStep['kind'][])[] = [
 export async function undoDeeds(
   site: FaultSite,
   hands: readonly FaultInHand[],
-): Promise<ReadonlyMap<string, string>> {
-  const stuck = new Map<string, string>();
+): Promise<ReadonlyMap<string, DisplayText>> {
+  const stuck = new Map<string, DisplayText>();
   for (const kinds of phases) {
     const undo = async (hand: FaultInHand, step: UndoStep): Promise<void> => {
       const undone = await attempt(() => undoStep(site, hand, step));
@@ -67,9 +69,9 @@ function undoStep(site: FaultSite, hand: FaultInHand, step: UndoStep): Undone {
     case 'takeOut':
       return takeOut(site, step.member);
     case 'endZombie':
-      return site.zombies.end(hand, step.member).then(() => ok('its zombie is gone'));
+      return site.zombies.end(hand, step.member).then(() => ok(faultsMessages.zombieGone));
     case 'endLoad':
-      return site.loads.end(hand).then((was) => ok(was ? 'its clients are gone' : null));
+      return site.loads.end(hand).then((was) => ok(was ? faultsMessages.clientsGone : null));
     case 'clearLoad':
       return site.loads.clear(hand, site);
     default:
@@ -86,18 +88,18 @@ export async function start(
   if (member === null || !member.isDown) return ok(null);
   // Nobody has tried since; or somebody has, and it ended by itself.
   const isOurs = member.launches === launch || member.fellAtMs !== null;
-  if (!isOurs) return ok('was ended by somebody else since, and stays down');
+  if (!isOurs) return ok(faultsMessages.endedBySomebody);
   const started = await member.start();
   // Somebody else starts it at this very moment.
-  if (started.ok || !member.isDown) return ok('was started');
+  if (started.ok || !member.isDown) return ok(faultsMessages.started);
   // Another fault misleads it, and starts it when that one is healed.
-  return memberProcesses.mistakeOf(id) === null ? started : ok('did not start, because of another fault');
+  return memberProcesses.mistakeOf(id) === null ? started : ok(faultsMessages.didNotStart2);
 }
 
 async function resume(member: Member | null, { launch }: StepOf<'resume'>): Undone {
   if (member === null || member.launches !== launch || !member.isStill) return ok(null);
   const resumed = member.resume();
-  return resumed.ok || !member.isStill ? ok('goes on') : resumed;
+  return resumed.ok || !member.isStill ? ok(faultsMessages.goesOn) : resumed;
 }
 
 async function putFilesBack(site: FaultSite, hand: FaultInHand, step: StepOf<'files'>): Undone {
@@ -121,7 +123,7 @@ export async function correct({ memberProcesses }: FaultSite, hand: FaultInHand,
   if (!isNews) return ok(null);
   const started = wasUp ? await member.start() : ok(null);
   // With another mistake left, that it refuses may be what is wanted.
-  return started.ok || !isRight ? ok('its configuration is right again') : started;
+  return started.ok || !isRight ? ok(faultsMessages.configurationRightAgain) : started;
 }
 
 /** Its start is owed from then on: what comes next may fail, and it must not stay down because of that. */
@@ -140,7 +142,7 @@ async function takeOut({ ensembleStore, changes }: FaultSite, member: number): U
   const { state, error, archive } = removed.value;
   if (state !== 'done') return fail(error ?? notTakenOut(member));
   if (archive !== null) removeArchived(join(ensembleStore.path, archive));
-  return ok('was taken out again');
+  return ok(faultsMessages.takenOutAgain);
 }
 
 /** It never was of use to anybody. */
@@ -151,8 +153,8 @@ function removeArchived(folder: string): void {
 
 function notTakenOut(member: number): ApiError {
   return operationFailed(member, {
-    what: `Member ${member}, which was added, could not be taken out again.`,
-    meaning: 'The change of members did not come to its end.',
-    todo: 'Look at `muster status`, then `muster fault heal` again.',
+    what: faultsMessages.memberWhichAdded({ member }),
+    meaning: faultsMessages.changeMembersDid,
+    todo: faultsMessages.lookAtMuster4,
   });
 }

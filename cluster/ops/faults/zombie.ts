@@ -3,6 +3,9 @@ import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiError } from '../../api/errors.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { noMemberFaults } from '../../fault/member-faults.ts';
 import type { EnsembleRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
@@ -54,11 +57,12 @@ export class Zombies {
     const folders = hand.foldersOf(id);
     const ports = await planPorts([grave.place?.clientPort ?? 0, grave.place?.peerPort ?? 0]);
     const [clientPort, peerPort] = ports ?? [];
-    if (clientPort === undefined || peerPort === undefined) return fail(notRaised(id, 'no port is free'));
+    if (clientPort === undefined || peerPort === undefined)
+      return fail(notRaised(id, faultsMessages.noPortFree));
     try {
       await cp(join(ensembleStore.path, grave.archive), folders.data, { recursive: true });
     } catch (failure) {
-      return fail(notRaised(id, failure instanceof Error ? failure.message : String(failure)));
+      return fail(notRaised(id, errorText(failure)));
     }
     const record = asItWas(ensembleStore.record, grave, { clientPort, peerPort });
     const member = new Member(id, folders, {
@@ -71,12 +75,16 @@ export class Zombies {
       created: () => undefined,
       changed: () => undefined,
       event: () => undefined,
-      reconfigure: async () => ({ kind: 'refused', error: 'reconfigInProgress', reason: 'It was given up.' }),
+      reconfigure: async () => ({
+        kind: 'refused',
+        error: 'reconfigInProgress',
+        reason: faultsMessages.givenUp,
+      }),
     });
     this.#walking.set(nameOf(hand, id), member);
     const started = await member.start();
-    const what = `walks again, for clients at port ${clientPort}`;
-    hand.did(started.ok ? what : `did not get far: ${started.error.what}`, id);
+    const what = faultsMessages.walksAgainFor({ clientPort });
+    hand.did(started.ok ? what : faultsMessages.didNotGet({ what: started.error.what }), id);
     return ok(null);
   }
 
@@ -121,18 +129,18 @@ export function nobodyBuried(members: readonly number[]): ApiError {
     code: 'refused',
     what:
       members.length === 0
-        ? 'No directory of an earlier member is archived.'
-        : `Only directories of these members are archived: ${members.join(', ')}.`,
-    meaning: 'Only what was given up can come back as a zombie; nothing was started.',
-    todo: 'Replace or remove a member first, such as `muster member replace 2`.',
+        ? faultsMessages.noDirectoryEarlier
+        : faultsMessages.onlyDirectoriesThese({ members: members.join(', ') }),
+    meaning: faultsMessages.onlyWhatGiven,
+    todo: faultsMessages.replaceOrRemove,
     facts: { reason: 'nobodyBuried' },
   };
 }
 
-function notRaised(member: number, problem: string): ApiError {
+function notRaised(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: `The old directory of member ${member} could not be brought back: ${problem}.`,
-    meaning: 'It is copied first, so that the archive stays as it is; the copy was removed.',
-    todo: 'Check free disk space and ports, then repeat.',
+    what: faultsMessages.oldDirectoryMember({ member, problem }),
+    meaning: faultsMessages.copiedFirstSo,
+    todo: faultsMessages.checkFreeDisk,
   });
 }

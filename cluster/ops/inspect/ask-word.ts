@@ -2,6 +2,8 @@
 import type { ReachProblem } from '../../api/connections.ts';
 import { wordAnswerMax } from '../../api/member-words.ts';
 import type { ServerAddress } from '../../base/connect-string.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type ClientTls, openSocket } from '../../client/socket.ts';
 
@@ -16,7 +18,7 @@ interface WordAnswer {
 export interface WordFailure {
   readonly problem: ReachProblem;
   /** Of the operating system. */
-  readonly words: string;
+  readonly words: DisplayText;
 }
 
 export function askWord(
@@ -37,7 +39,8 @@ export function askWord(
       finish(ok({ text, isCut, tookMs: performance.now() - startedMs }));
     };
     const late = setTimeout(
-      () => finish(fail({ problem: 'silent', words: `no answer within ${deadlineMs} ms` })),
+      () =>
+        finish(fail({ problem: 'silent', words: inspectMessages.noAnswerWithin({ timeoutMs: deadlineMs }) })),
       deadlineMs,
     );
     function finish(outcome: Result<WordAnswer, WordFailure>): void {

@@ -1,5 +1,6 @@
 /** Ends a session as if its client had been silent for its timeout. */
 import type { ApiError } from '../../api/errors.ts';
+import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { actionLate } from '../../supervisor/failures.ts';
 import { requestOf } from '../../supervisor/member-asks.ts';
@@ -32,7 +33,7 @@ export async function expireSession(
     const tookMs = Math.round(performance.now() - startedMs);
     if (now.ok && now.value.finding.session === null) return ok({ ephemerals: known.ephemerals, tookMs });
     if (tookMs > timeoutMs || environment.isClosing())
-      return fail(actionLate('The session was not over', timeoutMs));
+      return fail(actionLate(inspectMessages.sessionNotOver, timeoutMs));
     await new Promise((settle) => setTimeout(settle, lookAgainMs));
   }
 }

@@ -1,5 +1,6 @@
 /** Four-letter words, asked of a member. */
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
+import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { consoleOperationMs } from '../../base/limits.ts';
 import { fail } from '../../base/result.ts';
 import { apiFailure } from '../../server/failures.ts';
@@ -12,13 +13,17 @@ export async function askMember(
 ): Outcome<CommandOutput<'words.read'>> {
   const asked = supervisor.view().members.find(({ id }) => id === member);
   if (asked === undefined)
-    return fail(apiFailure('unknownMember', `There is no member ${member}.`, { member }));
+    return fail(apiFailure('unknownMember', inspectMessages.thereNoMember({ member }), { member }));
   const server = { host: '127.0.0.1', port: asked.clientPort };
   const answer = await askWord(server, { word, tls: null, deadlineMs: consoleOperationMs });
   if (answer.ok) return answer;
   return answer.error.problem === 'silent'
-    ? fail(apiFailure('deadline', `Member ${member} did not answer ${word} within ${consoleOperationMs} ms.`))
+    ? fail(apiFailure('deadline', inspectMessages.memberDidNot({ member, word, consoleOperationMs })))
     : fail(
-        apiFailure('operationFailed', `Member ${member} cannot be asked: ${answer.error.words}.`, { member }),
+        apiFailure(
+          'operationFailed',
+          inspectMessages.memberCannotAsked({ member, message: answer.error.words }),
+          { member },
+        ),
       );
 }

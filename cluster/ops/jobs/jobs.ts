@@ -3,6 +3,7 @@
  * answers, and the messages between. Both sides derive their types and their checks from this table.
  */
 import { z } from 'zod';
+import { displayText } from '../../api/display-text.ts';
 import { type ApiError, apiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { backupJobs } from '../backup/jobs.ts';
@@ -17,7 +18,7 @@ export const offlineJobs = {
   /** How files of a stopped member can be damaged; `problem`: why they cannot. Nothing is written. */
   planDamage: {
     input: z.object({ folder: z.string(), damage: fileDamage, seed: z.string() }),
-    output: z.object({ edits: z.array(fileEdit), problem: z.string().nullable() }),
+    output: z.object({ edits: z.array(fileEdit), problem: displayText.nullable() }),
   },
 } as const;
 

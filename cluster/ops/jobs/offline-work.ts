@@ -7,6 +7,9 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ApiError } from '../../api/errors.ts';
 import type { WorkUnderWay } from '../../api/work.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { jobsMessages } from '../../base/i18n/messages/jobs.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { deferred } from '../../supervisor/deferred.ts';
 import { closing, type StartError } from '../../supervisor/failures.ts';
@@ -109,7 +112,9 @@ export class OfflineWork {
       const answer = await this.#carryOut({ number, job, input }, options);
       if (!answer.ok) return answer;
       const output = parseJobOutput(name, answer.value);
-      return output.ok ? output : fail(broken(name, `its answer is not understood: ${output.error}`));
+      return output.ok
+        ? output
+        : fail(broken(name, jobsMessages.answerNotUnderstood({ error: output.error })));
     } finally {
       this.#running.delete(number);
       if (this.#running.size === 0) this.#idle.settle();
@@ -171,7 +176,7 @@ export class OfflineWork {
         if (signal?.aborted === true) stop();
       } catch (failure) {
         // Nobody would find it after us: it is told nothing.
-        answer = fail(broken(name, messageOf(failure)));
+        answer = fail(broken(name, errorText(failure)));
         process.signal('SIGKILL');
       }
       await ended.promise;
@@ -179,14 +184,12 @@ export class OfflineWork {
       signal?.removeEventListener('abort', stop);
       forgetProcess(recordFile);
     } catch (failure) {
-      return fail(broken(name, messageOf(failure)));
+      return fail(broken(name, errorText(failure)));
     }
     if (this.#closed) return fail(closing());
     if (signal?.aborted === true) answer ??= fail(calledOff(name));
     if (job.isCalledOff) answer ??= fail(calledOff(name));
-    return (
-      answer ?? fail(broken(name, `its process ended without an answer; what it said is in ${outputFile}`))
-    );
+    return answer ?? fail(broken(name, jobsMessages.processEndedWithout({ outputFile })));
   }
 }
 
@@ -202,16 +205,12 @@ function jobFolder(dataFolder: string): string {
   return join(dataFolder, 'jobs');
 }
 
-function messageOf(failure: unknown): string {
-  return failure instanceof Error ? failure.message : String(failure);
-}
-
 function noSuchWork(): ApiError {
   return {
     code: 'refused',
-    what: 'This work is not under way any more.',
-    meaning: 'It was done, or had failed, before it could be called off.',
-    todo: 'Look at what came of it.',
+    what: jobsMessages.thisWorkNot,
+    meaning: jobsMessages.doneOrHad,
+    todo: jobsMessages.lookAtWhat,
     facts: { reason: 'noSuchWork' },
   };
 }
@@ -219,9 +218,9 @@ function noSuchWork(): ApiError {
 function notToBeEnded(job: JobName): ApiError {
   return {
     code: 'refused',
-    what: `The job "${job}" is not called off half-way.`,
-    meaning: 'It puts something in place as a whole; ended now, nobody could say whether it did.',
-    todo: 'Wait for it: it has a deadline of its own.',
+    what: jobsMessages.jobNotCalled({ job }),
+    meaning: jobsMessages.putsSomethingIn,
+    todo: jobsMessages.waitForHas,
     facts: { job, reason: 'notToBeEnded' },
   };
 }
@@ -229,10 +228,9 @@ function notToBeEnded(job: JobName): ApiError {
 function tooMany(): ApiError {
   return {
     code: 'tooMany',
-    what: `${jobsMax} jobs on the members' files are under way already.`,
-    meaning:
-      'Each reads whole data directories, and more at a time would slow the members down; nothing was done.',
-    todo: 'Wait until one of them is done, then repeat.',
+    what: jobsMessages.jobsOnMembers({ jobsMax }),
+    meaning: jobsMessages.eachReadsWhole,
+    todo: jobsMessages.waitUntilOne,
     facts: { jobsMax },
   };
 }
@@ -240,9 +238,9 @@ function tooMany(): ApiError {
 function calledOff(job: JobName): ApiError {
   return {
     code: 'refused',
-    what: `The job "${job}" was called off.`,
-    meaning: 'What it had done by then stays done.',
-    todo: 'Begin it again to go on.',
+    what: jobsMessages.jobCalledOff({ job }),
+    meaning: jobsMessages.whatHadDone,
+    todo: jobsMessages.beginAgainGo,
     facts: { job, reason: 'calledOff' },
   };
 }
@@ -250,19 +248,19 @@ function calledOff(job: JobName): ApiError {
 function tooLong(job: JobName, timeoutMs: number): ApiError {
   return {
     code: 'deadline',
-    what: `The job "${job}" was not done within ${Math.round(timeoutMs / 1_000)} s.`,
-    meaning: 'Its process was ended; the disk is very slow, or there is very much on it.',
-    todo: 'Look at the health of the disks, then repeat.',
+    what: jobsMessages.jobNotDone({ job, Math: Math.round(timeoutMs / 1_000) }),
+    meaning: jobsMessages.processEndedDisk,
+    todo: jobsMessages.lookAtHealth,
     facts: { job, timeoutMs },
   };
 }
 
-function broken(job: JobName, problem: string): ApiError {
+function broken(job: JobName, problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: `The job "${job}" failed: ${problem}.`,
-    meaning: 'It is a process of its own; the members do not depend on it.',
-    todo: 'Repeat it. If it fails again, check free space and permissions of the data folder.',
+    what: jobsMessages.jobFailed({ job, problem }),
+    meaning: jobsMessages.processOwnMembers,
+    todo: jobsMessages.repeatIfFails,
     facts: { job },
   };
 }

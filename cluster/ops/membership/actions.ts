@@ -3,6 +3,7 @@ import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/changes
 import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
+import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest } from '../../member/protocol/member-operations.ts';
 import { actionLate, closing, nobodyRuns, unknownMember } from '../../supervisor/failures.ts';
@@ -112,7 +113,9 @@ async function lead(
     if (leader !== null && isThere) return ok({ kind: 'leads', member: leader, term, tookMs });
     if (tookMs > leadTimeoutMs) {
       const what =
-        asked.to === null ? 'No other member took over' : `Member ${asked.to} did not become leader`;
+        asked.to === null
+          ? membershipMessages.noOtherMember
+          : membershipMessages.memberDidNot({ to: asked.to });
       return fail(actionLate(what, leadTimeoutMs));
     }
     // With manual elections a member does not repeat a campaign that timed out, on a slow disk for example.
@@ -154,7 +157,7 @@ async function takeSnapshots(
       return ok({ kind: 'snapshots', taken: members.flatMap((id) => describe(view, id)) });
     if (performance.now() - startedMs > snapshotTimeoutMs) {
       const names = open.map(([id]) => id).join(', ');
-      return fail(actionLate(`The snapshot of member ${names} was not complete`, snapshotTimeoutMs));
+      return fail(actionLate(membershipMessages.snapshotMemberNot({ names }), snapshotTimeoutMs));
     }
     await nextLook(environment);
   }

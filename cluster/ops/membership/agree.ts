@@ -1,5 +1,6 @@
 /** Asks the leader, whoever it is at the moment, until the ensemble has agreed, or says why it did not. */
 import type { ApiError } from '../../api/errors.ts';
+import { concatText, type DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest, OperationRefusal } from '../../member/protocol/member-operations.ts';
 import { closing } from '../../supervisor/failures.ts';
@@ -33,7 +34,7 @@ export interface Agreement {
   readonly operation: MemberOperationRequest;
   readonly isDone: (agreed: Agreed) => boolean;
   /** What did not happen, should it not: "Member 3 was not removed". */
-  readonly otherwise: string;
+  readonly otherwise: DisplayText;
 }
 
 /** Settles when `isDone` holds, or with the reason why it does not. */
@@ -66,8 +67,8 @@ export async function agree(
 
 function late(
   member: number,
-  { otherwise, last }: { readonly otherwise: string; readonly last: ApiError },
+  { otherwise, last }: { readonly otherwise: DisplayText; readonly last: ApiError },
 ): ApiError {
   const waited = stepLate(member, { what: otherwise, waitedMs: agreeTimeoutMs });
-  return { ...waited, meaning: `${last.what} ${waited.meaning}` };
+  return { ...waited, meaning: concatText`${last.what} ${waited.meaning}` };
 }

@@ -17,7 +17,7 @@ afterEach(() => ensembles.cleanUp());
 
 async function carryOut(supervisor: Supervisor, request: ChangeRequest): Promise<EnsembleChange> {
   const ended = await supervisor.changes.carryOut(request);
-  if (!ended.ok) throw new Error(ended.error.what);
+  if (!ended.ok) throw new Error(String(ended.error.what));
   return ended.value;
 }
 
@@ -188,7 +188,7 @@ describe('a change that was interrupted', () => {
       await eventually(`the change is at ${step}`, () => closed);
       writeFileSync(join(folder, 'ensemble.json'), JSON.stringify(left));
       const again = await ensembles.start({ dataFolder: folder });
-      if (!again.ok) throw new Error(again.error.what);
+      if (!again.ok) throw new Error(String(again.error.what));
       await eventually('a leader reports', () => again.value.view().leader !== null);
       expect(again.value.changes.unfinished).toMatchObject({
         kind: 'replace',
@@ -224,7 +224,7 @@ describe('a change that was interrupted', () => {
     rmSync(data, { recursive: true, force: true });
     writeFileSync(join(dataFolder, 'ensemble.json'), JSON.stringify(left));
     const again = await ensembles.start({ dataFolder });
-    if (!again.ok) throw new Error(again.error.what);
+    if (!again.ok) throw new Error(String(again.error.what));
     await eventually('a leader reports', () => again.value.view().leader !== null);
     expect(again.value.changes.resume()).toMatchObject({ ok: true });
     expect((await settled(again.value)).state).toBe('done');

@@ -7,6 +7,9 @@ import type { ChangePlan, ChangeRequest, ChangeStep, EnsembleChange } from '../.
 import { ensembleChange } from '../../api/changes.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import { termText } from '../../base/i18n/message.ts';
+import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
 import { closing, notRecorded } from '../../supervisor/failures.ts';
@@ -158,8 +161,8 @@ export class Changes {
   #broke(failure: unknown): void {
     const change = this.#current;
     if (change?.state !== 'running' || this.#closed) return;
-    const reason = failure instanceof Error ? failure.message : String(failure);
-    const what = `The step ${change.step} could not be carried out: ${reason}.`;
+    const reason = errorText(failure);
+    const what = membershipMessages.stepCouldNot({ step: termText(change.step), reason });
     this.#finish({ ...change, state: 'failed', error: stoppedInStep(change.member, what) });
   }
 

@@ -1,6 +1,8 @@
 /** The steps by which a new seat is taken: directory made, introduced, learner, caught up, voter. */
 import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { termText } from '../../base/i18n/message.ts';
+import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { clearUnfinishedMember } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
@@ -66,7 +68,7 @@ async function recordMember(
   const adminPort = planned?.[2];
   const hasPorts = clientPort !== undefined && peerPort !== undefined && adminPort !== undefined;
   if (!hasPorts || newIncarnation === null) {
-    return fail(stoppedInStep(member, `No free ports were found for member ${member}.`));
+    return fail(stoppedInStep(member, membershipMessages.noFreePorts({ member })));
   }
   const entry = {
     id: member,
@@ -97,7 +99,7 @@ export function addLearner(
     member,
     operation: { kind: 'addLearner', seat: { member, incarnation } },
     isDone: ({ settled, membership }) => settled && belongs(membership, { id: member, incarnation }),
-    otherwise: `Member ${member} was not taken in as a learner`,
+    otherwise: membershipMessages.memberNotTaken({ member }),
   });
 }
 
@@ -119,7 +121,7 @@ export async function catchUp(
     const learner = view.members.find(({ id }) => id === member);
     const state = learner?.process.kind ?? 'stopped';
     if (state === 'crashed' || state === 'stopped') {
-      return fail(stoppedInStep(member, `Member ${member} is ${state}, so it does not catch up.`));
+      return fail(stoppedInStep(member, membershipMessages.memberSoDoes({ member, state: termText(state) })));
     }
     const count = catchingUp(member, agreed);
     const cut = cutOff(member, { agreed, learner });
@@ -158,6 +160,6 @@ export function promote(environment: ChangeEnvironment, { member, newIncarnation
     member,
     operation: { kind: 'promote', members: [member] },
     isDone: ({ settled, membership }) => settled && has(membership.voters, seat),
-    otherwise: `Member ${member} was not promoted`,
+    otherwise: membershipMessages.memberNotPromoted({ member }),
   });
 }

@@ -1,5 +1,7 @@
 /** The steps by which a seat is given up: leadership away, out of the membership, process ended, directory archived. */
 import type { ApiError } from '../../api/errors.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { archiveDirectory } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, MemberRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
@@ -17,7 +19,7 @@ export function handOver(environment: ChangeEnvironment, { member }: ChangeRecor
     member,
     operation: { kind: 'transfer', to: null },
     isDone: ({ leader }) => leader !== member,
-    otherwise: `No other member took over from member ${member}`,
+    otherwise: membershipMessages.noOtherMember2({ member }),
   });
 }
 
@@ -30,7 +32,7 @@ export function removeSeat(
     member,
     operation: { kind: 'remove', members: [member] },
     isDone: ({ settled, membership }) => settled && !belongs(membership, seat),
-    otherwise: `Member ${member} was not removed`,
+    otherwise: membershipMessages.memberNotRemoved({ member }),
   });
 }
 
@@ -64,8 +66,8 @@ function moveAside(path: string, { member, archive: target }: ChangeRecord): Res
   try {
     return ok(target !== null && archiveDirectory(path, member, target) ? target : null);
   } catch (failure) {
-    const problem = failure instanceof Error ? failure.message : String(failure);
-    const what = `The data directory of member ${member} could not be archived: ${problem}.`;
+    const problem = errorText(failure);
+    const what = membershipMessages.dataDirectoryMember({ member, problem });
     return fail(stoppedInStep(member, what));
   }
 }

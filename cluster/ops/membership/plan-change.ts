@@ -3,6 +3,7 @@ import type { ChangePlan, ChangeRequest, ChangeStep, MemberPlace, PlannedStep } 
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
+import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import { ensembleMembersMax } from '../../base/limits.ts';
 import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, EnsembleRecord, MemberRecord } from '../../supervisor/ensemble-file.ts';
@@ -146,7 +147,9 @@ function noRoom(place: MemberPlace | null, { members }: EnsembleRecord): ApiErro
   const holder = members.find(({ clientPort, peerPort }) =>
     wanted.some((port) => port === clientPort || port === peerPort),
   );
-  return holder === undefined ? [] : [portInUse(place.member, `member ${holder.id} has one of them`)];
+  return holder === undefined
+    ? []
+    : [portInUse(place.member, membershipMessages.memberHasOne({ id: holder.id }))];
 }
 
 function disagreements({ change }: Considered, agreed: Agreed): ApiError[] {

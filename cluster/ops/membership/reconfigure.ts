@@ -4,6 +4,7 @@
  */
 import type { ChangeRequest } from '../../api/changes.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../../member/protocol/member-operations.ts';
 import { isFree } from '../../supervisor/ports.ts';
 import type { Changes } from './changes.ts';
@@ -13,7 +14,8 @@ import { portInUse } from './refusals.ts';
 export async function reconfigure(changes: Changes, plan: ReconfigPlan): Promise<ReconfigOutcome> {
   for (const place of plan.joining.filter(({ role }) => role === 'participant')) {
     for (const port of [place.clientPort, place.peerPort]) {
-      if (!(await isFree(port))) return refusal(portInUse(place.member, `port ${port} is in use`));
+      if (!(await isFree(port)))
+        return refusal(portInUse(place.member, membershipMessages.portInUse({ port })));
     }
   }
   for (const request of requestsOf(plan)) {

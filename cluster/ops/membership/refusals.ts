@@ -1,6 +1,8 @@
 /** Why a change or an action is not done, in words (promise 10). */
 import type { EnsembleChange } from '../../api/changes.ts';
 import type { ApiError, ApiErrorCode } from '../../api/errors.ts';
+import { type DisplayText, termText } from '../../base/i18n/message.ts';
+import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import type { OperationRefusal } from '../../member/protocol/member-operations.ts';
 import type { StartError } from '../../supervisor/failures.ts';
 
@@ -22,9 +24,9 @@ function failed(
 
 export function noLeader(): ApiError {
   return failed('noQuorum', {
-    what: 'No member leads, so nothing can be agreed on now.',
-    meaning: 'Who belongs to the ensemble is decided by a majority of its voters, and none works together.',
-    todo: 'Start or resume members, or heal the partition; with manual elections, `muster campaign N`. If a majority is lost for good, see `muster recover`.',
+    what: membershipMessages.noMemberLeads,
+    meaning: membershipMessages.whoBelongsEnsemble,
+    todo: membershipMessages.startOrResume,
   });
 }
 
@@ -32,10 +34,9 @@ export function changeUnfinished(kind: string, member: number): ApiError {
   return refused(
     'changeUnfinished',
     {
-      what: `A change is not finished: ${kind} member ${member}.`,
-      meaning:
-        'Members change one at a time, so that every step can be told from the next; nothing was done.',
-      todo: 'Go on with it: `muster member continue`. Or give it up where it stands: `muster member abandon`.',
+      what: membershipMessages.changeNotFinished({ kind, member }),
+      meaning: membershipMessages.membersChangeOne,
+      todo: membershipMessages.goOnWith,
     },
     { kind, member },
   );
@@ -45,9 +46,9 @@ export function changeRunning(kind: string, member: number): ApiError {
   return refused(
     'changeRunning',
     {
-      what: `A change is under way: ${kind} member ${member}.`,
-      meaning: 'Members change one at a time; nothing was done.',
-      todo: 'Wait for it: `muster status` shows how far it is.',
+      what: membershipMessages.changeUnderWay({ kind, member }),
+      meaning: membershipMessages.membersChangeOne2,
+      todo: membershipMessages.waitForMuster,
     },
     { kind, member },
   );
@@ -55,17 +56,17 @@ export function changeRunning(kind: string, member: number): ApiError {
 
 export function nothingToContinue(): ApiError {
   return refused('noChange', {
-    what: 'No change of members is unfinished.',
-    meaning: 'There is nothing to go on with or to abandon.',
-    todo: 'Look at `muster status`.',
+    what: membershipMessages.noChangeMembers,
+    meaning: membershipMessages.thereNothingGo,
+    todo: membershipMessages.lookAtMuster,
   });
 }
 
 export function notSettled(): ApiError {
   return refused('changing', {
-    what: 'The last change of voters is not committed yet.',
-    meaning: 'Members change one at a time; nothing was done.',
-    todo: 'Wait a moment and repeat. If it stays so, a majority of the old or of the new voters is missing: start them.',
+    what: membershipMessages.lastChangeVoters,
+    meaning: membershipMessages.membersChangeOne2,
+    todo: membershipMessages.waitMomentAnd,
   });
 }
 
@@ -77,9 +78,14 @@ export function wouldLoseQuorum(
   return refused(
     'wouldLoseQuorum',
     {
-      what: `Without member ${member}, ${facts.heard} of the remaining ${facts.left} voters would work; ${needed} are needed.`,
-      meaning: 'The ensemble would stop taking writes at that moment, so nothing was done.',
-      todo: 'Bring another voter back first, or add one: `muster member add --promote`.',
+      what: membershipMessages.withoutMemberRemaining({
+        member,
+        heard: facts.heard,
+        left: facts.left,
+        needed,
+      }),
+      meaning: membershipMessages.ensembleWouldStop,
+      todo: membershipMessages.bringAnotherVoter,
     },
     { member, ...facts, needed },
   );
@@ -89,9 +95,9 @@ export function lastVoter(member: number): ApiError {
   return refused(
     'lastVoter',
     {
-      what: `Member ${member} is the only voter.`,
-      meaning: 'Without it nobody would hold what the ensemble acknowledged; nothing was done.',
-      todo: 'Add another voter first: `muster member add --promote`.',
+      what: membershipMessages.memberOnlyVoter({ member }),
+      meaning: membershipMessages.withoutNobodyWould,
+      todo: membershipMessages.addAnotherVoter,
     },
     { member },
   );
@@ -101,13 +107,10 @@ export function notLearner(member: number, standing: string): ApiError {
   return refused(
     'notLearner',
     {
-      what: `Member ${member} is no learner but ${standing}.`,
-      meaning:
-        'Only a learner, which receives the log and does not vote yet, can be promoted; nothing was done.',
+      what: membershipMessages.memberNoLearner({ member, standing }),
+      meaning: membershipMessages.onlyLearnerWhich,
       todo:
-        standing === 'voter'
-          ? 'There is nothing to do: it votes.'
-          : `Take it in first: \`muster member replace ${member}\`.`,
+        standing === 'voter' ? membershipMessages.thereNothingDo : membershipMessages.takeInFirst({ member }),
     },
     { member, standing },
   );
@@ -117,10 +120,9 @@ export function tooManyMembers(most: number): ApiError {
   return refused(
     'tooManyMembers',
     {
-      what: `The ensemble has ${most} members, which is the most.`,
-      meaning:
-        'Every member is a process on this machine, and every write waits for a majority of the voters.',
-      todo: 'Remove one first: `muster member remove N`.',
+      what: membershipMessages.ensembleHasMembers({ most }),
+      meaning: membershipMessages.everyMemberProcess,
+      todo: membershipMessages.removeOneFirst,
     },
     { most },
   );
@@ -130,21 +132,21 @@ export function alreadyMember(member: number): ApiError {
   return refused(
     'alreadyMember',
     {
-      what: `Member ${member} is there already.`,
-      meaning: 'A number stands for one member at a time; nothing was done.',
-      todo: `Choose another number, or take this one out first: \`muster member remove ${member}\`.`,
+      what: membershipMessages.memberThereAlready({ member }),
+      meaning: membershipMessages.numberStandsFor,
+      todo: membershipMessages.chooseAnotherNumber({ member }),
     },
     { member },
   );
 }
 
-export function portInUse(member: number, reason: string): ApiError {
+export function portInUse(member: number, reason: DisplayText): ApiError {
   return refused(
     'portInUse',
     {
-      what: `Member ${member} cannot have the ports asked for: ${reason}.`,
-      meaning: 'Every member needs a client port and a peer port of its own; nothing was done.',
-      todo: 'Choose other ports.',
+      what: membershipMessages.memberCannotHave({ member, reason }),
+      meaning: membershipMessages.everyMemberNeeds,
+      todo: membershipMessages.chooseOtherPorts,
     },
     { member },
   );
@@ -154,9 +156,9 @@ export function nowhereToHandOver(member: number): ApiError {
   return refused(
     'nowhereToHandOver',
     {
-      what: `Member ${member} leads, and no other voter can take over.`,
-      meaning: 'A leader is only taken out once somebody else leads; nothing was done.',
-      todo: 'Start another voter and wait until it has caught up.',
+      what: membershipMessages.memberLeadsAnd({ member }),
+      meaning: membershipMessages.leaderOnlyTaken,
+      todo: membershipMessages.startAnotherVoter,
     },
     { member },
   );
@@ -166,9 +168,9 @@ export function leaderWorks(member: number, leader: number): ApiError {
   return refused(
     'leaderWorks',
     {
-      what: `Member ${leader} leads, and a majority follows it.`,
-      meaning: `Nobody would vote for member ${member} while they hear from a leader; nothing was done.`,
-      todo: `Hand leadership over instead: \`muster transfer ${member}\`.`,
+      what: membershipMessages.memberLeadsAnd2({ leader }),
+      meaning: membershipMessages.nobodyWouldVote({ member }),
+      todo: membershipMessages.handLeadershipOver({ member }),
     },
     { member, leader },
   );
@@ -178,21 +180,21 @@ export function notRunning(member: number, state: string): ApiError {
   return failed(
     'wrongState',
     {
-      what: `Member ${member} is ${state}.`,
-      meaning: 'Only a running member can do this; nothing was done.',
-      todo: `Start it first: \`muster start ${member}\`.`,
+      what: membershipMessages.member({ member, state }),
+      meaning: membershipMessages.onlyRunningMember,
+      todo: membershipMessages.startFirstMuster({ member }),
     },
     { member, state },
   );
 }
 
-export function stoppedInStep(member: number, what: string): ApiError {
+export function stoppedInStep(member: number, what: DisplayText): ApiError {
   return failed(
     'operationFailed',
     {
       what,
-      meaning: `The change stopped there; what was done stays done, and member ${member} is as the status shows it.`,
-      todo: 'Look into the cause, then go on with `muster member continue`, or give the change up with `muster member abandon`.',
+      meaning: membershipMessages.changeStoppedThere({ member }),
+      todo: membershipMessages.lookIntoCause,
     },
     { member },
   );
@@ -203,8 +205,8 @@ type RecordedChange = Pick<EnsembleChange, 'member' | 'step'>;
 /** The ensemble's record could not be written before a step, so the step was not begun. */
 export function stepNotRecorded({ member, step }: RecordedChange, cause: StartError): ApiError {
   return notSaved(member, {
-    what: `The step ${step} could not be put on record, so it was not begun. ${cause.what}`,
-    meaning: `What was done stays done, and member ${member} is as the status shows it.`,
+    what: membershipMessages.stepCouldNot2({ step: termText(step), what: cause.what }),
+    meaning: membershipMessages.whatDoneStays({ member }),
     cause,
   });
 }
@@ -212,32 +214,31 @@ export function stepNotRecorded({ member, step }: RecordedChange, cause: StartEr
 /** All is done but for the ensemble's record, which could not be written. */
 export function endNotRecorded({ member }: RecordedChange, cause: StartError): ApiError {
   return notSaved(member, {
-    what: `Every step is done, but the end of the change could not be put on record. ${cause.what}`,
-    meaning: 'The members have changed as was asked; the record still calls the change unfinished.',
+    what: membershipMessages.everyStepDone({ what: cause.what }),
+    meaning: membershipMessages.membersHaveChanged,
     cause,
   });
 }
 
 function notSaved(
   member: number,
-  words: { readonly what: string; readonly meaning: string; readonly cause: StartError },
+  words: { readonly what: DisplayText; readonly meaning: DisplayText; readonly cause: StartError },
 ): ApiError {
   const { what, meaning, cause } = words;
-  const todo =
-    'Check the permissions and the free space of that folder, then go on with `muster member continue`.';
+  const todo = membershipMessages.checkPermissionsAnd;
   return failed('operationFailed', { what, meaning, todo }, { ...cause.facts, member });
 }
 
 export function stepLate(
   member: number,
-  { what, waitedMs }: { readonly what: string; readonly waitedMs: number },
+  { what, waitedMs }: { readonly what: DisplayText; readonly waitedMs: number },
 ): ApiError {
   return failed(
     'deadline',
     {
-      what: `${what} within ${Math.round(waitedMs / 1_000)} s.`,
-      meaning: 'It may still happen. What was done before stays done.',
-      todo: 'Look at `muster status`, then go on with `muster member continue`, or give the change up with `muster member abandon`.',
+      what: membershipMessages.withinS({ what, Math: Math.round(waitedMs / 1_000) }),
+      meaning: membershipMessages.mayStillHappen,
+      todo: membershipMessages.lookAtMuster2,
     },
     { member, waitedMs },
   );
@@ -250,23 +251,23 @@ export function mayPass({ code, facts }: ApiError): boolean {
   return code === 'noQuorum' || passing.has(facts['reason']);
 }
 
-const refusalWords: Readonly<Record<OperationRefusal, string>> = {
-  notLeader: 'it does not lead any more',
-  full: 'too much is waiting to be committed',
-  handingOver: 'leadership is being handed over',
-  changing: 'the last change of members is not complete',
-  unknownMember: 'it knows no such member',
-  alreadyMember: 'it is a member already',
-  notVoter: 'it is no voter',
-  notLearner: 'it is no learner',
-  lagging: 'it lags too far behind or does not answer',
-  wouldLoseQuorum: 'the voters that would remain do not work as a majority now',
-  lastVoter: 'it is the only voter',
-  removedSeat: 'its seat was given up',
-  mayNotLead: 'it repairs its log, is fenced, or its disk is in trouble',
-  alreadyLeader: 'it leads already',
-  snapshotUnderWay: 'a snapshot is being taken already',
-  nothingApplied: 'there is nothing new since its last snapshot',
+const refusalWords: Readonly<Record<OperationRefusal, DisplayText>> = {
+  notLeader: membershipMessages.doesNotLead,
+  full: membershipMessages.tooMuchWaiting,
+  handingOver: membershipMessages.leadershipBeingHanded,
+  changing: membershipMessages.lastChangeMembers,
+  unknownMember: membershipMessages.knowsNoSuch,
+  alreadyMember: membershipMessages.memberAlready,
+  notVoter: membershipMessages.noVoter,
+  notLearner: membershipMessages.noLearner,
+  lagging: membershipMessages.lagsTooFar,
+  wouldLoseQuorum: membershipMessages.votersWouldRemain,
+  lastVoter: membershipMessages.onlyVoter,
+  removedSeat: membershipMessages.seatGivenUp,
+  mayNotLead: membershipMessages.repairsLogFenced,
+  alreadyLeader: membershipMessages.leadsAlready,
+  snapshotUnderWay: membershipMessages.snapshotBeingTaken,
+  nothingApplied: membershipMessages.thereNothingNew,
 };
 
 /** What a member answered instead of doing what it was asked. */
@@ -278,9 +279,13 @@ export function refusedByMember(
   return refused(
     refusal,
     {
-      what: `Member ${asked} refused${asked === about ? '' : `, about member ${about}`}: ${refusalWords[refusal]}.`,
-      meaning: 'The members decide this among themselves, and it was not safe or not possible now.',
-      todo: 'Look at `muster status`, put right what it shows, then repeat.',
+      what: membershipMessages.memberRefused({
+        asked,
+        asked2: asked === about ? '' : membershipMessages.aboutMember({ about }),
+        refusalWords: refusalWords[refusal],
+      }),
+      meaning: membershipMessages.membersDecideThis,
+      todo: membershipMessages.lookAtMuster3,
     },
     { asked, member: about },
   );
@@ -290,9 +295,9 @@ function leadsAlready(member: number): ApiError {
   return refused(
     'alreadyLeader',
     {
-      what: `Member ${member} leads already.`,
-      meaning: 'There is nothing to hand over; nothing was done.',
-      todo: 'For another leader: `muster transfer`, with a number or without.',
+      what: membershipMessages.memberLeadsAlready({ member }),
+      meaning: membershipMessages.thereNothingHand,
+      todo: membershipMessages.forAnotherLeader,
     },
     { asked: member, member },
   );

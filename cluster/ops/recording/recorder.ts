@@ -7,7 +7,7 @@ import { type RecordingOutline, type RecordingPart, recordingKeptMs } from '../.
 import { Scope } from '../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import { settled, settleEveryMs } from './settle.ts';
-import { Tape, type TapeBounds } from './tape.ts';
+import { parsePart, Tape, type TapeBounds } from './tape.ts';
 
 /** The ensemble is looked at several times a second; after so long without, nobody knows what happened. */
 const holeMs = 2_000;
@@ -70,7 +70,7 @@ export class EnsembleRecorder {
   /** Null: it is not kept, or no more. */
   async read(part: number): Promise<RecordingPart | null> {
     const text = await this.#tape.read(part);
-    return text === null ? null : JSON.parse(text);
+    return text === null ? null : parsePart(text);
   }
 
   /** Ends it; answers all of it. */

@@ -11,9 +11,11 @@ import {
   recordingPart,
   type WhyUnrecorded,
 } from '../../api/recording.ts';
+import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { unpack } from './packing.ts';
 import type { FinishedRecording } from './recorder.ts';
+import { parsePart } from './tape.ts';
 
 const head = z.object({
   format: z.literal(1),
@@ -27,7 +29,7 @@ const headBytesMax = 4 * 1024 * 1024;
 
 export function recordingBytes({ outline, parts }: FinishedRecording): Uint8Array {
   const listed = parts.map(({ part, content }) => ({ part, bytes: content.length }));
-  const line = Buffer.from(JSON.stringify({ format: 1, outline, parts: listed }));
+  const line = Buffer.from(JSON.stringify(attachMessageKeys({ format: 1, outline, parts: listed })));
   const length = Buffer.alloc(lengthBytes);
   length.writeUInt32BE(line.length);
   return Buffer.concat([length, line, ...parts.map(({ content }) => content)]);
@@ -49,7 +51,7 @@ export async function readPart(file: string, number: number): Promise<Result<Rec
   const packed = await bytesOf(file, { at: endsAt + before, length: found.bytes });
   const text = packed === null ? null : await unpack(packed);
   if (text === null) return fail('damaged');
-  const part = recordingPart.safeParse(JSON.parse(text));
+  const part = recordingPart.safeParse(parsePart(text));
   return part.success ? ok(part.data) : fail('foreign');
 }
 
@@ -93,7 +95,7 @@ function isThere(file: string): Promise<boolean> {
 
 function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return restoreMessages(JSON.parse(text));
   } catch {
     return undefined;
   }

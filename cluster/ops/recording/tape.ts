@@ -2,10 +2,11 @@
  * Moments one after the other, in parts: a part begins with everything and goes on with what changed. What is over is
  * packed; the oldest parts go when they are too old or take too much room.
  */
-import type { RecordedMoment, RecordingOutline } from '../../api/recording.ts';
+import type { RecordedMoment, RecordingOutline, RecordingPart } from '../../api/recording.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { differenceOf } from '../../base/difference.ts';
+import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { explains } from '../metrics/explaining-events.ts';
 import { pack, unpack } from './packing.ts';
 
@@ -80,7 +81,7 @@ export class Tape {
     const open = this.#roomFor(atMs) ?? this.#begin(before, atMs);
     open.toMs = atMs;
     const change = differenceOf(before, moment);
-    if (change !== null) this.#write(open.changes, JSON.stringify({ atMs, change }));
+    if (change !== null) this.#write(open.changes, JSON.stringify(attachMessageKeys({ atMs, change })));
   }
 
   addSeconds(seconds: readonly WorkloadSecond[]): void {
@@ -141,7 +142,7 @@ export class Tape {
   }
 
   #begin(moment: RecordedMoment, atMs: number): OpenPart {
-    const first = JSON.stringify(moment);
+    const first = JSON.stringify(attachMessageKeys(moment));
     const empty = { changes: [], seconds: [], events: [] };
     const open = { part: this.#next, fromMs: atMs, toMs: atMs, first, ...empty, bytes: first.length };
     this.#open = open;
@@ -185,5 +186,10 @@ export class Tape {
 function textOf({ part, fromMs, toMs, first, changes, seconds, events }: OpenPart): string {
   const span = `"part":${part},"fromMs":${fromMs},"toMs":${toMs}`;
   const lists = `"changes":[${changes.join()}],"seconds":[${seconds.join()}]`;
-  return `{${span},"first":${first},${lists},"events":${JSON.stringify(events)}}`;
+  return `{${span},"first":${first},${lists},"events":${JSON.stringify(events.map(attachMessageKeys))}}`;
+}
+
+/** The elements of a part are serialized one by one, so each has its own message keys. */
+export function parsePart(text: string): RecordingPart {
+  return JSON.parse(text, (_, value) => restoreMessages(value));
 }

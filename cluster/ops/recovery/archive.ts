@@ -4,6 +4,7 @@ import { lstat, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type ArchiveEntry, type ArchiveListing, listingOf } from '../../api/archive.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { recoveryMessages } from '../../base/i18n/messages/recovery.en.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { onFiles } from '../backup/refusals.ts';
 
@@ -31,9 +32,9 @@ export async function pruneArchive(dataFolder: string, names: readonly string[])
   if (missing !== undefined)
     return fail({
       code: 'refused',
-      what: `The archive has no entry ${missing}.`,
-      meaning: 'Nothing was deleted.',
-      todo: 'List the archive again.',
+      what: recoveryMessages.archiveHasNo({ name: missing }),
+      meaning: recoveryMessages.nothingDeleted,
+      todo: recoveryMessages.listArchiveAgain,
       facts: { name: missing },
     });
   return onFiles(async () => {

@@ -1,5 +1,6 @@
 /** What recovery has done on files by the offline program. */
 import { z } from 'zod';
+import { displayText } from '../../api/display-text.ts';
 import { directoryAct } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
 import { rebuildSource, recoveryOutcome, recoveryPreview, refounding } from '../../api/recovery.ts';
@@ -15,7 +16,7 @@ export const recoveryJobs = {
   /** What an operator could do by hand to the directory of a member that does not run. */
   actOnDirectory: {
     input: z.object({ dataFolder, act: directoryAct }),
-    output: z.object({ what: z.string() }),
+    output: z.object({ what: displayText }),
   },
   /** Prepares a new founding from a backup, under the id of its plan. Null: only plans it, and members may run. */
   prepareRefounding: {

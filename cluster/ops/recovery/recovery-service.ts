@@ -11,6 +11,7 @@ import {
   type Refounding,
   type RefoundRequest,
 } from '../../api/recovery.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { closing, unknownMember } from '../../supervisor/failures.ts';
 import { BackupStore } from '../backup/backup-store.ts';
@@ -94,7 +95,7 @@ export class RecoveryService {
   }
 
   /** In the ensemble of a drill: what an operator with a shell could do to a member's files, wise or not. */
-  async actOnDirectory(act: DirectoryAct): Promise<Result<{ readonly what: string }, ApiError>> {
+  async actOnDirectory(act: DirectoryAct): Promise<Result<{ readonly what: DisplayText }, ApiError>> {
     const { isClosing, drill, memberProcesses, offline, ensembleStore, event } = this.#environment;
     const { member, act: kind } = act;
     if (isClosing()) return fail(closing());

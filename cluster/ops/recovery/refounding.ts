@@ -9,6 +9,7 @@
  */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { errorText } from '../../base/i18n/error.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { archiveDirectory, archiveName, archivePath, memberFolders } from '../../supervisor/data-folder.ts';
 import { type EnsembleRecord, readEnsembleFile } from '../../supervisor/ensemble-file.ts';
@@ -55,7 +56,7 @@ export function finishRefounding(path: string): Result<EnsembleRecord | null, St
     rmSync(draft, { recursive: true });
     return ok(record.value);
   } catch (failure) {
-    return fail(folderUnusable(path, failure instanceof Error ? failure.message : String(failure)));
+    return fail(folderUnusable(path, errorText(failure)));
   }
 }
 

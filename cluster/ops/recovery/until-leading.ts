@@ -1,5 +1,6 @@
 /** Waits for a leader after a recovery. */
 import type { ApiError } from '../../api/errors.ts';
+import { recoveryMessages } from '../../base/i18n/messages/recovery.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { actionLate, closing } from '../../supervisor/failures.ts';
 import { nextLook } from '../membership/environment.ts';
@@ -20,8 +21,8 @@ export async function untilLeading(
     if (leader !== null && (member === null || leader === member)) return ok(null);
     if (isClosing()) return fail(closing());
     if (performance.now() - startedMs > leadTimeoutMs) {
-      const who = member === null ? 'Nobody became' : `Member ${member} did not become`;
-      return fail(actionLate(`${who} leader`, leadTimeoutMs));
+      const who = member === null ? recoveryMessages.nobodyBecame : recoveryMessages.memberDidNot({ member });
+      return fail(actionLate(recoveryMessages.leader({ who }), leadTimeoutMs));
     }
   }
 }

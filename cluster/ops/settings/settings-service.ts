@@ -6,6 +6,7 @@ import {
   type SettingsUpdate,
   settingsProblem,
 } from '../../api/settings.ts';
+import { asSentence } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { closing, invalidInput, notRecorded } from '../../supervisor/failures.ts';
@@ -46,7 +47,7 @@ export class SettingsService {
     const problem =
       settingsProblem(settings) ??
       (names.includes('clients.tlsPortBase') ? tlsPortProblem(settings, ensembleStore.record.members) : null);
-    if (problem !== null) return fail(invalidInput(`${problem[0]?.toUpperCase()}${problem.slice(1)}.`));
+    if (problem !== null) return fail(invalidInput(asSentence(problem)));
     const prepared = await preparedFor(ensembleStore.path, settings);
     if (!prepared.ok) return fail(notRecorded(prepared.error));
     // Making certificates takes a moment: after another change this one starts from what that one left.

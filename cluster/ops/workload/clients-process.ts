@@ -4,6 +4,8 @@
  */
 import { mkdirSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { deferred } from '../../supervisor/deferred.ts';
 import type { StartError } from '../../supervisor/failures.ts';
@@ -25,7 +27,7 @@ export interface ClientsHost {
 export interface ClientsListener {
   said(word: ClientsWord): void;
   /** Nothing follows. */
-  ended(how: string): void;
+  ended(how: DisplayText): void;
 }
 
 export interface ClientsProcess {
@@ -57,12 +59,14 @@ export async function launchClients(
   const spawned = await spawn.spawn(request, {
     message(message) {
       const word = parseClientsWord(message);
-      listener.said(word.ok ? word.value : { kind: 'failed', problem: `it said: ${word.error}` });
+      listener.said(
+        word.ok ? word.value : { kind: 'failed', problem: workloadMessages.said({ error: word.error }) },
+      );
     },
     exited({ code, signal }) {
       forgetProcess(record);
       ended.settle();
-      listener.ended(signal === null ? `exit code ${code}` : signal);
+      listener.ended(signal === null ? workloadMessages.exitCode({ code }) : signal);
     },
   });
   if (!spawned.ok) return spawned;

@@ -1,5 +1,7 @@
 /** Fault F25: clients that do harm, in a process of their own. */
 import type { LoadFault } from '../../api/faults.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { StopAsync } from '../../base/scope.ts';
 import { type ClientsHost, launchClients } from './clients-process.ts';
@@ -21,18 +23,18 @@ export interface LoadTarget {
 export async function startLoad(
   host: ClientsHost,
   { name, load, servers }: LoadTarget,
-): Promise<Result<StopAsync, string>> {
-  let settle: (begun: Result<null, string>) => void = () => undefined;
-  const begun = new Promise<Result<null, string>>((resolve) => {
+): Promise<Result<StopAsync, DisplayText>> {
+  let settle: (begun: Result<null, DisplayText>) => void = () => undefined;
+  const begun = new Promise<Result<null, DisplayText>>((resolve) => {
     settle = resolve;
   });
   const launched = await launchClients(host, name, {
     said: (word) => settle(word.kind === 'failed' ? fail(word.problem) : ok(null)),
-    ended: (how) => settle(fail(`its process ended: ${how}`)),
+    ended: (how) => settle(fail(workloadMessages.processEnded({ how }))),
   });
   if (!launched.ok) return launched;
   const timer = setTimeout(
-    () => settle(fail(`it did not begin within ${beginTimeoutMs / 1_000} s`)),
+    () => settle(fail(workloadMessages.didNotBegin({ beginTimeoutMs: beginTimeoutMs / 1_000 }))),
     beginTimeoutMs,
   );
   launched.value.tell({ kind: 'beginLoad', load, servers });

@@ -6,6 +6,7 @@
  *   load:      beginLoad ──► begun ; end
  */
 import { z } from 'zod';
+import { displayText } from '../../api/display-text.ts';
 import { loadFault } from '../../api/faults.ts';
 import {
   permittedCut,
@@ -51,7 +52,7 @@ const clientsWord = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('verdict'), verdict: workloadVerdict }),
   /** Sent last, before the process ends. */
-  z.object({ kind: z.literal('failed'), problem: z.string() }),
+  z.object({ kind: z.literal('failed'), problem: displayText }),
 ]);
 export type ClientsWord = z.infer<typeof clientsWord>;
 

@@ -1,12 +1,14 @@
 /** Why a workload cannot be started, stopped or judged, in the three sentences of promise 10. */
 import type { ApiError } from '../../api/errors.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 
 export function alreadyRuns(): ApiError {
   return {
     code: 'wrongState',
-    what: 'A workload is running already.',
-    meaning: 'There is one at a time, so that what it measures is not its own doing; nothing was changed.',
-    todo: 'Stop it first: `muster workload stop`.',
+    what: workloadMessages.workloadRunningAlready,
+    meaning: workloadMessages.thereOneAt,
+    todo: workloadMessages.stopFirstMuster,
     facts: {},
   };
 }
@@ -14,29 +16,29 @@ export function alreadyRuns(): ApiError {
 export function noneRuns(): ApiError {
   return {
     code: 'wrongState',
-    what: 'No workload is running.',
-    meaning: 'There is nothing to stop, and nothing to judge.',
-    todo: 'Start one: `muster workload start`.',
+    what: workloadMessages.noWorkloadRunning,
+    meaning: workloadMessages.thereNothingStop,
+    todo: workloadMessages.startOneMuster,
     facts: {},
   };
 }
 
-export function notBegun(problem: string): ApiError {
+export function notBegun(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: `The workload did not begin: ${problem}.`,
-    meaning: 'Its process was ended; the ensemble is as it was.',
-    todo: 'Look at `muster status`: a majority must work. Then repeat.',
+    what: workloadMessages.workloadDidNot({ problem }),
+    meaning: workloadMessages.processEndedEnsemble,
+    todo: workloadMessages.lookAtMuster,
     facts: { problem },
   };
 }
 
-export function notJudged(problem: string): ApiError {
+export function notJudged(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: `There is no verdict on the workload: ${problem}.`,
-    meaning: 'Whether every promise was kept is not known. The history is kept.',
-    todo: 'Judge it with `muster check FILE --model znode`; `muster workload status` names the file.',
+    what: workloadMessages.thereNoVerdict({ problem }),
+    meaning: workloadMessages.whetherEveryPromise,
+    todo: workloadMessages.judgeWithMuster,
     facts: { problem },
   };
 }

@@ -11,6 +11,8 @@ import {
   workloadSecondsKept,
 } from '../../api/workload.ts';
 import { unreachable } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import { closing } from '../../supervisor/failures.ts';
@@ -32,7 +34,7 @@ export interface WorkloadServiceOptions extends ClientsHost {
 }
 
 /** What is waited for: a word of the process, or its end. */
-type Awaited = (said: Result<ClientsWord, string>) => void;
+type Awaited = (said: Result<ClientsWord, DisplayText>) => void;
 
 const off: WorkloadView = {
   state: 'off',
@@ -72,7 +74,7 @@ export class WorkloadService {
     if (this.#options.isClosing()) return fail(closing());
     if (this.#view.state !== 'off' && this.#view.state !== 'failed') return fail(alreadyRuns());
     const { level } = this.#options.view().health;
-    if (level === 'noQuorum' || level === 'stopped') return fail(notBegun('no majority works'));
+    if (level === 'noQuorum' || level === 'stopped') return fail(notBegun(workloadMessages.noMajorityWorks));
     const historyFile = join(clientsFolder(this.#options.dataFolder), 'history.jsonl');
     this.#enter({ ...off, state: 'starting', request, historyFile });
     this.#forgotten = [];
@@ -119,7 +121,10 @@ export class WorkloadService {
     const members = this.#options
       .view()
       .members.filter((member) => member.process.kind === 'up')
-      .map(({ id, clientPort }) => ({ name: `member ${id}`, server: `127.0.0.1:${clientPort}` }));
+      .map(({ id, clientPort }) => ({
+        name: `member ${id}`,
+        server: `127.0.0.1:${clientPort}`,
+      }));
     const known = this.#forgotten;
     process.tell({
       ...{ kind: 'judge', members },
@@ -165,16 +170,16 @@ export class WorkloadService {
     }
   }
 
-  #ended(how: string): void {
+  #ended(how: DisplayText): void {
     this.#process = null;
-    this.#awaited?.(fail(`its process ended: ${how}`));
+    this.#awaited?.(fail(workloadMessages.processEnded({ how })));
     if (this.#view.state !== 'running') return;
-    const problem = this.#view.problem ?? `its process ended: ${how}`;
+    const problem = this.#view.problem ?? workloadMessages.processEnded({ how });
     this.#enter({ ...this.#view, state: 'failed', problem });
     this.#tell('workloadFailed', { problem }, 'warn');
   }
 
-  async #notBegun(problem: string): Promise<Result<never, ApiError>> {
+  async #notBegun(problem: DisplayText): Promise<Result<never, ApiError>> {
     await this.#end();
     this.#enter({ ...this.#view, state: 'failed', problem });
     return fail(notBegun(problem));
@@ -204,10 +209,10 @@ export class WorkloadService {
   }
 
   /** The next word that is no figure. */
-  #next(timeoutMs: number): Promise<Result<ClientsWord, string>> {
+  #next(timeoutMs: number): Promise<Result<ClientsWord, DisplayText>> {
     return new Promise((settle) => {
       const timer = setTimeout(
-        () => this.#awaited?.(fail(`no answer within ${timeoutMs / 1_000} s`)),
+        () => this.#awaited?.(fail(workloadMessages.noAnswerWithin({ answerTimeoutMs: timeoutMs / 1_000 }))),
         timeoutMs,
       );
       this.#awaited = (said) => {
@@ -228,7 +233,9 @@ export class WorkloadService {
   }
 }
 
-function problemOf(said: Result<ClientsWord, string>): string {
+function problemOf(said: Result<ClientsWord, DisplayText>): DisplayText {
   if (!said.ok) return said.error;
-  return said.value.kind === 'failed' ? said.value.problem : `it said "${said.value.kind}"`;
+  return said.value.kind === 'failed'
+    ? said.value.problem
+    : workloadMessages.said2({ kind: said.value.kind });
 }

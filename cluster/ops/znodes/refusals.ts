@@ -1,13 +1,15 @@
 /** What speaks against work on the tree, in words. */
 import type { ApiError } from '../../api/errors.ts';
 import type { CopyRequest } from '../../api/tree-work.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 
-export function notAPattern(pattern: string, problem: string): ApiError {
+export function notAPattern(pattern: string, problem: DisplayText): ApiError {
   return {
     code: 'badArguments',
-    what: `"${pattern}" is no regular expression: ${problem}.`,
-    meaning: 'Nothing was searched.',
-    todo: 'Correct it, or search for it as plain text.',
+    what: znodesMessages.noRegularExpression({ pattern, problem }),
+    meaning: znodesMessages.nothingSearched,
+    todo: znodesMessages.correctOrSearch,
     facts: { pattern },
   };
 }
@@ -15,9 +17,9 @@ export function notAPattern(pattern: string, problem: string): ApiError {
 export function intoItself({ from, to }: Pick<CopyRequest, 'from' | 'to'>): ApiError {
   return {
     code: 'badArguments',
-    what: `${from} cannot go to ${to}, which is the same place or below it.`,
-    meaning: 'A copy would contain itself; nothing was done.',
-    todo: 'Choose a place outside of it.',
+    what: znodesMessages.cannotGoWhich({ from, to }),
+    meaning: znodesMessages.copyWouldContain,
+    todo: znodesMessages.choosePlaceOutside,
     facts: { from, to },
   };
 }

@@ -7,6 +7,7 @@ import { appendFileSync, closeSync, openSync, readSync, rmSync, statSync, writeF
 import { join } from 'node:path';
 import type { ApiError } from '../../api/errors.ts';
 import { filePartBytesMax, uploadBytesMax } from '../../api/tree-browsing-commands.ts';
+import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { onFiles } from '../backup/refusals.ts';
@@ -89,9 +90,9 @@ export class TravelFiles {
 function noSuchFile(file: string): ApiError {
   return {
     code: 'refused',
-    what: `${file} is no file of a tree on its way.`,
-    meaning: 'Only files that the console opened itself can be read and written, for an hour.',
-    todo: 'Begin the download or the upload again.',
+    what: znodesMessages.noFileTree({ file }),
+    meaning: znodesMessages.onlyFilesConsole,
+    todo: znodesMessages.beginDownloadOr,
     facts: { reason: 'noSuchFile' },
   };
 }
@@ -100,9 +101,9 @@ function fileTooLarge(): ApiError {
   const mebibytes = uploadBytesMax / 1024 / 1024;
   return {
     code: 'refused',
-    what: `The file is larger than ${mebibytes} MiB.`,
-    meaning: 'So much does not go through a browser; nothing was imported.',
-    todo: 'Copy the file to this machine and run `muster import`, which has no such bound.',
+    what: znodesMessages.fileLargerThan({ mebibytes }),
+    meaning: znodesMessages.soMuchDoes,
+    todo: znodesMessages.copyFileThis,
     facts: { reason: 'fileTooLarge', mebibytes },
   };
 }
@@ -110,9 +111,9 @@ function fileTooLarge(): ApiError {
 function wrongPlace(expected: number, at: number): ApiError {
   return {
     code: 'refused',
-    what: `A part for byte ${at} came while byte ${expected} was expected.`,
-    meaning: 'The file would not be what was sent; nothing was written.',
-    todo: 'Begin the upload again.',
+    what: znodesMessages.partForByte({ at, expected }),
+    meaning: znodesMessages.fileWouldNot,
+    todo: znodesMessages.beginUploadAgain,
     facts: { expected, at },
   };
 }

@@ -9,6 +9,8 @@ import type {
   TreeWork,
   WorkOutcome,
 } from '../../api/tree-work.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { ownerCredential } from '../../supervisor/owner-key.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
@@ -180,11 +182,11 @@ function isWithin({ from, to }: Pick<CopyRequest, 'from' | 'to'>): boolean {
   return to === from || to.startsWith(from === '/' ? '/' : `${from}/`);
 }
 
-function problemOf(pattern: string): string | null {
+function problemOf(pattern: string): DisplayText | null {
   try {
     new RegExp(pattern);
     return null;
   } catch (failure) {
-    return failure instanceof Error ? failure.message : String(failure);
+    return errorText(failure);
   }
 }

@@ -1,6 +1,7 @@
 /** Work that goes on in the background: what is under way, how far it is, and what came of it. */
 import type { ApiError } from '../../api/errors.ts';
 import { hitsListedMax, type SearchHit, type WorkOutcome, type WorkView } from '../../api/tree-work.ts';
+import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobProgress } from '../jobs/jobs.ts';
 
@@ -136,9 +137,9 @@ function finish(work: Work, outcome: Result<WorkOutcome, ApiError>): void {
 function noSuchWork(id: number): ApiError {
   return {
     code: 'refused',
-    what: `There is no work number ${id}.`,
-    meaning: 'It is long over, or the instance was started anew since.',
-    todo: 'Begin it again.',
+    what: znodesMessages.thereNoWork({ id }),
+    meaning: znodesMessages.longOverOr,
+    todo: znodesMessages.beginAgain,
     facts: { id, reason: 'noSuchWork' },
   };
 }
@@ -146,9 +147,9 @@ function noSuchWork(id: number): ApiError {
 function defectIn(defect: unknown): ApiError {
   return {
     code: 'internal',
-    what: `The work failed: ${String(defect)}`,
-    meaning: 'This is a defect of Muster, not of what you asked.',
-    todo: 'Report it with the text above.',
+    what: znodesMessages.workFailed({ defect: String(defect) }),
+    meaning: znodesMessages.thisDefectMuster,
+    todo: znodesMessages.reportWithText,
     facts: {},
   };
 }

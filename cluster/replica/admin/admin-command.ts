@@ -1,4 +1,6 @@
 /** A command of the AdminServer as a member runs it, and what it came to. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { AdminRequest, AdminResponse } from '../../ports/admin.ts';
 import { Fields, type Json, jsonText } from '../../zk/admin/json.ts';
 import type { ServerFacts } from '../../zk/admin/server-facts.ts';
@@ -42,8 +44,8 @@ export function answered(
 }
 
 /** ZooKeeper answers most failures with status 200 (`Commands.runCommand`). */
-export function failed(status: number, error: string): Outcome {
-  return { kind: 'fields', status, fields: { error } };
+export function failed(status: number, error: DisplayText): Outcome {
+  return { kind: 'fields', status, fields: { error: String(error) } };
 }
 
 export const notServing = failed(200, 'This ZooKeeper instance is not currently serving requests');

@@ -1,4 +1,6 @@
 /** The whole tree on its way out of the member, or into the ensemble: who may, how often, and how. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { adminTransferPeriodMs } from '../../base/limits.ts';
 import type { Result } from '../../base/result.ts';
@@ -35,7 +37,7 @@ export class Transfers {
     return authorize(request, { store, superDigests });
   }
 
-  snapshot(): Promise<Result<ExportedSnapshot, string>> {
+  snapshot(): Promise<Result<ExportedSnapshot, DisplayText>> {
     return exportSnapshot(this.#options);
   }
 

@@ -2,6 +2,8 @@
  * Clients' `reconfig`: checked here, carried out by whoever runs the members' processes, and answered
  * with the configuration as it is then (`FinalRequestProcessor`, `reconfig`).
  */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { configPath } from '../../base/path.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
@@ -21,7 +23,7 @@ export type ReconfigOutcome =
   | {
       readonly kind: 'refused';
       readonly error: 'reconfigInProgress' | 'newConfigNoQuorum' | 'badArguments' | 'operationTimeout';
-      readonly reason: string;
+      readonly reason: DisplayText;
     };
 
 /** Asks whoever runs the processes; answered once, whatever happens. */
@@ -106,7 +108,10 @@ export class Reconfiguration {
     look();
   }
 
-  #refuse({ error, reason }: { readonly error: ZkError; readonly reason: string }, answer: Answer): void {
+  #refuse(
+    { error, reason }: { readonly error: ZkError; readonly reason: DisplayText },
+    answer: Answer,
+  ): void {
     this.#trace.emit('info', 'reconfigRefused', { error, reason });
     answer({ kind: 'error', error });
   }

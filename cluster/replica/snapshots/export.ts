@@ -3,6 +3,9 @@
  * from the store: who reads slowly costs a file that is kept, and nothing else.
  */
 import { MalformedInput } from '../../base/bytes.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { replicaMessages } from '../../base/i18n/messages/replica.en.ts';
 import type { LogIndex, Zxid } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -31,7 +34,7 @@ export interface ExportOptions {
 }
 
 /** Everything applied up to now is in it. The failure says why there is none. */
-export async function exportSnapshot(options: ExportOptions): Promise<Result<ExportedSnapshot, string>> {
+export async function exportSnapshot(options: ExportOptions): Promise<Result<ExportedSnapshot, DisplayText>> {
   const { snapshots, files } = options;
   const index = await takeSnapshot(options);
   if (!index.ok) return index;
@@ -43,7 +46,7 @@ export async function exportSnapshot(options: ExportOptions): Promise<Result<Exp
     for await (const chunk of chunksOf(opened.value, options.clock)) outline.push(chunk);
   } catch (failure) {
     if (!(failure instanceof MalformedInput)) throw failure;
-    return fail(failure.message);
+    return fail(errorText(failure));
   } finally {
     letGo();
   }
@@ -52,7 +55,7 @@ export async function exportSnapshot(options: ExportOptions): Promise<Result<Exp
   return ok({ zxid, sizeBytes: writer.sizeBytes, bytes: bytesOf(opened.value, writer, options) });
 }
 
-async function takeSnapshot(options: ExportOptions): Promise<Result<LogIndex, string>> {
+async function takeSnapshot(options: ExportOptions): Promise<Result<LogIndex, DisplayText>> {
   const { snapshots, store, clock } = options;
   const wanted = store.appliedIndex;
   const deadlineMs = clock.monotonicMs() + takingTimeoutMs;
@@ -60,7 +63,7 @@ async function takeSnapshot(options: ExportOptions): Promise<Result<LogIndex, st
     const newest = snapshots.list[0]?.index;
     if (newest !== undefined && newest >= wanted) return ok(newest);
     if (clock.monotonicMs() >= deadlineMs) {
-      return fail(`no snapshot could be taken within ${takingTimeoutMs / 1_000} s: see the member's log`);
+      return fail(replicaMessages.noSnapshotCould({ takingTimeoutMs: takingTimeoutMs / 1_000 }));
     }
     // Refused while one is under way; that one may be older than what is wanted.
     snapshots.request();

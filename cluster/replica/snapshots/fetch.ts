@@ -3,6 +3,10 @@
  * asked again; a source that falls silent is given up, and the next offer, from whoever leads then,
  * goes on where this one stopped: what came so far is on disk.
  */
+
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { replicaMessages } from '../../base/i18n/messages/replica.en.ts';
 import type { MemberId } from '../../base/ids.ts';
 import { snapshotTransferBytesMax } from '../../base/limits.ts';
 import type { SnapshotOffer } from '../../ports/consensus.ts';
@@ -75,7 +79,7 @@ export class SnapshotFetch {
     // Doubled on the way, or the answer to a question that was asked twice.
     if (fetching.writing || offset !== fetching.receiver.offset || bytes.length === 0) return;
     if (totalBytes !== fetching.totalBytes) {
-      this.#giveUp('the snapshot changed while it was sent');
+      this.#giveUp(replicaMessages.snapshotChangedWhile);
       return;
     }
     this.#write(fetching, fetching.receiver, bytes);
@@ -83,7 +87,7 @@ export class SnapshotFetch {
 
   gone(from: MemberId, { index }: PeerMessageOf<'snapshotGone'>): void {
     const offer = this.#fetching?.offer;
-    if (offer?.from === from && offer.index === index) this.#giveUp('the source no longer has it');
+    if (offer?.from === from && offer.index === index) this.#giveUp(replicaMessages.sourceNoLonger);
   }
 
   tick(): void {
@@ -94,7 +98,7 @@ export class SnapshotFetch {
     if (fetching.quietTicks < retryTicks) return;
     fetching.quietTicks = 0;
     fetching.retries += 1;
-    if (fetching.retries > retriesMax) this.#giveUp('the source is silent');
+    if (fetching.retries > retriesMax) this.#giveUp(replicaMessages.sourceSilent);
     else this.#ask();
   }
 
@@ -123,7 +127,7 @@ export class SnapshotFetch {
       fetching.receiver = this.#files.receive({ index, term, totalBytes });
     } catch (failure) {
       if (!(failure instanceof DiskFailure)) throw failure;
-      this.#giveUp(failure.message);
+      this.#giveUp(errorText(failure));
       return;
     }
     this.#goOn(fetching, fetching.receiver);
@@ -134,7 +138,7 @@ export class SnapshotFetch {
     receiver.append(bytes, (failure) => {
       if (this.#fetching !== fetching) return;
       fetching.writing = false;
-      if (failure !== null) this.#giveUp(failure.message);
+      if (failure !== null) this.#giveUp(errorText(failure));
       else this.#goOn(fetching, receiver);
     });
   }
@@ -150,14 +154,14 @@ export class SnapshotFetch {
     else this.#failed(fetching.offer, finished.error.what);
   }
 
-  #giveUp(reason: string): void {
+  #giveUp(reason: DisplayText): void {
     const fetching = this.#fetching;
     this.#fetching = null;
     fetching?.receiver?.close();
     if (fetching !== null) this.#failed(fetching.offer, reason);
   }
 
-  #failed({ index, from }: SnapshotOffer, reason: string): void {
+  #failed({ index, from }: SnapshotOffer, reason: DisplayText): void {
     this.#pausedTicks = pauseTicks;
     this.#trace.emit('warn', 'snapshotFetchFailed', { index, from, reason });
   }

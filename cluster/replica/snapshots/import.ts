@@ -3,6 +3,9 @@
  * chunk as it comes in; only the last step changes anything, on every member at the same index.
  */
 import { MalformedInput } from '../../base/bytes.ts';
+import { errorText, LocalizedError } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { replicaMessages } from '../../base/i18n/messages/replica.en.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -27,7 +30,7 @@ export interface ImportOptions {
 export interface ImportFailure {
   /** `snapshot`: what came is none. `ensemble`: it did not take it. `unknown`: it may have, or may yet. */
   readonly fault: 'snapshot' | 'ensemble' | 'unknown';
-  readonly what: string;
+  readonly what: DisplayText;
 }
 
 /** The zxid at which the tree was replaced. After a failure nothing has changed, unless that is unknown. */
@@ -50,13 +53,13 @@ export async function importSnapshot(
   } catch (failure) {
     restore.abandon();
     if (failure instanceof Refused) return fail(failure.reason);
-    const what = failure instanceof MalformedInput ? failure.message : 'the snapshot broke off';
+    const what = failure instanceof MalformedInput ? errorText(failure) : replicaMessages.snapshotBrokeOff;
     return fail({ fault: 'snapshot', what });
   }
 }
 
 /** Ends an import; it does not leave this file. */
-class Refused extends Error {
+class Refused extends LocalizedError {
   readonly reason: ImportFailure;
 
   constructor(reason: ImportFailure) {
@@ -94,7 +97,7 @@ class Restore {
 
   async commit(): Promise<Zxid> {
     const restore = this.#id;
-    if (restore === null) throw new MalformedInput('the snapshot is empty');
+    if (restore === null) throw new MalformedInput(replicaMessages.snapshotEmpty);
     await Promise.all(this.#underWay);
     const step = { kind: 'commit', restore, chunks: this.#chunks, digest: this.#digest.hex } as const;
     return (await this.#submit(step)).zxid;
@@ -111,7 +114,7 @@ class Restore {
   #submit(step: RestoreStep): Promise<Applied> {
     const { forwarder, clock } = this.#options;
     return new Promise((settle, reject) => {
-      const what = `no answer within ${answerTimeoutMs / 1_000} s: the ensemble may have no leader`;
+      const what = replicaMessages.noAnswerWithin({ answerTimeoutMs: answerTimeoutMs / 1_000 });
       const fault = step.kind === 'commit' ? 'unknown' : 'ensemble';
       const stop = clock.after(answerTimeoutMs, () => reject(new Refused({ fault, what })));
       forwarder.submit({ kind: 'restore', step }, (applied) => {

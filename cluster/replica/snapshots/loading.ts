@@ -3,6 +3,8 @@
  * a turn when it runs. Nothing of the store changes until the result is installed.
  */
 import { MalformedInput } from '../../base/bytes.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { SnapshotReader } from '../../wal/snapshot-reader.ts';
@@ -19,7 +21,7 @@ export function loadAtOnce(
   store: Store,
   reader: SnapshotReader,
   progress: (progress: LoadProgress) => void,
-): Result<LoadedState, string> {
+): Result<LoadedState, DisplayText> {
   const steps = loadSteps(store, reader);
   for (;;) {
     const step = steps.next();
@@ -31,7 +33,7 @@ export function loadAtOnce(
 /** Loads it one step a turn, then calls `done`, unless it was stopped. */
 export function loadBetweenTurns(
   { store, reader, clock }: { readonly store: Store; readonly reader: SnapshotReader; readonly clock: Clock },
-  done: (loaded: Result<LoadedState, string>) => void,
+  done: (loaded: Result<LoadedState, DisplayText>) => void,
 ): () => void {
   const steps = loadSteps(store, reader);
   let stopped = false;
@@ -50,7 +52,7 @@ export function loadBetweenTurns(
 function* loadSteps(
   store: Store,
   reader: SnapshotReader,
-): Generator<LoadProgress, Result<LoadedState, string>> {
+): Generator<LoadProgress, Result<LoadedState, DisplayText>> {
   const loader = store.loader();
   const totalBytes = reader.info.sizeBytes;
   let doneBytes = 0;
@@ -64,6 +66,6 @@ function* loadSteps(
     return ok(loader.finish());
   } catch (failure) {
     if (!(failure instanceof MalformedInput)) throw failure;
-    return fail(failure.message);
+    return fail(errorText(failure));
   }
 }

@@ -5,6 +5,8 @@
  *   leader offers ──► fetch (chunks, on disk) ──► load (beside the store) ──► install (log and store)
  */
 import type { Entry } from '../../base/entry.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { replicaMessages } from '../../base/i18n/messages/replica.en.ts';
 import type { LogIndex, MemberId } from '../../base/ids.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { SnapshotOffer, SnapshotPoint } from '../../ports/consensus.ts';
@@ -190,9 +192,9 @@ export class Snapshots {
   }
 }
 
-function flawOf(loaded: LoadedState, { index, term }: SnapshotOffer): string | null {
+function flawOf(loaded: LoadedState, { index, term }: SnapshotOffer): DisplayText | null {
   if (loaded.index === index && loaded.term === term) return null;
-  return `it is of entry ${loaded.index} in term ${loaded.term}`;
+  return replicaMessages.entryInTerm({ index: loaded.index, term: loaded.term });
 }
 
 /** A disk that cannot even move the file leaves it to the next start, which checks it again. */

@@ -2,6 +2,8 @@
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
+import { LocalizedError } from '../../base/i18n/error.ts';
+import { serverMessages } from '../../base/i18n/messages/server.en.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
 
@@ -26,7 +28,7 @@ export class JsonFile<Content extends object> {
       // trim() also removes a byte order mark.
       const content: unknown = JSON.parse(readFileSync(this.#path, 'utf8').trim());
       if (newerFormat.safeParse(content).success)
-        throw new Error(`${this.#path} was written by a newer version of Muster.`);
+        throw new LocalizedError(serverMessages.writtenByNewer({ file: this.#path }));
       return this.#schema.parse(content);
     } catch (failure) {
       if (!(failure instanceof SyntaxError || failure instanceof z.ZodError)) throw failure;

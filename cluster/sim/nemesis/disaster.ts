@@ -51,7 +51,7 @@ export async function strike(field: Field, restore: (machines: readonly SimMembe
     plan,
     hardState: encodeHardState({ term: plan.term, votedFor: null }),
   });
-  if (!recovered.ok) throw new Violation('forced recovery', recovered.error.what);
+  if (!recovered.ok) throw new Violation('forced recovery', String(recovered.error.what));
   field.recovered(plan.last.index, log);
   for (const member of ensemble.members) member.release();
   survivor.start();

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createSupervisor } from '../../app/create-supervisor.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { unreachable } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Result } from '../../base/result.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import type { Engine, Ensemble, FaultKind, PreparedEnsemble } from './engine.ts';
@@ -139,7 +140,9 @@ function repair(supervisor: Supervisor, fault: FaultKind, member: number): Retur
   }
 }
 
-function unwrap<Value>(result: Result<Value, { readonly what: string; readonly meaning: string }>): Value {
+function unwrap<Value>(
+  result: Result<Value, { readonly what: DisplayText; readonly meaning: DisplayText }>,
+): Value {
   if (!result.ok) throw new Error(`${result.error.what} ${result.error.meaning}`);
   return result.value;
 }

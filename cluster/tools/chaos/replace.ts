@@ -22,7 +22,7 @@ export async function replaceMember(arena: Arena, id: number): Promise<void> {
     else {
       const begun = changes.begin({ kind: 'replace', member: id });
       if (begun.ok) ours = begun.value.id;
-      else why = begun.error.what;
+      else why = String(begun.error.what);
     }
     await sleep(pollMs);
   }

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { WorkloadVerdict } from '../../api/workload.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Arena } from './arena.ts';
 import { heal } from './inject.ts';
 
@@ -11,7 +12,7 @@ const pollMs = 50;
 /** A promise, and what is wrong with it; null: it was kept. */
 export interface Finding {
   readonly promise: string;
-  readonly wrong: string | null;
+  readonly wrong: DisplayText | null;
 }
 
 /** Heals everything first. `complaints`: what happened meanwhile that no fault explains. */
@@ -60,7 +61,7 @@ function writesWrong(verdict: WorkloadVerdict): string | null {
 }
 
 function historyWrong({ linearizability: { verdict, summary } }: WorkloadVerdict): string | null {
-  return verdict === 'ok' ? null : summary;
+  return verdict === 'ok' ? null : String(summary);
 }
 
 function digestsWrong({ members }: EnsembleView): string | null {

@@ -24,7 +24,7 @@ export function rowOf({ job, report, deviations, tookMs }: JobResult): string {
     String(report?.score.total ?? '-'),
     spanOrDash(report?.moments.recoveredMs ?? null),
     lossText(report),
-    spanText(tookMs),
+    String(spanText(tookMs)),
   ]);
   return [row, ...deviations.map((deviation) => `       ${deviation}`)].join('\n');
 }

@@ -4,6 +4,7 @@
  * it, everything can be done again; after it, everything is done.
  */
 import type { Entry } from '../../base/entry.ts';
+import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import { nextIndex } from '../../base/ids.ts';
 import { encodeMembershipRecord } from '../../base/membership-codec.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -92,8 +93,8 @@ function changed({ survivor, last }: RecoveryPlan): WalError {
     code: 'foreign',
     file: logFolder,
     offset: null,
-    what: `the log of ${survivor} does not end with entry ${last.index} of term ${last.term} any more`,
-    meaning: 'The plan was made for another state: its member ran since then, or still runs.',
-    todo: 'Stop every member, then begin again with `muster recover`.',
+    what: walMessages.logDoesNot({ survivor, index: last.index, term: last.term }),
+    meaning: walMessages.planMadeFor,
+    todo: walMessages.stopEveryMember,
   };
 }

@@ -4,6 +4,7 @@
  */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
 import type { Entry } from '../../base/entry.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { LogIndex } from '../../base/ids.ts';
 import { emptyMembership, type Membership, type MembershipCause } from '../../base/membership.ts';
 import { readMembershipRecord } from '../../base/membership-codec.ts';
@@ -34,7 +35,7 @@ export interface Inspection {
   readonly snapshots: SnapshotFiles;
   /** Not null: what was lost must come from peers; no vote and no candidacy until then, except as this allows. */
   readonly votingBound: VotingBound | null;
-  readonly fenced: string | null;
+  readonly fenced: DisplayText | null;
   /** What the next start cuts off: a last write that was never acknowledged. */
   readonly torn: TornTail | null;
   /** What is damaged, and what the next start does about it. */

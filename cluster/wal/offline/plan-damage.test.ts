@@ -33,7 +33,7 @@ function edited(files: Files, edits: readonly FileEdit[]): TestDirectory {
 function found(damage: Damage, seed: string) {
   const whole = directory();
   const planned = planDamage(whole.disk(), damage, createSeededRandom(seed));
-  if (!planned.ok) throw new Error(planned.error);
+  if (!planned.ok) throw new Error(String(planned.error));
   return edited(whole.files(), planned.value).opened();
 }
 

@@ -3,6 +3,8 @@
  * edits that can be undone. Changes nothing.
  */
 import { unreachable } from '../../base/assert.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { Disk } from '../../ports/disk.ts';
@@ -49,9 +51,9 @@ export function planDamage(
   disk: Disk,
   damage: Damage,
   random: SeededRandom,
-): Result<readonly FileEdit[], string> {
+): Result<readonly FileEdit[], DisplayText> {
   const identity = readIdentity(disk);
-  if (!identity.ok) return fail(`Its directory cannot be read: ${identity.error.what}.`);
+  if (!identity.ok) return fail(walMessages.directoryCannotRead({ what: identity.error.what }));
   switch (damage.kind) {
     case 'tearTail':
       return tearTail(disk, identity.value, random);
@@ -64,9 +66,13 @@ export function planDamage(
   }
 }
 
-function tearTail(disk: Disk, identity: Identity, random: SeededRandom): Result<readonly FileEdit[], string> {
+function tearTail(
+  disk: Disk,
+  identity: Identity,
+  random: SeededRandom,
+): Result<readonly FileEdit[], DisplayText> {
   const last = framePlaces(disk, identity).at(-1);
-  if (last === undefined) return fail('Its log holds no record that could be cut short.');
+  if (last === undefined) return fail(walMessages.logHoldsNo);
   const { file, begin, end } = last;
   const lengthBytes = random.between({ min: begin + 1, max: end - 1 });
   const before = disk.read(file, { offset: lengthBytes, length: end - lengthBytes }).slice();
@@ -85,18 +91,18 @@ function flipBits(
     readonly damage: Extract<Damage, { readonly kind: 'flipBits' }>;
     readonly random: SeededRandom;
   },
-): Result<readonly FileEdit[], string> {
+): Result<readonly FileEdit[], DisplayText> {
   switch (part) {
     case 'log': {
       const snapshot = scanSnapshots(disk, identity).whole[0]?.info.index ?? 0;
       const place = committedFrame(framePlaces(disk, identity), { snapshot, committed, random });
-      if (place === null) return fail('Its log holds no committed entry before its last record.');
+      if (place === null) return fail(walMessages.logHoldsNo2);
       const { file, payload, end } = place;
       return ok(flipped(disk, { file, begin: payload, end, count: bytes, random }));
     }
     case 'newestSnapshot': {
       const file = snapshotsOf(disk).findLast((path) => path.endsWith('.snap'));
-      if (file === undefined) return fail('It has no snapshot yet.');
+      if (file === undefined) return fail(walMessages.hasNoSnapshot);
       return ok(flipped(disk, { file, begin: 0, end: disk.sizeBytes(file), count: bytes, random }));
     }
     case 'hardState': {
@@ -180,17 +186,17 @@ function flipped(
   });
 }
 
-function deleteFiles(disk: Disk, what: 'snapshots' | 'newestLog'): Result<readonly FileEdit[], string> {
+function deleteFiles(disk: Disk, what: 'snapshots' | 'newestLog'): Result<readonly FileEdit[], DisplayText> {
   if (what === 'snapshots') {
     const files = snapshotsOf(disk);
-    if (files.length === 0) return fail('It has no snapshot yet.');
+    if (files.length === 0) return fail(walMessages.hasNoSnapshot);
     return ok(files.map((file) => ({ kind: 'remove', file })));
   }
   const newest = disk
     .list(logFolder)
     .map((name) => `${logFolder}/${name}`)
     .findLast((path) => segmentSequence(path) !== null);
-  return newest === undefined ? fail('It has no log.') : ok([{ kind: 'remove', file: newest }]);
+  return newest === undefined ? fail(walMessages.hasNoLog) : ok([{ kind: 'remove', file: newest }]);
 }
 
 function snapshotsOf(disk: Disk): readonly string[] {

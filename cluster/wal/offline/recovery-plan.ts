@@ -3,6 +3,9 @@
  * whatever a majority may have agreed on elsewhere. The plan says what that keeps, what it may lose, and
  * what it would make true that nobody was ever promised.
  */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import { type LogIndex, logIndex, type MemberId, nextIndex, type Term, term } from '../../base/ids.ts';
 import { type Membership, removedSeatsMax, type Seat, seatsOf } from '../../base/membership.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -35,7 +38,7 @@ export interface RecoveryPlan {
   /** From then on: the survivor alone; every other seat ever known is refused. */
   readonly membership: Membership;
   /** What a person must know before going on. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DisplayText[];
   /** The survivor's log already ends in the entry of a forced recovery to it alone: there is nothing to do. */
   readonly isDone: boolean;
 }
@@ -153,26 +156,27 @@ function removedSeats(survivor: Seat, inspections: readonly Inspection[]): reado
   return [...seats.values()].slice(-removedSeatsMax);
 }
 
-function warningsOf(survivor: Inspection, { surveys, partings }: Comparison): readonly string[] {
-  const warnings: string[] = [];
+function warningsOf(survivor: Inspection, { surveys, partings }: Comparison): readonly DisplayText[] {
+  const warnings: DisplayText[] = [];
   for (const survey of surveys)
     if (survey.kind === 'unreadable')
-      warnings.push(
-        `${survey.name} cannot be read: ${survey.error.what}. What only it holds is not counted here.`,
-      );
+      warnings.push(walMessages.cannotReadWhat({ name: survey.name, what: survey.error.what }));
   const known = seatsOf(survivor.membership.membership).length;
   if (surveys.length < known)
     warnings.push(
-      `The ensemble has ${known} members, and ${surveys.length === 1 ? 'one directory was' : `${surveys.length} directories were`} given: what the others hold is not known.`,
+      walMessages.ensembleHasMembers({
+        known,
+        surveys:
+          surveys.length === 1
+            ? walMessages.oneDirectory
+            : walMessages.directoriesWere({ length: surveys.length }),
+      }),
     );
-  if (survivor.votingBound !== null)
-    warnings.push('The survivor lost a part of its log that it had acknowledged and could not get back yet.');
-  if (survivor.fenced !== null) warnings.push(`The survivor fenced itself: ${survivor.fenced}`);
+  if (survivor.votingBound !== null) warnings.push(walMessages.survivorLostPart);
+  if (survivor.fenced !== null) warnings.push(walMessages.survivorFencedItself({ fenced: survivor.fenced }));
   for (const { names, index, difference } of partings)
     if (difference === 'content')
-      warnings.push(
-        `${names.join(' and ')} hold different entries ${index} of one term: one of them is wrong.`,
-      );
+      warnings.push(walMessages.holdDifferentEntries({ names: names.join(' and '), index }));
   return warnings;
 }
 

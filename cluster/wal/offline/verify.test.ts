@@ -22,7 +22,7 @@ describe('inspecting a directory', () => {
     const directory = TestDirectory.of(story);
     const before = directory.files();
     const inspected = inspectWal(directory.disk());
-    if (!inspected.ok) throw new Error(inspected.error.what);
+    if (!inspected.ok) throw new Error(String(inspected.error.what));
     const found = inspected.value;
     expect(found).toMatchObject({
       lives: 3,

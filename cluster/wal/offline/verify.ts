@@ -1,4 +1,7 @@
 /** Reads every byte of a data directory and reports everything that is wrong, without changing anything. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { walMessages } from '../../base/i18n/messages/wal.en.ts';
 import type { Disk } from '../../ports/disk.ts';
 import { type Cure, damagedFolder } from '../damage.ts';
 import { failedDisk, type WalError } from '../error.ts';
@@ -9,7 +12,7 @@ import { type Inspection, inspectWal } from './inspect.ts';
 export interface VerifyFinding {
   readonly file: string;
   readonly offset: number | null;
-  readonly what: string;
+  readonly what: DisplayText;
   /**
    * What the next start of the member does: a `Cure`, or `refuse`. `none`: nothing needs to be done,
    * and nothing is lost.
@@ -50,16 +53,16 @@ function refused(error: WalError): Verification {
 function logFindings({ findings, torn, votingBound, fenced }: Inspection): readonly VerifyFinding[] {
   const found: VerifyFinding[] = findings.map(({ cure, ...rest }) => ({ ...rest, outcome: cure }));
   if (torn !== null) {
-    const what = `a last write of ${torn.bytes} bytes was cut short; it was never acknowledged, unless power was lost and exactly these bytes were damaged`;
+    const what = walMessages.lastWriteBytes({ bytes: torn.bytes });
     found.push({ file: torn.file, offset: torn.offset, what, outcome: 'none' });
   }
   if (votingBound !== null && found.every(({ outcome }) => outcome !== 'peers'))
-    found.push({ file: 'repair', offset: null, what: 'an earlier loss is being repaired', outcome: 'peers' });
+    found.push({ file: 'repair', offset: null, what: walMessages.earlierLossBeing, outcome: 'peers' });
   if (fenced !== null)
     found.push({
       file: 'fence',
       offset: null,
-      what: `this member fenced itself: ${fenced}`,
+      what: walMessages.thisMemberFenced({ fenced }),
       outcome: 'refuse',
     });
   return found;
@@ -78,7 +81,7 @@ function leftovers(disk: Disk): readonly VerifyFinding[] {
   const unfinished = unfinishedSnapshots(disk).map((file) => ({
     file: `${snapshotFolder}/${file}`,
     offset: null,
-    what: 'a snapshot that was not finished',
+    what: walMessages.snapshotNotFinished,
     outcome: 'none' as const,
   }));
   // Of the folders whose turn it was to go only the names are left.
@@ -86,7 +89,7 @@ function leftovers(disk: Disk): readonly VerifyFinding[] {
   const archives = filled.map((name) => ({
     file: `${damagedFolder}/${name}`,
     offset: null,
-    what: 'damaged files that were set aside earlier',
+    what: walMessages.damagedFilesWere,
     outcome: 'none' as const,
   }));
   return [...unfinished, ...archives];

@@ -4,6 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { MalformedInput } from '../../base/bytes.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import { incarnation, memberId, type SessionId, sessionId, type Zxid, zxid } from '../../base/ids.ts';
 import type { ZnodeRecord } from '../image-records.ts';
 import { isSession } from '../owner.ts';
@@ -41,7 +42,7 @@ export class ForeignTree implements SnapshotVisitor {
   znode({ acl, fields, ...znode }: ZnodeRecord<readonly Acl[]>): void {
     this.#latest = zxid(Math.max(this.#latest, fields.czxid, fields.mzxid, fields.pzxid));
     const loaded = this.tree.load({ ...znode, acl: this.tree.internAcl(acl), fields });
-    if (loaded === null) throw new MalformedInput(`${znode.path} is there twice, or without its parent`);
+    if (loaded === null) throw new MalformedInput(storeMessages.thereTwiceOr({ path: znode.path }));
   }
 
   ephemeral({ fields, ...znode }: ZnodeRecord<readonly Acl[]>, session: bigint): void {

@@ -7,6 +7,9 @@
  */
 import { Adler32 } from '../../base/adler32.ts';
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import { readTxn, type Txn } from './txn.ts';
 
 const magic = 0x5a4b4c47;
@@ -29,10 +32,9 @@ export interface LoggedTxn {
 export function* readTxnLog(bytes: Uint8Array): Generator<LoggedTxn, number | null> {
   if (bytes.length < fileHeaderBytes) return 0;
   const header = new ByteReader(bytes);
-  if (header.readInt32() !== magic)
-    throw wrong(0, 'this is no transaction log of ZooKeeper: it begins otherwise');
+  if (header.readInt32() !== magic) throw wrong(0, storeMessages.thisNoTransaction);
   const version = header.readInt32();
-  if (version !== formatVersion) throw wrong(4, `a log of format ${version}`);
+  if (version !== formatVersion) throw wrong(4, storeMessages.logFormat({ version }));
   let offset = fileHeaderBytes;
   while (!isPadding(bytes, offset)) {
     const record = readRecord(bytes, offset);
@@ -51,14 +53,14 @@ function readRecord(bytes: Uint8Array, offset: number): Uint8Array | null {
   const length = header.readInt32();
   const end = offset + recordHeaderBytes + length;
   if (length === 0 && isPadding(bytes, end)) return null;
-  if (length <= 0 || length > txnBytesMax) throw wrong(offset, `a transaction of ${length} bytes`);
+  if (length <= 0 || length > txnBytesMax) throw wrong(offset, storeMessages.transactionBytes({ length }));
   if (end >= bytes.length) return null;
   const record = bytes.subarray(offset + recordHeaderBytes, end);
   if (bytes[end] !== endMark && isPadding(bytes, end)) return null;
   const checksum = new Adler32();
   checksum.push(record);
   if (checksum.value !== sum || bytes[end] !== endMark)
-    throw wrong(offset, 'the checksum of a transaction does not match');
+    throw wrong(offset, storeMessages.checksumTransactionDoes);
   return record;
 }
 
@@ -66,7 +68,7 @@ function decode(record: Uint8Array, offset: number): Txn {
   try {
     return readTxn(record);
   } catch (failure) {
-    throw failure instanceof MalformedInput ? wrong(offset, failure.message) : failure;
+    throw failure instanceof MalformedInput ? wrong(offset, errorText(failure)) : failure;
   }
 }
 
@@ -76,6 +78,6 @@ function isPadding(bytes: Uint8Array, from: number): boolean {
   return true;
 }
 
-function wrong(offset: number, what: string): MalformedInput {
-  return new MalformedInput(`at byte ${offset}: ${what}`);
+function wrong(offset: number, what: DisplayText): MalformedInput {
+  return new MalformedInput(storeMessages.atByte({ offset, message: what }));
 }

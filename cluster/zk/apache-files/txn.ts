@@ -3,6 +3,7 @@
  * an entry here it holds a result, not a request: what it says happened.
  */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
 import { containerOwner, isTtl, nobody, type Owner, ttlOwner } from '../owner.ts';
 import type { Acl } from '../records.ts';
@@ -98,7 +99,7 @@ function readChange(reader: ByteReader, opcode: number): TxnChange {
     case opcodes.multi:
       return { kind: 'multi', parts: readParts(reader) };
     default:
-      throw new MalformedInput(`a transaction of unknown kind ${opcode}`);
+      throw new MalformedInput(storeMessages.transactionUnknownKind({ opcode }));
   }
 }
 
@@ -106,7 +107,7 @@ function readParts(reader: ByteReader): readonly TxnChange[] {
   const parts: TxnChange[] = [];
   for (let left = reader.readCount(partBytesMin); left > 0; left -= 1) {
     const opcode = reader.readInt32();
-    if (opcode === opcodes.multi) throw new MalformedInput('a transaction within another');
+    if (opcode === opcodes.multi) throw new MalformedInput(storeMessages.transactionWithinAnother);
     parts.push(readChange(new ByteReader(reader.readBuffer() ?? new Uint8Array(0)), opcode));
   }
   return parts;
@@ -128,7 +129,7 @@ function ownerOf(reader: ByteReader, opcode: number): Owner {
   if (opcode === opcodes.createContainer) return containerOwner;
   if (opcode !== opcodes.createTtl) return nobody;
   const ttlMs = reader.readSafeInteger();
-  if (!isTtl(ttlMs)) throw new MalformedInput(`a time to live of ${ttlMs} ms`);
+  if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.timeLiveMs({ ttlMs }));
   return ttlOwner(ttlMs);
 }
 

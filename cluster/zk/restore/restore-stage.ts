@@ -4,6 +4,7 @@
  * that putting it in place is the work of a moment.
  */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { restoreBytesMax } from '../../base/limits.ts';
 import type { SharedAcl } from '../acl-cache.ts';
@@ -34,7 +35,7 @@ export class RestoreStage {
   push(records: Uint8Array): void {
     this.#bytes += records.length;
     if (this.#bytes > restoreBytesMax)
-      throw new MalformedInput(`a tree of more than ${restoreBytesMax} bytes`);
+      throw new MalformedInput(storeMessages.treeMoreThan({ restoreBytesMax }));
     const kept = records.slice();
     this.digest.add(this.restore, { number: this.chunks.length, records: kept });
     this.chunks.push(kept);
@@ -59,21 +60,21 @@ export class RestoreStage {
     const tag = reader.readUint8();
     if (tag === tags.acl) this.#acls.push(this.#loader.aclOf(readAcl(reader)));
     else if (tag === tags.znode) this.#add(readZnode(reader, (id) => this.#acl(id)));
-    else throw new MalformedInput(`a record of kind ${tag} in a restore`);
+    else throw new MalformedInput(storeMessages.recordKindIn({ tag }));
   }
 
   #add(znode: LoadedZnode): void {
     const { owner, czxid, mzxid, pzxid } = znode.fields;
-    if (isSession(owner)) throw new MalformedInput(`${znode.path} belongs to a session`);
+    if (isSession(owner)) throw new MalformedInput(storeMessages.belongsSession({ path: znode.path }));
     // Clients take a zxid for a moment of this ensemble.
     if (Math.max(czxid, mzxid, pzxid) > this.restore)
-      throw new MalformedInput(`${znode.path} is of the future`);
+      throw new MalformedInput(storeMessages.future({ path: znode.path }));
     this.#loader.add(znode);
   }
 
   #acl(id: number): SharedAcl {
     const acl = this.#acls[id];
-    if (acl === undefined) throw new MalformedInput(`unknown ACL ${id}`);
+    if (acl === undefined) throw new MalformedInput(storeMessages.unknownAcl({ id }));
     return acl;
   }
 }

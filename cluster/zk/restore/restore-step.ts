@@ -3,6 +3,7 @@
  * place at one index on every member. Until then nothing changes, and whatever is wrong ends it.
  */
 import { type ByteReader, type ByteWriter, MalformedInput } from '../../base/bytes.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
 import { readBlob, readText } from '../request-codec.ts';
 
@@ -54,6 +55,6 @@ export function readRestoreStep(reader: ByteReader): RestoreStep {
     case tags.abandon:
       return { kind: 'abandon', restore };
     default:
-      throw new MalformedInput(`unknown step of a restore ${tag}`);
+      throw new MalformedInput(storeMessages.unknownStepRestore({ tag }));
   }
 }

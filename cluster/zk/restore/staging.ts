@@ -1,5 +1,8 @@
 /** The restore under way, if any. At most one, and not for long: log entries tell when its time is over. */
 import { MalformedInput } from '../../base/bytes.ts';
+import { errorText } from '../../base/i18n/error.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import type { Zxid } from '../../base/ids.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { DigestSum } from '../digest.ts';
@@ -41,10 +44,11 @@ export class Staging {
   }
 
   /** The failure says why the restore is over. */
-  push({ restore, number, records }: Step<'chunk'>, timeMs: number): Result<null, string> {
+  push({ restore, number, records }: Step<'chunk'>, timeMs: number): Result<null, DisplayText> {
     const stage = this.#stage;
-    if (stage?.restore !== restore) return fail('it was given up, or another one began');
-    if (stage.chunks.length !== number) return this.#giveUp(`chunk ${stage.chunks.length} is missing`);
+    if (stage?.restore !== restore) return fail(storeMessages.givenUpOr);
+    if (stage.chunks.length !== number)
+      return this.#giveUp(storeMessages.chunkMissing({ length: stage.chunks.length }));
     stage.touchedMs = timeMs;
     return this.#attempt(() => {
       stage.push(records);
@@ -53,27 +57,27 @@ export class Staging {
   }
 
   /** What came, complete; nothing is staged any more. */
-  take({ restore, chunks, digest }: Step<'commit'>): Result<Tree, string> {
+  take({ restore, chunks, digest }: Step<'commit'>): Result<Tree, DisplayText> {
     const stage = this.#stage;
-    if (stage?.restore !== restore) return fail('it was given up, or another one began');
+    if (stage?.restore !== restore) return fail(storeMessages.givenUpOr);
     if (stage.chunks.length !== chunks || stage.digest.hex !== digest) {
-      return this.#giveUp('what came is not what was sent');
+      return this.#giveUp(storeMessages.whatCameNot);
     }
     const tree = this.#attempt(() => stage.finish());
     this.#stage = null;
     return tree;
   }
 
-  #attempt<Value>(work: () => Value): Result<Value, string> {
+  #attempt<Value>(work: () => Value): Result<Value, DisplayText> {
     try {
       return ok(work());
     } catch (failure) {
       if (!(failure instanceof MalformedInput)) throw failure;
-      return this.#giveUp(failure.message);
+      return this.#giveUp(errorText(failure));
     }
   }
 
-  #giveUp(reason: string): Result<never, string> {
+  #giveUp(reason: DisplayText): Result<never, DisplayText> {
     this.#stage = null;
     return fail(reason);
   }

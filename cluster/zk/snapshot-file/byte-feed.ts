@@ -1,6 +1,7 @@
 /** Bytes that come in parts, for a reader that takes them in other parts: it stops where more must come. */
 import { Adler32 } from '../../base/adler32.ts';
 import { MalformedInput } from '../../base/bytes.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 
 export class ByteFeed {
   readonly checksum = new Adler32();
@@ -25,7 +26,7 @@ export class ByteFeed {
 
   /** The next bytes, all of them together; gives way as long as they have not come. */
   *take(length: number): Generator<undefined, Uint8Array> {
-    if (length < 0) throw new MalformedInput(`a negative length, ${length}`);
+    if (length < 0) throw new MalformedInput(storeMessages.negativeLength({ length }));
     while (this.#length < length) yield;
     const taken = this.#join(length);
     this.#taken += length;

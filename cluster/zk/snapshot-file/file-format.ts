@@ -12,6 +12,7 @@
  *   the last zxid, and a seal   (from 3.9 on)
  */
 import { type ByteReader, type ByteWriter, MalformedInput } from '../../base/bytes.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import type { SessionId } from '../../base/ids.ts';
 import { containerOwner, isSession, isTtl, nobody, type Owner, ttlOf, ttlOwner } from '../owner.ts';
 
@@ -63,7 +64,7 @@ export function readOwner(reader: ByteReader): Owner | bigint {
   if (high === containerMark && low === 0) return containerOwner;
   if (high < ttlMark) return wide(high, low);
   const ttlMs = (high - ttlMark) * 2 ** 32 + low;
-  if (!isTtl(ttlMs)) throw new MalformedInput('a znode with an impossible time to live');
+  if (!isTtl(ttlMs)) throw new MalformedInput(storeMessages.znodeWithImpossible);
   return ttlOwner(ttlMs);
 }
 

@@ -3,6 +3,8 @@
  * the end is a tree that could be, or `MalformedInput` that says what is wrong.
  */
 import { ByteReader, MalformedInput } from '../../base/bytes.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { storeMessages } from '../../base/i18n/messages/store.en.ts';
 import { type Zxid, zxid } from '../../base/ids.ts';
 import { restoreZnodeBytesMax } from '../../base/limits.ts';
 import { isValidPath, rootPath } from '../../base/path.ts';
@@ -89,13 +91,16 @@ export class SnapshotFileReader {
 
   /** There are no more bytes. Throws `MalformedInput` when there should be. */
   finish(): void {
-    if (!this.#isSealed) throw new MalformedInput('the snapshot is cut short');
+    if (!this.#isSealed) throw new MalformedInput(storeMessages.snapshotCutShort);
     const { length } = this.#feed;
-    if (!endings.includes(length)) throw new MalformedInput(`${length} bytes behind the snapshot's end`);
+    if (!endings.includes(length)) throw new MalformedInput(storeMessages.bytesBehindSnapshots({ length }));
     if (length === 0) return;
     const last = take(this.#feed, length - sealBytes);
     const sum = this.#feed.checksum.value;
-    checkSeal(take(this.#feed, sealBytes), { sum, what: `the ${last.length} bytes behind the tree` });
+    checkSeal(take(this.#feed, sealBytes), {
+      sum,
+      what: storeMessages.bytesBehindTree({ length: last.length }),
+    });
     const reader = new ByteReader(last);
     this.#settledAt = readZxid(reader);
     // A server that had done nothing yet, and we, write zeros.
@@ -104,17 +109,15 @@ export class SnapshotFileReader {
   }
 
   #checkEnding(): void {
-    if (this.#feed.length > Math.max(...endings))
-      throw new MalformedInput('bytes behind the end of the snapshot');
+    if (this.#feed.length > Math.max(...endings)) throw new MalformedInput(storeMessages.bytesBehindEnd);
   }
 
   *#read(): Generator<undefined, void> {
     const feed = this.#feed;
     const header = new ByteReader(yield* feed.take(16));
-    if (header.readInt32() !== magic)
-      throw new MalformedInput('this is no snapshot of ZooKeeper: it begins otherwise');
+    if (header.readInt32() !== magic) throw new MalformedInput(storeMessages.thisNoSnapshot);
     const version = header.readInt32();
-    if (version !== formatVersion) throw new MalformedInput(`a snapshot of format ${version}`);
+    if (version !== formatVersion) throw new MalformedInput(storeMessages.snapshotFormat({ found: version }));
     const sessions = yield* this.#count();
     for (let left = sessions; left > 0; left -= 1) {
       const session = new ByteReader(yield* feed.take(12));
@@ -125,7 +128,7 @@ export class SnapshotFileReader {
       yield* this.#readZnode(path === '' ? rootPath : path);
     }
     const sum = feed.checksum.value;
-    checkSeal(yield* feed.take(sealBytes), { sum, what: 'the tree' });
+    checkSeal(yield* feed.take(sealBytes), { sum, what: storeMessages.tree });
   }
 
   *#readAcls(): Generator<undefined, void> {
@@ -134,7 +137,7 @@ export class SnapshotFileReader {
     for (let left = lists; left > 0; left -= 1) {
       const number = new ByteReader(yield* this.#feed.take(8)).readInt64();
       const entries = yield* this.#count();
-      if (entries > aclEntriesMax) throw new MalformedInput(`an ACL of ${entries} entries`);
+      if (entries > aclEntriesMax) throw new MalformedInput(storeMessages.aclEntries({ entries }));
       const acl: Acl[] = [];
       while (acl.length < entries) {
         const permissions = new ByteReader(yield* this.#feed.take(4)).readInt32();
@@ -146,16 +149,16 @@ export class SnapshotFileReader {
 
   *#readZnode(path: string): Generator<undefined, void> {
     if (!isValidPath(path))
-      throw new MalformedInput(`an impossible path, ${JSON.stringify(path.slice(0, 100))}`);
+      throw new MalformedInput(storeMessages.impossiblePath({ JSON: JSON.stringify(path.slice(0, 100)) }));
     const length = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    if (length > restoreZnodeBytesMax) throw new MalformedInput(`${path} has ${length} bytes of data`);
+    if (length > restoreZnodeBytesMax) throw new MalformedInput(storeMessages.hasBytesData({ path, length }));
     const data = length === -1 ? null : yield* this.#feed.take(length);
     const stat = new ByteReader(yield* this.#feed.take(8 + statBytes));
     const number = stat.readInt64();
     const acl = this.#acls.get(number) ?? this.#missingAcl(path);
     if (!isResolvedAcl(acl)) {
       const schemes = acl.map(({ scheme }) => scheme).join(', ');
-      throw new MalformedInput(`${path} has an ACL that cannot be kept here (${schemes})`);
+      throw new MalformedInput(storeMessages.hasAclCannot({ path, schemes }));
     }
     const [czxid, mzxid] = [readZxid(stat), readZxid(stat)];
     const [ctimeMs, mtimeMs] = [stat.readSafeInteger(), stat.readSafeInteger()];
@@ -170,20 +173,20 @@ export class SnapshotFileReader {
   }
 
   #missingAcl(path: string): readonly Acl[] {
-    if (this.#missingAcls === null) throw new MalformedInput(`${path} has an unknown ACL`);
+    if (this.#missingAcls === null) throw new MalformedInput(storeMessages.hasUnknownAcl({ path }));
     this.#missingAcls.add(path);
     return openAcl;
   }
 
   *#count(): Generator<undefined, number> {
     const count = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    if (count < 0) throw new MalformedInput(`a count of ${count}`);
+    if (count < 0) throw new MalformedInput(storeMessages.count({ count }));
     return count;
   }
 
   *#text(): Generator<undefined, string> {
     const length = new ByteReader(yield* this.#feed.take(4)).readInt32();
-    if (length > textBytesMax) throw new MalformedInput(`a text of ${length} bytes`);
+    if (length > textBytesMax) throw new MalformedInput(storeMessages.textBytes({ length }));
     return decodeUtf8(yield* this.#feed.take(length));
   }
 }
@@ -197,12 +200,15 @@ function readZxid(reader: ByteReader): Zxid {
 /** Bytes that are known to be there. */
 function take(feed: ByteFeed, length: number): Uint8Array {
   const taken = feed.take(length).next();
-  if (taken.done !== true) throw new MalformedInput('the snapshot is cut short');
+  if (taken.done !== true) throw new MalformedInput(storeMessages.snapshotCutShort);
   return taken.value;
 }
 
-function checkSeal(seal: Uint8Array, { sum, what }: { readonly sum: number; readonly what: string }): void {
+function checkSeal(
+  seal: Uint8Array,
+  { sum, what }: { readonly sum: number; readonly what: DisplayText },
+): void {
   const reader = new ByteReader(seal);
   const isSealed = reader.readInt64() === sum && readText(reader) === endPath;
-  if (!isSealed) throw new MalformedInput(`the checksum of ${what} does not match`);
+  if (!isSealed) throw new MalformedInput(storeMessages.checksumDoesNot({ what }));
 }

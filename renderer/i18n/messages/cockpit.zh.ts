@@ -1,5 +1,5 @@
 /** What is said to the operator of a drill while it runs, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './cockpit.en.ts';
 
 export const zh = {

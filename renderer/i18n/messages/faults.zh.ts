@@ -1,5 +1,5 @@
 /** What is said about breaking things on purpose, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './faults.en.ts';
 
 export const zh = {

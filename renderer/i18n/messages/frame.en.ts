@@ -71,13 +71,6 @@ export const en = {
   'broken.since': 'for {span}',
   'broken.ends': 'heals itself in {span}',
   'broken.toFaults': 'All faults',
-  'broken.place.link': 'Link {from} → {to}',
-  'broken.place.process': 'Process of member {member}',
-  'broken.place.store': 'Store of member {member}',
-  'broken.place.disk': 'Disk of member {member}',
-  'broken.place.clock': 'Clock of member {member}',
-  'broken.place.clients': 'Clients of member {member}',
-  'broken.place.files': 'Files kept aside',
 
   'shortcuts.title': 'Keyboard shortcuts',
   'shortcuts.everywhere': 'Everywhere',

@@ -1,5 +1,5 @@
 /** What is said about the frame around every screen, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './frame.en.ts';
 
 export const zh = {
@@ -68,13 +68,6 @@ export const zh = {
   'broken.since': '已持续 {span}',
   'broken.ends': '{span} 后自动恢复',
   'broken.toFaults': '全部故障',
-  'broken.place.link': '链路 {from} → {to}',
-  'broken.place.process': '成员 {member} 的进程',
-  'broken.place.store': '成员 {member} 的存储',
-  'broken.place.disk': '成员 {member} 的磁盘',
-  'broken.place.clock': '成员 {member} 的时钟',
-  'broken.place.clients': '成员 {member} 的客户端',
-  'broken.place.files': '暂存的文件',
 
   'shortcuts.title': '键盘快捷键',
   'shortcuts.everywhere': '全局',

@@ -1,5 +1,5 @@
 /** What is said about past runs, campaigns and drills of one's own, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './practice.en.ts';
 
 export const zh = {

@@ -1,5 +1,5 @@
 /** What is said about what is wrong and which way leads back, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './recovery.en.ts';
 
 export const zh = {

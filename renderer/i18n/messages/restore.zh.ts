@@ -1,5 +1,5 @@
 /** What is said about going back to an earlier moment, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './restore.en.ts';
 
 export const zh = {

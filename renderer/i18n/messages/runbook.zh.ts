@@ -1,5 +1,5 @@
 /** Titles of the pages of the runbook, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './runbook.en.ts';
 
 export const zh = {

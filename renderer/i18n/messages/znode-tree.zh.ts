@@ -1,6 +1,6 @@
 /** What is said about the tree, searches, and work on many znodes, in Chinese. */
 
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './znode-tree.en.ts';
 
 export const zh = {

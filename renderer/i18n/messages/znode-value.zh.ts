@@ -1,5 +1,5 @@
 /** What is said about the value of a znode and its editing, in Simplified Chinese. */
-import type { Translation } from '../message.ts';
+import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './znode-value.en.ts';
 
 export const zh = {

@@ -69,7 +69,7 @@ function Found({ found }: { readonly found: ServerImport }) {
           <p className="text-ink-2">{t('backups.import.passedOver')}</p>
           <ul className="list-disc pl-4 text-xs text-ink-2">
             {found.passedOver.map((line) => (
-              <li key={line} className="break-words">
+              <li key={String(line)} className="break-words">
                 <ServerText text={line} />
               </li>
             ))}

@@ -1,12 +1,13 @@
 /** What healing everything did, and the proof: every place where something injected could still be felt. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { HealReport } from '../../../cluster/api/faults.ts';
-import { useTranslate } from '../../i18n/language-context.tsx';
-import type { Translate } from '../../i18n/translate.ts';
+import type { DisplayText } from '../../../cluster/base/i18n/message.ts';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
 
 export function HealProof({ report }: { readonly report: HealReport }) {
   const t = useTranslate();
+  const localize = useLocalize();
   const felt = report.probes.filter(({ ok }) => !ok);
   const isClean = felt.length === 0 && report.stuck.length === 0;
   const Icon = isClean ? CircleCheck : CircleAlert;
@@ -25,7 +26,7 @@ export function HealProof({ report }: { readonly report: HealReport }) {
             <Remains key={id} what={t('broken.stuck', { id })} found={reason} />
           ))}
           {felt.map(({ what, found }) => (
-            <Remains key={what} what={placeWords(t, what)} found={found} />
+            <Remains key={String(what)} what={localize(what)} found={found} />
           ))}
         </ul>
       </div>
@@ -33,7 +34,7 @@ export function HealProof({ report }: { readonly report: HealReport }) {
   );
 }
 
-function Remains(props: { readonly what: string; readonly found: string }) {
+function Remains(props: { readonly what: string; readonly found: DisplayText }) {
   return (
     <li>
       {props.what}{' '}
@@ -42,21 +43,4 @@ function Remains(props: { readonly what: string; readonly found: string }) {
       </span>
     </li>
   );
-}
-
-const places = {
-  process: 'broken.place.process',
-  store: 'broken.place.store',
-  disk: 'broken.place.disk',
-  clock: 'broken.place.clock',
-  clients: 'broken.place.clients',
-} as const;
-
-/** The server names places such as `link 1 > 3` and `disk of member 2`. */
-export function placeWords(t: Translate, what: string): string {
-  const [, from, to] = /^link (\d+) > (\d+)$/.exec(what) ?? [];
-  if (from !== undefined && to !== undefined) return t('broken.place.link', { from, to });
-  const [, place, member] = /^(\w+) of member (\d+)$/.exec(what) ?? [];
-  const known = Object.entries(places).find(([name]) => name === place);
-  return known === undefined || member === undefined ? t('broken.place.files') : t(known[1], { member });
 }

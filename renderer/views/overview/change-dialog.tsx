@@ -98,7 +98,7 @@ function Steps({ plan }: { readonly plan: ChangePlan }) {
     <>
       {plan.refusals.map((refusal) => (
         <div
-          key={refusal.what}
+          key={String(refusal.what)}
           role="alert"
           className="mt-3 flex gap-2 rounded-md bg-bad-soft px-3 py-2 text-bad"
         >

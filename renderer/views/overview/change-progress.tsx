@@ -1,6 +1,7 @@
 /** The change of members under way, step by step; one that stopped half-way can be gone on with, or given up. */
 import { Check, CircleAlert, CirclePause, LoaderCircle } from 'lucide-react';
 import type { ChangeStep, EnsembleChange } from '../../../cluster/api/changes.ts';
+import type { DisplayText } from '../../../cluster/base/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -89,7 +90,7 @@ function Step(props: { readonly step: ChangeStep; readonly done: boolean; readon
   );
 }
 
-function WhatNow({ error }: { readonly error: string | null }) {
+function WhatNow({ error }: { readonly error: DisplayText | null }) {
   const t = useTranslate();
   const goOn = useCommand('change.continue');
   const giveUp = useCommand('change.abandon');

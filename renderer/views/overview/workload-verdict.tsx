@@ -101,7 +101,7 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
       {broken.length + unread.length > 0 && (
         <ul className="list-disc pl-4">
           {[...broken, ...unread].map((sentence) => (
-            <li key={sentence}>
+            <li key={String(sentence)}>
               <ServerText text={sentence} />
             </li>
           ))}

@@ -34,7 +34,11 @@ export function ChangePlanView({ request }: { readonly request: ChangeRequest | 
         ))}
       </ol>
       {plan.refusals.map((refusal) => (
-        <RefusalNote key={refusal.what} code={refusal.facts['reason'] ?? refusal.code} what={refusal.what} />
+        <RefusalNote
+          key={String(refusal.what)}
+          code={refusal.facts['reason'] ?? refusal.code}
+          what={refusal.what}
+        />
       ))}
       {request !== null && (
         <CommandButton

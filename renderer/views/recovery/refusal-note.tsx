@@ -1,6 +1,7 @@
 /** Why something is refused, and what to do instead. */
 import { ShieldAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import type { DisplayText } from '../../../cluster/base/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { refusalWords } from './refusal-words.ts';
@@ -8,7 +9,7 @@ import { refusalWords } from './refusal-words.ts';
 export function RefusalNote(props: {
   readonly code: unknown;
   /** The case, as the server says it. */
-  readonly what?: string;
+  readonly what?: DisplayText;
   /** The case, in the language of the screen. */
   readonly about?: string;
   /** The way that leads out. */

@@ -2,7 +2,7 @@
 import { CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
-import { useSay, useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
@@ -19,7 +19,7 @@ const levels = {
 /** `aside` stands before the particulars: how often it was said, for instance. */
 export function EventLine(props: { readonly event: TimelineEvent; readonly aside?: ReactNode }) {
   const t = useTranslate();
-  const say = useSay();
+  const localize = useLocalize();
   const { event, aside } = props;
   const formats = useFormats();
   const { icon: Icon, color, label } = levels[event.level];
@@ -43,12 +43,12 @@ export function EventLine(props: { readonly event: TimelineEvent; readonly aside
       {aside}
       <span
         className="min-w-0 truncate text-xs text-ink-3"
-        title={particulars.map(({ text }) => say(text) ?? text).join(' · ')}
+        title={particulars.map(({ text }) => localize(text)).join(' · ')}
       >
         {particulars.map(({ text, original }, at) => (
-          <Fragment key={text}>
+          <Fragment key={String(text)}>
             {at > 0 && ' · '}
-            {original ? <ServerText text={text} /> : text}
+            {original ? <ServerText text={text} /> : localize(text)}
           </Fragment>
         ))}
       </span>

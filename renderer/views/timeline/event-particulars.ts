@@ -1,5 +1,6 @@
 /** What an event reported beside its sentence, in words and with units; what has no words here is not shown. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
+import { type DisplayText, isDisplayText } from '../../../cluster/base/i18n/message.ts';
 import { hexId } from '../../format/ids.ts';
 import type { NumberFormats } from '../../format/numbers.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
@@ -8,7 +9,7 @@ type Facts = TimelineEvent['facts'];
 type Fact = NonNullable<Facts[string]>;
 
 export interface Particular {
-  readonly text: string;
+  readonly text: DisplayText;
   /** Words of a program or of the system, as they came: English. */
   readonly original: boolean;
 }
@@ -110,7 +111,7 @@ export function eventParticulars(
     return text === '' ? [] : [{ text, original: false }];
   });
   const asTheyCame = Object.entries(facts).flatMap(([name, fact]): readonly Particular[] =>
-    originals.has(name) && typeof fact === 'string' && fact !== '' && finding === undefined
+    originals.has(name) && isDisplayText(fact) && fact !== '' && finding === undefined
       ? [{ text: fact, original: true }]
       : [],
   );

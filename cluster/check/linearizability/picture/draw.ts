@@ -1,5 +1,6 @@
 /** A failure as one self-contained page: a lane for each process, a bar for each operation, and the same in words. */
 import { escapedHtml } from '../../../base/html.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
 import type { Failure, ShownOperation } from '../failure.ts';
 import { layOut, type PlacedBar, type PlacedLane } from './layout.ts';
 import { pageStyle, timelineStyle } from './style.ts';
@@ -104,4 +105,5 @@ ${rows.join('\n')}
 const list = (texts: readonly string[]): string =>
   texts.map((text) => `<code>${escapedHtml(text)}</code>`).join(', ');
 
-const sentence = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
+const sentence = (text: DisplayText): string =>
+  `${String(text).slice(0, 1).toUpperCase()}${String(text).slice(1)}`;

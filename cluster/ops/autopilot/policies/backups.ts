@@ -1,4 +1,7 @@
 /** There is always a recent backup that can be read: nobody misses one before the day it is needed. */
+
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { spanText } from '../../../base/span-text.ts';
 import { type Advice, deedsOf, type Policy } from '../situation.ts';
 
@@ -14,23 +17,26 @@ export const backups: Policy = (situation) => {
   const { schedule, newest } = known;
   const advise = (
     kind: 'scheduleBackups' | 'takeBackup' | 'verifyBackup',
-    why: string,
+    why: DisplayText,
   ): readonly Advice[] => {
     const lastMs = deedsOf(situation, { kind, member: null }).at(-1)?.atMs ?? 0;
     return nowMs - lastMs < retryMs ? [] : [{ kind: 'act', act: { kind, member: null }, why }];
   };
   if (schedule.everyMs === null)
-    return advise('scheduleBackups', `there is no schedule; one every ${spanText(everyMs)} is usual`);
+    return advise('scheduleBackups', autopilotMessages.thereNoSchedule({ everyMs: spanText(everyMs) }));
   if (newest === null) return [];
   const { verified, name, takenAtMs } = newest;
   const problem = verified?.problem ?? null;
-  if (problem !== null) return advise('takeBackup', `${name} cannot be read: ${problem}`);
+  if (problem !== null) return advise('takeBackup', autopilotMessages.cannotRead({ name, problem }));
   const readAtMs = verified?.atMs ?? 0;
-  if (nowMs - readAtMs > checkAgainMs) return advise('verifyBackup', `${name} was not read for a day`);
+  if (nowMs - readAtMs > checkAgainMs) return advise('verifyBackup', autopilotMessages.notReadFor({ name }));
   const ageMs = nowMs - takenAtMs;
   if (ageMs < 3 * schedule.everyMs) return [];
-  const what = `The newest backup is ${spanText(ageMs)} old, and one is due every ${spanText(schedule.everyMs)}.`;
-  const todo = '`muster backup take` says what is in the way.';
+  const what = autopilotMessages.newestBackupOld({
+    ageMs: spanText(ageMs),
+    everyMs: spanText(schedule.everyMs),
+  });
+  const todo = autopilotMessages.musterBackupTake;
   return [{ kind: 'ask', member: null, what, todo, page: 'no-backup' }];
 };
 

@@ -1,5 +1,6 @@
 /** Members whose disk is slow or full: others lead, and who only reads is served. */
 import { reasonSentence } from '../../../api/health-words.ts';
+import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { type Advice, found, type Policy, type Situation } from '../situation.ts';
 import { fittest } from '../successor.ts';
 
@@ -44,7 +45,7 @@ function clientsOf(member: number, situation: Situation): readonly Advice[] {
   // With the leader and one more that is well, clients have somewhere to go, also when one of the two ends.
   const isNeeded = fittest(situation) === null;
   if (slow === undefined || isNeeded) {
-    const why = isNeeded ? 'too few others are well' : 'its disk is as fast as the others';
+    const why = isNeeded ? autopilotMessages.tooFewOthers : autopilotMessages.diskAsFast;
     return isAway ? [{ kind: 'act', act: { kind: 'letClientsBack', member }, why }] : [];
   }
   const sent = deeds.findLast(({ act }) => act.kind === 'sendClientsAway' && act.member === member);
@@ -69,6 +70,6 @@ export const readOnlyWhenFull: Policy = ({ ensemble, deeds, nowMs, readOnlyUntil
   const mode = full === undefined ? 'off' : 'on';
   const last = deeds.findLast(({ act }) => act.kind === 'readOnly' && act.mode === mode);
   if (nowMs - (last?.atMs ?? 0) < switchPauseMs) return [];
-  const why = full === undefined ? 'there is room again' : reasonSentence(full);
+  const why = full === undefined ? autopilotMessages.thereRoomAgain : reasonSentence(full);
   return [{ kind: 'act', act: { kind: 'readOnly', member: null, mode }, why }];
 };

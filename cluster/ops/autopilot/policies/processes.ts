@@ -1,6 +1,8 @@
 /** Members that ended, were paused, or do not move though their process is there. */
 import { reasonSentence } from '../../../api/health-words.ts';
 import { pageOf } from '../../../api/runbook.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { type Advice, bearsLossOf, deedsOf, found, type Policy, type Situation } from '../situation.ts';
 
 /** Starts after which a member that ends again is left alone. */
@@ -21,15 +23,19 @@ export const restartCrashed: Policy = (situation) => {
     const isFull = process?.kind === 'crashed' && process.code === 'noSpace';
     if (isFull) return onFullDisk(situation, finding);
     if (starts.length >= startsMax) {
-      const what = `Member ${member} ended again after each of ${startsMax} starts. ${words ?? 'It said nothing.'}`;
-      const todo = `Read its log and put right what it says, then \`muster start ${member}\`.`;
+      const what = autopilotMessages.memberEndedAgain({
+        member,
+        startsMax,
+        words: words ?? autopilotMessages.saidNothing,
+      });
+      const todo = autopilotMessages.readLogAnd({ member });
       return [{ kind: 'ask', member, what, todo, page: 'crash-loop' }];
     }
     const pauseMs = Math.min(startPauseMaxMs, startPauseMs * 2 ** starts.length);
     if (nowMs - Math.max(sinceMs, starts.at(-1)?.atMs ?? 0) < pauseMs) return [];
     const afterKill = process?.kind === 'crashed' && process.killed ? { afterKill: true as const } : {};
     const act = { kind: 'start', member, ...afterKill } as const;
-    return [{ kind: 'act', act, why: words ?? 'it ended without a word' }];
+    return [{ kind: 'act', act, why: words ?? autopilotMessages.endedWithoutWord }];
   });
 };
 
@@ -40,14 +46,14 @@ function onFullDisk(
     member,
     sinceMs,
     words,
-  }: { readonly member: number; readonly sinceMs: number; readonly words: string | null },
+  }: { readonly member: number; readonly sinceMs: number; readonly words: DisplayText | null },
 ): readonly Advice[] {
-  const what = `Member ${member} does not start on its full disk.`;
-  const todo = 'Free space on that disk; it is started again by itself.';
+  const what = autopilotMessages.memberDoesNot({ member });
+  const todo = autopilotMessages.freeSpaceOn;
   const ask: Advice = { kind: 'ask', member, what, todo, page: 'full-disk' };
   const lastMs = deedsOf(situation, { kind: 'start', member }).at(-1)?.atMs ?? 0;
   if (situation.nowMs - Math.max(sinceMs, lastMs) < fullDiskPauseMs) return [ask];
-  return [ask, { kind: 'act', act: { kind: 'start', member }, why: words ?? 'there may be room again' }];
+  return [ask, { kind: 'act', act: { kind: 'start', member }, why: words ?? autopilotMessages.thereMayRoom }];
 }
 
 /** Somebody may only be looking at it. */
@@ -56,7 +62,7 @@ const pausedMinMs = 2_000;
 export const resumePaused: Policy = (situation) =>
   found(situation, ['memberPaused'])
     .filter(({ sinceMs }) => situation.nowMs - sinceMs >= pausedMinMs)
-    .map(({ member }) => ({ kind: 'act', act: { kind: 'resume', member }, why: 'it was paused' }));
+    .map(({ member }) => ({ kind: 'act', act: { kind: 'resume', member }, why: autopilotMessages.paused }));
 
 /** How long a member may stand still, and say nothing: a busy machine holds it up for seconds. */
 const stalledMinMs = 5_000;
@@ -87,8 +93,8 @@ export const restartStalled: Policy = (situation) =>
     if (nowMs - sinceMs < (isOverloaded ? overloadedMinMs : usualMs)) return [];
     if (nowMs - (restarts.at(-1)?.atMs ?? 0) < restartPauseMs) return [];
     if (restarts.length >= restartsMax) {
-      const what = `After ${restartsMax} restarts ${why}.`;
-      const todo = `Read its log. If the others work: \`muster member replace ${member}\`.`;
+      const what = autopilotMessages.afterRestarts({ restartsMax, why });
+      const todo = autopilotMessages.readLogIf({ member });
       return [{ kind: 'ask', member, what, todo, page: pageOf(finding) }];
     }
     if (ensemble.leader !== null && !bearsLossOf(member, situation)) return [];

@@ -6,6 +6,7 @@ import type { EnsembleChange } from '../../../api/changes.ts';
 import { type Finding, isMixedUp } from '../../../api/health.ts';
 import { reasonSentence } from '../../../api/health-words.ts';
 import { pageOf } from '../../../api/runbook.ts';
+import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import {
   type Advice,
   bearsLossOf,
@@ -48,7 +49,7 @@ function unfinished(situation: Situation): readonly Advice[] {
   const { member, error } = change;
   const tries = triesFor(member, situation);
   if (tries.length >= triesMax || nowMs - (tries.at(-1)?.atMs ?? 0) < retryMs) return [];
-  const why = error?.what ?? 'Muster ended while it was replaced';
+  const why = error?.what ?? autopilotMessages.musterEndedWhile;
   return [{ kind: 'act', act: { kind: 'continue', member }, why }];
 }
 
@@ -76,8 +77,8 @@ function replacement(
   if (nowMs - sinceMs < patienceMs || nowMs - lastMs < retryMs || change?.state === 'running') return [];
   const why = reasonSentence(finding);
   if (tries.length >= triesMax) {
-    const what = `After ${triesMax} tries to replace member ${member}, ${why}.`;
-    const todo = 'See `muster status` for where it stands, then `muster member continue`.';
+    const what = autopilotMessages.afterTriesReplace({ triesMax, member, why });
+    const todo = autopilotMessages.seeMusterStatus;
     return [{ kind: 'ask', member, what, todo, page: pageOf(finding) }];
   }
   if (isUnfinished(change)) return [];

@@ -1,4 +1,6 @@
 /** Settings that hold from a member's next start on: a restart of everybody, one after the other, that no client misses. */
+
+import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { bearsLossOf, deedsOf, found, type Policy } from '../situation.ts';
 import { fittest } from '../successor.ts';
 
@@ -13,7 +15,7 @@ export const applySettings: Policy = (situation) => {
   const { leader, health } = ensemble;
   const waiting = found(situation, ['restartPending']).filter(({ sinceMs }) => nowMs - sinceMs >= settledMs);
   if (waiting.length === 0 || leader === null || health.working < health.total) return [];
-  const why = 'settings wait for its next start';
+  const why = autopilotMessages.settingsWaitFor;
   const follower = waiting.find(({ member }) => member !== leader);
   if (follower !== undefined) {
     const { member } = follower;

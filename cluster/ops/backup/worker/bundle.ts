@@ -9,6 +9,9 @@
 import { z } from 'zod';
 import { describeProblem } from '../../../api/problem.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
+import { errorText } from '../../../base/i18n/error.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { zxid } from '../../../base/ids.ts';
 import { isValidPath } from '../../../base/path.ts';
 import { isResolvedAcl, openAcl } from '../../../zk/acl.ts';
@@ -25,7 +28,7 @@ const head = z.object({
   format: z.literal('muster-tree'),
   version: z.literal(1),
   /** Where its top was. */
-  path: z.string().refine(isValidPath, 'not a path'),
+  path: z.string().refine(isValidPath, backupMessages.notPath),
   ensemble: z.string(),
   zxid: z.string(),
 });
@@ -35,7 +38,7 @@ type Head = z.infer<typeof head>;
 const line = z
   .strictObject({
     /** From the top on, which is `/`. */
-    path: z.string().refine(isValidPath, 'not a path'),
+    path: z.string().refine(isValidPath, backupMessages.notPath),
     /** Null: no data at all, which clients can tell from none. */
     text: z.string().nullable().optional(),
     base64: z.base64().optional(),
@@ -50,7 +53,7 @@ const line = z
     /** The next sequence number; absent: the number of its children in this file. */
     sequence: version.min(0).optional(),
   })
-  .refine(({ text, base64 }) => text === undefined || base64 === undefined, 'both text and base64');
+  .refine(({ text, base64 }) => text === undefined || base64 === undefined, backupMessages.bothTextAnd);
 const end = z.strictObject({ end: z.literal(true), znodes: z.number() });
 
 export function bundleHead(content: Pick<Head, 'path' | 'ensemble' | 'zxid'>): string {
@@ -85,25 +88,21 @@ export class BundleReader {
 
   take(text: string, at: number): void {
     if (this.#head === null) this.#head = parse(head, text, at);
-    else if (this.#isWhole && text.trim() !== '') throw wrong(at, 'something follows the end of the bundle');
+    else if (this.#isWhole && text.trim() !== '') throw wrong(at, backupMessages.somethingFollowsEnd);
     else if (/^\s*\{\s*"(end|znodes)"/.test(text)) this.#end(text, at);
     else if (!this.#isWhole) this.#znode(text, at);
   }
 
   /** `lines`: how many there were. */
   finish(lines: number): { readonly foreign: ForeignTree; readonly path: string; readonly told: null } {
-    if (this.#head === null || !this.#isWhole) throw wrong(lines, 'the bundle is cut short');
+    if (this.#head === null || !this.#isWhole) throw wrong(lines, backupMessages.bundleCutShort);
     return { foreign: this.#foreign, path: this.#head.path, told: null };
   }
 
   #end(text: string, at: number): void {
     const { znodes } = parse(end, text, at);
     const { count } = this.#foreign.tree;
-    if (znodes !== count)
-      throw wrong(
-        at,
-        `the file has ${count} znodes, but its last line says ${znodes}; correct that count if the file was edited`,
-      );
+    if (znodes !== count) throw wrong(at, backupMessages.fileHasZnodes({ count, znodes }));
     this.#isWhole = true;
   }
 
@@ -138,13 +137,13 @@ interface Told {
 }
 
 function add(foreign: ForeignTree, at: number, { path, data, acl, owner, versions, sequence }: Told): void {
-  if (!isResolvedAcl(acl)) throw wrong(at, 'an ACL that cannot be kept here');
+  if (!isResolvedAcl(acl)) throw wrong(at, backupMessages.aclCannotKept);
   const times = { czxid: zxid(0), mzxid: zxid(0), pzxid: zxid(0), ctimeMs: 0, mtimeMs: 0 };
   const fields = { owner, ...times, version: versions[0], aversion: versions[1], childrenCreated: sequence };
   try {
     foreign.znode({ path, data, acl, fields });
   } catch (failure) {
-    throw failure instanceof MalformedInput ? wrong(at, failure.message) : failure;
+    throw failure instanceof MalformedInput ? wrong(at, errorText(failure)) : failure;
   }
 }
 
@@ -176,13 +175,11 @@ function parse<Value>(schema: z.ZodType<Value>, text: string, at: number): Value
     if (parsed.success) return parsed.data;
     throw wrong(at, describeProblem(parsed.error));
   } catch (failure) {
-    throw failure instanceof SyntaxError
-      ? wrong(at, 'not JSON; an export has one complete object per line')
-      : failure;
+    throw failure instanceof SyntaxError ? wrong(at, backupMessages.notJsonExport) : failure;
   }
 }
 
 /** What is wrong with a line. */
-export function wrong(at: number, what: string): MalformedInput {
-  return new MalformedInput(`line ${at}: ${what}`);
+export function wrong(at: number, what: DisplayText): MalformedInput {
+  return new MalformedInput(backupMessages.line({ at, what }));
 }

@@ -1,5 +1,6 @@
 /** Writes a part of a tree as a bundle. */
 import type { ApiError } from '../../../api/errors.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { openSource } from './open-source.ts';
@@ -27,9 +28,9 @@ export function exportJob({
 function noZnode(path: string): ApiError {
   return {
     code: 'noNode',
-    what: `There is no znode ${path} in that tree.`,
-    meaning: 'Nothing was written.',
-    todo: 'Check the path, and the moment or the backup that it is looked for in.',
+    what: backupMessages.thereNoZnode({ path }),
+    meaning: backupMessages.nothingWritten,
+    todo: backupMessages.checkPathAnd,
     facts: { path },
   };
 }

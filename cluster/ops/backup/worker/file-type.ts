@@ -1,14 +1,16 @@
 /** Identifies a file by its first bytes, so that a wrong file is refused at once and with the next step. */
+
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { encodingOf } from '../../../base/text-format.ts';
 import { readChunks } from '../../../node/text-file.ts';
 
 export const notASnapshot = {
-  archive: 'it is an archive; extract it, then name the extracted file or folder',
-  log: 'it is a ZooKeeper transaction log; name the folder that holds it and the snapshots',
-  jsonArray: "it is a JSON array, but an export has one object per line; convert it with `jq -c '.[]'`",
-  text: 'it is a text file, not a ZooKeeper snapshot; use `muster import` for exports and zkui files',
-  empty: 'it is empty',
-  unknown: 'it is not a ZooKeeper snapshot, a Muster backup or a text export',
+  archive: backupMessages.archiveExtractThen,
+  log: backupMessages.zookeeperTransactionLog,
+  jsonArray: backupMessages.jsonArrayBut,
+  text: backupMessages.textFileNot,
+  empty: backupMessages.empty,
+  unknown: backupMessages.notZookeeperSnapshot,
 } as const;
 
 /** zip, bzip2, xz, Zstandard and 7-Zip. */

@@ -6,6 +6,8 @@ import {
   pastActsMax,
   pastValueBytesMax,
 } from '../../../api/moments.ts';
+import { type DisplayText, joinText, uniqueTexts } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
@@ -34,7 +36,7 @@ export function actsJob({ live, before, ...watched }: JobInput<'listActs'>): Job
 /** From the oldest snapshot that a sound log goes on from. */
 async function actsInLogs(live: OwnMoment, watched: Watched): Promise<Result<ActsView, ApiError>> {
   const moment = momentOf(live);
-  const problems = new Set<string>();
+  const problems = new Set<DisplayText>();
   for (const log of soundLogs(live.directories, { settled: moment.settled, problems })) {
     const begun = oldestState(log, moment.settled?.index ?? log.last.index);
     if (!begun.ok) {
@@ -48,14 +50,16 @@ async function actsInLogs(live: OwnMoment, watched: Watched): Promise<Result<Act
     if (replayed.ok) return ok(viewOf(witness, since));
     problems.add(replayed.error);
   }
-  return fail(notFound([...problems].join('; ')));
+  return fail(notFound(joinText(uniqueTexts(problems), '; ')));
 }
 
-function oldestState(log: Inspection, settled: number): Result<StoreState, string> {
+function oldestState(log: Inspection, settled: number): Result<StoreState, DisplayText> {
   const usable = log.snapshots.list().filter(({ index }) => index >= log.base.index && index <= settled);
   if (log.base.index === 0) return ok(foundedState());
   const oldest = usable.at(-1);
-  return oldest === undefined ? fail(`it goes back to entry ${log.base.index}`) : loadSnapshot(log, oldest);
+  return oldest === undefined
+    ? fail(backupMessages.goesBackEntry({ index: log.base.index }))
+    : loadSnapshot(log, oldest);
 }
 
 /** The entries that lead from one backup to the next; the stretch is the one that ends with, or has, that moment. */

@@ -1,5 +1,7 @@
 /** Moments of the ensemble's own log, as jobs are asked for them. */
 import type { ApiError } from '../../../api/errors.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { logIndex, term, zxid } from '../../../base/ids.ts';
 import type { Moment } from '../../recovery/worker/replay.ts';
 import type { OwnMoment } from '../jobs.ts';
@@ -11,13 +13,12 @@ export function momentOf({ settled, upTo }: OwnMoment): Moment {
   };
 }
 
-export function notFound(problem: string): ApiError {
+export function notFound(problem: DisplayText): ApiError {
   return {
     code: 'refused',
-    what: `The ensemble's tree at that moment is in no file: ${problem}.`,
-    meaning:
-      'Members keep a part of their logs, and a backup the entries since the one before it; nothing was done.',
-    todo: '`muster backup list` shows which backups there are, and from where on they can be gone back to.',
+    what: backupMessages.ensemblesTreeAt({ problem }),
+    meaning: backupMessages.membersKeepPart,
+    todo: backupMessages.musterBackupList2,
     facts: { problem },
   };
 }

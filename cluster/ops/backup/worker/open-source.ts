@@ -2,6 +2,7 @@
 import { open, stat } from 'node:fs/promises';
 import type { ApiError } from '../../../api/errors.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
@@ -75,7 +76,7 @@ async function startOf(path: string): Promise<Uint8Array | null> {
   const found = await stat(path);
   if (found.isDirectory()) return null;
   // A pipe would be waited for without end.
-  if (!found.isFile()) throw new MalformedInput('it is neither a file nor a folder');
+  if (!found.isFile()) throw new MalformedInput(backupMessages.neitherFileNor);
   const file = await open(path, 'r');
   try {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(64), 0, 64, 0);

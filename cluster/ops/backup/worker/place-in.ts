@@ -1,5 +1,6 @@
 /** A bundle holds a part of a tree only, with its top at the root. */
 import type { ApiError } from '../../../api/errors.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { OpenTree } from './open-source.ts';
 
@@ -10,9 +11,9 @@ export function placeIn({ partOf }: Pick<OpenTree, 'partOf'>, path: string): Res
   if (path.startsWith(`${partOf}/`)) return ok(path.slice(partOf.length));
   return fail({
     code: 'refused',
-    what: `The file holds only ${partOf} and what was below it, and not ${path}.`,
-    meaning: 'Nothing was changed: everything else would have been taken for deleted.',
-    todo: `Name that part, \`--path ${partOf}\`, or bring it in with \`muster import\`.`,
+    what: backupMessages.fileHoldsOnly({ partOf, path }),
+    meaning: backupMessages.nothingChangedEverything,
+    todo: backupMessages.namePartPath({ partOf }),
     facts: { path, partOf, reason: 'onlyPart' },
   });
 }

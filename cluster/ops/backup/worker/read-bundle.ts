@@ -1,5 +1,6 @@
 /** Reads a part of a tree as text, line by line: a bundle (`bundle.ts`), or properties (`zkui-lines.ts`). */
 import { MalformedInput } from '../../../base/bytes.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { readLines } from '../../../node/text-file.ts';
 import type { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { BundleReader } from './bundle.ts';
@@ -24,6 +25,6 @@ export async function readBundle(file: string): Promise<ReadBundle> {
     found.reader ??= line.trimStart().startsWith('{') ? new BundleReader() : new ZkuiReader();
     found.reader.take(line, at);
   });
-  if (found.reader === undefined) throw new MalformedInput('it is empty');
+  if (found.reader === undefined) throw new MalformedInput(backupMessages.empty);
   return found.reader.finish(lastLine);
 }

@@ -6,6 +6,9 @@ import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import type { ApiError } from '../../../api/errors.ts';
+import { errorText, LocalizedError } from '../../../base/i18n/error.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { adminTransferPeriodMs } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
@@ -28,8 +31,8 @@ const restored = z.object({ last_zxid: z.number().optional(), error: z.string().
 type Sent =
   | { readonly kind: 'answered'; readonly status: number; readonly body: string }
   /** Nobody was there, or the tree did not arrive to its end: without that it is not put in place. */
-  | { readonly kind: 'nothingDone'; readonly problem: string }
-  | { readonly kind: 'unknown'; readonly problem: string };
+  | { readonly kind: 'nothingDone'; readonly problem: DisplayText }
+  | { readonly kind: 'unknown'; readonly problem: DisplayText };
 
 export function replaceJob({
   source,
@@ -39,7 +42,7 @@ export function replaceJob({
   return answering(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
-    let problem = 'no member has an admin port';
+    let problem: DisplayText = backupMessages.noMemberHas;
     for (let round = 1; round <= (ports.length === 0 ? 0 : roundsMax); round += 1) {
       if (round > 1) await sleep(betweenRoundsMs);
       for (const port of ports) {
@@ -82,13 +85,17 @@ async function post(
     sent.on('response', (response) => {
       text(response).then(
         (body) => settle({ kind: 'answered', status: response.statusCode ?? 0, body }),
-        (failure: unknown) => settle({ kind: 'unknown', problem: String(failure) }),
+        (failure: unknown) => settle({ kind: 'unknown', problem: errorText(failure) }),
       );
     });
-    sent.on('timeout', () => sent.destroy(new Error(`no answer within ${answerTimeoutMs / 1_000} s`)));
+    sent.on('timeout', () =>
+      sent.destroy(
+        new LocalizedError(backupMessages.noAnswerWithin({ answerTimeoutMs: answerTimeoutMs / 1_000 })),
+      ),
+    );
     sent.on('error', (failure: NodeJS.ErrnoException) => {
       const isWhole = failure.code !== 'ECONNREFUSED' && sent.writableEnded;
-      settle({ kind: isWhole ? 'unknown' : 'nothingDone', problem: failure.message });
+      settle({ kind: isWhole ? 'unknown' : 'nothingDone', problem: errorText(failure) });
     });
     // A member that refuses answers before it has read everything; `error` tells of the rest.
     piped = pipeline(snapshot, sent).catch(() => undefined);
@@ -104,10 +111,13 @@ function understood({
   body,
 }: Extract<Sent, { readonly kind: 'answered' }>): Result<{ readonly zxid: string }, ApiError> {
   const parsed = restored.safeParse(parseJson(body));
-  if (status === gatewayTimeout) return fail(notKnown(parsed.data?.error ?? `status ${status}`));
-  if (!parsed.success) return fail(notReplaced(`a member answered with status ${status}`));
+  if (status === gatewayTimeout)
+    return fail(notKnown(parsed.data?.error ?? backupMessages.status({ status })));
+  if (!parsed.success) return fail(notReplaced(backupMessages.memberAnsweredWith({ status })));
   const { last_zxid: at, error } = parsed.data;
-  return at === undefined ? fail(notReplaced(error ?? `status ${status}`)) : ok({ zxid: String(at) });
+  return at === undefined
+    ? fail(notReplaced(error ?? backupMessages.status({ status })))
+    : ok({ zxid: String(at) });
 }
 
 function parseJson(text: string): unknown {
@@ -118,23 +128,22 @@ function parseJson(text: string): unknown {
   }
 }
 
-function notKnown(problem: string): ApiError {
+function notKnown(problem: DisplayText): ApiError {
   return {
     code: 'outcomeUnknown',
-    what: `Whether the tree was replaced is not known: ${problem}`,
-    meaning:
-      'It was sent to its end, and nobody said what came of it. It is in place as a whole, or not at all.',
-    todo: 'Look at the tree. Repeat only if it is the old one: what clients wrote since would go.',
+    what: backupMessages.whetherTreeReplaced({ problem }),
+    meaning: backupMessages.sentEndAnd,
+    todo: backupMessages.lookAtTree,
     facts: { problem },
   };
 }
 
-function notReplaced(problem: string): ApiError {
+function notReplaced(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: `The tree was not replaced: ${problem}`,
-    meaning: 'It is put in place as a whole or not at all.',
-    todo: 'Look at `muster status`, then at the tree itself, and repeat.',
+    what: backupMessages.treeNotReplaced({ problem }),
+    meaning: backupMessages.putInPlace,
+    todo: backupMessages.lookAtMuster,
     facts: { problem },
   };
 }

@@ -2,6 +2,10 @@
  * Replays the ensemble's log up to a moment, from as far back as its members' files and its backups lead on without
  * a gap, and not from further than a bound.
  */
+
+import { errorText } from '../../../base/i18n/error.ts';
+import { type DisplayText, joinText, uniqueTexts } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { zxid } from '../../../base/ids.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
@@ -22,7 +26,7 @@ const endless = zxid(Number.MAX_SAFE_INTEGER);
 /** Where a replay can begin. */
 interface Start {
   readonly index: number;
-  readonly state: () => Promise<Result<StoreState, string>>;
+  readonly state: () => Promise<Result<StoreState, DisplayText>>;
   /** Backups whose entries lead on to what the logs hold. */
   readonly by: readonly Archived[];
 }
@@ -32,8 +36,8 @@ export async function replayFromEarliest(
   moment: Moment,
   { directories, backups, cluster }: Omit<Places, 'from'>,
   watch: (state: StoreState) => Witness,
-): Promise<Result<StoreState, string>> {
-  const problems = new Set<string>();
+): Promise<Result<StoreState, DisplayText>> {
+  const problems = new Set<DisplayText>();
   const logs: Inspection[] = [];
   for (const log of soundLogs(directories, { settled: moment.settled, problems })) {
     logs.push(log);
@@ -49,7 +53,7 @@ export async function replayFromEarliest(
     if (replayed.ok) return replayed;
     problems.add(replayed.error);
   }
-  return fail([...problems].join('; ') || 'no file leads there');
+  return fail(joinText(uniqueTexts(problems), '; ') || backupMessages.noFileLeads);
 }
 
 function* startsOf(logs: readonly Inspection[], archived: readonly Archived[]): Generator<Start, void> {
@@ -58,9 +62,11 @@ function* startsOf(logs: readonly Inspection[], archived: readonly Archived[]): 
   const leads = { upTo: logs.length === 0 ? newest : endless, archived, logs };
   for (const by of waysFrom(origin, leads)) yield { index: 0, state: founded, by };
   for (const one of archived) {
-    const state = async (): Promise<Result<StoreState, string>> => {
+    const state = async (): Promise<Result<StoreState, DisplayText>> => {
       const loaded = await loadBackup(one.file);
-      return loaded.state === null ? fail(`${one.file} holds nothing but a tree`) : ok(loaded.state);
+      return loaded.state === null
+        ? fail(backupMessages.holdsNothingBut({ file: one.file }))
+        : ok(loaded.state);
     };
     for (const by of waysFrom(one.point, leads)) yield { index: one.point.index, state, by };
   }
@@ -79,7 +85,7 @@ async function replay(
     readonly logs: readonly Inspection[];
     readonly watch: (state: StoreState) => Witness;
   },
-): Promise<Result<StoreState, string>> {
+): Promise<Result<StoreState, DisplayText>> {
   try {
     const begun = await state();
     if (!begun.ok) return begun;
@@ -92,7 +98,8 @@ async function replay(
     return reached.ok ? begun : reached;
   } catch (failure) {
     // Another way may lead there without this file.
-    if (failure instanceof UnusableFile) return fail(`${failure.file} cannot be used: ${failure.message}`);
+    if (failure instanceof UnusableFile)
+      return fail(backupMessages.cannotUsed({ file: failure.file, message: errorText(failure) }));
     throw failure;
   }
 }

@@ -5,6 +5,9 @@
 import { statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { MalformedInput } from '../../../base/bytes.ts';
+import { errorText } from '../../../base/i18n/error.ts';
+import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { hex, type Zxid, zxid } from '../../../base/ids.ts';
 import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { serverDigest, serverDigestVersion } from '../../../zk/apache-files/server-digest.ts';
@@ -26,7 +29,7 @@ export interface ServerTree {
   /** Whether the tree is the one that the server added up when it wrote its last transaction. */
   readonly digest: 'matches' | 'differs' | 'absent';
   /** Snapshots, and ends of logs, that were passed over, and why. */
-  readonly passedOver: readonly string[];
+  readonly passedOver: readonly DisplayText[];
 }
 
 export interface ServerFiles {
@@ -50,7 +53,7 @@ interface Base {
 /** Throws `UnusableFile` when there is nothing to go on from, or something is missing on the way. */
 export async function readServerTree({ place, logs, upTo }: ServerFiles): Promise<ServerTree> {
   if (statSync(place).isFile()) return readLoneSnapshot(place);
-  const passedOver: string[] = [];
+  const passedOver: DisplayText[] = [];
   const base = await newestBase(place, { upTo: upTo ?? Number.MAX_SAFE_INTEGER, passedOver });
   const { foreign } = base;
   let last: Pick<Txn, 'zxid' | 'digest'> = { zxid: zxid(base.zxid), digest: null };
@@ -66,7 +69,7 @@ export async function readServerTree({ place, logs, upTo }: ServerFiles): Promis
   if (last.zxid < base.settledAt) throw unsettled(base, last.zxid);
   if (upTo !== null && last.zxid < upTo) throw notReached(place, { last: last.zxid, upTo });
   const [missing] = foreign.missingAcls;
-  if (missing !== undefined) throw new UnusableFile(base.file, `${missing} has an ACL that no file tells`);
+  if (missing !== undefined) throw new UnusableFile(base.file, backupMessages.hasAclNo({ missing }));
   const digest = compareDigest(foreign, last.digest);
   settle(foreign, last.zxid);
   return { foreign, zxid: last.zxid, snapshot: base.file, transactions, digest, passedOver };
@@ -89,20 +92,20 @@ async function readLoneSnapshot(file: string): Promise<ServerTree> {
 /** The newest snapshot that is whole and shows nothing later than wanted. */
 async function newestBase(
   place: string,
-  { upTo, passedOver }: { readonly upTo: number; readonly passedOver: string[] },
+  { upTo, passedOver }: { readonly upTo: number; readonly passedOver: DisplayText[] },
 ): Promise<Base> {
   const files = dataFiles(place, 'snapshot').filter((file) => file.zxid <= upTo);
   for (const { path } of files.toReversed()) {
     try {
       const base = await readBase(path);
       if (base.settledAt <= upTo) return base;
-      passedOver.push(`${path}: it was written until ${hex(base.settledAt)}`);
+      passedOver.push(backupMessages.writtenUntil({ path, settledAt: hex(base.settledAt) }));
     } catch (failure) {
       if (!(failure instanceof MalformedInput)) throw failure;
-      passedOver.push(`${path}: ${failure.message}`);
+      passedOver.push(concatText`${path}: ${errorText(failure)}`);
     }
   }
-  const [problem = 'there is no snapshot in it that is old enough, or none at all'] = passedOver;
+  const [problem = backupMessages.thereNoSnapshot] = passedOver;
   throw new UnusableFile(place, problem);
 }
 
@@ -115,7 +118,7 @@ async function readBase(file: string): Promise<Base> {
     reader.finish();
   } catch (failure) {
     if (!(failure instanceof MalformedInput)) throw failure;
-    throw new MalformedInput(`at byte ${reader.offset}: ${failure.message}`);
+    throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, message: errorText(failure) }));
   }
   const named = zxidInName(file) ?? foreign.latest;
   const settledAt = Math.max(named, foreign.latest, reader.settledAt ?? 0);
@@ -125,7 +128,7 @@ async function readBase(file: string): Promise<Base> {
 /** Every transaction behind `last`, without a gap. Throws `UnusableFile`. */
 function* transactionsBehind(
   after: number,
-  { files, passedOver }: { readonly files: readonly DataFile[]; readonly passedOver: string[] },
+  { files, passedOver }: { readonly files: readonly DataFile[]; readonly passedOver: DisplayText[] },
 ): Generator<{ readonly offset: number; readonly txn: Txn }, void> {
   let last = after;
   const first = files.findLastIndex((file) => file.zxid <= after + 1);
@@ -134,15 +137,14 @@ function* transactionsBehind(
     for (;;) {
       const next = attempt(path, () => logged.next());
       if (next.done === true) {
-        if (next.value !== null)
-          passedOver.push(`${path}: its last write, at byte ${next.value}, was cut short`);
+        if (next.value !== null) passedOver.push(backupMessages.lastWriteAt({ path, value: next.value }));
         break;
       }
       const { offset, txn } = next.value;
       if (txn.zxid <= last) continue;
       if (!follows(last, txn.zxid)) {
-        const missing = `the transactions between ${hex(last)} and ${hex(txn.zxid)} are missing`;
-        throw new UnusableFile(path, `at byte ${offset}: ${missing}`);
+        const missing = backupMessages.transactionsBetweenAnd({ last: hex(last), zxid: hex(txn.zxid) });
+        throw new UnusableFile(path, backupMessages.atByte({ offset, message: missing }));
       }
       last = txn.zxid;
       yield next.value;
@@ -165,24 +167,22 @@ function attempt<Value>(file: string, read: () => Value): Value {
   try {
     return read();
   } catch (failure) {
-    throw failure instanceof MalformedInput ? new UnusableFile(file, failure.message) : failure;
+    throw failure instanceof MalformedInput ? new UnusableFile(file, errorText(failure)) : failure;
   }
 }
 
 function unsettled({ file, settledAt }: Base, last: number): UnusableFile {
-  const what = `it was written while the server worked, until ${hex(settledAt)}, and the logs end at ${hex(last)}`;
+  const what = backupMessages.writtenWhileServer({ settledAt: hex(settledAt), last: hex(last) });
   return new UnusableFile(file, what);
 }
 
 function noLogs(folder: string): UnusableFile {
-  const what =
-    'there are no transaction logs in it, and what came after its last snapshot is in them: name their folder with --logs, or the file of a snapshot to do without them';
+  const what = backupMessages.thereNoTransaction;
   return new UnusableFile(folder, what);
 }
 
 function notOneMoment(file: string): UnusableFile {
-  const what =
-    'it was written while the server worked, and holds a half of some transactions: the logs beside it have the rest, so name the folder';
+  const what = backupMessages.writtenWhileServer2;
   return new UnusableFile(file, what);
 }
 
@@ -190,5 +190,5 @@ function notReached(
   place: string,
   { last, upTo }: { readonly last: number; readonly upTo: number },
 ): UnusableFile {
-  return new UnusableFile(place, `its last transaction is ${hex(last)}, before ${hex(upTo)}`);
+  return new UnusableFile(place, backupMessages.lastTransactionBefore({ last: hex(last), upTo: hex(upTo) }));
 }

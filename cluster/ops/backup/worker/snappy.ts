@@ -3,6 +3,7 @@
  * `snappy`: a header, then blocks, each with its length before it (google/snappy, format_description.txt).
  */
 import { MalformedInput } from '../../../base/bytes.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 
 const magic = Buffer.from('\x82SNAPPY\0', 'latin1');
 /** The magic and two versions. */
@@ -17,11 +18,11 @@ export function unpackSnappy(packed: Buffer): Uint8Array {
 
 export function* snappyBlocks(packed: Buffer): Generator<Uint8Array, void> {
   const isHeaded = packed.length >= headerBytes && packed.subarray(0, magic.length).equals(magic);
-  if (!isHeaded) throw new MalformedInput('it is no file of snappy');
+  if (!isHeaded) throw new MalformedInput(backupMessages.noFileSnappy);
   for (let at = headerBytes; at < packed.length; ) {
     const length = at + 4 > packed.length ? -1 : packed.readInt32BE(at);
     const end = at + 4 + length;
-    if (length < 0 || end > packed.length) throw new MalformedInput('the snappy file is cut short');
+    if (length < 0 || end > packed.length) throw new MalformedInput(backupMessages.snappyFileCut);
     yield unpackBlock(packed.subarray(at + 4, end));
     at = end;
   }
@@ -98,5 +99,5 @@ function littleEndian(packed: Buffer, at: number, bytes: number): number {
 }
 
 function damaged(): MalformedInput {
-  return new MalformedInput('a block of the snappy file is damaged');
+  return new MalformedInput(backupMessages.blockSnappyFile);
 }

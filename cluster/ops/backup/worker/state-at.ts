@@ -2,6 +2,9 @@
  * The ensemble's replicated state as it was at one moment: from the snapshots and logs of its members, and,
  * where they have forgotten, from backups and the entries in them.
  */
+
+import { type DisplayText, joinText, uniqueTexts } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { hex, type Zxid } from '../../../base/ids.ts';
 import { rootPath } from '../../../base/path.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
@@ -39,10 +42,10 @@ const foundingIndex = 1;
 type Inspected = ReturnType<typeof inspectWal>;
 
 /** The failure says what is in the way. Throws `UnusableFile` when it is the backup to go on from. */
-export async function stateAt(moment: Moment, places: Places): Promise<Result<Found, string>> {
+export async function stateAt(moment: Moment, places: Places): Promise<Result<Found, DisplayText>> {
   const { upTo } = moment;
   if (places.from !== null && upTo !== null) return stateAfter(places.from, { ...moment, upTo }, places);
-  const problems = new Set<string>();
+  const problems = new Set<DisplayText>();
   const logs: Inspection[] = [];
   for (const inspection of soundLogs(places.directories, { settled: moment.settled, problems })) {
     const found = fromDirectory(inspection, moment);
@@ -56,9 +59,9 @@ export async function stateAt(moment: Moment, places: Places): Promise<Result<Fo
     const bases = [...earlier.toReversed(), null];
     const state = await fromBackups({ ...moment, upTo }, { bases, archived, logs, problems });
     if (state !== null) return ok({ state, sources: logs });
-    problems.add('no backup leads there either');
+    problems.add(backupMessages.noBackupLeads);
   }
-  return fail([...problems].join('; '));
+  return fail(joinText(uniqueTexts(problems), '; '));
 }
 
 /** From one backup on, by what belongs to the same ensemble. */
@@ -66,15 +69,17 @@ async function stateAfter(
   file: string,
   moment: LaterMoment,
   { cluster, directories, backups }: Places,
-): Promise<Result<Found, string>> {
+): Promise<Result<Found, DisplayText>> {
   const title = await reading(file, () => readBackupTitle(file));
   const { upTo } = moment;
   const point = pointOf(title);
-  if (point === null || title.cluster === null)
-    throw new UnusableFile(file, 'it holds a tree without a place in a log, and nothing leads on from it');
+  if (point === null || title.cluster === null) throw new UnusableFile(file, backupMessages.holdsTreeWithout);
   if (Number(title.zxid) > upTo)
-    throw new UnusableFile(file, `it was taken at ${hex(Number(title.zxid))}, after ${hex(upTo)}`);
-  const problems = new Set<string>();
+    throw new UnusableFile(
+      file,
+      backupMessages.takenAtAfter({ hex: hex(Number(title.zxid)), upTo: hex(upTo) }),
+    );
+  const problems = new Set<DisplayText>();
   const isOurs = title.cluster === cluster;
   // What is settled is a place in this ensemble's log.
   const settled = isOurs ? moment.settled : null;
@@ -83,18 +88,18 @@ async function stateAfter(
   const bases = [{ file, title, point }];
   const state = await fromBackups({ upTo, settled }, { bases, archived, logs, problems });
   if (state !== null) return ok({ state, sources: logs });
-  return fail([...problems, `nothing leads there from ${file}`].join('; '));
+  return fail(joinText([...problems, backupMessages.nothingLeadsThere({ file })], '; '));
 }
 
 /** Logs that have the settled entry. The others go to `problems`. */
 export function* soundLogs(
   directories: readonly string[],
-  { settled, problems }: { readonly settled: LogPoint | null; readonly problems: Set<string> },
+  { settled, problems }: { readonly settled: LogPoint | null; readonly problems: Set<DisplayText> },
 ): Generator<Inspection, void> {
   for (const inspected of inspections(directories, settled)) {
     const flaw = inspected.ok ? flawOf(inspected.value, settled) : inspected.error.what;
     if (inspected.ok && flaw === null) yield inspected.value;
-    else problems.add(`a directory is of no use: ${flaw}`);
+    else problems.add(backupMessages.directoryNoUse({ flaw }));
   }
 }
 
@@ -112,12 +117,12 @@ function* inspections(folders: readonly string[], settled: LogPoint | null): Gen
 }
 
 /** A directory that does not have the settled entry may hold what was never committed, and lacks what was. */
-function flawOf(inspection: Inspection, settled: LogPoint | null): string | null {
+function flawOf(inspection: Inspection, settled: LogPoint | null): DisplayText | null {
   if (settled === null || termAt(inspection, settled.index) === settled.term) return null;
-  return `its log does not have entry ${settled.index} of term ${settled.term}`;
+  return backupMessages.logDoesNot({ index: settled.index, term: settled.term });
 }
 
-function fromDirectory(inspection: Inspection, moment: Moment): Result<StoreState, string> {
+function fromDirectory(inspection: Inspection, moment: Moment): Result<StoreState, DisplayText> {
   const { base, snapshots } = inspection;
   const start = snapshots
     .list()
@@ -127,7 +132,8 @@ function fromDirectory(inspection: Inspection, moment: Moment): Result<StoreStat
         (moment.settled === null || index <= moment.settled.index) &&
         (moment.upTo === null || zxid <= moment.upTo),
     );
-  if (start === undefined && base.index !== 0) return fail(`it goes back to entry ${base.index}`);
+  if (start === undefined && base.index !== 0)
+    return fail(backupMessages.goesBackEntry({ index: base.index }));
   const loaded = start === undefined ? ok(foundedState()) : loadSnapshot(inspection, start);
   if (!loaded.ok) return loaded;
   const replayed = replayTo(loaded.value, [inspection], moment);
@@ -138,14 +144,12 @@ function fromDirectory(inspection: Inspection, moment: Moment): Result<StoreStat
  * Before an ensemble's first transaction there was no empty tree: if it was founded anew, there was another ensemble.
  * Its tree comes in pieces.
  */
-function begun(state: StoreState, { upTo }: Moment): Result<StoreState, string> {
+function begun(state: StoreState, { upTo }: Moment): Result<StoreState, DisplayText> {
   const { appliedIndex, staging, tree } = state;
   const isFounding = appliedIndex <= foundingIndex || staging.stage !== null;
   const isEmpty = (tree.get(rootPath)?.childNames().length ?? 0) <= 1;
   if (upTo === null || !isFounding || !isEmpty) return ok(state);
-  return fail(
-    `this ensemble was founded after ${hex(upTo)}: only a backup that is named leads back to the one before it`,
-  );
+  return fail(backupMessages.thisEnsembleFounded({ upTo: hex(upTo) }));
 }
 
 type LaterMoment = Moment & { readonly upTo: Zxid };
@@ -155,7 +159,7 @@ interface Means {
   readonly bases: readonly (Archived | null)[];
   readonly archived: readonly Archived[];
   readonly logs: readonly EntrySource[];
-  readonly problems: Set<string>;
+  readonly problems: Set<DisplayText>;
 }
 
 /** Null: none of them leads there. A file that is damaged is noted, and another way taken. */
@@ -173,7 +177,7 @@ async function fromBackups(
       } catch (failure) {
         if (!(failure instanceof UnusableFile)) throw failure;
         const { file, message } = failure;
-        problems.add(`${file} cannot be used: ${message}`);
+        problems.add(backupMessages.cannotUsed({ file, message }));
         usable = usable.filter((one) => one.file !== file);
         if (file === base?.file) break;
       }
@@ -202,7 +206,7 @@ async function fromBase(
 
 async function stateIn({ file }: Archived): Promise<StoreState> {
   const { state } = await loadBackup(file);
-  if (state === null) throw new UnusableFile(file, 'it holds nothing but a tree');
+  if (state === null) throw new UnusableFile(file, backupMessages.holdsNothingBut2);
   return state;
 }
 
@@ -214,7 +218,7 @@ async function replayBy(
     logs,
     moment,
   }: { readonly state: StoreState; readonly logs: readonly EntrySource[]; readonly moment: Moment },
-): Promise<Result<null, string>> {
+): Promise<Result<null, DisplayText>> {
   for (const one of by) {
     const replayed = replayTo(state, [await journalIn(one)], moment);
     if (replayed.ok) return replayed;

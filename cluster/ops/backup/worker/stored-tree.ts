@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import type { BackupTitle } from '../../../api/backups.ts';
 import { ByteReader, ByteWriter, MalformedInput } from '../../../base/bytes.ts';
 import type { Entry } from '../../../base/entry.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import type { Zxid } from '../../../base/ids.ts';
 import { syncFolder } from '../../../supervisor/sync-folder.ts';
 import { readItems, writeItem } from '../../../wal/item.ts';
@@ -130,7 +131,7 @@ export function loadBackup(file: string): Promise<StoredTree> {
     const state = rest === null ? null : { ...loadState(rest), tree: foreign.tree };
     const digest = state === null ? digestOfTree(foreign.tree) : digestOf(state);
     if (digest !== title.digest)
-      throw new MalformedInput(`it holds a tree of digest ${digest}, and ${title.digest} was taken`);
+      throw new MalformedInput(backupMessages.holdsTreeDigest({ digest, title: title.digest }));
     return { title, foreign, state };
   });
 }

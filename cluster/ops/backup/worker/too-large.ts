@@ -1,5 +1,6 @@
 /** Trees that cannot be put in place as a whole, and values that no client can write. */
 import type { ApiError } from '../../../api/errors.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { clientFrameBytesMax, restoreBytesMax } from '../../../base/limits.ts';
 import { recordsBytes } from '../../../zk/image-records.ts';
 import type { TreeWrite } from '../../../zk/requests.ts';
@@ -24,9 +25,9 @@ export function fitsNoPacket(write: TreeWrite): boolean {
 export function valueTooLarge(path: string): ApiError {
   return {
     code: 'refused',
-    what: `The data of ${path} is too large for a client to write: a packet takes ${clientFrameBytesMax} bytes.`,
-    meaning: 'A part of a tree comes back by ordinary writes; nothing was done.',
-    todo: 'Bring back parts without it, or the whole tree, which goes another way.',
+    what: backupMessages.dataTooLarge({ path, clientFrameBytesMax }),
+    meaning: backupMessages.partTreeComes,
+    todo: backupMessages.bringBackParts,
     facts: { reason: 'valueTooLarge', path },
   };
 }
@@ -36,9 +37,9 @@ export function tooLarge(tree: Tree): ApiError {
   const sizeMiB = Math.ceil(recordsBytes(tree) / mebibyte);
   return {
     code: 'refused',
-    what: `The tree is too large to be put in place as a whole: ${sizeMiB} MiB of ${restoreBytesMax / mebibyte}.`,
-    meaning: 'Every member would hold it beside its own tree until then; nothing was done.',
-    todo: 'Bring back the parts that are needed: `muster backup restore … --path /some/znode`.',
+    what: backupMessages.treeTooLarge({ sizeMiB, restoreBytesMax: restoreBytesMax / mebibyte }),
+    meaning: backupMessages.everyMemberWould,
+    todo: backupMessages.bringBackParts2,
     facts: { reason: 'tooLarge', sizeMiB },
   };
 }

@@ -1,12 +1,15 @@
 /** A file that cannot be gone on from: which, and what is wrong with it. Thrown inside a job, an answer at its edge. */
 import type { ApiError } from '../../../api/errors.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
+import { errorText, LocalizedError } from '../../../base/i18n/error.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, type Result } from '../../../base/result.ts';
 
-export class UnusableFile extends Error {
+export class UnusableFile extends LocalizedError {
   readonly file: string;
 
-  constructor(file: string, what: string) {
+  constructor(file: string, what: DisplayText) {
     super(what);
     this.file = file;
   }
@@ -18,7 +21,7 @@ export async function reading<Value>(file: string, read: () => Promise<Value>): 
     return await read();
   } catch (failure) {
     if (failure instanceof MalformedInput || isSystemError(failure))
-      throw new UnusableFile(file, failure.message);
+      throw new UnusableFile(file, errorText(failure));
     throw failure;
   }
 }
@@ -39,9 +42,9 @@ export async function answering<Value>(
 function unusable({ file, message }: UnusableFile): ApiError {
   return {
     code: 'refused',
-    what: `${file} cannot be used: ${message}.`,
-    meaning: 'The ensemble was not changed.',
-    todo: 'Correct the file, or use another copy or an earlier backup.',
+    what: backupMessages.cannotUsed2({ file, message }),
+    meaning: backupMessages.ensembleNotChanged,
+    todo: backupMessages.correctFileOr,
     facts: { file, problem: message },
   };
 }
@@ -49,9 +52,9 @@ function unusable({ file, message }: UnusableFile): ApiError {
 function refusedBySystem({ message, code = '' }: NodeJS.ErrnoException): ApiError {
   return {
     code: 'operationFailed',
-    what: `The operating system refused: ${message}.`,
-    meaning: 'A file could not be read or written; no half-written file was left.',
-    todo: 'Check the path, its permissions and the free space, then repeat.',
+    what: backupMessages.operatingSystemRefused({ message }),
+    meaning: backupMessages.fileCouldNot2,
+    todo: backupMessages.checkPathPermissions,
     facts: { system: code },
   };
 }

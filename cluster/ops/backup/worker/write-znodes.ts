@@ -3,6 +3,7 @@
  * or deleted must still be what was planned for.
  */
 import type { ApiError } from '../../../api/errors.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { clientFrameBytesMax } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
@@ -205,12 +206,9 @@ function notWritten({ code, path, what, outcome }: ZkFailure): ApiError {
   if (conflicts.has(code)) return changedMeanwhile(path ?? '/');
   return {
     code: 'operationFailed',
-    what: `Not everything could be written: ${what} (${path ?? 'the session'}).`,
-    meaning:
-      outcome === 'unknown'
-        ? 'Whether the last znodes were written is not known; nothing after them was tried.'
-        : 'Nothing after it was tried.',
-    todo: 'Put right what is in the way, then repeat: what is there already is left alone.',
+    what: backupMessages.notEverythingCould({ what, path: path ?? backupMessages.session }),
+    meaning: outcome === 'unknown' ? backupMessages.whetherLastZnodes : backupMessages.nothingAfterTried,
+    todo: backupMessages.putRightWhat,
     facts: { path },
   };
 }
@@ -218,9 +216,9 @@ function notWritten({ code, path, what, outcome }: ZkFailure): ApiError {
 function calledOff(): ApiError {
   return {
     code: 'refused',
-    what: 'The writes were called off.',
-    meaning: 'Nothing after that was tried.',
-    todo: 'Begin again: what is there already is left alone.',
+    what: backupMessages.writesWereCalled,
+    meaning: backupMessages.nothingAfterTried2,
+    todo: backupMessages.beginAgainWhat,
     facts: { reason: 'calledOff' },
   };
 }
@@ -228,9 +226,9 @@ function calledOff(): ApiError {
 function changedMeanwhile(path: string): ApiError {
   return {
     code: 'refused',
-    what: `Somebody changed ${path} or something below it meanwhile.`,
-    meaning: 'What they wrote was not overwritten.',
-    todo: 'Look at the plan again (--dry-run), then repeat.',
+    what: backupMessages.somebodyChangedOr({ path }),
+    meaning: backupMessages.whatTheyWrote,
+    todo: backupMessages.lookAtPlan2,
     facts: { path, reason: 'changedMeanwhile' },
   };
 }

@@ -3,6 +3,7 @@
  * nothing of the znodes above them but that they are there.
  */
 import { assert } from '../../../base/assert.ts';
+import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { zxid } from '../../../base/ids.ts';
 import { isValidPath, parentPath, rootPath } from '../../../base/path.ts';
 import { zkuiValue } from '../../../base/text-format.ts';
@@ -37,12 +38,13 @@ export class ZkuiReader {
     const line = indented.trimStart();
     if (line.startsWith('#')) return;
     const [, path = '', name = '', value = ''] = /^(\/[^=]*)=([^=]+)=(.*)$/s.exec(line) ?? [];
-    if (path === '') throw wrong(at, 'not `/path=name=value`; znodes are not removed by an import');
+    if (path === '') throw wrong(at, backupMessages.notPathName);
     const place = path === rootPath ? `/${name}` : `${path}/${name}`;
     if (place.split('/', depthMax + 2).length > depthMax + 1)
-      throw wrong(at, `the path has more than ${depthMax} levels`);
-    if (!isValidPath(place)) throw wrong(at, `not a path: ${JSON.stringify(place.slice(0, 200))}`);
-    if (this.#told.get(place) === 'data') throw wrong(at, `${place} is there twice`);
+      throw wrong(at, backupMessages.pathHasMore({ levels: depthMax }));
+    if (!isValidPath(place))
+      throw wrong(at, backupMessages.notPath2({ place: JSON.stringify(place.slice(0, 200)) }));
+    if (this.#told.get(place) === 'data') throw wrong(at, backupMessages.thereTwice({ place }));
     const { tree } = this.#foreign;
     const znode = tree.get(place) ?? this.#place(place, at);
     tree.setData(znode, { data: Buffer.from(zkuiValue(value)), version: 0 }, never);
@@ -58,8 +60,7 @@ export class ZkuiReader {
     const missing: string[] = [];
     for (let above = path; !this.#told.has(above); above = parentPath(above)) {
       if (above !== path) this.#parentCharacters += above.length;
-      if (this.#parentCharacters > parentCharactersMax)
-        throw wrong(at, 'the paths imply too many parent znodes; split the file');
+      if (this.#parentCharacters > parentCharactersMax) throw wrong(at, backupMessages.pathsImplyToo);
       missing.push(above);
       this.#told.set(above, 'place');
     }

@@ -1,5 +1,7 @@
 /** The jobs of the offline program, by name. */
 import type { ApiError } from '../../../api/errors.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { jobsMessages } from '../../../base/i18n/messages/jobs.en.ts';
 import { fail, type Result } from '../../../base/result.ts';
 import { compareJob, planReplacementJob } from '../../backup/worker/compare-job.ts';
 import { exportJob } from '../../backup/worker/export-job.ts';
@@ -57,7 +59,9 @@ export async function carryOutJob(
   { name, input }: JobRequest,
   tell: TellProgress,
 ): Promise<Result<unknown, ApiError>> {
-  return isJobName(name) ? run(name, { input, tell }) : fail(misunderstood(`there is no job "${name}"`));
+  return isJobName(name)
+    ? run(name, { input, tell })
+    : fail(misunderstood(jobsMessages.thereNoJob({ name })));
 }
 
 async function run<Name extends JobName>(
@@ -69,12 +73,12 @@ async function run<Name extends JobName>(
 }
 
 /** The supervisor speaks another language. */
-export function misunderstood(problem: string): ApiError {
+export function misunderstood(problem: DisplayText): ApiError {
   return {
     code: 'internal',
-    what: `The job is not understood: ${problem}.`,
-    meaning: 'Supervisor and program are not of one version; nothing was done.',
-    todo: 'Build Muster again, then repeat.',
+    what: jobsMessages.jobNotUnderstood({ problem }),
+    meaning: jobsMessages.supervisorAndProgram,
+    todo: jobsMessages.buildMusterAgain,
     facts: {},
   };
 }

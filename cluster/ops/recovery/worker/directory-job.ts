@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
 import type { DirectoryAct } from '../../../api/faults.ts';
 import { unreachable } from '../../../base/assert.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { archiveDirectory, archiveName, memberFolders } from '../../../supervisor/data-folder.ts';
@@ -11,7 +13,7 @@ import { verifyWal } from '../../../wal/offline/verify.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 
 /** The failure says what there is not to be changed. */
-type Done = Result<string, string>;
+type Done = Result<DisplayText, DisplayText>;
 
 export async function directoryJob({
   dataFolder,
@@ -23,29 +25,30 @@ export async function directoryJob({
 
 function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
   const { data } = memberFolders(path, member);
-  const itsDirectory = `The data directory of member ${member}`;
-  if (act !== 'copyFrom' && !existsSync(data)) return fail('it has no data directory');
+  const itsDirectory = recoveryMessages.dataDirectoryMember({ member });
+  if (act !== 'copyFrom' && !existsSync(data)) return fail(recoveryMessages.hasNoData);
   switch (act) {
     case 'archive': {
       const archive = archiveName(member, Date.now());
       archiveDirectory(path, member, archive);
-      return ok(`${itsDirectory} was moved to ${archive}.`);
+      return ok(recoveryMessages.moved({ itsDirectory, archive }));
     }
     case 'delete':
       rmSync(data, { recursive: true });
-      return ok(`${itsDirectory} was deleted.`);
+      return ok(recoveryMessages.deleted({ itsDirectory }));
     case 'copyFrom': {
       const source = from === null ? null : memberFolders(path, from).data;
-      if (source === null || source === data || !existsSync(source)) return fail('there is nothing to copy');
+      if (source === null || source === data || !existsSync(source))
+        return fail(recoveryMessages.thereNothingCopy);
       rmSync(data, { recursive: true, force: true });
       cpSync(source, data, { recursive: true });
-      return ok(`${itsDirectory} is a copy of that of member ${from} now.`);
+      return ok(recoveryMessages.copyMemberNow({ itsDirectory, from }));
     }
     case 'deleteNewestLog': {
       const newest = filesIn(data, 'log').at(-1);
-      if (newest === undefined) return fail('it has no log');
+      if (newest === undefined) return fail(recoveryMessages.hasNoLog);
       rmSync(join(data, newest));
-      return ok(`${newest} of member ${member} was deleted.`);
+      return ok(recoveryMessages.memberDeleted({ newest, member }));
     }
     case 'truncateLog':
       return truncateLog(data, member);
@@ -53,8 +56,8 @@ function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
       const snapshots = filesIn(data, 'snapshots');
       for (const file of snapshots) rmSync(join(data, file));
       return snapshots.length === 0
-        ? fail('it has no snapshots')
-        : ok(`${snapshots.length} snapshots of member ${member} were deleted.`);
+        ? fail(recoveryMessages.hasNoSnapshots)
+        : ok(recoveryMessages.snapshotsMemberWere({ length: snapshots.length, member }));
     }
     default:
       return unreachable(act);
@@ -66,10 +69,10 @@ function truncateLog(data: string, member: number): Done {
   const damage = verifyWal(createDisk(data)).findings.find(({ file }) => file.startsWith('log/'));
   const newest = filesIn(data, 'log').findLast((file) => statSync(join(data, file)).size > 0);
   const file = damage?.file ?? newest;
-  if (file === undefined) return fail('its log is empty');
+  if (file === undefined) return fail(recoveryMessages.logEmpty);
   const bytes = damage?.offset ?? Math.floor(statSync(join(data, file)).size / 2);
   truncateSync(join(data, file), bytes);
-  return ok(`${file} of member ${member} ends at byte ${bytes} now.`);
+  return ok(recoveryMessages.memberEndsAt({ file, member, bytes }));
 }
 
 /** Oldest first, relative to the data directory. */
@@ -82,12 +85,12 @@ function filesIn(data: string, folder: string): readonly string[] {
     : [];
 }
 
-function nothingThere(member: number, problem: string): ApiError {
+function nothingThere(member: number, problem: DisplayText): ApiError {
   return {
     code: 'refused',
-    what: `The files of member ${member} were not changed: ${problem}.`,
-    meaning: 'Nothing was touched.',
-    todo: 'See what every directory holds: `muster recover`.',
+    what: recoveryMessages.filesMemberWere({ member, problem }),
+    meaning: recoveryMessages.nothingTouched,
+    todo: recoveryMessages.seeWhatEvery,
     facts: { member, reason: 'nothingThere' },
   };
 }

@@ -5,6 +5,9 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { RecoveryOutcome, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import { errorText } from '../../../base/i18n/error.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { incarnation, memberId, term } from '../../../base/ids.ts';
 import { removedSeatsMax, type Seat } from '../../../base/membership.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
@@ -69,7 +72,7 @@ export async function recoverFolder(
   try {
     makeFolder(join(path, archive));
   } catch (failure) {
-    return fail(notArchived(survivor, failure instanceof Error ? failure.message : String(failure)));
+    return fail(notArchived(survivor, errorText(failure)));
   }
   const forced = await forceRecovery({
     disk: createDisk(folder),
@@ -131,17 +134,17 @@ export function idOfPlan(content: unknown, { members }: Survey): string {
 function unplannable(survivor: number, kind: string): Refusal {
   return {
     code: kind,
-    what: `No plan can be made from member ${survivor}: its directory holds nothing, or another ensemble's data.`,
-    meaning: 'There is nothing to go on from; nothing was changed.',
-    todo: 'Choose another survivor.',
+    what: recoveryMessages.noPlanCan({ survivor }),
+    meaning: recoveryMessages.thereNothingGo,
+    todo: recoveryMessages.chooseAnotherSurvivor,
   };
 }
 
-function notArchived(member: number, problem: string): Refusal {
+function notArchived(member: number, problem: DisplayText): Refusal {
   return {
     code: 'notArchived',
-    what: `The archive for the directory of member ${member} could not be made: ${problem}.`,
-    meaning: 'Nothing is written before there is a way back; nothing was changed.',
-    todo: 'Check free space and permissions of the data folder, then plan anew.',
+    what: recoveryMessages.archiveForDirectory({ member, problem }),
+    meaning: recoveryMessages.nothingWrittenBefore,
+    todo: recoveryMessages.checkFreeSpace,
   };
 }

@@ -1,5 +1,7 @@
 /** What speaks against a forced recovery, in words (promise 10). */
 import type { RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
+import { type DisplayText, termText } from '../../../base/i18n/message.ts';
+import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { isVoter, type Membership, wasRemoved } from '../../../base/membership.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import { directoryName, type Survey, type Surveyed } from './survey.ts';
@@ -41,9 +43,9 @@ function unfitness({ member, record, finding }: Surveyed, furthest: number | nul
     const { what, meaning, file } = finding.error;
     return {
       code: 'unreadable',
-      what: `The directory of member ${member} cannot be used: ${what} (${file}).`,
+      what: recoveryMessages.directoryMemberCannot({ member, what, file }),
       meaning,
-      todo: 'Choose another survivor, or restore the damaged file from a copy.',
+      todo: recoveryMessages.chooseAnotherSurvivor2,
     };
   }
   const { identity, membership: known } = finding.inspection;
@@ -98,95 +100,96 @@ function isReached(bound: Inspection['votingBound'], last: Inspection['last']): 
 function unknown(member: number, { members }: Survey): Refusal {
   return {
     code: 'unknownMember',
-    what: `The ensemble has no member ${member}; it has ${members.map((one) => one.member).join(', ')}.`,
-    meaning: 'Only a member of the ensemble can carry it on.',
-    todo: 'Choose one of them.',
+    what: recoveryMessages.ensembleHasNo({ member, members: members.map((one) => one.member).join(', ') }),
+    meaning: recoveryMessages.onlyMemberEnsemble,
+    todo: recoveryMessages.chooseOneThem,
   };
 }
 
 function stillRunning(member: number): Refusal {
   return {
     code: 'stillRunning',
-    what: `The process of member ${member} is still running.`,
-    meaning:
-      'Forced recovery writes into a data directory and gives the others up: no member may be at work.',
-    todo: 'Wait for it to end; members end by themselves within seconds of their supervisor.',
+    what: recoveryMessages.processMemberStill({ member }),
+    meaning: recoveryMessages.forcedRecoveryWrites,
+    todo: recoveryMessages.waitForEnd,
   };
 }
 
 function givenUp(member: number): Refusal {
   return {
     code: 'givenUp',
-    what: `The directory of member ${member} was given up before.`,
-    meaning: 'The ensemble went on without it, and acknowledged writes that it does not have.',
-    todo: `Choose another survivor, or just start the ensemble: \`muster up\`. Then take this member in anew: \`muster member replace ${member}\`.`,
+    what: recoveryMessages.directoryMemberGiven({ member }),
+    meaning: recoveryMessages.ensembleWentOn,
+    todo: recoveryMessages.chooseAnotherSurvivor3({ member }),
   };
 }
 
 function nothingThere(member: number, state: 'absent' | 'empty'): Refusal {
   return {
     code: 'nothingThere',
-    what: `The directory of member ${member} is ${state}.`,
-    meaning: 'There is nothing to recover from.',
-    todo: 'Put the directory back if you have it, or choose another survivor.',
+    what: recoveryMessages.directoryMember({ member, state: termText(state) }),
+    meaning: recoveryMessages.thereNothingRecover,
+    todo: recoveryMessages.putDirectoryBack,
   };
 }
 
 function otherDirectory(member: number): Refusal {
   return {
     code: 'otherDirectory',
-    what: `What is in the place of member ${member} is not the directory that belongs there.`,
-    meaning: 'It is an older one, or of another ensemble: it may lack what was acknowledged.',
-    todo: 'Put the right directory in its place, or choose another survivor.',
+    what: recoveryMessages.whatInPlace({ member }),
+    meaning: recoveryMessages.olderOneOr,
+    todo: recoveryMessages.putRightDirectory,
   };
 }
 
 function notVoter(member: number): Refusal {
   return {
     code: 'notVoter',
-    what: `Member ${member} is no voter by its own log.`,
-    meaning: 'What it holds was never needed for an acknowledgement, so it may be behind all others.',
-    todo: 'Choose a voter as the survivor.',
+    what: recoveryMessages.memberNoVoter({ member }),
+    meaning: recoveryMessages.whatHoldsNever,
+    todo: recoveryMessages.chooseVoterAs,
   };
 }
 
-function notReplayable(member: number, problem: string): Refusal {
+function notReplayable(member: number, problem: DisplayText): Refusal {
   return {
     code: 'notReplayable',
-    what: `The store of member ${member} cannot be rebuilt from its directory: ${problem}.`,
-    meaning: 'It could not start on it, and nobody would be left to bring back what is missing.',
-    todo: 'Choose another survivor, or restore the damaged file from a copy.',
+    what: recoveryMessages.storeMemberCannot({ member, problem }),
+    meaning: recoveryMessages.couldNotStart,
+    todo: recoveryMessages.chooseAnotherSurvivor2,
   };
 }
 
 function majorityStarts(members: readonly number[]): Refusal {
   const start =
     members.length === 1
-      ? `Member ${members[0]} can be started, and is`
-      : `Members ${members.slice(0, -1).join(', ')} and ${members.at(-1)} can be started, and are`;
+      ? recoveryMessages.memberCanStarted({ members: members[0] })
+      : recoveryMessages.membersAndCan({
+          members: members.slice(0, -1).join(', '),
+          members2: members.at(-1),
+        });
   return {
     code: 'majorityStarts',
-    what: `${start} a majority of the voters.`,
-    meaning: 'Then nothing has to be lost: forced recovery would give up what only the others acknowledged.',
-    todo: 'Start them: `muster up`, or `muster start N` where an instance runs. Then take the lost members in anew: `muster member replace N`.',
+    what: recoveryMessages.majorityVoters({ start }),
+    meaning: recoveryMessages.thenNothingHas,
+    todo: recoveryMessages.startThemMuster,
   };
 }
 
 function survivorLeft(survivor: number): Refusal {
   return {
     code: 'survivorLeft',
-    what: `The directory of member ${survivor} can be read.`,
-    meaning:
-      'It has what was acknowledged since the backup was taken, as far as anybody has it; nothing was done.',
-    todo: `Go on from it: \`muster recover --survivor ${survivor}\`. If it must not be used, move it out of the data folder and repeat.`,
+    what: recoveryMessages.directoryMemberCan({ survivor }),
+    meaning: recoveryMessages.hasWhatAcknowledged,
+    todo: recoveryMessages.goOnFrom({ survivor }),
   };
 }
 
 function notFurthest(survivor: number, furthest: number): Refusal {
   return {
     code: 'notFurthest',
-    what: `Member ${furthest} is the one to go on from, by term and index of its last entry, not member ${survivor}.`,
-    meaning: 'Entries that were acknowledged could be in the one and not in the other.',
-    todo: `Use it: \`muster recover --survivor ${furthest}\`. If its directory must not be used, move it out of the data folder and plan anew.`,
+    what: recoveryMessages.memberOneGo({ furthest, survivor }),
+    meaning: recoveryMessages.entriesWereAcknowledged,
+    todo: recoveryMessages.useMusterRecover({ furthest }),
   };
 }

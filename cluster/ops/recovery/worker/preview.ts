@@ -1,6 +1,8 @@
 /** A survey and a plan as the console and the command line show them. */
 import type { RecoveryPlan, RecoveryPrecondition, RecoveryPreview } from '../../../api/recovery.ts';
 import { recoveryEntriesMax } from '../../../api/recovery.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { logIndex } from '../../../base/ids.ts';
 import { viewOfEntry } from '../../../replica/log-reader.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
@@ -82,20 +84,17 @@ function preconditionsOf(
     {
       kind: 'permanence',
       state: 'yours',
-      what: `nobody but you can know that no copy of these directories exists any more: ${states.join(', ') || 'none'}`,
+      what: recoveryMessages.nobodyButYou({ states: states.join(', ') || 'none' }),
     },
     {
       kind: 'fence',
       state: toStop === null ? 'holds' : 'planned',
-      what:
-        toStop === null
-          ? 'no member runs, and directories that are given up are refused by name from then on'
-          : `members that run are stopped first: ${toStop}; directories that are given up are refused by name from then on`,
+      what: toStop === null ? recoveryMessages.noMemberRuns : recoveryMessages.membersRunStopped({ toStop }),
     },
     {
       kind: 'backup',
       state: 'planned',
-      what: `the directory of member ${survivor} is copied to the archive before anything is written`,
+      what: recoveryMessages.directoryMemberCopied({ survivor }),
     },
   ];
 }
@@ -107,7 +106,7 @@ function rangeView(inspection: Inspection | null, { from, to }: EntryRange) {
 }
 
 /** The inspection behind a name in a comparison. */
-function inspectionOf({ members }: Survey, name: string): Inspection | null {
+function inspectionOf({ members }: Survey, name: DisplayText): Inspection | null {
   const finding = members.find(({ member }) => directoryName(member) === name)?.finding;
   return finding?.kind === 'readable' ? finding.inspection : null;
 }

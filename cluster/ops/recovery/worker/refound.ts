@@ -4,6 +4,8 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RebuildSource, Refounding, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
 import type { Entry } from '../../../base/entry.ts';
+import { concatText, type DisplayText, joinText } from '../../../base/i18n/message.ts';
+import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { clusterId, incarnation, memberId, type Term, term } from '../../../base/ids.ts';
 import type { Membership, Seat } from '../../../base/membership.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
@@ -192,40 +194,45 @@ async function makeDirectory(
 function onlyPart(file: string): Refusal {
   return {
     code: 'onlyPart',
-    what: `${file} holds a part of a tree.`,
-    meaning: 'An ensemble begins with a whole one; nothing was done.',
-    todo: 'Choose a backup: `muster backup list`.',
+    what: recoveryMessages.holdsPartTree({ file }),
+    meaning: recoveryMessages.ensembleBeginsWith,
+    todo: recoveryMessages.chooseBackupMuster,
   };
 }
 
 /** What cannot be read today may be readable tomorrow: whoever confirms has to know why it could not. */
-function stateOf(finding: Finding): string {
-  return finding.kind === 'unreadable' ? `unreadable: ${finding.error.what}` : finding.kind;
+function stateOf(finding: Finding): DisplayText {
+  return finding.kind === 'unreadable'
+    ? recoveryMessages.unreadable({ what: finding.error.what })
+    : finding.kind;
 }
 
 function preconditionsOf(
   { members, running }: Survey,
   archived: readonly number[],
 ): Refounding['preconditions'] {
-  const states = members.map(({ member, finding }) => `${member} (${stateOf(finding)})`);
+  const states = members.map(({ member, finding }) => concatText`${member} (${stateOf(finding)})`);
   return [
     {
       kind: 'permanence',
       state: 'yours',
-      what: `nobody but you can know that no copy of the data directories exists any more: ${states.join(', ')}`,
+      what: recoveryMessages.nobodyButYou2({ states: joinText(states, ', ') }),
     },
     {
       kind: 'fence',
       state: running.length === 0 ? 'holds' : 'planned',
-      what: `the ensemble gets another identity and secret, so that nobody on an old directory can take part${running.length === 0 ? '' : `; members that run are stopped first: ${running.join(', ')}`}`,
+      what: recoveryMessages.ensembleGetsAnother({
+        running:
+          running.length === 0 ? '' : recoveryMessages.membersRunStopped2({ running: running.join(', ') }),
+      }),
     },
     {
       kind: 'backup',
       state: 'planned',
       what:
         archived.length === 0
-          ? 'there is nothing left to be archived'
-          : `what is left of the directories of ${archived.join(', ')} is moved to the archive`,
+          ? recoveryMessages.thereNothingLeft
+          : recoveryMessages.whatLeftDirectories({ archived: archived.join(', ') }),
     },
   ];
 }

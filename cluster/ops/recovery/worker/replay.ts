@@ -1,5 +1,7 @@
 /** Goes from one moment of the replicated state to a later one, by whatever logs hold the entries between. */
 import type { Entry } from '../../../base/entry.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import {
   hex,
   type LogIndex,
@@ -46,7 +48,7 @@ export function replayTo(
   state: StoreState,
   sources: readonly EntrySource[],
   { settled, upTo, witness }: Moment & { readonly witness?: Witness },
-): Result<null, string> {
+): Result<null, DisplayText> {
   const store = createStore(state);
   for (;;) {
     const entries = nextEntries(state, sources);
@@ -65,15 +67,15 @@ export function replayTo(
   return state.zxid === upTo ? ok(null) : fail(endsBefore(state, upTo));
 }
 
-function atSettled(state: StoreState, settled: LogPoint, upTo: Zxid | null): Result<null, string> {
+function atSettled(state: StoreState, settled: LogPoint, upTo: Zxid | null): Result<null, DisplayText> {
   if (upTo !== null && state.zxid !== upTo) return fail(endsBefore(state, upTo));
   if (state.appliedIndex === settled.index && state.term === settled.term) return ok(null);
-  return fail(`entry ${settled.index} of term ${settled.term} is not reached`);
+  return fail(recoveryMessages.entryTermNot({ index: settled.index, term: settled.term }));
 }
 
 /** A forced recovery may have given up a branch that had it: then what this log has before it is another moment. */
-function hasNone({ zxid }: StoreState, upTo: Zxid): string {
-  return `after transaction ${hex(zxid)} the log goes on above ${hex(upTo)}`;
+function hasNone({ zxid }: StoreState, upTo: Zxid): DisplayText {
+  return recoveryMessages.afterTransactionLog({ zxid: hex(zxid), upTo: hex(upTo) });
 }
 
 /** What comes right before the first one of another term. */
@@ -81,8 +83,8 @@ function isLastOfTerm(upTo: Zxid): boolean {
   return (upTo + 1) % zxidOf(term(1), 0) === 0;
 }
 
-function endsBefore({ zxid }: StoreState, upTo: Zxid): string {
-  return `the last transaction is ${hex(zxid)}, before ${hex(upTo)}`;
+function endsBefore({ zxid }: StoreState, upTo: Zxid): DisplayText {
+  return recoveryMessages.lastTransactionBefore({ zxid: hex(zxid), upTo: hex(upTo) });
 }
 
 /** From a log that has the last entry applied as well: then all before it is the same (thesis §3.5). */

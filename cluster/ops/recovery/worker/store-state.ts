@@ -1,5 +1,8 @@
 /** The store that a directory stands for: its snapshot and everything in its log, committed or not. */
 import { MalformedInput } from '../../../base/bytes.ts';
+import { errorText } from '../../../base/i18n/error.ts';
+import type { DisplayText } from '../../../base/i18n/message.ts';
+import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import type { SnapshotInfo } from '../../../wal/snapshot-reader.ts';
@@ -17,16 +20,17 @@ export interface StoreState {
 }
 
 /** The failure says why the store cannot be rebuilt. */
-export function rebuildStore(inspection: Inspection): Result<StoreState, string> {
+export function rebuildStore(inspection: Inspection): Result<StoreState, DisplayText> {
   const newest = inspection.snapshots.list()[0] ?? null;
   if (newest === null && inspection.base.index !== 0)
-    return fail(`no snapshot stands for the entries up to ${inspection.base.index}`);
+    return fail(recoveryMessages.noSnapshotStands({ index: inspection.base.index }));
   const loaded = newest === null ? ok(foundedState()) : loadSnapshot(inspection, newest);
   if (!loaded.ok) return loaded;
   const state = loaded.value;
   const replayed = replayTo(state, [inspection], { settled: null, upTo: null });
   if (!replayed.ok) return replayed;
-  if (state.appliedIndex < inspection.last.index) return fail(`entry ${state.appliedIndex + 1} is missing`);
+  if (state.appliedIndex < inspection.last.index)
+    return fail(recoveryMessages.entryMissing({ state: state.appliedIndex + 1 }));
   const { zxid, tree, sessions } = state;
   return ok({ zxid: String(zxid), digest: digestOf(state), znodes: tree.count, sessions: sessions.count });
 }
@@ -35,7 +39,7 @@ export function rebuildStore(inspection: Inspection): Result<StoreState, string>
 export function loadSnapshot(
   { snapshots }: Pick<Inspection, 'snapshots'>,
   { index }: Pick<SnapshotInfo, 'index'>,
-): Result<ReplicatedState, string> {
+): Result<ReplicatedState, DisplayText> {
   const opened = snapshots.open(index);
   if (!opened.ok) return fail(opened.error.what);
   const loader = new StoreLoader();
@@ -46,7 +50,7 @@ export function loadSnapshot(
     }
     return ok(loader.finish().state);
   } catch (failure) {
-    if (failure instanceof MalformedInput) return fail(failure.message);
+    if (failure instanceof MalformedInput) return fail(errorText(failure));
     throw failure;
   }
 }

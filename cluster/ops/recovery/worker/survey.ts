@@ -1,6 +1,7 @@
 /** Looks into every data directory of an ensemble, whether its members run or not. Changes nothing. */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { DisplayText } from '../../../base/i18n/message.ts';
 import type { Result } from '../../../base/result.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { dataDirectoryState, memberFolders } from '../../../supervisor/data-folder.ts';
@@ -22,7 +23,7 @@ export type Finding =
       readonly kind: 'readable';
       readonly inspection: Inspection;
       /** At its last entry. */
-      readonly state: Result<StoreState, string>;
+      readonly state: Result<StoreState, DisplayText>;
     };
 
 export interface Surveyed {

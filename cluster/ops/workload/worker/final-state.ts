@@ -1,5 +1,6 @@
 /** What the members hold of a workload's znodes at the end, each asked by itself. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { DisplayText } from '../../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { FoundZnode } from '../../../check/workload/durability.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
@@ -11,7 +12,10 @@ const requestTimeoutMs = 20_000;
 const batch = 2_000;
 
 /** Everything from `root` on down, parents first, as the member at `server` has it when it is up to date. */
-export async function readTree(server: string, root: string): Promise<Result<readonly FoundZnode[], string>> {
+export async function readTree(
+  server: string,
+  root: string,
+): Promise<Result<readonly FoundZnode[], DisplayText>> {
   const client = createZkClient({ servers: server, requestTimeoutMs });
   const late = sleep(serveTimeoutMs, null, { ref: false });
   const synced = await Promise.race([client.sync(root), late]);
@@ -22,7 +26,7 @@ export async function readTree(server: string, root: string): Promise<Result<rea
   return found;
 }
 
-async function read(client: ZkClient, root: string): Promise<Result<readonly FoundZnode[], string>> {
+async function read(client: ZkClient, root: string): Promise<Result<readonly FoundZnode[], DisplayText>> {
   const found: FoundZnode[] = [];
   for (let paths = [root]; paths.length > 0; ) {
     const next: string[] = [];
@@ -44,7 +48,7 @@ async function read(client: ZkClient, root: string): Promise<Result<readonly Fou
 async function readOne(
   client: ZkClient,
   path: string,
-): Promise<Result<{ readonly znode: FoundZnode; readonly children: readonly string[] } | null, string>> {
+): Promise<Result<{ readonly znode: FoundZnode; readonly children: readonly string[] } | null, DisplayText>> {
   const got = await client.getData(path);
   if (!got.ok) return got.error.code === 'noNode' ? ok(null) : fail(got.error.what);
   const { data, stat } = got.value;

@@ -10,6 +10,7 @@ import type {
   WorkloadVerdict,
   WorkloadView,
 } from '../../../api/workload.ts';
+import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
 import type { Stop } from '../../../base/scope.ts';
 import { createSeededRandom, type SeededRandom } from '../../../base/seeded-random.ts';
 import { judgeWorkload, type MemberTree } from '../../../check/workload/verdict.ts';
@@ -204,15 +205,15 @@ export class Workload {
 
   async #read(
     members: readonly ReadableMember[],
-  ): Promise<{ readonly trees: readonly MemberTree[]; readonly unread: readonly string[] }> {
+  ): Promise<{ readonly trees: readonly MemberTree[]; readonly unread: readonly DisplayText[] }> {
     if (members.length === 0) return { trees: [], unread: ['no member runs'] };
     const trees: MemberTree[] = [];
-    const unread: string[] = [];
+    const unread: DisplayText[] = [];
     await Promise.all(
       members.map(async ({ name, server }) => {
         const read = await readTree(server, this.#parts.folders.root);
         if (read.ok) trees.push({ member: name, znodes: read.value });
-        else unread.push(`${name}: ${read.error}`);
+        else unread.push(concatText`${name}: ${read.error}`);
       }),
     );
     return { trees, unread };

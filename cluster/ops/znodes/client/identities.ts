@@ -5,6 +5,7 @@
 
 import type { CommandInput } from '../../../api/commands.ts';
 import type { ApiError } from '../../../api/errors.ts';
+import { znodesMessages } from '../../../base/i18n/messages/znodes.en.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import { apiFailure } from '../../../server/failures.ts';
@@ -39,16 +40,15 @@ export class ConsoleIdentities {
 
   async add(client: ZkClient, wish: Wish): Promise<Result<null, ApiError>> {
     const credential = wish.kind === 'owner' ? this.#ownerCredential?.() : `${wish.user}:${wish.password}`;
-    if (credential === undefined)
-      return fail(apiFailure('refused', 'Muster does not run this ensemble, so nobody here is its owner.'));
+    if (credential === undefined) return fail(apiFailure('refused', znodesMessages.musterDoesNot));
     if (this.#credentials.has(credential)) return ok(null);
     if (this.#credentials.size >= credentialsMax)
-      return fail(apiFailure('tooMany', `The console has proved ${credentialsMax} identities already.`));
+      return fail(apiFailure('tooMany', znodesMessages.consoleHasProved({ credentialsMax })));
     this.#credentials.add(credential);
     const proved = await this.#prove(client, credential);
     if (proved) return ok(null);
     this.#credentials.delete(credential);
-    return fail(apiFailure('noAuth', 'The members did not accept the identity.'));
+    return fail(apiFailure('noAuth', znodesMessages.membersDidNot));
   }
 
   forget(client: ZkClient | null): void {

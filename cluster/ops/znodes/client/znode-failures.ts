@@ -1,5 +1,7 @@
 /** A ZooKeeper failure as an error of the console API. */
 import { type ApiError, type ApiErrorCode, apiErrorCode } from '../../../api/errors.ts';
+import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
+import { znodesMessages } from '../../../base/i18n/messages/znodes.en.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import { apiFailure } from '../../../server/failures.ts';
 
@@ -12,11 +14,11 @@ export function znodeFailure(failure: ZkFailure, silence: ApiErrorCode): ApiErro
 }
 
 export function noZnode(path: string): ApiError {
-  return apiFailure('noNode', `There is no znode ${path}.`, { path });
+  return apiFailure('noNode', znodesMessages.thereNoZnode({ path }), { path });
 }
 
 export function noQuorum(path: string): ApiError {
-  return apiFailure('noQuorum', 'The ensemble has no majority at work.', { path });
+  return apiFailure('noQuorum', znodesMessages.ensembleHasNo, { path });
 }
 
 /** Names that both sides share are the same code; the rest are about the way to the store. */
@@ -40,17 +42,19 @@ function codeOf(failure: ZkFailure, silence: ApiErrorCode): ApiErrorCode {
   }
 }
 
-function sentence({ code, operation, path, what }: ZkFailure): string {
+function sentence({ code, operation, path, what }: ZkFailure): DisplayText {
   switch (code) {
     case 'noNode':
-      return operation === 'create' ? `The parent of ${path} does not exist.` : `There is no znode ${path}.`;
+      return operation === 'create'
+        ? znodesMessages.parentDoesNot({ path })
+        : znodesMessages.thereNoZnode({ path });
     case 'nodeExists':
-      return `The znode ${path} exists already.`;
+      return znodesMessages.znodeExistsAlready({ path });
     case 'badVersion':
-      return `The znode ${path} has another version.`;
+      return znodesMessages.znodeHasAnother({ path });
     case 'notEmpty':
-      return `The znode ${path} has children.`;
+      return znodesMessages.znodeHasChildren({ path });
     default:
-      return `${what}.`;
+      return concatText`${what}.`;
   }
 }

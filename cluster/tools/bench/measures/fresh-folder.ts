@@ -29,5 +29,5 @@ async function untilCaughtUp(server: string, path: string): Promise<void> {
   const client = openBenchClient(server);
   const synced = await client.sync(path);
   await client.close();
-  if (!synced.ok) throw new Error(synced.error.what);
+  if (!synced.ok) throw new Error(String(synced.error.what));
 }

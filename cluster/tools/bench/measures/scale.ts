@@ -100,7 +100,7 @@ const crowds: readonly Crowd[] = [
       const client = openBenchClient(ensemble.connect(ensemble.members));
       const written = await client.setData({ path: `${folder}/key-0`, data: new Uint8Array(valueBytesMax) });
       await client.close();
-      if (!written.ok) throw new Error(written.error.what);
+      if (!written.ok) throw new Error(String(written.error.what));
       const done = await load({
         kind: 'deaf',
         port: ports[0] ?? 0,

@@ -31,7 +31,7 @@ export function openBenchClient(servers: string): ZkClient {
 /** Creates `path`, once that works, and gives its client. */
 export async function createFirst(client: ZkClient, path: string): Promise<void> {
   const created = await client.create({ path, data: value });
-  if (!created.ok && created.error.code !== 'nodeExists') throw new Error(created.error.what);
+  if (!created.ok && created.error.code !== 'nodeExists') throw new Error(String(created.error.what));
 }
 
 /** Starts writing to one znode; done after the first acknowledged write. */

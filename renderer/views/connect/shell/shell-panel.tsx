@@ -72,7 +72,7 @@ export function ShellPanel() {
             className={classNames('min-h-5 break-words whitespace-pre-wrap', looks[kind])}
           >
             {kind === 'typed' && <span className="text-accent">{prompt} </span>}
-            {text}
+            {String(text)}
           </div>
         ))}
       </div>

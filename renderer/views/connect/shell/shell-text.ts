@@ -1,5 +1,6 @@
 /** Stats, ACLs and failures in the words of zkCli.sh. */
 import type { ZnodeAcl, ZnodeStat } from '../../../../cluster/api/znode.ts';
+import type { DisplayText } from '../../../../cluster/base/i18n/message.ts';
 import type { Failure } from '../../../store/failure.ts';
 
 const hex = (decimal: string) => `0x${BigInt(decimal).toString(16)}`;
@@ -69,7 +70,7 @@ export function parseAcl(text: string): readonly ZnodeAcl[] | null {
 }
 
 /** What zkCli.sh prints; for what it does not know, what the server said. */
-export function failureText({ code, what }: Failure, path: string): string {
+export function failureText({ code, what }: Failure, path: string): DisplayText {
   switch (code) {
     case 'noNode':
       return `Node does not exist: ${path}`;

@@ -1,0 +1,7 @@
+/** The schema of text that the console can translate. */
+import { z } from 'zod';
+import { type DisplayText, isDisplayText } from '../base/i18n/message.ts';
+
+export const displayText = z.custom<DisplayText>(isDisplayText, 'Invalid input: expected string');
+// Zod cannot derive a JSON Schema for a custom type. In JSON the value is always a string.
+displayText._zod.toJSONSchema = () => ({ type: 'string' });

@@ -1,0 +1,77 @@
+/** The Chinese catalogue of all server messages. The console loads it on demand. */
+import { type DisplayText, type MessageCatalogue, translateText } from './message.ts';
+import { api } from './messages/api.zh.ts';
+import { autopilot } from './messages/autopilot.zh.ts';
+import { backup } from './messages/backup.zh.ts';
+import { base } from './messages/base.zh.ts';
+import { bridge } from './messages/bridge.zh.ts';
+import { causes } from './messages/causes.zh.ts';
+import { check } from './messages/check.zh.ts';
+import { client } from './messages/client.zh.ts';
+import { desktop } from './messages/desktop.zh.ts';
+import { drill } from './messages/drill.zh.ts';
+import { drills } from './messages/drills.zh.ts';
+import { faults } from './messages/faults.zh.ts';
+import { health } from './messages/health.zh.ts';
+import { inspect } from './messages/inspect.zh.ts';
+import { jobs } from './messages/jobs.zh.ts';
+import { member } from './messages/member.zh.ts';
+import { membership } from './messages/membership.zh.ts';
+import { recovery } from './messages/recovery.zh.ts';
+import { remote } from './messages/remote.zh.ts';
+import { replica } from './messages/replica.zh.ts';
+import { report } from './messages/report.zh.ts';
+import { server } from './messages/server.zh.ts';
+import { store } from './messages/store.zh.ts';
+import { supervisor } from './messages/supervisor.zh.ts';
+import { terms } from './messages/terms.zh.ts';
+import { wal } from './messages/wal.zh.ts';
+import { workload } from './messages/workload.zh.ts';
+import { znodes } from './messages/znodes.zh.ts';
+import type { Template } from './template.ts';
+
+const areas: Record<string, Record<string, Template>> = {
+  api,
+  autopilot,
+  backup,
+  base,
+  bridge,
+  causes,
+  check,
+  client,
+  desktop,
+  drill,
+  drills,
+  faults,
+  health,
+  inspect,
+  jobs,
+  member,
+  membership,
+  recovery,
+  remote,
+  replica,
+  report,
+  server,
+  store,
+  supervisor,
+  terms,
+  wal,
+  workload,
+  znodes,
+};
+
+const catalogue: MessageCatalogue = new Map(
+  Object.entries(areas).flatMap(([area, templates]) =>
+    Object.entries(templates).map(([name, template]) => [`${area}.${name}`, template] as const),
+  ),
+);
+
+export function inChinese(text: DisplayText): string {
+  return translateText(text, catalogue);
+}
+
+/** Both languages, in the form that drill files and reports store. */
+export function bilingual(text: DisplayText): { readonly en: string; readonly zh: string } {
+  return { en: String(text), zh: inChinese(text) };
+}

@@ -1,0 +1,4 @@
+/** English messages: causes. */
+import { defineMessages } from '../message.ts';
+
+export const causesMessages = defineMessages('causes', {});

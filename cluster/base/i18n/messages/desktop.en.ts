@@ -1,0 +1,4 @@
+/** English messages: desktop. */
+import { defineMessages } from '../message.ts';
+
+export const desktopMessages = defineMessages('desktop', {});

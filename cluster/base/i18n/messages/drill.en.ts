@@ -1,0 +1,4 @@
+/** English messages: drill. */
+import { defineMessages } from '../message.ts';
+
+export const drillMessages = defineMessages('drill', {});

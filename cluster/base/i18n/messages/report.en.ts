@@ -1,0 +1,4 @@
+/** English messages: report. */
+import { defineMessages } from '../message.ts';
+
+export const reportMessages = defineMessages('report', {});

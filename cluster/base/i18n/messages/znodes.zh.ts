@@ -1,0 +1,36 @@
+/** Chinese messages: znodes. */
+import type { Translation } from '../template.ts';
+import type { znodesMessages } from './znodes.en.ts';
+
+export const znodes: Translation<typeof znodesMessages> = {
+  musterDoesNot: '此集群不由 Muster 运行，因此这里没有人是它的所有者。',
+  consoleHasProved: '控制台已验证 {credentialsMax} 个身份。',
+  membersDidNot: '成员不接受该身份。',
+  thereNoZnode: '没有 Znode {path}。',
+  ensembleHasNo: '集群中没有多数成员在工作。',
+  parentDoesNot: '{path} 的父节点不存在。',
+  znodeExistsAlready: 'Znode {path} 已存在。',
+  znodeHasAnother: 'Znode {path} 的版本已不同。',
+  znodeHasChildren: 'Znode {path} 有子节点。',
+  noRegularExpression: '“{pattern}”不是有效的正则表达式：{problem}。',
+  nothingSearched: '未执行搜索。',
+  correctOrSearch: '请更正，或按普通文本搜索。',
+  cannotGoWhich: '{from} 不能移动或复制到 {to}：两者相同，或后者在前者之下。',
+  copyWouldContain: '否则副本会包含自身；未执行任何操作。',
+  choosePlaceOutside: '请选择它之外的位置。',
+  noFileTree: '{file} 不是正在传输的树文件。',
+  onlyFilesConsole: '只能读写控制台自己打开的文件，有效期一小时。',
+  beginDownloadOr: '请重新开始下载或上传。',
+  fileLargerThan: '文件大于 {mebibytes} MiB。',
+  soMuchDoes: '浏览器无法传输这么多数据；未导入任何内容。',
+  copyFileThis: '请将文件复制到本机并执行 `muster import`，它没有此限制。',
+  partForByte: '收到从字节 {at} 开始的部分，而等待的是字节 {expected}。',
+  fileWouldNot: '否则文件会与发送的内容不符；未写入任何内容。',
+  beginUploadAgain: '请重新开始上传。',
+  thereNoWork: '没有编号为 {id} 的任务。',
+  longOverOr: '它早已结束，或实例此后重新启动过。',
+  beginAgain: '请重新开始。',
+  workFailed: '任务失败：{defect}',
+  thisDefectMuster: '这是 Muster 的缺陷，与您的操作无关。',
+  reportWithText: '请附上以上文字反馈。',
+};

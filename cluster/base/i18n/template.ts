@@ -1,0 +1,33 @@
+/** Message templates with `{parameters}`, shared by the server, the console and the desktop shell. */
+
+/** A template, or its plural forms, which are selected by the parameter `count`. */
+export type Template = string | { readonly one: string; readonly other: string };
+
+/** A translation of an English catalogue: every key, and no other. */
+export type Translation<English> = { readonly [Key in keyof English]: Template };
+
+type ParametersIn<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
+  ? Name | ParametersIn<Rest>
+  : never;
+
+export type ParametersOf<Entry> = Entry extends { readonly other: infer Text }
+  ? ParametersIn<Text> | 'count'
+  : ParametersIn<Entry>;
+
+/** The template's literal text, alternating with the values of its parameters. */
+export function expand<Value>(template: Template, count: unknown, lookUp: (name: string) => Value) {
+  const text = typeof template === 'string' ? template : template[Number(count) === 1 ? 'one' : 'other'];
+  return text.split(/\{(\w+)\}/).map((part, index) => (index % 2 === 0 ? part : lookUp(part)));
+}
+
+/** Concatenates with a space between Chinese and Latin text, and none between Chinese characters. */
+export function appendSpaced(before: string, after: string): string {
+  if (before === '' || after === '') return before + after;
+  const isChinese = /^\p{Script=Han}/u.test(after);
+  if (isChinese && /\p{Script=Han} $/u.test(before)) return before.slice(0, -1) + after;
+  if (/^ \p{Script=Han}/u.test(after) && /\p{Script=Han}$/u.test(before)) return before + after.slice(1);
+  const isApart = isChinese
+    ? /[\w%`]$/.test(before)
+    : /^[\w`/]/.test(after) && /\p{Script=Han}$/u.test(before);
+  return isApart ? `${before} ${after}` : before + after;
+}
