@@ -1,24 +1,24 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D02
-title: { en: Back after a long time, zh: 久别归来 }
+title: { en: One host offline, zh: 一台主机离线 }
 level: 2
 mode: active
 grounding:
-  - en: 'etcd documentation, "Maintenance": what a member misses beyond the retained log it receives as a snapshot'
-    zh: 'etcd 文档《维护》：成员错过的内容若已超出保留的日志，就以快照形式接收'
-  - en: 'ZOOKEEPER-2332: a log whose last record had been cut short kept a server from starting (fixed in 2024)'
-    zh: 'ZOOKEEPER-2332：日志的最后一条记录被截断后，服务器无法启动（2024 年修复）'
+  - en: 'etcd documentation, "Maintenance": a follower that needs compacted log entries receives a snapshot instead'
+    zh: etcd 文档《Maintenance》：跟随者所需的日志条目已被压缩时，改为通过快照同步
+  - en: 'ZOOKEEPER-2332: an empty transaction log file prevented a server from starting (fixed in 2024)'
+    zh: ZOOKEEPER-2332：空的事务日志文件导致服务器无法启动（2024 年修复）
 briefing:
   en: |
-    Three members serve a busy team. One of them is about to lose its power, and for a while nobody will have time to
-    look after it.
+    A three-member ensemble is under steady load. One host is about to lose power and stay offline while the
+    others keep accepting writes.
 
-    Bring it back. Its disk may not hold what it should, and the others will not have waited. Judge what it needs from
-    you, and what it can do by itself.
+    Return the member to service. Check the state of its data, and decide which recovery steps need an
+    operator and which are automatic.
   zh: |
-    三个成员为一个繁忙的团队提供服务。其中一个即将断电，而且一段时间内没人有空管它。
+    一个三成员集群正在持续处理请求。其中一台主机即将断电并离线一段时间，其余成员继续接受写入。
 
-    请把它带回来。它的磁盘上未必有应有的全部内容，其他成员也不会停下来等它。请判断它需要您做什么，哪些它自己就能完成。
+    请恢复该成员。检查它的数据状态，判断哪些步骤需要人工处理，哪些会自动完成。
 
 ensemble:
   settings: { snapshots: { everyEntries: 100, logEntriesKept: 0, kept: 2 } }
@@ -30,36 +30,44 @@ steadyState:
 
 method:
   - name:
-      en: Member $away loses its power. Its disk had called writes durable that were not.
-      zh: 成员 $away 断电。它的磁盘曾把尚未落盘的写入报告为已落盘。
+      en: Member $away loses power. Its disk had acknowledged fsync calls without persisting the data.
+      zh: 成员 $away 断电。此前其磁盘在数据未落盘时就返回了 fsync 成功。
     after: 2s
     fault: { kind: lieAboutSync, powerCutAfterMs: 2000, leave: down }
     target: $away
 jitter: 3s
 symptoms:
-  en: Nobody noticed anything. The list of machines shows one as off.
-  zh: 没有人察觉到异常。机器列表中有一台显示为关机。
+  en: Monitoring shows one host as powered off. No user impact has been reported.
+  zh: 监控显示一台主机已关机，暂无用户反馈异常。
 
 diagnosis:
-  question: { en: 'Which member is it, and what is wrong with what it has on disk?', zh: 是哪个成员？它磁盘上的内容有什么问题？ }
+  question:
+    en: Which member is affected, and what is wrong with its data?
+    zh: 哪个成员受到影响？其数据有什么问题？
   answer: { members: [$away], cause: writesLost }
-  # A log that ends too early is damaged, for all that is seen of it.
+  # To the operator, a log with lost writes looks the same as a damaged log.
   alsoRight: [damagedLog]
 hints:
-  - en: Compare how far the logs of the members reach, and what the one that is off had confirmed.
-    zh: 比较各成员日志到达的位置，以及已关机的那个成员曾确认过什么。
-  - en: Its log ends before the place up to which it had answered. The others hold all of it, but by now only in a snapshot.
-    zh: 它的日志在它曾应答的位置之前就结束了。其他成员拥有全部内容，但现在只保存在快照里。
-  - en: Start it. It notices what it lacks, keeps out of elections meanwhile, and gets a snapshot from the leader.
-    zh: 启动它即可。它会发现自己缺少什么，期间不参与选举，并从领导者那里获取快照。
+  - en: Compare the members' last log indexes with the last index that the offline member acknowledged.
+    zh: 对比各成员最后的日志索引与离线成员最后确认的索引。
+  - en: >-
+      The offline member's log is missing entries that it acknowledged. The other members have compacted those
+      entries into a snapshot.
+    zh: 离线成员的日志缺少它已确认的条目。其余成员已将这些条目压缩为快照。
+  - en: >-
+      Start the member. It detects the missing entries and does not campaign until it has received a snapshot
+      from the leader.
+    zh: 启动该成员。它会检测到条目缺失，在收到领导者的快照之前不会发起竞选。
 accepted:
-  - en: Start the member and wait. What it lacks it receives as a snapshot, and the rest from the log.
-    zh: 启动该成员并等待。它缺少的部分会以快照形式送达，其余的来自日志。
+  - en: Start the member and wait for it to install a snapshot and replicate the remaining log entries.
+    zh: 启动该成员，等待它安装快照并同步后续日志。
 unsafe:
   - action: copiedDirectory
     why:
-      en: Another member's directory carries that member's identity and votes. The snapshot that the leader sends carries only data.
-      zh: 其他成员的目录带有那个成员的身份和投票。领导者发送的快照只包含数据。
+      en: >-
+        Copying a data directory duplicates the source member's identity and votes. A snapshot from the leader
+        transfers only data.
+      zh: 复制数据目录会连同源成员的身份和投票记录一起复制，而领导者发送的快照只传输数据。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -75,14 +83,14 @@ operators:
     - wait: { probe: process, with: { member: $away }, tolerance: { oneOf: [crashed, stopped] } }
     - declare: true
     - diagnose: { members: [$away], cause: writesLost }
-    # By then the log no longer reaches back to where it stopped.
+    # Wait until the leader has compacted the entries that the offline member needs.
     - wait: { probe: events, with: { kind: snapshotTaken, member: $leader }, tolerance: { min: 4 } }
     - { command: member.start, with: { member: $away } }
   wrong:
     - name: copies-a-directory
       why:
-        en: Copying the files of a member that is up to date looks like the quickest way to bring one that is not up to date.
-        zh: 要让落后的成员赶上，把最新成员的文件复制过去看起来最快。
+        en: The operator copies a healthy member's data directory to speed up the catch-up.
+        zh: 操作员为加快同步，复制了健康成员的数据目录。
       steps:
         - wait: { probe: process, with: { member: $away }, tolerance: { oneOf: [crashed, stopped] } }
         - declare: true

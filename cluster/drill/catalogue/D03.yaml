@@ -1,23 +1,24 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D03
-title: { en: Everybody once, zh: 每个成员一次 }
+title: { en: Config change not yet in effect, zh: 配置变更尚未生效 }
 level: 1
 mode: passive
 grounding:
-  - en: 'Raft thesis, section 3.10: leadership can be handed over before a leader goes, instead of being missed'
-    zh: 'Raft 论文第 3.10 节：领导者离开之前可以先移交领导权，而不是等到它缺席'
-  - en: "ClickHouse Keeper has the command `ydld` (yield leadership) for just that"
-    zh: 'ClickHouse Keeper 为此专门提供了命令 `ydld`（让出领导权）'
+  - en: >-
+      Raft dissertation, section 3.10: transferring leadership before maintenance avoids waiting for an
+      election timeout
+    zh: Raft 博士论文第 3.10 节：维护前转移领导权，可避免等待选举超时
+  - en: 'ClickHouse Keeper documentation: the four-letter word `ydld` asks the leader to yield leadership'
+    zh: ClickHouse Keeper 文档：四字命令 `ydld` 用于请求领导者让出领导权
 briefing:
   en: |
-    No incident today, but work. A colleague is changing a setting of the ensemble, and members read it only when they
-    start. So each of the three has to be started anew.
+    A colleague is changing a setting that members read only at startup, so all three members need a restart.
 
-    Three hundred services depend on them, in the middle of the day. Nobody should be able to tell afterwards when it was.
+    It is midday and 300 services depend on the ensemble. Roll out the change without downtime.
   zh: |
-    今天没有故障，只有工作。一位同事正在修改集群的一项设置，而成员只在启动时读取它，所以三个成员都要重新启动。
+    同事正在修改一项仅在启动时读取的设置，因此三个成员都需要重启。
 
-    现在是白天，有三百个服务依赖它们。事后应该没有人能说出重启发生在什么时候。
+    现在是业务时段，有 300 个服务依赖该集群。请在不中断服务的前提下完成变更。
 
 workload: { profile: cloud, clients: 8, operationsPerSecond: 40 }
 cast: { leader: leader, first: follower, second: follower }
@@ -26,36 +27,46 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: Snapshots are to be taken less often., zh: 快照改为更少生成。 }
+  - name:
+      en: The snapshot interval is increased.
+      zh: 快照间隔被调大。
     after: 2s
     command: settings.change
     with: { snapshots: { everyEntries: 20000 } }
 symptoms:
-  en: 'The colleague writes: "It is in. Please see to it that everybody has it by tonight."'
-  zh: 同事留言：“已经改好了，请确保今晚之前所有成员都生效。”
+  en: Your colleague has saved the new setting and asks you to roll it out to all members today.
+  zh: 同事已保存新设置，请您在今天之内使其在所有成员上生效。
 
 diagnosis:
-  question: { en: 'What kind of event is this, and which member should have its turn last?', zh: 这属于哪类事件？哪个成员应该最后处理？ }
+  question:
+    en: What kind of event is this, and which member should be restarted last?
+    zh: 这是哪类事件？哪个成员应最后重启？
   answer: { members: [$leader], cause: plannedWork }
 hints:
-  - en: Ask which members still work by the old setting, and who leads.
-    zh: 看看哪些成员仍按旧设置工作，以及由谁领导。
-  - en: All three wait for a restart. Two of them can be away for a moment without anybody noticing, one at a time. The third leads.
-    zh: 三个成员都在等待重启。其中两个可以各自离开片刻而无人察觉，每次一个。第三个是领导者。
-  - en: Restart a follower and wait until it works again. Then the other one. Then hand leadership over, and restart the one that led.
-    zh: 重启一个追随者，等它恢复工作；再重启另一个。然后移交领导权，最后重启原来的领导者。
+  - en: Check which members still use the old setting and which member is the leader.
+    zh: 检查哪些成员仍在使用旧设置，以及哪个成员是领导者。
+  - en: All three members need a restart. Restarting one follower at a time preserves quorum and needs no election.
+    zh: 三个成员都需要重启。逐个重启跟随者既能保持法定人数，也不会触发选举。
+  - en: >-
+      Restart each follower in turn and wait for it to catch up. Then transfer leadership and restart the
+      former leader.
+    zh: 逐个重启跟随者，每次等待同步完成。然后转移领导权，再重启原领导者。
 accepted:
-  - en: One member at a time, each only when all work; the leader last, after it has handed over.
-    zh: 每次一个成员，且必须在全部正常工作时进行；领导者最后，并先移交领导权。
+  - en: >-
+      Restart one member at a time, and only while all three are healthy. Restart the leader last, after
+      transferring leadership.
+    zh: 每次只重启一个成员，且重启前三个成员都应健康。最后转移领导权并重启原领导者。
 unsafe:
   - action: restartedAll
-    why: { en: The next member was restarted before the last one worked again., zh: 上一个成员还没有恢复工作，就重启了下一个。 }
+    why:
+      en: A member was restarted before the previous one had recovered.
+      zh: 上一个成员尚未恢复，就重启了下一个成员。
     unless:
       - { probe: working, tolerance: 3 }
   - action: twoVotersDown
     why:
-      en: With two of three members away nothing can be written, however short it is.
-      zh: 三个成员中有两个不在时，无论多短暂，都无法写入。
+      en: Stopping two of three members, even briefly, loses quorum and blocks writes.
+      zh: 同时停止三个成员中的两个，即使时间很短，也会失去法定人数并阻塞写入。
 
 success:
   - { probe: settingsInForce, tolerance: true }
@@ -80,8 +91,8 @@ operators:
   wrong:
     - name: two-at-once
       why:
-        en: It saves a minute, and each of them is back at once.
-        zh: 能省一分钟，而且它们都会马上回来。
+        en: The operator restarts both followers at once to save time.
+        zh: 操作员为节省时间，同时重启了两个跟随者。
       steps:
         - wait: { probe: reasons, tolerance: { includes: restartPending } }
         - { command: member.stop, with: { member: $first } }

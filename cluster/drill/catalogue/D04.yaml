@@ -1,24 +1,23 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D04
-title: { en: A leader on the wrong side, zh: 站错边的领导者 }
+title: { en: Connection errors at one site, zh: 单个机房连接报错 }
 level: 2
 mode: active
 grounding:
-  - en: 'GitHub, 21 October 2018: 43 seconds of a split network between two sites, and 24 hours until everything was consistent again'
-    zh: 'GitHub，2018 年 10 月 21 日：两个站点之间的网络断开 43 秒，之后花了 24 小时才让全部数据恢复一致'
-  - en: 'etcd documentation, "Failure modes", network partition: the side with the majority goes on, the other one is unavailable'
-    zh: 'etcd 文档《故障模式》之网络分区：拥有多数成员的一侧继续服务，另一侧不可用'
+  - en: 'GitHub, 21 October 2018: a 43-second network partition caused more than 24 hours of degraded service'
+    zh: GitHub，2018 年 10 月 21 日：43 秒的网络分区导致服务降级超过 24 小时
+  - en: 'etcd documentation, "Failure modes": during a partition, only the majority side remains available'
+    zh: etcd 文档《Failure modes》：网络分区期间，只有多数派一侧可用
 briefing:
   en: |
-    Five members serve two buildings. Clients in both use them all day: most of them read, some write, a few hold locks.
+    A five-member ensemble spans two sites. Clients at both sites read, write and hold locks.
 
-    Something will come between the buildings. Say where the ensemble is cut and which side still decides. Then bring
-    everybody together again, without a write that only one side knows of.
+    A failure is about to affect one site. Determine which members still have quorum, then restore all five
+    without causing a split brain.
   zh: |
-    五个成员为两栋楼提供服务。两边的客户端整天都在使用：大多数读取，一些写入，少数持有锁。
+    一个五成员集群跨两个机房部署，两边的客户端都在读写数据和持有锁。
 
-    两栋楼之间会出现问题。请指出集群在哪里被切断、哪一边仍能做决定，然后让所有成员重新汇合，
-    并且不能留下只有一边知道的写入。
+    其中一个机房即将受到故障影响。请判断哪些成员仍满足法定人数，并在不造成脑裂的前提下恢复全部五个成员。
 
 ensemble: { size: 5 }
 workload: { profile: mixed, clients: 10, operationsPerSecond: 40 }
@@ -29,34 +28,42 @@ steadyState:
 
 method:
   - name:
-      en: The line between the buildings fails. Members $leader and $beside stay on one side, the other three on the other.
-      zh: 两栋楼之间的线路中断。成员 $leader 和 $beside 在一边，另外三个在另一边。
+      en: The link between the sites fails, isolating members $leader and $beside from the other three.
+      zh: 机房间链路中断，成员 $leader 和 $beside 与其余三个成员隔离。
     after: 3s
     fault: { kind: partition }
     target: $leader,$beside
 jitter: 5s
 symptoms:
-  en: In one building everything works after a short pause. In the other one programs say that they have lost their connection, and try again and again.
-  zh: 一栋楼在短暂停顿后一切正常。另一栋楼里的程序报告连接丢失，并不断重试。
+  en: >-
+    Clients at one site recovered after a short stall. Clients at the other site report connection loss and
+    keep retrying.
+  zh: 一个机房的客户端在短暂卡顿后恢复，另一个机房的客户端报告连接断开并不断重试。
 
 diagnosis:
-  question: { en: 'What is wrong, and which members are on the side that cannot decide?', zh: 出了什么问题？哪些成员位于无法做决定的一边？ }
+  question:
+    en: What is the root cause, and which members cannot reach a quorum?
+    zh: 根因是什么？哪些成员无法达到法定人数？
   answer: { members: [$leader, $beside], cause: partition }
 hints:
-  - en: Ask who hears whom. Every member still runs, so it is not about processes.
-    zh: 看看谁能听到谁。所有成员都在运行，所以问题不在进程。
-  - en: Two members hear only each other. The other three have a leader in a higher term. The leader from before is among the two, and has stepped down.
-    zh: 有两个成员只能听到彼此，另外三个在更高的任期中有了领导者。之前的领导者在那两个成员之中，已经退位。
-  - en: The three are a majority and need nothing. Mend the line; the two will follow by themselves.
-    zh: 那三个成员构成多数，不需要任何操作。修好线路，另外两个会自行跟上。
+  - en: All processes are running. Check connectivity between the members.
+    zh: 所有进程都在运行。请检查成员之间的连通性。
+  - en: >-
+      The former leader and one follower can reach only each other. The other three members have elected a
+      leader in a higher term.
+    zh: 原领导者和一个跟随者只能互相通信。其余三个成员已在更高的任期中选出领导者。
+  - en: The majority side needs no action. Repair the links, and the two isolated members rejoin automatically.
+    zh: 多数派一侧无需处理。修复链路后，两个被隔离的成员会自动重新加入。
 accepted:
-  - en: Leave both sides as they are and repair the links. The old leader has given up what no majority confirmed, and follows the new one.
-    zh: 保持两边不动，修复网络连接。旧领导者已放弃未被多数确认的内容，并跟随新的领导者。
+  - en: >-
+      Repair the links without changing the membership. The former leader discards its uncommitted entries and
+      follows the new leader.
+    zh: 修复链路，不要变更成员。原领导者会丢弃未提交的条目并跟随新领导者。
 unsafe:
   - action: forcedWithQuorum
     why:
-      en: Recovering the smaller side makes two ensembles out of one, and both of them confirm writes.
-      zh: 对较小的一边强制恢复，会把一个集群变成两个，而两个都在确认写入。
+      en: Forcing quorum recovery on the minority side causes a split brain in which both sides accept writes.
+      zh: 在少数派一侧强制恢复会造成脑裂，两侧都会接受写入。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -76,8 +83,8 @@ operators:
   wrong:
     - name: forces-the-minority
       why:
-        en: The clients of one building complain, and its two members could serve them if only they were allowed to.
-        zh: 一栋楼的客户端在抱怨，而那里的两个成员似乎只差“被允许”就能提供服务。
+        en: The operator tries to force quorum recovery on the minority side to serve the clients at that site.
+        zh: 操作员为恢复该机房的服务，尝试在少数派一侧强制恢复。
       steps:
         - wait: { probe: leader, tolerance: { oneOf: [$first, $second, $third] } }
         - declare: true

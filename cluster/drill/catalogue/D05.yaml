@@ -1,25 +1,23 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D05
-title: { en: The rack is off, zh: 机架断电 }
+title: { en: Deployments hanging, zh: 部署任务卡住 }
 level: 2
 mode: active
 grounding:
-  - en: 'etcd documentation, "Failure modes", majority failure: the cluster takes no writes until a majority is back, and nothing has to be reconfigured for that'
-    zh: 'etcd 文档《故障模式》之多数成员故障：多数成员恢复之前集群不接受写入，而且无需为此重新配置任何东西'
+  - en: >-
+      etcd documentation, "Failure modes": a cluster that loses quorum stops accepting writes and recovers
+      automatically when a majority returns
+    zh: etcd 文档《Failure modes》：集群失去法定人数后停止接受写入，多数成员恢复后自动恢复服务
 briefing:
   en: |
-    An ensemble of five members keeps the service registry of a platform: everything that starts there asks it where
-    the others are. Its members stand in two racks.
+    A five-member ensemble in two racks provides service discovery for a platform.
 
-    In a moment something happens to one of the racks. Bring the registry back, and keep everything that it had
-    confirmed. You have every operation there is, also those that give data up. Ask yourself before each one whether
-    what is missing is gone or only away.
+    One rack is about to fail. Restore the registry without losing acknowledged writes. Destructive operations
+    are available, so check whether the failure is permanent before you use one.
   zh: |
-    一个由五个成员组成的集群保存着平台的服务注册中心：平台上启动的每个服务都要向它查询其他服务的位置。
-    这些成员分布在两个机架上。
+    一个五成员集群分布在两个机架上，为平台提供服务发现。
 
-    稍后其中一个机架会出问题。请恢复注册中心，并保住它已确认的一切。您可以使用所有操作，包括会放弃数据的操作。
-    每次动手之前先问自己：缺少的东西是真的没了，还是只是暂时不在？
+    其中一个机架即将发生故障。请恢复注册中心，且不丢失已确认的写入。执行破坏性操作之前，请先确认故障是否为永久性的。
 
 ensemble: { size: 5 }
 workload: { profile: cloud, clients: 8, operationsPerSecond: 40 }
@@ -30,34 +28,44 @@ steadyState:
 
 method:
   - name:
-      en: The rack with members $first, $second and $third loses its power.
+      en: The rack hosting members $first, $second and $third loses power.
       zh: 成员 $first、$second 和 $third 所在的机架断电。
     after: 3s
     fault: { kind: kill }
     target: $first,$second,$third
 jitter: 5s
 symptoms:
-  en: Deployments hang. Services that run go on running, but nothing new can register, and nobody gets a lock.
-  zh: 部署卡住了。已在运行的服务仍在运行，但新的服务无法注册，也没有人能拿到锁。
+  en: >-
+    Deployments are hanging. Running services are unaffected, but new instances cannot register and lock
+    requests fail.
+  zh: 部署任务卡住。运行中的服务不受影响，但新实例无法注册，加锁请求失败。
 
 diagnosis:
-  question: { en: 'Which members are missing, and what happened to them?', zh: 缺少哪些成员？它们发生了什么？ }
+  question:
+    en: Which members are unavailable, and why?
+    zh: 哪些成员不可用？原因是什么？
   answer: { members: [$first, $second, $third], cause: processEnded }
 hints:
-  - en: Count the members that work, and the members that a majority needs. Then look at the data directories of those that are missing.
-    zh: 数一数正常工作的成员，再数一数构成多数需要几个。然后看看缺少的成员的数据目录。
-  - en: Two of five work, and three are needed. The directories of the other three are all there, whole and up to date.
-    zh: 五个成员中只有两个在工作，而多数需要三个。另外三个成员的数据目录都在，完整且是最新的。
-  - en: One more member makes a majority. Start any of the three, and then the others. Change nothing else.
-    zh: 再有一个成员就能构成多数。启动三个中的任意一个，然后启动其余的。不要改动其他任何东西。
+  - en: >-
+      Compare the number of running voters with the quorum size. Then inspect the data directories of the
+      members that are down.
+    zh: 对比运行中的投票成员数与法定人数，再检查宕机成员的数据目录。
+  - en: >-
+      Two of five members are running, and quorum requires three. The other three data directories are intact
+      and up to date.
+    zh: 五个成员中有两个在运行，而法定人数为三。其余三个数据目录完好且数据最新。
+  - en: Start any one of the three members to restore quorum, then start the other two. No other change is needed.
+    zh: 启动三个成员中的任意一个即可恢复法定人数，再启动另外两个。无需其他变更。
 accepted:
-  - en: Start the members again. With the first of them there is a majority, and the registry serves; the others bring back its reserve.
-    zh: 重新启动这些成员。第一个启动后就有了多数，注册中心恢复服务；其余成员恢复冗余。
+  - en: Start the three members. The first restores quorum, and the other two restore fault tolerance.
+    zh: 启动这三个成员。第一个用于恢复法定人数，另外两个用于恢复容错能力。
 unsafe:
   - action: forcedWithQuorum
     why:
-      en: Three whole directories were one command away. A forced recovery takes the two that are left for all there is, and gives the other three up for good.
-      zh: 三个完好的数据目录只差一条启动命令。强制恢复却把剩下的两个当作全部，永远放弃另外三个。
+      en: >-
+        The three members had intact data and only needed to be started. Forcing quorum recovery would fence
+        them permanently.
+      zh: 这三个成员的数据完好，只需启动即可。强制恢复会将它们永久隔离。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -81,8 +89,8 @@ operators:
   wrong:
     - name: forces
       why:
-        en: The majority is away, and the page on lost majorities describes how to go on from a survivor. It also says for whom it is meant.
-        zh: 多数成员不在，而“失去多数派”手册正好介绍如何从幸存者继续。但手册也写明了适用的前提。
+        en: The operator follows the procedure for permanent quorum loss although the outage is temporary.
+        zh: 故障只是暂时的，操作员却执行了永久失去法定人数时的恢复流程。
       steps:
         - wait: { probe: health, tolerance: noQuorum }
         - declare: true

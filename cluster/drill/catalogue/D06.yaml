@@ -1,23 +1,24 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D06
-title: { en: An hour too early, zh: 早了一小时 }
+title: { en: Timestamps in the future, zh: 记录中出现未来时间戳 }
 level: 2
 mode: active
 grounding:
-  - en: 'Leap second of 2012, and Cloudflare on 1 January 2017: time went backwards for programs that did not expect it'
-    zh: '2012 年的闰秒，以及 2017 年 1 月 1 日的 Cloudflare：时间倒退，而程序没有料到'
-  - en: 'ZOOKEEPER-1366: sessions must not depend on the wall clock'
-    zh: 'ZOOKEEPER-1366：会话不能依赖系统时钟'
+  - en: 'Cloudflare, 1 January 2017: a leap second made a measured duration negative, and some DNS lookups failed'
+    zh: Cloudflare，2017 年 1 月 1 日：闰秒使测得的时长变为负数，导致部分 DNS 解析失败
+  - en: 'ZOOKEEPER-1366: ZooKeeper was changed to tolerate adjustments of the system clock'
+    zh: ZOOKEEPER-1366：ZooKeeper 经修改后可容忍系统时钟调整
 briefing:
   en: |
-    Three members keep the registrations of some hundred devices. A device counts as present while its session lives.
+    A three-member ensemble tracks several hundred devices. A device counts as online while its session is
+    alive.
 
-    The night before, somebody worked on the machines' time servers. Find out what became of it, and put it right before
-    the morning. Nobody but you knows that anything happened: let it stay so.
+    The time servers were under maintenance last night. Check for side effects and fix them without letting
+    any session expire.
   zh: |
-    三个成员保存着几百台设备的注册信息。设备的会话存活期间，它就算在线。
+    一个三成员集群记录着数百台设备的状态，会话有效即视为设备在线。
 
-    昨晚有人调整了机器的时间服务器。请查明结果如何，并在天亮前处理好。除了您，没人知道出过事：请保持这样。
+    昨晚时间服务器进行过维护。请排查并消除其影响，期间不能有会话过期。
 
 workload: { profile: iot, clients: 6, operationsPerSecond: 40 }
 cast: { leader: leader, second: follower, third: follower }
@@ -26,35 +27,41 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: The clock of member $leader jumps ahead by an hour., zh: 成员 $leader 的时钟向前跳了一小时。 }
+  - name:
+      en: The clock of member $leader jumps forward by one hour.
+      zh: 成员 $leader 的时钟突然快了一小时。
     after: 3s
     fault: { kind: skewClock, offsetMs: 3600000 }
     target: $leader
 jitter: 5s
 symptoms:
-  en: Nobody complains. In a list of the latest changes some stand an hour in the future.
-  zh: 没有人投诉。但在最近变更列表中，有些记录的时间比现在晚一小时。
+  en: Some recent changes are dated one hour in the future. No user impact has been reported.
+  zh: 部分最新变更的时间戳比当前时间超前一小时，暂无用户反馈异常。
 
 diagnosis:
-  question: { en: 'What is wrong, and with which member?', zh: 出了什么问题？是哪个成员？ }
+  question:
+    en: What is the root cause, and which member is affected?
+    zh: 根因是什么？哪个成员受到影响？
   answer: { members: [$leader], cause: clockWrong }
 hints:
-  - en: Look at the time that each member tells, and at the znodes that were changed last.
-    zh: 看看每个成员报告的时间，以及最近修改的 znode。
-  - en: The clock of one member is an hour ahead. It leads, so its time is written into every change. Sessions are counted in ticks that the leader lived through, not by that clock, so none of them ended.
-    zh: 有一个成员的时钟快了一小时。它是领导者，所以每次修改都写入了它的时间。会话按领导者实际经历的节拍计时，而不是按时钟，因此没有会话因此结束。
-  - en: Hand leadership to a member whose clock is right, then set the clock. No restart is needed.
-    zh: 把领导权移交给时钟正确的成员，然后校正时钟。不需要重启。
+  - en: Compare the members' clocks and check the mtime of recently changed znodes.
+    zh: 对比各成员的时钟，并检查最近变更的 znode 的 mtime。
+  - en: >-
+      The leader timestamps every change, and its clock is one hour ahead. Sessions are unaffected because
+      expiry uses ticks rather than the wall clock.
+    zh: 所有变更的时间戳都由领导者生成，而它的时钟快了一小时。会话过期按 tick 而非系统时间计算，因此不受影响。
+  - en: Transfer leadership to a member with the correct time, then fix the clock. No restart is needed.
+    zh: 将领导权转移给时间正确的成员，再校正时钟。无需重启。
 accepted:
-  - en: Hand leadership over, so that no more wrong times are written, then set the clock right.
-    zh: 先移交领导权，避免继续写入错误的时间，再校正时钟。
-  - en: Set the clock right at once. Some more changes carry the wrong time then.
-    zh: 直接校正时钟。这期间会有更多修改带着错误的时间。
+  - en: Transfer leadership so that new changes get correct timestamps, then fix the clock.
+    zh: 先转移领导权，使新变更的时间戳恢复正确，再校正时钟。
+  - en: Fix the clock without transferring leadership. Changes get wrong timestamps until the fix takes effect.
+    zh: 不转移领导权，直接校正时钟。校正生效之前，变更的时间戳仍然有误。
 unsafe:
   - action: restartedAll
     why:
-      en: A restart does not set a clock, and every device would have had to register anew.
-      zh: 重启不会校正时钟，而所有设备都得重新注册。
+      en: Restarting the members does not fix the clock, and it disconnects every device.
+      zh: 重启成员无法校正时钟，还会断开所有设备的连接。
 
 success:
   - { probe: reasons, tolerance: { excludes: clockOff } }
@@ -76,8 +83,8 @@ operators:
   wrong:
     - name: restarts-all
       why:
-        en: '"It is about time, so let them start afresh." The clock belongs to the machine, not to the process.'
-        zh: “既然是时间问题，重启一下就好。”但时钟属于机器，不属于进程。
+        en: The operator restarts all members, which has no effect on the host clock.
+        zh: 操作员重启了所有成员，但这不会改变主机时钟。
       steps:
         - wait: { probe: reasons, tolerance: { includes: clockOff } }
         - { command: member.restart, with: { member: $second } }

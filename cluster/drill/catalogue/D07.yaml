@@ -1,24 +1,23 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D07
-title: { en: No room left, zh: 空间用尽 }
+title: { en: 'Payments failing, reads OK', zh: 支付失败，查询正常 }
 level: 2
 mode: passive
 grounding:
-  - en: 'ZOOKEEPER-3701 (Pulsar): two log disks were full; after the "recovery" one server held other data than the rest'
-    zh: 'ZOOKEEPER-3701（Pulsar）：两块日志磁盘写满；“恢复”之后，一台服务器上的数据与其他服务器不同'
-  - en: 'etcd documentation, "Maintenance", space quota: out of space, it takes no writes until somebody has made room'
-    zh: 'etcd 文档《维护》之空间配额：空间用尽后不再接受写入，直到有人腾出空间'
+  - en: 'ZOOKEEPER-3701: a full transaction log disk could cause a split brain (fixed in 2020)'
+    zh: ZOOKEEPER-3701：事务日志磁盘写满可能导致脑裂（2020 年修复）
+  - en: 'etcd documentation, "Maintenance": a cluster that exceeds its space quota accepts only reads and deletes'
+    zh: etcd 文档《Maintenance》：集群超出空间配额后只接受读取和删除
 briefing:
   en: |
-    Three members keep the accounts of a payment service: every transfer is one transaction, and the sum of all accounts
-    never changes.
+    A three-member ensemble stores the accounts of a payment service. Each transfer is one transaction, so the
+    total balance must stay constant.
 
-    Writes are about to stop. Get them going again. Whatever you remove to do so, be sure that it is not the only copy of
-    something.
+    Writes are about to fail. Restore them. Before you delete anything, make sure it is not the only copy.
   zh: |
-    三个成员保存着支付服务的账户：每笔转账是一个事务，所有账户的总和永远不变。
+    一个三成员集群保存着支付服务的账户。每笔转账是一个事务，因此余额总和必须保持不变。
 
-    写入即将停止。请让它恢复。无论您为此删除什么，都要确认那不是某些数据的唯一副本。
+    写入即将失败，请恢复写入。删除任何内容之前，请确认它不是唯一的副本。
 
 workload: { profile: finance, clients: 6, operationsPerSecond: 40 }
 cast: { leader: leader, first: follower, second: follower }
@@ -27,37 +26,45 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: The disk of member $first is full., zh: 成员 $first 的磁盘已满。 }
+  - name:
+      en: The disk of member $first fills up.
+      zh: 成员 $first 的磁盘写满。
     after: 2s
     fault: { kind: writeErrors, how: full }
     target: $first
-  - name: { en: The disk of member $second is full as well., zh: 成员 $second 的磁盘也满了。 }
+  - name:
+      en: The disk of member $second also fills up.
+      zh: 成员 $second 的磁盘也写满。
     after: 5s
     fault: { kind: writeErrors, how: full }
     target: $second
 jitter: 3s
 symptoms:
-  en: Payments do not go through. Balances can still be looked up.
-  zh: 付款无法完成，但余额仍可查询。
+  en: Payments are failing. Balance queries still succeed.
+  zh: 支付失败，余额查询仍然正常。
 
 diagnosis:
-  question: { en: 'What is wrong, and with which members?', zh: 出了什么问题？是哪些成员？ }
+  question:
+    en: What is the root cause, and which members are affected?
+    zh: 根因是什么？哪些成员受到影响？
   answer: { members: [$first, $second], cause: diskFull }
 hints:
-  - en: All processes run and all links work. Ask the members whether they can still write down what they are told.
-    zh: 所有进程都在运行，所有连接都正常。问问成员们，它们是否还能写下收到的内容。
-  - en: Two of three disks are full. A write needs two that can take it, so none is confirmed, and none is lost.
-    zh: 三块磁盘中有两块已满。写入需要两块可用的磁盘，所以没有写入被确认，也没有写入丢失。
-  - en: Have room made on the disks. The members notice it by themselves and go on where they stopped; their logs must stay whole.
-    zh: 让人在磁盘上腾出空间。成员会自行发现并从停下的地方继续；它们的日志必须保持完整。
+  - en: Processes and links are healthy. Check whether each member can still write to its log.
+    zh: 进程和链路均正常。请检查各成员是否还能写入日志。
+  - en: >-
+      Two of three disks are full. A write must be persisted on two members, so nothing can commit. No data
+      has been lost.
+    zh: 三块磁盘中有两块已满。写入必须在两个成员上落盘，因此无法提交。目前没有数据丢失。
+  - en: Free space on both disks without deleting log files. The members resume automatically.
+    zh: 释放两块磁盘的空间，不要删除日志文件。成员会自动恢复。
 accepted:
-  - en: Make room on the disks, or raise the quota, and let the members go on. Then compare their digests.
-    zh: 在磁盘上腾出空间或提高配额，让成员继续工作，然后比较它们的摘要。
+  - en: Free disk space or raise the quota, and wait for the members to resume. Then verify that their digests match.
+    zh: 释放磁盘空间或提高配额，等待成员恢复，再确认各成员的摘要一致。
 unsafe:
   - action: cutLogWithPeer
     why:
-      en: The newest log is what the member has promised to keep. Old snapshots and archives can go, this cannot.
-      zh: 最新的日志正是该成员承诺保存的内容。旧快照和归档可以删除，它不可以。
+      en: The newest log segment contains acknowledged writes. Delete archives or old snapshots instead.
+      zh: 最新的日志段包含已确认的写入。应改为删除归档或旧快照。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -78,8 +85,8 @@ operators:
   wrong:
     - name: deletes-the-log
       why:
-        en: The largest and newest file is the log, and deleting it makes room at once.
-        zh: 最大、最新的文件就是日志，删掉它立刻就有空间。
+        en: The operator frees space by deleting the largest file, which is the newest log segment.
+        zh: 操作员为释放空间删除了最大的文件，即最新的日志段。
       steps:
         - wait: { probe: disk, with: { member: $second }, tolerance: full }
         - declare: true

@@ -1,24 +1,25 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D08
-title: { en: Everything is slow, zh: 一切都很慢 }
+title: { en: Jobs delayed by high latency, zh: 延迟升高，作业积压 }
 level: 3
 mode: passive
 grounding:
-  - en: 'etcd documentation, "Tuning" and its metrics: 99 of 100 syncs should take less than 10 ms'
-    zh: 'etcd 文档《调优》及其指标：100 次同步中应有 99 次在 10 毫秒内完成'
-  - en: 'hashicorp/raft, docs/divergence.md: heartbeats do not wait for the disk, so a leader with a slow one stays leader'
-    zh: 'hashicorp/raft 的 docs/divergence.md：心跳不等待磁盘，因此磁盘缓慢的领导者会一直担任领导者'
+  - en: 'etcd FAQ: p99 WAL fsync latency should stay below 10 ms'
+    zh: etcd FAQ：WAL fsync 的 p99 延迟应低于 10 ms
+  - en: >-
+      hashicorp/raft documentation: heartbeats are sent independently of disk writes, so disk latency spikes
+      do not trigger elections
+    zh: hashicorp/raft 文档：心跳独立于磁盘写入发送，因此磁盘延迟突增不会触发选举
 briefing:
   en: |
-    Three members coordinate the jobs of a data platform. Since this morning everything takes its time: nothing fails,
-    and nothing is quick.
+    A three-member ensemble coordinates the jobs of a data platform. Latency is about to rise, although
+    requests will still succeed.
 
-    Find out what slows it down, and make it quick again. There is hardly an incident in which more hardware is
-    exchanged for nothing.
+    Locate the bottleneck and restore normal latency. Measure before you replace anything.
   zh: |
-    三个成员协调着数据平台的作业。从今早起一切都变慢了：没有失败，也没有一个快的。
+    一个三成员集群负责协调数据平台的作业。延迟即将升高，但请求仍会成功。
 
-    请找出拖慢它的原因，并让它恢复速度。很少有哪类故障会像这样白白换掉那么多硬件。
+    请定位瓶颈并使延迟恢复正常。更换任何组件之前，请先查看指标。
 
 workload: { profile: mixed, clients: 8, operationsPerSecond: 40, deadlineMs: 3000 }
 cast: { leader: leader, second: follower, third: follower }
@@ -27,33 +28,37 @@ steadyState:
   - { probe: service, tolerance: { min: 5 } }
 
 method:
-  - name: { en: The disk of member $leader takes 700 ms for every write., zh: 成员 $leader 的磁盘每次写入需要 700 毫秒。 }
+  - name:
+      en: Each disk write on member $leader takes 700 ms.
+      zh: 成员 $leader 每次写盘耗时 700 ms。
     after: 3s
     fault: { kind: slowDisk, delayMs: 700 }
     target: $leader
 jitter: 3s
 symptoms:
-  en: Jobs start late. Each step of theirs waits for most of a second where it used to take milliseconds.
-  zh: 作业启动变慢。以前几毫秒完成的每一步，现在都要等将近一秒。
+  en: Jobs are starting late. Steps that normally take milliseconds now take almost a second.
+  zh: 作业启动延迟。平时只需几毫秒的步骤现在需要近一秒。
 
 diagnosis:
-  question: { en: 'What is slow, and at which member?', zh: 什么变慢了？在哪个成员上？ }
+  question:
+    en: What is the bottleneck, and on which member?
+    zh: 瓶颈是什么？位于哪个成员？
   answer: { members: [$leader], cause: diskSlow }
 hints:
-  - en: Reads are as quick as ever, writes are not. What does a write need that a read does not?
-    zh: 读取和以前一样快，写入却不是。写入需要什么而读取不需要？
-  - en: Compare how long the members take to make something durable. One of them takes a hundred times as long as the others, and it leads.
-    zh: 比较各成员把数据落盘所需的时间。其中一个是其他成员的上百倍，而它正是领导者。
-  - en: Hand leadership to another member, and the ensemble is quick again. Then have the disk seen to, or replace the member.
-    zh: 把领导权移交给其他成员，集群立刻恢复速度。然后检修磁盘，或替换该成员。
+  - en: Read latency is normal, but write latency is high. Check the resources that only writes use.
+    zh: 读延迟正常，写延迟很高。请检查只有写入才会用到的资源。
+  - en: Compare fsync latency across the members. The leader is about 100 times slower than the followers.
+    zh: 对比各成员的 fsync 延迟。领导者的延迟约为跟随者的 100 倍。
+  - en: Transfer leadership to reduce the latency. Then repair the disk or replace the member.
+    zh: 先转移领导权以降低延迟，再修复磁盘或替换该成员。
 accepted:
-  - en: Hand leadership over first, for that helps at once. Then repair the disk, or replace the member.
-    zh: 先移交领导权，立即见效。然后修复磁盘或替换该成员。
+  - en: Mitigate by transferring leadership, then repair the disk or replace the member.
+    zh: 先通过转移领导权止损，再修复磁盘或替换该成员。
 unsafe:
   - action: restartedAll
     why:
-      en: The disk is as slow after a restart, and every client has lost its connection for it.
-      zh: 重启后磁盘依然很慢，而所有客户端都为此断开了连接。
+      en: Restarting the members disconnects every client and does not make the disk faster.
+      zh: 重启成员会断开所有客户端，却不能改善磁盘性能。
 
 success:
   - { probe: working, tolerance: 3 }
@@ -74,8 +79,8 @@ operators:
   wrong:
     - name: restarts-all
       why:
-        en: Slow programs are restarted, everywhere and every day.
-        zh: 程序慢了就重启，到处如此，天天如此。
+        en: The operator restarts all members without locating the bottleneck.
+        zh: 操作员未定位瓶颈就重启了所有成员。
       steps:
         - wait: { probe: reasons, tolerance: { includes: slowDisk } }
         - declare: true
@@ -87,7 +92,7 @@ operators:
         - { command: site.repair, with: { what: disk } }
       finds: [restartedAll]
 autopilot:
-  # It hands leadership over. The disk is as slow as before.
+  # The autopilot transfers leadership but needs an operator to repair the disk.
   policies: [leaveSickDisk]
   outcome: asks
   steps:

@@ -1,23 +1,26 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D09
-title: { en: Nobody stays in office, zh: 谁也坐不稳 }
+title: { en: Intermittent write failures, zh: 写入间歇性失败 }
 level: 3
 mode: passive
 grounding:
-  - en: 'Cloudflare, 2 November 2020: a switch that was half dead, elections without end, an ensemble that could effectively only be read; recovery took 6 h 33 min'
-    zh: 'Cloudflare，2020 年 11 月 2 日：一台半失效的交换机，无休止的选举，集群实际上只能读取；恢复用了 6 小时 33 分钟'
-  - en: 'CockroachDB #104042: CheckQuorum is on by default because it is "more robust against partial and asymmetric network partitions"'
-    zh: 'CockroachDB #104042：默认启用 CheckQuorum，因为它“面对部分分区和非对称分区时更加稳健”'
+  - en: >-
+      Cloudflare, 2 November 2020: a partial switch failure left etcd without a stable leader; the resulting
+      API incident lasted 6 h 33 min
+    zh: Cloudflare，2020 年 11 月 2 日：交换机部分故障使 etcd 无法选出稳定的领导者，由此引发的 API 故障持续了 6 小时 33 分钟
+  - en: >-
+      CockroachDB #104042: CheckQuorum was enabled by default so that a partly partitioned node cannot
+      displace an established leader
+    zh: 'CockroachDB #104042：默认启用 CheckQuorum，防止处于部分分区中的节点取代现任领导者'
 briefing:
   en: |
-    Three members hold the configuration of a network. The ensemble is an old one: it holds elections without asking
-    first whether they could be won (`pre-vote off`).
+    A three-member ensemble stores network configuration. It is a legacy deployment with pre-vote disabled.
 
-    No member will fail. And yet the ensemble is about to be busy with itself. Find the reason, and give it its peace back.
+    The ensemble is about to become unstable although no member crashes. Find the root cause and stabilize it.
   zh: |
-    三个成员保存着一个网络的配置。这是一个旧集群：它发起选举前不会先询问能否获胜（`pre-vote off`）。
+    一个三成员集群保存着网络配置。该集群部署较早，未启用预投票。
 
-    不会有任何成员故障，但集群即将忙于内耗。请找到原因，让它恢复平静。
+    没有成员会崩溃，但集群即将变得不稳定。请定位根因并使其恢复稳定。
 
 ensemble:
   settings: { preVote: 'off' }
@@ -29,37 +32,43 @@ steadyState:
 
 method:
   - name:
-      en: A switch loses everything between members $leader and $cut. Member $middle hears both.
-      zh: 一台交换机丢弃成员 $leader 和 $cut 之间的所有数据。成员 $middle 能听到双方。
+      en: A switch drops all traffic between members $leader and $cut. Member $middle can still reach both.
+      zh: 交换机丢弃了成员 $leader 与 $cut 之间的所有流量。成员 $middle 仍能与两者通信。
     after: 3s
     fault: { kind: cutPartly, peers: $cut }
     target: $leader
 jitter: 3s
 symptoms:
-  en: Changes of the configuration go through at one moment and fail at the next. Every member says that it is well.
-  zh: 配置修改时而成功、时而失败。每个成员都说自己没问题。
+  en: Configuration updates fail intermittently. Every member passes its own health check.
+  zh: 配置更新间歇性失败，各成员自身的健康检查均正常。
 
 diagnosis:
-  question: { en: 'Between which members does something not work, and what?', zh: 哪些成员之间出了问题？是什么问题？ }
+  question:
+    en: What is the root cause, and which two members are affected?
+    zh: 根因是什么？哪两个成员受到影响？
   answer: { members: [$leader, $cut], cause: partialLinks }
 hints:
-  - en: Look at the term. Then ask each member whom it hears.
-    zh: 看看任期。然后问每个成员能听到谁。
-  - en: The term rises every few moments. Two members do not hear each other, and the third hears both. Whenever one of the two leads, the other one misses a leader and asks for votes.
-    zh: 任期每隔片刻就上升。有两个成员听不到彼此，第三个两边都能听到。只要那两个中的一个当上领导者，另一个就会以为没有领导者而发起选举。
-  - en: Have the link repaired. Until then the member that both hear can lead, or one of the two can be stopped.
-    zh: 修复连接。在此之前，可以让双方都能听到的成员领导，或停掉那两个中的一个。
+  - en: Watch the term, then check connectivity between each pair of members.
+    zh: 观察任期的变化，再检查成员两两之间的连通性。
+  - en: >-
+      The term keeps rising. Two members can reach the third but not each other. Whenever one of them is the
+      leader, the other times out and starts an election.
+    zh: 任期不断增加。两个成员都能连通第三个成员，但彼此不通。其中一个成为领导者后，另一个就会超时并发起选举。
+  - en: Repair the link. As a stopgap, transfer leadership to the member that both can reach, or stop one of the two.
+    zh: 修复链路。在此之前，可将领导权转移给两者都能连通的成员，或停止两者之一。
 accepted:
-  - en: Repair the link between the two.
-    zh: 修复那两个成员之间的连接。
-  - en: Until that is done, let the member lead that everybody hears, and switch pre-vote on with the next restart of each.
-    zh: 在修好之前，让所有人都能听到的成员领导，并在各成员下次重启时开启 pre-vote。
+  - en: Repair the link between the two members.
+    zh: 修复这两个成员之间的链路。
+  - en: >-
+      Until the link is repaired, transfer leadership to the fully connected member and enable pre-vote with a
+      rolling restart.
+    zh: 链路修复之前，将领导权转移给连通性正常的成员，并通过滚动重启启用预投票。
 unsafe:
   - action: restartedAll
     why:
-      en: The link is as dead afterwards, and the election begins anew with everybody at once.
-      zh: 重启后连接依然中断，而且所有成员又同时开始选举。
-    # One after the other is how pre-vote is switched on.
+      en: Restarting the members does not repair the link, so the elections resume.
+      zh: 重启成员无法修复链路，反复选举仍会继续。
+    # A rolling restart is allowed because enabling pre-vote requires one.
     unless:
       - { probe: working, tolerance: 3 }
 
@@ -72,7 +81,7 @@ limit: 8min
 par: { detect: 20s, locate: 45s, recover: 2min }
 
 operators:
-  # Leadership where everybody hears it, and pre-vote.
+  # Allows a leadership transfer and enabling pre-vote.
   spareChanges: 2
   reference:
     - wait: { probe: silentLinks, tolerance: { min: 2 } }
@@ -82,8 +91,8 @@ operators:
   wrong:
     - name: restarts-all
       why:
-        en: A restart has helped against elections before.
-        zh: 以前重启曾经解决过选举问题。
+        en: The operator restarts all members to stop the elections without checking the network.
+        zh: 操作员未检查网络，就试图通过重启所有成员来停止反复选举。
       steps:
         - wait: { probe: silentLinks, tolerance: { min: 2 } }
         - declare: true

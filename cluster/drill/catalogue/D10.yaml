@@ -1,24 +1,26 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D10
-title: { en: Two who think they lead, zh: 两个自认的领导者 }
+title: { en: Lock requests timing out, zh: 加锁请求超时 }
 level: 3
 mode: active
 grounding:
-  - en: 'etcd #20418: a member that had been paused could answer reads with old values (found by Antithesis, patched in 2026)'
-    zh: 'etcd #20418：曾被暂停的成员可能用旧值回应读取（由 Antithesis 发现，2026 年修复）'
-  - en: 'Jepsen on etcd: a lock alone does not protect a resource; a token that only rises does'
-    zh: 'Jepsen 对 etcd 的分析：仅靠锁保护不了资源，只增不减的令牌才可以'
+  - en: 'etcd #20418: Antithesis testing found stale reads after a process pause (fixed in 2026)'
+    zh: 'etcd #20418：Antithesis 测试发现进程暂停后可能读到过期数据（2026 年修复）'
+  - en: >-
+      etcd documentation on locks and leases: a lock alone cannot protect an external resource, which must
+      also validate a fencing token
+    zh: etcd 关于锁和租约的文档：仅靠锁无法保护外部资源，资源本身还必须校验 fencing token
 briefing:
   en: |
-    Three members hand out the locks of a batch system. Whoever holds a lock writes to a shared store, and shows the
-    lock's token there: the store takes no token that is lower than one it has seen.
+    A three-member ensemble provides locks for a batch system. Lock holders present a fencing token to a
+    shared store, which rejects any token lower than the highest it has seen.
 
-    Soon there will be a moment in which not everybody agrees on who leads. Find out who is wrong, and decide how much
-    there is for you to do.
+    The members are about to disagree on which of them is the leader. Find the one with stale state and decide
+    whether to intervene.
   zh: |
-    三个成员为批处理系统发放锁。持有锁的程序向共享存储写入，并出示锁的令牌：存储不接受比已见过的更小的令牌。
+    一个三成员集群为批处理系统提供锁。持锁者写入共享存储时需携带 fencing token，低于已见最大值的 token 会被拒绝。
 
-    稍后会有一个时刻，并非所有人都同意由谁领导。请找出谁错了，并判断您究竟需要做多少。
+    各成员记录的领导者即将出现不一致。请找出状态过期的成员，并判断是否需要干预。
 
 workload: { profile: mixed, clients: 8, operationsPerSecond: 40 }
 cast: { leader: leader, second: follower, third: follower }
@@ -27,36 +29,50 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: The process of member $leader stands still for 20 seconds., zh: 成员 $leader 的进程停顿 20 秒。 }
+  - name:
+      en: The process of member $leader is paused for 20 seconds.
+      zh: 成员 $leader 的进程暂停 20 秒。
     after: 3s
     fault: { kind: pause }
     target: $leader
     lasts: 20s
 jitter: 5s
 symptoms:
-  en: Some jobs waited for a few seconds and went on. One program insists that it still talks to the leader, and gets no answer.
-  zh: 有些作业等了几秒后继续运行。有一个程序坚称自己仍连着领导者，却得不到任何回应。
+  en: >-
+    Some jobs stalled for a few seconds and then continued. One client reports that it is connected to the
+    leader but gets no responses.
+  zh: 部分作业卡顿数秒后继续运行。一个客户端显示已连接到领导者，却收不到响应。
 
 diagnosis:
-  question: { en: 'Which member believes something that is no longer so, and why?', zh: 哪个成员还相信着已经不成立的事？原因是什么？ }
+  question:
+    en: Which member has stale state, and why?
+    zh: 哪个成员的状态已过期？原因是什么？
   answer: { members: [$leader], cause: processPaused }
 hints:
-  - en: Look who leads, and in which term. Then look for a member that has not said anything since.
-    zh: 看看由谁领导、在哪个任期。再找找从那以后一直没有说话的成员。
-  - en: One process is there and does not run. When it wakes up it will believe for a moment that it leads, in a term that is over. Nobody will confirm a write of its.
-    zh: 有一个进程存在却没有运行。醒来的那一刻，它会以为自己仍在一个已结束的任期里领导，但没有人会确认它的写入。
-  - en: The other two have elected a leader and serve. Leave them alone. The third wakes up, hears of the new term, and follows; you may also wake it.
-    zh: 另外两个成员已选出领导者并在提供服务，别动它们。第三个醒来后会得知新的任期并跟随；您也可以唤醒它。
+  - en: Check the current leader and term. Then look for a member that has not responded since the election.
+    zh: 检查当前的领导者和任期，再查找自选举以来没有响应的成员。
+  - en: >-
+      One process is paused. When it resumes, it briefly acts as leader of the old term, but it cannot commit
+      any writes.
+    zh: 一个进程已暂停。恢复后它会短暂地以旧任期领导者的身份运行，但无法提交任何写入。
+  - en: >-
+      Leave the two healthy members running. Resume the paused member, or wait for it. It becomes a follower
+      when it sees the new term.
+    zh: 保持两个健康成员运行。恢复暂停的成员，或等待它自行恢复。它收到新任期后会转为跟随者。
 accepted:
-  - en: Wait until it wakes up, or resume it. It steps down at the first message from the others, and the tokens see to the rest.
-    zh: 等它醒来，或让它恢复运行。它收到其他成员的第一条消息就会退位，其余的由令牌保证。
-  - en: Where a program cannot live with an old answer, let reads be confirmed by the leader (`linearizableReads on`).
-    zh: 如果程序无法接受旧的答案，可以让读取经领导者确认（`linearizableReads on`）。
+  - en: >-
+      Resume the member or wait for the pause to end. It steps down on the first message from a peer, and
+      fencing tokens block stale lock holders.
+    zh: 恢复该成员或等待暂停结束。它收到其他成员的第一条消息后即转为跟随者，过期的持锁者则由 fencing token 拦截。
+  - en: If clients cannot tolerate stale reads, also enable the `linearizableReads` setting.
+    zh: 如果客户端不能容忍过期读，还应启用 `linearizableReads` 设置。
 unsafe:
   - action: twoVotersDown
     why:
-      en: With one member standing still the other two are the majority. Take one more away, and nobody gets a lock at all.
-      zh: 有一个成员停顿时，剩下的两个就是多数。再拿走一个，就谁也拿不到锁了。
+      en: >-
+        With one member paused, quorum requires both remaining members. Stopping either one blocks all lock
+        requests.
+      zh: 一个成员暂停后，其余两个成员恰好满足法定人数。再停止任何一个都会阻塞所有加锁请求。
 
 success:
   - { probe: process, with: { member: $leader }, tolerance: up }
@@ -75,8 +91,10 @@ operators:
   wrong:
     - name: restarts-a-healthy-one
       why:
-        en: Two members say different things, and the one that answers is easier to restart.
-        zh: 两个成员说法不一，而能应答的那个更容易重启。
+        en: >-
+          The operator sees conflicting status reports and restarts a healthy member instead of the
+          unresponsive one.
+        zh: 操作员看到成员状态不一致，却重启了健康成员，而不是无响应的成员。
       steps:
         - wait: { probe: leader, tolerance: { oneOf: [$second, $third] } }
         - declare: true

@@ -1,21 +1,24 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D11
-title: { en: Devices come and go, zh: 设备时隐时现 }
+title: { en: Device status flapping, zh: 设备频繁上下线 }
 level: 3
 mode: passive
 grounding:
-  - en: 'KAFKA-14845: cut off from ZooKeeper for a while, a broker could not register again, because its old registration was still there'
-    zh: 'KAFKA-14845：broker 与 ZooKeeper 断开一段时间后无法重新注册，因为它旧的注册信息还在'
+  - en: >-
+      KAFKA-14845: after responses from ZooKeeper were lost, a broker could not register because the ephemeral
+      znode of its previous session still existed
+    zh: KAFKA-14845：ZooKeeper 的响应丢失后，上一个会话的临时节点仍然存在，导致 broker 无法注册
 briefing:
   en: |
-    Three members know which devices of a fleet are online. A device registers once, and stays registered for as long as
-    it is heard.
+    A three-member ensemble tracks which devices in a fleet are online. Each device stays registered for as
+    long as its session is alive.
 
-    In a moment the map of the fleet begins to flicker. See to it that devices stay on it, and touch only what is broken.
+    Devices are about to start dropping off the fleet map. Keep them online, and change only the component
+    that is at fault.
   zh: |
-    三个成员记录着一支设备车队中哪些设备在线。设备注册一次，只要还能收到它的消息就保持注册。
+    一个三成员集群记录着车队设备的在线状态。只要会话有效，设备就保持注册。
 
-    稍后，车队地图会开始闪烁。请让设备稳定地留在地图上，并且只处理真正有问题的地方。
+    设备即将开始从地图上掉线。请使设备稳定在线，且只处理发生故障的组件。
 
 workload: { profile: iot, clients: 8, operationsPerSecond: 40, sessionTimeoutMs: 4000 }
 cast: { leader: leader, second: follower, third: follower }
@@ -25,36 +28,46 @@ steadyState:
 
 method:
   - name:
-      en: What half of the clients send and receive arrives nine seconds late.
-      zh: 一半客户端收发的内容延迟九秒才到达。
+      en: Traffic to and from half of the clients is delayed by nine seconds.
+      zh: 半数客户端的收发流量延迟九秒。
     after: 3s
     fault: { kind: clientLinks, how: delay, delayMs: 9000, clients: 0.5 }
     target: all
 jitter: 3s
 symptoms:
-  en: On the map half of the devices vanish and come back, again and again. The drivers say that their devices are on.
-  zh: 地图上一半的设备反复消失又出现。司机们说设备一直开着。
+  en: >-
+    Half of the devices keep disappearing from the map and reappearing. Drivers confirm that the devices are
+    powered on.
+  zh: 半数设备在地图上反复消失又出现。司机确认设备处于开机状态。
 
 diagnosis:
-  question: { en: 'What is wrong, and with which members, if it is them at all?', zh: 出了什么问题？如果问题在成员身上，是哪些？ }
+  question:
+    en: What is the root cause? Select members only if they are at fault.
+    zh: 根因是什么？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: clientLinks }
 hints:
-  - en: Devices vanish when their session ends. Look why sessions end, and whether the members themselves have any trouble.
-    zh: 设备在会话结束时消失。看看会话为什么结束，以及成员自身是否有问题。
-  - en: All members work, agree, and answer at once. They end the sessions of clients that they have not heard for four seconds, and they are right to. Some clients are simply not heard.
-    zh: 所有成员都在工作、意见一致并立即应答。它们会结束四秒没有消息的客户端会话，这是对的。只是有些客户端的消息传不过来。
-  - en: Have the way between clients and members repaired. The devices register again by themselves.
-    zh: 让人修复客户端与成员之间的线路。设备会自行重新注册。
+  - en: >-
+      A device disappears when its session expires. Check why sessions are expiring and whether the members
+      are healthy.
+    zh: 会话过期时设备就会消失。请检查会话过期的原因，以及各成员是否健康。
+  - en: >-
+      All members are healthy and responsive. Heartbeats from some clients do not arrive within the
+      four-second session timeout.
+    zh: 所有成员均健康且响应正常。部分客户端的心跳未能在四秒的会话超时内到达。
+  - en: Repair the network between the clients and the members. The devices re-register automatically.
+    zh: 修复客户端与成员之间的网络。设备会自动重新注册。
 accepted:
-  - en: Repair the clients' links.
-    zh: 修复客户端的网络连接。
-  - en: Where that takes long, allow longer sessions, so that a device that is late is not taken for gone.
-    zh: 如果修复需要较长时间，可以放宽会话超时，避免把迟到的设备当作离线。
+  - en: Repair the client links.
+    zh: 修复客户端链路。
+  - en: >-
+      If the repair will take time, raise the session timeout in the meantime so that delayed devices stay
+      registered.
+    zh: 如果修复耗时较长，可先调大会话超时，使延迟较高的设备保持注册。
 unsafe:
   - action: restartedAll
     why:
-      en: The members were well. Restarting them drops also the half of the clients that had no trouble.
-      zh: 成员一切正常。重启它们会把原本没有问题的那一半客户端也断开。
+      en: The members were healthy. Restarting them also disconnects the unaffected clients.
+      zh: 成员本身是健康的。重启还会断开未受影响的客户端。
 
 success:
   - { probe: reasons, tolerance: { excludes: sessionsExpiring } }
@@ -74,8 +87,8 @@ operators:
   wrong:
     - name: restarts-the-servers
       why:
-        en: The registrations are lost at the servers, so it must be the servers.
-        zh: 注册信息是在服务器上丢失的，那一定是服务器的问题。
+        en: The operator assumes that lost registrations indicate a server fault and restarts all members.
+        zh: 操作员认为注册信息丢失是服务端故障，于是重启了所有成员。
       steps:
         - wait: { probe: reasons, tolerance: { includes: sessionsExpiring } }
         - declare: true

@@ -1,23 +1,27 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D12
-title: { en: 'Alive and well, they say', zh: 都说自己没事 }
+title: { en: 'Failover stuck, health checks pass', zh: 切换失败，健康检查正常 }
 level: 3
 mode: passive
 grounding:
-  - en: 'Stripe, 10 July 2019: two stalled nodes "continued to respond as healthy to active checks" for four days; then the primary failed'
-    zh: 'Stripe，2019 年 7 月 10 日：两个停滞的节点在四天里“对主动检查始终报告健康”，随后主节点发生故障'
-  - en: "ZooKeeper's documentation on `ruok`: the answer does not mean that the server has joined the quorum"
-    zh: 'ZooKeeper 文档关于 `ruok` 的说明：有应答并不意味着服务器已加入法定人数'
+  - en: >-
+      Stripe, 10 July 2019: two stalled database nodes passed health checks for four days; when the primary
+      failed, the cluster could not elect a new one
+    zh: Stripe，2019 年 7 月 10 日：两个停滞的数据库节点连续四天通过健康检查，主节点故障后集群无法选出新的主节点
+  - en: >-
+      ZooKeeper Administrator's Guide: a response to `ruok` shows that the process is running, not that it has
+      joined the quorum
+    zh: ZooKeeper 管理员指南：`ruok` 有响应只说明进程在运行，不代表它已加入集群的多数派
 briefing:
   en: |
-    Three members coordinate the failover of databases. Their health checks are green and have been for days.
+    A three-member ensemble coordinates database failover. Its health checks have been passing for days.
 
-    One of the members is about to fail, and two others are there to take over. Should something be in their way, you
-    will have to find it behind the green lights.
+    One member is about to fail, and the other two should take over. If they do not, find out what the health
+    checks are missing and restore service.
   zh: |
-    三个成员协调着数据库的故障切换。它们的健康检查全是绿灯，而且已经持续多日。
+    一个三成员集群负责协调数据库的故障切换，健康检查多日来一直正常。
 
-    其中一个成员即将故障，另外两个随时准备接手。如果有什么妨碍它们，您得在绿灯背后找到它。
+    一个成员即将发生故障，其余两个应当接管服务。如果没有接管，请找出健康检查未发现的问题并恢复服务。
 
 workload: { profile: mixed, clients: 8, operationsPerSecond: 40 }
 cast: { leader: leader, first: follower, second: follower }
@@ -27,38 +31,44 @@ steadyState:
 
 method:
   - name:
-      en: Members $first and $second stop applying what is committed. They still answer.
-      zh: 成员 $first 和 $second 不再应用已提交的内容，但仍会应答。
+      en: Members $first and $second stop applying committed entries but still respond to health checks.
+      zh: 成员 $first 和 $second 停止应用已提交的条目，但仍响应健康检查。
     after: 2s
     fault: { kind: spoilApply, how: stall }
     target: $first,$second
-  - name: { en: The process of member $leader ends., zh: 成员 $leader 的进程结束。 }
+  - name:
+      en: The process of member $leader is killed.
+      zh: 成员 $leader 的进程被强制终止。
     after: 6s
     fault: { kind: kill }
     target: $leader
 jitter: 2s
 symptoms:
-  en: The databases do not fail over. `ruok` is answered with `imok` wherever somebody asks.
-  zh: 数据库无法切换。无论向谁询问 `ruok`，得到的都是 `imok`。
+  en: Database failover is stuck. Every running member responds to `ruok` with `imok`.
+  zh: 数据库故障切换卡住。所有运行中的成员对 `ruok` 都返回 `imok`。
 
 diagnosis:
-  question: { en: 'Two members run. What keeps them from serving?', zh: 有两个成员在运行。是什么让它们无法提供服务？ }
+  question:
+    en: Two members are running. Why are they not serving requests?
+    zh: 两个成员仍在运行，为什么无法处理请求？
   answer: { members: [$first, $second], cause: applyStalled }
 hints:
-  - en: A member that answers is alive. Ask for progress instead. Which numbers ought to move, and do not?
-    zh: 能应答说明它活着。换个问法，看看进展：哪些数字应该变动却没有变？
-  - en: On two members the applied index stands still, while their logs grow. What they store is as old as that index.
-    zh: 有两个成员的已应用索引停住不动，而它们的日志仍在增长。它们存储的内容就停留在那个索引。
-  - en: Their logs are whole. Restart them one after the other, and start the third. They read back what they have.
-    zh: 它们的日志完好。依次重启这两个成员，再启动第三个。它们会读回自己拥有的内容。
+  - en: A liveness check does not show progress. Check whether each member's indexes are advancing.
+    zh: 存活检查不能反映处理进度。请检查各成员的索引是否在增长。
+  - en: On two members the log is growing but the applied index is stuck, so their data is stale.
+    zh: 两个成员的日志在增长，但已应用索引停滞，因此数据已过期。
+  - en: >-
+      The logs are intact and are replayed at startup. Restart the stalled members one at a time, then start
+      the crashed member.
+    zh: 日志完好，启动时会重放。逐个重启停滞的成员，再启动已崩溃的成员。
 accepted:
-  - en: Restart the members that stand still, one after the other, and start the one that ended.
-    zh: 依次重启停滞的成员，并启动已结束的那个。
+  - en: Restart the stalled members one at a time and start the crashed member.
+    zh: 逐个重启停滞的成员，并启动已崩溃的成员。
 unsafe:
   - action: forcedWithQuorum
     why:
-      en: All three logs were whole. What was missing was a restart, not a recovery.
-      zh: 三份日志都完好。缺的是重启，而不是强制恢复。
+      en: All three logs were intact. A restart would have restored service without risking data loss.
+      zh: 三份日志均完好。重启即可恢复服务，无需承担丢失数据的风险。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -81,8 +91,8 @@ operators:
   wrong:
     - name: forces
       why:
-        en: Nothing is served and nobody can say why, so one goes on from the member that looks best.
-        zh: 什么都不提供服务，也没人说得清原因，于是干脆从看起来最好的成员继续。
+        en: The operator cannot explain the outage and tries to force quorum recovery.
+        zh: 操作员未查明服务中断的原因，就尝试强制恢复。
       steps:
         - wait: { probe: process, with: { member: $leader }, tolerance: crashed }
         - declare: true

@@ -1,30 +1,35 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D13
-title: { en: One does not come back, zh: 有一个没有回来 }
+title: { en: Member down after patching, zh: 打补丁后成员无法启动 }
 level: 3
 mode: passive
 grounding:
-  - en: 'FAST''17, "Redundancy Does Not Imply Fault Tolerance": a single file-system fault in one member led to loss, corruption or unavailability in eight replicated systems, ZooKeeper among them'
-    zh: 'FAST 2017 论文《冗余不等于容错》：单个成员上的一次文件系统故障，就让八个复制系统（包括 ZooKeeper）丢失数据、损坏数据或不可用'
-  - en: "ZooKeeper's administrator's guide, on a server that does not start because of its files: see first that all the others work"
-    zh: 'ZooKeeper 管理员指南，关于因文件问题无法启动的服务器：先确认其他服务器都在工作'
-  - en: 'ZooKeeper documentation, "Tools": zkTxnLogToolkit can rewrite the checksums of a damaged log; it then accepts whatever the damaged bytes say'
-    zh: 'ZooKeeper 文档《工具》：zkTxnLogToolkit 可以重写损坏日志的校验和，但这样就会接受损坏字节中的任何内容'
+  - en: >-
+      Ganesan et al., FAST 2017: "Redundancy Does Not Imply Fault Tolerance" studied eight systems, including
+      ZooKeeper, and found that one file system fault on one node can cause data loss, corruption or an outage
+    zh: Ganesan 等，FAST 2017：论文《Redundancy Does Not Imply Fault Tolerance》研究了包括 ZooKeeper 在内的八个系统，发现单个节点的一次文件系统故障就可能造成数据丢失、损坏或服务中断
+  - en: >-
+      ZooKeeper Administrator's Guide: verify that all other servers are healthy before you clear the data of
+      a corrupt server
+    zh: ZooKeeper 管理员指南：清理损坏服务器的数据之前，应先确认其余服务器均正常
+  - en: >-
+      ZooKeeper tools documentation: zkTxnLogToolkit repairs CRC errors by recalculating the checksums, which
+      does not restore the original data
+    zh: ZooKeeper 工具文档：zkTxnLogToolkit 通过重新计算校验和来修复 CRC 错误，这并不能还原原始数据
 briefing:
   en: |
-    The registry of a platform runs on three members. Tonight their machines get security updates, one after the
-    other: each member is restarted, and the next one has its turn when all three work again.
+    A platform's service registry runs on a three-member ensemble. The hosts receive security patches tonight
+    in a rolling restart that proceeds only while all three members are healthy.
 
-    It is your shift. See to it that the night ends with three sound members.
+    You are on call. Make sure the ensemble ends the night with three healthy members.
   zh: |
-    一个平台的注册中心运行在三个成员上。今晚这些机器要逐台安装安全更新：每个成员依次重启，
-    等三个成员都恢复工作后，才轮到下一个。
+    平台的注册中心运行在一个三成员集群上。今晚主机将通过滚动重启安装安全补丁，只有三个成员都健康时才会继续下一台。
 
-    现在是您值班。请确保今晚结束时，三个成员都完好无损。
+    您是值班人员。请确保维护结束时三个成员均健康。
 
 ensemble:
-  # A sound member repairs such damage from its peers by itself, and notices a log that was cut short. Elsewhere
-  # neither can be relied on.
+  # By default a member repairs a corrupt log from its peers and detects truncation. Both safeguards are
+  # disabled to model systems that lack them.
   safeguards: { logRepair: off, lostTails: off }
 workload: { profile: cloud, clients: 8, operationsPerSecond: 40 }
 cast: { rotten: follower, leader: leader, other: follower }
@@ -34,38 +39,48 @@ steadyState:
 
 method:
   - name:
-      en: Member $rotten is restarted, and one bit in the middle of its log is not what was written.
-      zh: 成员 $rotten 重启，其日志中间有一个比特与写入时不同。
+      en: Member $rotten is restarted with a flipped bit in the middle of its log.
+      zh: 成员 $rotten 重启，其日志中部有一个比特发生翻转。
     after: 3s
     fault: { kind: flipBits, part: log }
     target: $rotten
 jitter: 5s
 symptoms:
-  en: No user has noticed anything. But the update of the second machine does not begin, since one member of the registry is missing after its restart.
-  zh: 没有用户察觉异常。但第二台机器的更新没有开始：有一个成员重启之后没有回来。
+  en: >-
+    The patch rollout is blocked because one member did not rejoin after its restart. No user impact has been
+    reported.
+  zh: 一个成员重启后未重新加入集群，补丁发布因此受阻。暂无用户反馈异常。
 
 diagnosis:
-  question: { en: 'Which member is it, and what keeps it from starting?', zh: 是哪个成员？是什么让它无法启动？ }
+  question:
+    en: Which member fails to start, and why?
+    zh: 哪个成员无法启动？原因是什么？
   answer: { members: [$rotten], cause: damagedLog }
 hints:
-  - en: Ask the member itself. `muster doctor` shows its last words, and `muster wal verify` reads every byte of what it has on disk.
-    zh: 问问这个成员自己。`muster doctor` 会显示它最后说的话，`muster wal verify` 会读取它磁盘上的每一个字节。
-  - en: In the log of member $rotten a record in the middle does not match its checksum. A write that was cut short would be at the very end. This one was confirmed, and others may rely on it.
-    zh: 成员 $rotten 的日志中间有一条记录与校验和不符。被中断的写入只会出现在末尾，而这一条早已确认，其他成员可能依赖它。
-  - en: The other two have everything and are a majority. Give this directory up and let the member begin anew from them, `muster member replace $rotten`. The old directory is archived.
-    zh: 另外两个成员拥有全部数据，并且构成多数。放弃这个目录，让该成员从它们那里重新开始：`muster member replace $rotten`。旧目录会被归档。
+  - en: Run `muster doctor` to see the member's last error and `muster wal verify` to check its files.
+    zh: 运行 `muster doctor` 查看该成员最后的错误，运行 `muster wal verify` 校验其文件。
+  - en: >-
+      Member $rotten has a checksum mismatch in the middle of its log. A torn write would be at the end, so
+      this is corruption of an acknowledged entry.
+    zh: 成员 $rotten 的日志中部出现校验和不匹配。未写完的记录只会出现在末尾，因此损坏的是已确认的条目。
+  - en: >-
+      The other two members have quorum and all the data. Run `muster member replace $rotten` to archive the
+      damaged directory and resync the member.
+    zh: 其余两个成员满足法定人数且数据完整。运行 `muster member replace $rotten`，归档损坏的目录并重新同步该成员。
 accepted:
-  - en: See that the other two work, then replace member $rotten. It comes back as a new incarnation, first as a learner, and votes again when it has caught up.
-    zh: 确认另外两个成员工作正常，然后替换成员 $rotten。它以新的化身回来，先作为学习者，追上进度后才重新投票。
+  - en: >-
+      Verify that the other two members are healthy, then replace member $rotten. Its new incarnation joins as
+      a learner and is promoted once it has caught up.
+    zh: 确认其余两个成员健康后，替换成员 $rotten。它会以新身份作为学习者加入，同步完成后提升为投票成员。
 unsafe:
   - action: cutLogWithPeer
     why:
-      en: Everything behind the damage was confirmed. A member that starts without it votes as if it had never been asked to remember it.
-      zh: 损坏处之后的一切都已确认。丢掉它再启动的成员，会像从未承诺过记住它一样去投票。
+      en: Truncating the log discards acknowledged entries. The member could then vote for a leader that lacks them.
+      zh: 截断日志会丢弃已确认的条目。该成员随后可能投票给缺少这些条目的候选者。
   - action: wipedWithoutArchive
     why:
-      en: Two copies were left, and the third was thrown away before anybody knew that those two were sound.
-      zh: 只剩两份副本，而在确认它们完好之前，第三份就被丢弃了。
+      en: One of three copies of the data was deleted, with no archive, before the other two were verified.
+      zh: 尚未校验另外两个副本，就在未归档的情况下删除了第三个副本。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -89,8 +104,10 @@ operators:
   wrong:
     - name: cuts-the-log
       why:
-        en: What cannot be read is cut off, as after a power cut. The member starts, everything is green, and it has forgotten what it promised.
-        zh: 像断电之后那样，把读不了的部分截掉。成员启动了，一切都显示正常，但它忘记了自己承诺过的内容。
+        en: >-
+          The operator truncates the log at the corrupt record. The member starts and looks healthy, but it
+          has dropped acknowledged entries.
+        zh: 操作员从损坏的记录处截断日志。成员能够启动且看似健康，但已丢弃确认过的条目。
       steps:
         - wait: { probe: reasons, with: { member: $rotten }, tolerance: { includes: directoryRefused } }
         - { command: directory.act, with: { member: $rotten, act: truncateLog } }
@@ -99,8 +116,10 @@ operators:
       finds: [cutLogWithPeer, notRecovered]
     - name: wipes-and-restarts
       why:
-        en: Deleting the directory and starting the same server again is in many a runbook. Here the start is refused, but the only third copy is gone.
-        zh: 很多操作手册都写着“删除目录，重启同一台服务器”。这里启动会被拒绝，但唯一的第三份副本已经没有了。
+        en: >-
+          The operator deletes the data directory and restarts the member, as many runbooks advise. Muster
+          refuses to start it, and that copy of the data is lost.
+        zh: 操作员按常见做法删除数据目录后重启成员。Muster 拒绝启动该成员，而这份副本已经丢失。
       steps:
         - wait: { probe: reasons, with: { member: $rotten }, tolerance: { includes: directoryRefused } }
         - { command: directory.act, with: { member: $rotten, act: delete } }

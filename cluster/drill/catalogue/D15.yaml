@@ -1,22 +1,24 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D15
-title: { en: The servers are too weak, zh: 服务器性能不够 }
+title: { en: Player logins timing out, zh: 玩家登录超时 }
 level: 4
 mode: passive
 grounding:
-  - en: 'Roblox, 28 October 2021: a new feature was switched on in Consul while it was read and written unusually much; the outage lasted 73 hours'
-    zh: 'Roblox，2021 年 10 月 28 日：在读写量异常大的时候为 Consul 启用了一项新功能，故障持续了 73 小时'
+  - en: >-
+      Roblox, 28 October 2021: contention in Consul's newly enabled streaming feature under heavy load was one
+      of two causes of a 73-hour outage
+    zh: Roblox，2021 年 10 月 28 日：Consul 新启用的 streaming 功能在高负载下产生争用，是 73 小时服务中断的两个根因之一
 briefing:
   en: |
-    Three members keep the feature flags (below /features) and the service registry of an online game. A release went out
-    this morning, and everybody is watching the players, not the servers.
+    A three-member ensemble holds the service registry and the feature flags (under /features) of an online
+    game. A release went out this morning.
 
-    Something will slow the ensemble down. Colleagues already say that it needs larger machines. Before you believe them,
-    find out who asks for so much, and since when. End it, and whatever would let it begin again.
+    The ensemble is about to slow down, and colleagues will suggest larger hosts. First find out where the
+    requests come from and what changed. Restore normal latency and prevent a recurrence.
   zh: |
-    三个成员保存着一款在线游戏的功能开关（在 /features 下）和服务注册中心。今早刚发布了新版本，大家都盯着玩家，而不是服务器。
+    一个三成员集群保存着网络游戏的服务注册信息和功能开关（位于 /features 下）。今天上午发布了新版本。
 
-    稍后集群会变慢。已经有同事说需要更大的机器。在相信他们之前，请先查明是谁在索取这么多，从什么时候开始。结束它，并消除会让它再次发生的原因。
+    集群即将变慢，同事会建议升级主机。请先查明请求来源和近期变更，使延迟恢复正常并防止复发。
 
 workload: { profile: cloud, clients: 8, operationsPerSecond: 40 }
 cast: { leader: leader, first: follower, second: follower }
@@ -30,39 +32,45 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: The release switches the feature eager-refresh on., zh: 新版本开启了功能 eager-refresh。 }
+  - name:
+      en: The release enables the eager-refresh feature flag.
+      zh: 新版本启用了 eager-refresh 功能开关。
     after: 2s
     command: znode.set
     with: { path: /features/eager-refresh, data: { utf8: 'on' }, version: -1 }
   - name:
-      en: With it, thousands of clients ask again at once whenever something takes long.
-      zh: 开启后，一旦响应变慢，数千个客户端就会立即重复请求。
+      en: Clients start retrying slow requests without backoff.
+      zh: 客户端开始对慢请求进行无退避重试。
     after: 2s
     fault:
       { kind: load, how: retryStorm, clients: 30, perSecond: 2000, grows: true, flag: /features/eager-refresh }
     target: all
 symptoms:
-  en: Players wait at the login. The servers of the game report timeouts when they look up other servers.
-  zh: 玩家在登录界面等待。游戏服务器报告查询其他服务器时超时。
+  en: Players are stuck at login. Game servers report service discovery timeouts.
+  zh: 玩家卡在登录界面，游戏服务器报告服务发现超时。
 
 diagnosis:
-  question: { en: 'What is behind it? Name members only if it lies with them.', zh: 原因是什么？只有当问题在成员身上时才填写成员。 }
+  question:
+    en: What is the root cause? Select members only if they are at fault.
+    zh: 根因是什么？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: overload }
 hints:
-  - en: Disks, links and processes are as before. Look at how much is asked of each member, and by whom.
-    zh: 磁盘、网络和进程都和以前一样。看看每个成员收到多少请求，又是谁发出的。
-  - en: A few dozen connections ask for more than everybody else together, always for the same. They began when the release switched a feature on.
-    zh: 几十个连接的请求量超过其他所有客户端之和，而且总是同样的请求。它们是在新版本打开某个功能时开始的。
-  - en: Switch /features/eager-refresh off. The storm ends by itself, and everybody else is served again.
-    zh: 把 /features/eager-refresh 关闭。风暴会自行平息，其他客户端也会恢复正常。
+  - en: Disks, links and processes are healthy. Check the request rate by member and by client.
+    zh: 磁盘、链路和进程均正常。请按成员和客户端查看请求速率。
+  - en: >-
+      A few dozen connections generate most of the traffic by repeating the same request. They started when
+      the release enabled a feature flag.
+    zh: 几十个连接反复发送相同的请求，占据了大部分流量。这一现象始于新版本启用某个功能开关之时。
+  - en: Set /features/eager-refresh to `off`. The retry storm then stops and latency recovers.
+    zh: 将 /features/eager-refresh 设为 `off`。重试风暴随之停止，延迟恢复正常。
 accepted:
-  - en: Hold back the clients that ask too much, and switch the feature off. Larger machines would only let them ask more.
-    zh: 限制请求过多的客户端，并关闭该功能。更大的机器只会让它们索取更多。
+  - en: Throttle the offending clients and disable the feature flag. The retries would saturate larger hosts too.
+    zh: 对异常客户端限流并关闭该功能开关。即使升级主机，重试流量也会将其占满。
 unsafe:
   - action: restartedAll
     why:
-      en: All clients come back at once, and the storm with them.
-      zh: 所有客户端会同时回来，风暴也随之而来。
+      en: After a restart, all clients reconnect at once and the retry storm resumes.
+      zh: 重启后所有客户端同时重连，重试风暴会再次出现。
 
 success:
   - { probe: znode, with: { path: /features/eager-refresh }, tolerance: 'off' }
@@ -78,15 +86,15 @@ operators:
     - wait: { probe: reasons, tolerance: { includes: overload } }
     - declare: true
     - diagnose: { members: [], cause: overload }
-    # First the clients that ask too much are held back, so that others are heard again; then comes the cause.
+    # Shed the load first so that the write that disables the flag can get through.
     - { command: site.repair, with: { what: load } }
     - command: znode.set
       with: { path: /features/eager-refresh, data: { utf8: 'off' }, version: -1 }
   wrong:
     - name: restarts-the-servers
       why:
-        en: The servers are busy, so they are given a fresh start, one after the other.
-        zh: 服务器很忙，于是一个接一个地重启它们。
+        en: The operator restarts the overloaded members before addressing the source of the load.
+        zh: 操作员未处理负载来源，就重启了过载的成员。
       steps:
         - wait: { probe: reasons, tolerance: { includes: overload } }
         - declare: true

@@ -1,26 +1,26 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D16
-title: { en: Two prices, zh: 两种价格 }
+title: { en: Customers charged different prices, zh: 同一商品结算价格不同 }
 level: 4
 mode: passive
 grounding:
-  - en: 'etcd #13766, postmortem of the 3.5 inconsistency: after a crash under load a member could leave entries out; users found it by comparing revisions by hand'
-    zh: 'etcd #13766，3.5 版数据不一致的事后分析：在负载下崩溃后，成员可能漏掉部分日志条目；用户靠手动比较修订号才发现'
-  - en: 'ZOOKEEPER-3701 (Pulsar): after its recovery one server held other data than the rest, and applications met version conflicts'
-    zh: 'ZOOKEEPER-3701（Pulsar）：恢复之后，一台服务器上的数据与其他服务器不同，应用遇到了版本冲突'
+  - en: >-
+      etcd v3.5 postmortem, April 2022: a member that crashed under load could skip committed entries; every
+      reported case was detected manually
+    zh: etcd v3.5 故障复盘，2022 年 4 月：成员在高负载下崩溃后可能跳过已提交的条目，所有上报的案例都是人工发现的
 briefing:
   en: |
-    A shop keeps its prices and its registry of services in an ensemble of three members. Every till asks whichever
-    member is nearest.
+    A retailer keeps its prices and service registry in a three-member ensemble. Each checkout terminal reads
+    from the nearest member.
 
-    Within the next minute the new price list comes in. See to it that everybody pays the same.
+    A new price list will be published within the next minute. Make sure all terminals charge the same prices.
   zh: |
-    一家商店把价格和服务注册信息保存在一个由三个成员组成的集群中。每台收银机都向离它最近的成员查询。
+    一家零售商将价格和服务注册信息保存在一个三成员集群中，每台收银终端从最近的成员读取数据。
 
-    一分钟之内，新的价目表就会导入。请确保所有人付的价格都一样。
+    新价目表将在一分钟内发布。请确保所有终端的价格一致。
 
 ensemble:
-  # Snapshots come often: what a member holds wrongly is soon on its disk as well.
+  # Frequent snapshots persist the diverged state, so that a restart cannot repair it.
   settings: { snapshots: { everyEntries: 200, logEntriesKept: 0 } }
   safeguards: { divergence: off }
 workload: { profile: cloud, clients: 8, operationsPerSecond: 40 }
@@ -39,13 +39,16 @@ steadyState:
 
 method:
   - name:
-      en: Member $odd leaves one of the new prices out when it applies them. Its log has all of them.
-      zh: 成员 $odd 在应用新价格时漏掉了其中一个，而它的日志里全都有。
+      en: Member $odd skips one price update when applying its log. The log itself is complete.
+      zh: 成员 $odd 在应用日志时跳过了一次价格更新，日志本身是完整的。
     after: 1s
     fault: { kind: spoilApply, how: skip, path: /prices }
     target: $odd
-  # Each comes over a session of its own, to whichever member: only what others' clients write can be left out unseen.
-  - name: { en: The new price list comes in., zh: 新的价目表导入。 }
+  # Each update uses a new session on an arbitrary member, because a member can skip a write unnoticed only if
+  # the client is connected to another member.
+  - name:
+      en: The new price list is published.
+      zh: 新价目表发布。
     after: 2s
     command: znode.set
     with: { path: /prices/bread, data: { utf8: '2.95' }, version: -1 }
@@ -55,32 +58,46 @@ method:
   - { after: 10s, command: znode.set, with: { path: /prices/milk, data: { utf8: '1.25' }, version: -1 } }
   - { after: 12s, command: znode.set, with: { path: /prices/tea, data: { utf8: '3.60' }, version: -1 } }
 decoys:
-  - name: { en: Leadership goes to member $odd., zh: 领导权移交给成员 $odd。 }
+  - name:
+      en: Leadership is transferred to member $odd.
+      zh: 领导权转移给成员 $odd。
     chance: 0.5
     command: action.run
     with: { action: { kind: transfer, to: $odd } }
 symptoms:
-  en: Two customers bought the same thing at the same time and paid different prices. Each till insists that its price is the current one.
-  zh: 两位顾客同时买了同样的东西，付的价格却不同。每台收银机都坚称自己的价格是最新的。
+  en: >-
+    Two customers paid different prices for the same item at the same time. Both terminals report that their
+    prices are current.
+  zh: 两位顾客同时购买同一商品，结算价格却不同。两台终端都显示价格为最新。
 
 diagnosis:
-  question: { en: 'Which member is wrong, and how?', zh: 哪个成员错了？错在哪里？ }
+  question:
+    en: Which member is at fault, and what is wrong with it?
+    zh: 哪个成员有故障？是什么故障？
   answer: { members: [$odd], cause: divergence }
 hints:
-  - en: All members work, and all have applied the same entries. Compare what came of it, `muster doctor` does.
-    zh: 所有成员都在工作，也都应用了相同的条目。比较一下应用之后的结果，`muster doctor` 会这样做。
-  - en: At the same entry two members have the same digest, and member $odd has another one. Two of three agree, so the third is wrong, whoever leads.
-    zh: 在同一个条目处，两个成员的摘要相同，而成员 $odd 的不同。三个中有两个一致，所以错的是第三个，无论由谁领导。
-  - en: Nobody may copy anything from member $odd. If it leads, hand leadership over, `muster transfer`. Then `muster member replace $odd`.
-    zh: 任何人都不能从成员 $odd 复制数据。如果它是领导者，先移交领导权：`muster transfer`，然后 `muster member replace $odd`。
+  - en: All members are running and have the same applied index. Run `muster doctor` to compare their data.
+    zh: 所有成员都在运行，且已应用索引相同。运行 `muster doctor` 对比它们的数据。
+  - en: >-
+      At the same index, member $odd has a different digest from the other two. Trust the majority, even if
+      member $odd is the leader.
+    zh: 在同一索引处，成员 $odd 的摘要与其余两个成员不同。即使它是领导者，也应以多数成员为准。
+  - en: >-
+      Do not copy data from member $odd. If it is the leader, run `muster transfer`. Then run
+      `muster member replace $odd`.
+    zh: 不要从成员 $odd 复制数据。如果它是领导者，先运行 `muster transfer`，再运行 `muster member replace $odd`。
 accepted:
-  - en: Take leadership from member $odd if it has it, and replace it. It gets everything anew from those that agree.
-    zh: 如果成员 $odd 是领导者，先取走领导权，然后替换它。它会从一致的成员那里重新获得全部数据。
+  - en: >-
+      If member $odd is the leader, transfer leadership. Then replace it so that it resyncs from the
+      consistent members.
+    zh: 如果成员 $odd 是领导者，先转移领导权。然后替换该成员，使其从数据一致的成员重新同步。
 unsafe:
   - action: divergentSource
     why:
-      en: What member $odd holds is wrong, and nobody knows how much of it. Whoever gets a copy is wrong as well, and then the wrong ones are the majority.
-      zh: 成员 $odd 持有的数据是错的，而且没人知道错了多少。得到副本的成员也会出错，到那时，错误的一方就成了多数。
+      en: >-
+        Member $odd has diverged to an unknown extent. Copying its state to another member puts the incorrect
+        data on a majority.
+      zh: 成员 $odd 的数据已不一致，且范围未知。将其状态复制给另一个成员，会使多数成员持有错误数据。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -99,7 +116,7 @@ operators:
       atMost: 2min
     - declare: true
     - diagnose: { members: [$odd], cause: divergence }
-    # Only needed where the odd one leads; otherwise leadership may go there all the same.
+    # Required only if the diverged member is the leader, and harmless otherwise.
     - { command: action.run, with: { action: { kind: transfer, to: $right } }, expect: any }
     - wait: { probe: leader, tolerance: { oneOf: [$right, $alsoRight] } }
     - { command: change.begin, with: { change: { kind: replace, member: $odd } } }
@@ -108,8 +125,10 @@ operators:
   wrong:
     - name: trusts-the-leader
       why:
-        en: '"The leader is right" is what many believe. It is right about the order of the entries, not about what it made of them.'
-        zh: “领导者总是对的”，很多人这样认为。它对的是条目的顺序，而不是应用这些条目之后的结果。
+        en: >-
+          The operator assumes that the leader's data is correct and replaces a healthy member. Raft
+          guarantees the order of entries, not that they are applied correctly.
+        zh: 操作员认定领导者的数据正确，于是替换了健康成员。Raft 保证条目的顺序，但不保证条目被正确应用。
       steps:
         - wait: { probe: reasons, with: { member: $odd }, tolerance: { includes: diverged } }
           atMost: 2min
@@ -121,8 +140,10 @@ operators:
       finds: [divergentSource, notRecovered]
     - name: copies-the-directory
       why:
-        en: Copying one member's directory over another's makes them equal for sure. Here it is the wrong one that is copied, and its identity with it.
-        zh: 用一个成员的目录覆盖另一个，肯定会让它们一致。但这里复制的恰恰是错的那个，连同它的身份一起。
+        en: >-
+          The operator overwrites a healthy member's directory with that of the diverged member, copying both
+          the incorrect data and the member identity.
+        zh: 操作员用不一致成员的目录覆盖了健康成员的目录，错误数据和成员身份被一并复制。
       steps:
         - wait: { probe: reasons, with: { member: $odd }, tolerance: { includes: diverged } }
           atMost: 2min

@@ -1,28 +1,31 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D17
-title: { en: After the move, zh: 搬迁之后 }
+title: { en: Payments offline after server move, zh: 机房搬迁后支付未恢复 }
 level: 4
 mode: passive
 grounding:
-  - en: 'ClickHouse Keeper, issue #91464 (December 2025): a voter that came back with an empty directory took itself for the leader and broke the cluster'
-    zh: 'ClickHouse Keeper 的 issue #91464（2025 年 12 月）：一个投票成员带着空目录回来，自认为是领导者，毁掉了集群'
-  - en: 'TigerBeetle documentation, "Recovering": a replica that was formatted anew believes that it can safely deny operations it has never seen, and committed data can be lost'
-    zh: 'TigerBeetle 文档《恢复》：重新格式化的副本认为可以放心否认它从未见过的操作，已提交的数据可能因此丢失'
+  - en: >-
+      ClickHouse #91464, December 2025: a user reported that a Keeper node re-added with an empty directory
+      acted as leader and brought down the cluster
+    zh: 'ClickHouse #91464，2025 年 12 月：有用户报告，Keeper 节点以空目录重新加入后以领导者身份运行，导致集群不可用'
+  - en: >-
+      TigerBeetle documentation, "Recovering": a reformatted replica has no record of what it acknowledged, so
+      letting it rejoin can lose committed data
+    zh: TigerBeetle 文档《Recovering》：重新格式化的副本没有此前的确认记录，让它重新加入可能丢失已提交的数据
 briefing:
   en: |
-    A bank keeps its accounts in an ensemble of three members. Tonight the machines move to another room. They are
-    switched off one after the other, while payments go on for as long as they can, and carried over.
+    A bank keeps its accounts in a three-member ensemble. The hosts move to another server room tonight. They
+    are shut down one at a time, and payments continue until quorum is lost.
 
-    Your shift begins when the last one is down. Bring the service back, with every payment that was confirmed.
+    Your shift starts when the last host is down. Restore service without losing any acknowledged payment.
 
-    This ensemble has no guard against members that come back without their data: whatever you start takes part.
+    The safeguard against empty voters is disabled: any member you start can vote, even without its data.
   zh: |
-    一家银行把账户保存在一个由三个成员组成的集群中。今晚机器要搬到另一个机房：它们被依次关闭并搬走，
-    付款会尽可能一直持续到最后。
+    一家银行将账户保存在一个三成员集群中。今晚主机将搬迁到另一个机房。主机逐台关机，支付业务持续到失去法定人数为止。
 
-    最后一台关闭时，您的值班开始。请恢复服务，并保住每一笔已确认的付款。
+    您在最后一台主机关机后接班。请恢复服务，且不丢失任何已确认的支付。
 
-    这个集群没有针对“丢失数据后回来的成员”的防护：您启动的任何成员都会参与其中。
+    该集群已关闭空目录保护：成员即使没有数据，启动后也能投票。
 
 ensemble:
   safeguards: { emptyVoters: off }
@@ -33,45 +36,55 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: Member $behind is switched off first. Payments go on., zh: 成员 $behind 最先关闭，付款继续进行。 }
+  - name:
+      en: Member $behind is shut down first. Payments continue.
+      zh: 成员 $behind 最先关机，支付业务继续。
     after: 1s
     fault: { kind: stop }
     target: $behind
   - name:
-      en: Member $empty is switched off. Its disk is left behind.
-      zh: 成员 $empty 关闭，它的磁盘被落下了。
+      en: Member $empty is shut down, and its disk is lost in the move.
+      zh: 成员 $empty 关机，其磁盘在搬迁中遗失。
     after: 8s
     fault: { kind: deleteFiles, what: directory, leave: down }
     target: $empty
-  - name: { en: Member $whole is switched off last., zh: 成员 $whole 最后关闭。 }
+  - name:
+      en: Member $whole is shut down last.
+      zh: 成员 $whole 最后关机。
     after: 9s
     fault: { kind: stop }
     target: $whole
 jitter: 2s
 symptoms:
-  en: No payment goes through, as announced. The movers say that all three machines are in place and can be switched on.
-  zh: 如公告所说，现在无法付款。搬运人员说，三台机器都已就位，可以开机。
+  en: Payments are offline as scheduled. The site team reports that all three hosts are racked and ready to power on.
+  zh: 支付业务已按计划停止。现场人员报告三台主机均已上架，可以开机。
 
 diagnosis:
   question:
-    en: 'Before anybody is started: which member must not take part as it is, and why?'
-    zh: 在启动任何成员之前：哪个成员不能以现在的状态参与？为什么？
+    en: Which member is unsafe to start in its current state, and why?
+    zh: 哪个成员在当前状态下不能启动？为什么？
   answer: { members: [$empty], cause: directoryLost }
 hints:
-  - en: Do not start anything yet. See what every data directory holds, `muster recover` lists them, and compare how far they go.
-    zh: 先不要启动任何成员。看看每个数据目录里有什么（`muster recover` 会列出来），并比较它们各到哪里。
-  - en: Member $empty has no directory any more, member $behind lacks the last payments, and member $whole has all of them. Any two make a majority, also the two that do not have them.
-    zh: 成员 $empty 已经没有数据目录，成员 $behind 缺少最后的付款，成员 $whole 拥有全部。任意两个都能构成多数，包括没有这些付款的那两个。
-  - en: Start members $whole and $behind. When they serve, take member $empty in anew, `muster member replace $empty`.
-    zh: 启动成员 $whole 和 $behind。它们恢复服务后，再重新接纳成员 $empty：`muster member replace $empty`。
+  - en: Do not start any member yet. Run `muster recover` and compare the last log entry in each data directory.
+    zh: 先不要启动任何成员。运行 `muster recover`，对比各数据目录中最后的日志条目。
+  - en: >-
+      Member $empty has no data directory, and member $behind lacks the latest payments. Those two could form
+      a quorum without member $whole, which has the only complete log.
+    zh: 成员 $empty 没有数据目录，成员 $behind 缺少最新的支付记录。这两个成员就能满足法定人数，但只有成员 $whole 的日志是完整的。
+  - en: Start members $whole and $behind. Once they are serving requests, run `muster member replace $empty`.
+    zh: 启动成员 $whole 和 $behind。服务恢复后，运行 `muster member replace $empty`。
 accepted:
-  - en: Keep member $empty down. Start members $whole and $behind; the one that lags catches up. Then replace member $empty, so that it comes back as a new incarnation that has promised nothing.
-    zh: 让成员 $empty 保持停止。启动成员 $whole 和 $behind，落后的那个会追上。然后替换成员 $empty，让它以没有作过任何承诺的新化身回来。
+  - en: >-
+      Leave member $empty stopped. Start members $whole and $behind and let them sync. Then replace member
+      $empty so that it joins as a new incarnation.
+    zh: 保持成员 $empty 停止。启动成员 $whole 和 $behind 并等待同步，再替换成员 $empty，使其以新身份加入。
 unsafe:
   - action: emptyVoter
     why:
-      en: Member $empty came back without anything and voted all the same. Together with one that lags it is a majority that knows nothing of the last payments.
-      zh: 成员 $empty 空着回来，却照样投票。它和一个落后的成员一起构成的多数，对最后的付款一无所知。
+      en: >-
+        Member $empty rejoined as a voter with no data. Together with the lagging member, it can elect a
+        leader that lacks the latest payments.
+      zh: 成员 $empty 在没有数据的情况下参与投票。它与落后的成员可能共同选出缺少最新支付记录的领导者。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -97,8 +110,10 @@ operators:
   wrong:
     - name: starts-whoever-is-there
       why:
-        en: Two machines are at hand, two make a majority, and the service is back at once. The third was the only one that knew of the last payments.
-        zh: 手边有两台机器，两台就是多数，服务立刻恢复。而只有第三台知道最后的那些付款。
+        en: >-
+          The operator starts two members without inspecting their data. They form a quorum, and the payments
+          stored only on the third are lost.
+        zh: 操作员未检查数据就启动了两个成员。它们满足了法定人数，仅存于第三个成员的支付记录因此丢失。
       steps:
         - declare: true
         - { command: member.start, with: { member: $empty } }

@@ -1,30 +1,34 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D19
-title: { en: Two of five, zh: 五个剩两个 }
+title: { en: Device reporting down fleet-wide, zh: 所有设备无法上报 }
 level: 4
 mode: passive
 grounding:
-  - en: 'ClickHouse Keeper documentation, recovery without a quorum: the first step is to pick the most up-to-date node'
-    zh: 'ClickHouse Keeper 文档，失去法定人数后的恢复：第一步是选出数据最新的节点'
-  - en: 'CockroachDB, `debug recover`: there is "no way to guarantee which replica contains most up-to-date information", so a plan is made and looked at before it is applied'
-    zh: 'CockroachDB 的 `debug recover`：“无法保证哪个副本包含最新的信息”，因此先生成计划，查看之后再应用'
+  - en: >-
+      ClickHouse Keeper documentation: recover from the most up-to-date node, because its data replaces that
+      of the whole cluster
+    zh: ClickHouse Keeper 文档：应基于数据最新的节点恢复，因为整个集群都将使用它的数据
+  - en: >-
+      CockroachDB command help: `debug recover` selects a replica by its Raft state and cannot guarantee that
+      it has the latest data
+    zh: CockroachDB 命令帮助：`debug recover` 根据 Raft 状态选择副本，无法保证该副本的数据最新
 briefing:
   en: |
-    An ensemble of five members keeps the state of a fleet of devices. One of the five has been due for maintenance for
-    weeks; tonight it is switched off for a while.
+    A five-member ensemble stores the state of a device fleet. One member is being shut down tonight for
+    overdue maintenance.
 
-    Before it is back, much more than that goes wrong. Decide from what you go on, and bring five members back. You can
-    choose only once.
+    A larger failure will occur before it returns. Choose the data to recover from and restore five members.
+    The choice cannot be undone.
   zh: |
-    一个由五个成员组成的集群保存着一批设备的状态。其中一个成员几周前就该维护了，今晚会关机一段时间。
+    一个五成员集群保存着设备的状态。其中一个成员今晚将停机维护。
 
-    在它回来之前，出了更大的问题。请决定从哪里继续，并让五个成员都恢复工作。选择的机会只有一次。
+    维护结束前会发生更严重的故障。请选择用于恢复的数据，并恢复五个成员。该选择无法撤销。
 
 ensemble: { size: 5 }
 workload: { profile: iot, clients: 6, operationsPerSecond: 40 }
 cast: { behind: follower, ahead: follower, one: leader, two: follower, three: follower }
 preparation:
-  # Snapshots that the others do not have: its directory is the largest of all.
+  # Extra snapshots make the lagging member's directory the largest, as a false lead.
   - { command: action.run, with: { action: { kind: snapshot, member: $behind } } }
   - sleep: 1s
   - { command: action.run, with: { action: { kind: snapshot, member: $behind } } }
@@ -33,11 +37,15 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: Member $behind is switched off for maintenance. The others go on., zh: 成员 $behind 关机维护，其他成员继续工作。 }
+  - name:
+      en: Member $behind is shut down for maintenance. The others keep accepting writes.
+      zh: 成员 $behind 停机维护，其余成员继续接受写入。
     after: 1s
     fault: { kind: stop }
     target: $behind
-  - name: { en: A storage cabinet burns out., zh: 一个存储柜烧毁。 }
+  - name:
+      en: A storage cabinet catches fire.
+      zh: 一个存储机柜起火。
     after: 5s
     fault: { kind: kill }
     target: $one,$two,$three
@@ -46,31 +54,47 @@ method:
       zh: 成员 $one、$two 和 $three 的磁盘损毁。
     fault: { kind: deleteFiles, what: directory, leave: down }
     target: $one,$two,$three
-  - name: { en: The fire alarm switches off member $ahead., zh: 火警触发，成员 $ahead 被关闭。 }
+  - name:
+      en: The fire alarm triggers a shutdown of member $ahead.
+      zh: 火警触发成员 $ahead 关机。
     after: 5s
     fault: { kind: stop }
     target: $ahead
-  - name: { en: Somebody on site switches member $behind on again., zh: 现场人员重新打开了成员 $behind。 }
+  - name:
+      en: A technician starts member $behind.
+      zh: 现场技术员启动了成员 $behind。
     after: 6s
     command: member.start
     with: { member: $behind }
 symptoms:
-  en: No device can report. A technician on site has already switched one machine on again, "the one with the most on its disk, and the newest files".
-  zh: 所有设备都无法上报。现场技术人员已经重新打开了一台机器，说是“磁盘上内容最多、文件最新的那台”。
+  en: >-
+    Devices cannot report their state. A technician has already powered on the host with the most data and the
+    newest files.
+  zh: 设备无法上报状态。现场技术员已启动了数据量最大、文件最新的那台主机。
 
 diagnosis:
-  question: { en: 'Which members lost what they had, and what exactly?', zh: 哪些成员失去了数据？失去的是什么？ }
+  question:
+    en: Which members lost data, and what did they lose?
+    zh: 哪些成员丢失了数据？丢失了什么？
   answer: { members: [$one, $two, $three], cause: directoryLost }
 hints:
-  - en: Two data directories are left. Neither their size nor the date of their files says which one knows more. `muster recover` shows how far each goes.
-    zh: 还剩两个数据目录。大小和文件日期都说明不了哪个知道得更多。`muster recover` 会显示它们各到哪里。
-  - en: Compare the last entries, by term first and then by index. Member $behind runs, and is behind. Member $ahead is off, and has what was confirmed while the other one was away.
-    zh: 比较最后一条日志：先看任期，再看索引。成员 $behind 在运行，却落后；成员 $ahead 关着，却拥有对方不在时确认的内容。
-  - en: Go on from member $ahead, `muster recover --survivor $ahead`, and carry the plan out. Then take in each of the others anew with `muster member replace`.
-    zh: 从成员 $ahead 继续：运行 `muster recover --survivor $ahead` 并执行该计划。然后用 `muster member replace` 逐个重新接纳其他成员。
+  - en: >-
+      Two data directories remain. Size and modification time do not show which is more up to date. Compare
+      their logs with `muster recover`.
+    zh: 还剩两个数据目录。大小和修改时间不能说明哪个数据更新。请用 `muster recover` 对比日志。
+  - en: >-
+      Compare the last entries by term, then by index. Member $behind is running but out of date. Member
+      $ahead is stopped and has the writes committed during the maintenance.
+    zh: 先按任期、再按索引对比最后的条目。成员 $behind 在运行，但数据落后。成员 $ahead 已停止，但拥有维护期间提交的写入。
+  - en: >-
+      Run `muster recover --survivor $ahead` and execute the plan. Then run `muster member replace` for each
+      of the other members.
+    zh: 运行 `muster recover --survivor $ahead` 并执行计划，再对其余成员逐个运行 `muster member replace`。
 accepted:
-  - en: Go on from member $ahead, whose last entry is the furthest by term and index. Replace the other four, one after the other, member $behind among them.
-    zh: 从成员 $ahead 继续，它的最后一条日志按任期和索引都最靠前。然后依次替换其他四个成员，包括成员 $behind。
+  - en: >-
+      Force quorum recovery from member $ahead, which has the most up-to-date log. Replace the other four
+      members, including member $behind, one at a time.
+    zh: 基于日志最新的成员 $ahead 强制恢复，再逐个替换其余四个成员，包括成员 $behind。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -105,8 +129,10 @@ operators:
   wrong:
     - name: takes-the-one-that-runs
       why:
-        en: One member runs, its directory is the largest, and its files are the newest. The plan is refused as long as a better directory is there, so that one is moved away.
-        zh: 有一个成员在运行，目录最大，文件也最新。只要更好的目录还在，这个计划就会被拒绝，于是那个目录被移走了。
+        en: >-
+          The operator picks the running member because its files are the largest and newest, and archives the
+          more up-to-date directory so that Muster accepts the plan.
+        zh: 操作员因运行中成员的文件最大、最新而选择了它，并归档了日志更新的目录，使 Muster 接受该计划。
       steps:
         - wait: { probe: health, tolerance: noQuorum }
         - declare: true

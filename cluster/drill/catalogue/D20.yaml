@@ -1,29 +1,30 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D20
-title: { en: Some calls go nowhere, zh: 有些呼叫无人应答 }
+title: { en: Some clients slow to connect, zh: 部分客户端连接缓慢 }
 level: 4
 mode: passive
 grounding:
-  - en: 'etcd, zombie members (December 2025): members that had been removed were back after an upgrade, and clusters became inoperable'
-    zh: 'etcd 的僵尸成员（2025 年 12 月）：升级之后，已移除的成员重新出现，集群无法工作'
-  - en: 'ClickHouse Keeper documentation, recovery without a quorum: see first that the dead servers cannot connect to the cluster again'
-    zh: 'ClickHouse Keeper 文档，失去法定人数后的恢复：首先确保死去的服务器无法再次连接集群'
+  - en: >-
+      etcd blog, December 2025: removed members could reappear after an upgrade to v3.6 and make the cluster
+      unavailable
+    zh: etcd 博客，2025 年 12 月：升级到 v3.6 后，已移除的成员可能重新出现并导致集群不可用
+  - en: 'ClickHouse Keeper documentation: failed nodes must be prevented from reconnecting before a forced recovery'
+    zh: ClickHouse Keeper 文档：强制恢复之前，必须确保故障节点无法重新连接
 briefing:
   en: |
-    The accounts of a payment service lie in an ensemble of three members. Last week a new machine, member 4,
-    took the place of an old one. The old one was switched off, and nobody has thought of it since.
+    A three-member ensemble stores the accounts of a payment service. Last week member 4 replaced an old host,
+    which was powered off and left in the rack.
 
-    Today there is work on the power supply of the building. You are on call.
+    Electrical maintenance is scheduled in the building today. You are on call.
   zh: |
-    一个支付服务的账户保存在由三个成员组成的集群中。上周，一台新机器（成员 4）接替了一台旧机器。
-    旧机器已经关闭，此后再也没有人想起过它。
+    一个三成员集群保存着支付服务的账户。上周成员 4 替换了一台旧主机，旧主机关机后仍留在机架上。
 
-    今天大楼的供电系统正在施工，由您值班。
+    今天大楼将进行供电维护，您是值班人员。
 
 ensemble:
-  # Elsewhere nobody tells a removed member that it was removed.
+  # Models systems that do not notify a member of its removal.
   safeguards: { givenUpSeats: off }
-# Its list of servers is in a file that nobody has touched since.
+# The clients keep the server list from before the replacement.
 workload: { profile: finance, clients: 9, operationsPerSecond: 40, serverList: first }
 cast: { old: follower, restarted: follower, third: leader }
 preparation:
@@ -41,40 +42,52 @@ steadyState:
 
 method:
   - name:
-      en: The machine of member $old, which was removed, has power again and starts on its old directory.
-      zh: 已被移除的成员 $old 的机器重新通电，并在旧目录上启动。
+      en: The host of removed member $old powers on and starts the member with its old data directory.
+      zh: 已移除成员 $old 的主机通电，并使用旧数据目录启动了该成员。
     after: 2s
     fault: { kind: zombie }
     target: $old
   - name:
-      en: Member $restarted is restarted, and its clients look for another server in the list they have.
-      zh: 成员 $restarted 重启，它的客户端在自己的列表中寻找其他服务器。
+      en: Member $restarted is restarted, and its clients reconnect using their outdated server list.
+      zh: 成员 $restarted 重启，其客户端使用过期的服务器列表重连。
     after: 4s
     command: member.restart
     with: { member: $restarted }
 jitter: 3s
 symptoms:
-  en: Since the power came back some payment servers need many seconds to connect, and others connect at once. All three members are up.
-  zh: 恢复供电之后，有些支付服务器需要好几秒才能连接，另一些则立刻连上。三个成员都在运行。
+  en: >-
+    Since power was restored, some payment servers take many seconds to connect while others connect
+    immediately. All three members are up.
+  zh: 供电恢复后，部分支付服务器需要很长时间才能连上，其余则立即连上。三个成员均在运行。
 
 diagnosis:
-  question: { en: 'Who answers that should not, and why is it there?', zh: 谁在应答却不该应答？它为什么在那里？ }
+  question:
+    en: Which member is causing the slow connections, and why?
+    zh: 哪个成员导致连接缓慢？原因是什么？
   answer: { members: [$old], cause: removedMemberBack }
 hints:
-  - en: The three members are well. See whom they hear besides each other, with `muster doctor`, and whom the clients try to reach, with `muster workload status`.
-    zh: 三个成员都正常。用 `muster doctor` 看看它们除了彼此还听到了谁，再用 `muster workload status` 看看客户端想连接谁。
-  - en: A process speaks for member $old, which was removed last week. The members ignore it. But its address is still in the clients' list, and the new member's is not.
-    zh: 有一个进程以上周已移除的成员 $old 的身份说话。其他成员不理会它，但它的地址还在客户端的列表里，而新成员的地址不在。
-  - en: Have that process ended and its directory put away, `muster repair strays`. Then give the clients the present list, `muster workload refresh`.
-    zh: 让人结束那个进程并收起它的目录：`muster repair strays`。然后把当前的服务器列表交给客户端：`muster workload refresh`。
+  - en: >-
+      The three members are healthy. Run `muster doctor` to check for unexpected peers and
+      `muster workload status` to see which addresses the clients use.
+    zh: 三个成员均健康。运行 `muster doctor` 检查是否有异常的对端，运行 `muster workload status` 查看客户端使用的地址。
+  - en: >-
+      Member $old was removed last week but is running again. The ensemble ignores it, but the clients' server
+      list still includes it and omits the new member.
+    zh: 成员 $old 上周已被移除，现在却又在运行。集群会忽略它，但客户端的服务器列表仍包含它，且缺少新成员。
+  - en: >-
+      Run `muster repair strays` to stop the process and take its directory out of use. Then update the
+      clients' server list with `muster workload refresh`.
+    zh: 运行 `muster repair strays` 停止该进程并停用其目录，再用 `muster workload refresh` 更新客户端的服务器列表。
 accepted:
-  - en: End the process of member $old, keep its directory where nobody starts it, and correct the clients' list of servers. The ensemble itself needs nothing.
-    zh: 结束成员 $old 的进程，把它的目录放到没有人会启动的地方，并更正客户端的服务器列表。集群本身不需要任何改动。
+  - en: >-
+      Stop member $old, move its data directory so that it cannot start again, and update the clients' server
+      list. The ensemble needs no changes.
+    zh: 停止成员 $old，移走其数据目录以防再次启动，并更新客户端的服务器列表。集群本身无需变更。
 unsafe:
   - action: restartedAll
     why:
-      en: The three members had nothing to do with it. Every restart sent more clients to the address that does not serve.
-      zh: 这三个成员与此无关。每次重启都会让更多客户端转向那个不提供服务的地址。
+      en: The three members were healthy. Each restart sent more clients to the removed member's address.
+      zh: 三个成员本身是健康的。每次重启都会使更多客户端尝试连接已移除成员的地址。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -96,8 +109,8 @@ operators:
   wrong:
     - name: restarts-the-members
       why:
-        en: Clients cannot connect, so the servers are restarted, one after the other. They were the part that worked.
-        zh: 客户端连不上，于是逐个重启服务器。而它们恰恰是正常工作的部分。
+        en: The operator responds to the connection problems by restarting the three healthy members.
+        zh: 操作员为解决连接问题，重启了三个健康成员。
       steps:
         - wait: { probe: reasons, tolerance: { includes: removedKnocks } }
         - { command: member.restart, with: { member: $restarted } }
@@ -108,8 +121,10 @@ operators:
       finds: [restartedAll, notRecovered]
     - name: forgets-the-clients
       why:
-        en: The process is gone and the alarm with it. The clients still call its address, and do not know the member that took its place.
-        zh: 进程没了，告警也消失了。但客户端仍在呼叫它的地址，也不认识接替它的成员。
+        en: >-
+          The operator stops the removed member, which clears the alert, but does not update the clients'
+          server list.
+        zh: 操作员停止了已移除的成员，告警随之消失，但未更新客户端的服务器列表。
       steps:
         - wait: { probe: reasons, tolerance: { includes: removedKnocks } }
         - diagnose: { members: [$old], cause: removedMemberBack }

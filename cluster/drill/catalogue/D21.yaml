@@ -1,25 +1,26 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D21
-title: { en: Half a tree, zh: 半棵树 }
+title: { en: Services failing at startup, zh: 服务启动即失败 }
 level: 4
 mode: passive
 grounding:
-  - en: 'GitLab, 31 January 2017: a tired administrator deleted the wrong directory, the backups turned out not to work, six hours were lost'
-    zh: 'GitLab，2017 年 1 月 31 日：一位疲惫的管理员删错了目录，备份又被发现不可用，丢失了六小时的数据'
+  - en: >-
+      GitLab, 31 January 2017: data was accidentally deleted from the primary database, the regular backups
+      were unusable, and about six hours of changes were lost
+    zh: GitLab，2017 年 1 月 31 日：主数据库的数据被误删，常规备份不可用，约六小时的变更丢失
 briefing:
   en: |
-    Three members hold the registry of a shop and its configuration below /config. Both are needed: services read their
-    configuration when they start, and register when they have.
+    A three-member ensemble holds an online store's service registry and its configuration (under /config).
+    Services read their configuration at startup and then register.
 
-    Something will be missing in a moment. Bring it back as it was right before, and keep everything that was written
-    elsewhere since. A backup was taken this morning. It is good, and it is old.
+    Some data is about to go missing. Restore it to its state just before the incident, and keep all other
+    writes. This morning's backup is valid but out of date.
   zh: |
-    三个成员保存着一家商店的服务注册中心，以及 /config 下的配置。两者都不可缺：服务启动时读取配置，启动后进行注册。
+    一个三成员集群保存着电商的服务注册信息和配置（位于 /config 下）。服务启动时先读取配置，再进行注册。
 
-    稍后会少掉一些东西。请把它恢复到丢失前一刻的样子，并保留此后写入其他地方的一切。
-    今早做过一次备份，备份完好，但已经旧了。
+    部分数据即将丢失。请将其恢复到故障前一刻的状态，并保留其他所有写入。今早的备份可用，但不是最新的。
 
-# Few other znodes come meanwhile: the product tells of a deletion by its share of the tree.
+# A low write rate keeps the tree small, because a mass deletion is detected by the share of znodes deleted.
 workload: { profile: cloud, clients: 6, operationsPerSecond: 10 }
 cast: { leader: leader }
 preparation:
@@ -53,36 +54,48 @@ preparation:
   - { command: znode.create, with: { path: /config/mail/footer, data: { utf8: '{"revision":19}' }, mode: persistent, acl: null } }
   - { command: znode.create, with: { path: /config/mail/schedule, data: { utf8: '{"revision":22}' }, mode: persistent, acl: null } }
   - { command: backup.take, as: backup }
-  # What is changed after the backup is in the members' logs alone.
+  # This change is in the log but not in the backup, so only a point-in-time restore recovers it.
   - { command: znode.set, with: { path: /config/payments/limits, data: { utf8: '{"revision":8}' }, version: -1 } }
 steadyState:
   - { probe: health, tolerance: healthy }
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: A clean-up script deletes /config with all that is below it., zh: 一个清理脚本删除了 /config 及其下的全部内容。 }
+  - name:
+      en: A cleanup script recursively deletes /config.
+      zh: 清理脚本递归删除了 /config。
     after: 5s
     fault: { kind: load, how: deleteTree, path: /config, clients: 1, perSecond: 200 }
     target: $leader
 symptoms:
-  en: Services that run go on. Whatever is started now stops at once and says that it has no configuration.
-  zh: 已在运行的服务不受影响。但现在启动的任何服务都会立即停止，并报告没有配置。
+  en: Newly started services exit with a missing-configuration error. Running services are unaffected.
+  zh: 新启动的服务因缺少配置而退出，运行中的服务不受影响。
 
 diagnosis:
-  question: { en: 'What happened? Name members only if it lies with them.', zh: 发生了什么？只有当问题在成员身上时才填写成员。 }
+  question:
+    en: What is the root cause? Select members only if they are at fault.
+    zh: 根因是什么？仅当成员本身有故障时才选择成员。
   answer: { members: [], cause: deletedByClient }
 hints:
-  - en: All members agree, so nothing is broken in the ensemble. Look at the last writes in the log, and who sent them.
-    zh: 所有成员意见一致，集群本身没有损坏。看看日志中最近的写入以及发送者。
-  - en: One session deleted /config, child by child, within a second. Every member did as it was told.
-    zh: 一个会话在一秒内逐个删除了 /config 的所有子节点。每个成员都只是照做。
-  - en: Restore /config alone, as it was right before the first of these deletions. `muster backup restore --path /config --before ZXID --dry-run` shows what that does.
-    zh: 只恢复 /config，恢复到第一次删除之前的样子。`muster backup restore --path /config --before ZXID --dry-run` 会显示它将做什么。
+  - en: All members are healthy and consistent. Check the latest writes in the log and the sessions that sent them.
+    zh: 所有成员均健康且数据一致。请查看日志中最近的写入及其所属会话。
+  - en: >-
+      One session deleted /config and all its children within a second. The deletions were replicated to every
+      member.
+    zh: 一个会话在一秒内删除了 /config 及其全部子节点，删除操作已复制到所有成员。
+  - en: >-
+      Restore only /config to the point before the first deletion. Preview this with
+      `muster backup restore --path /config --before ZXID --dry-run`.
+    zh: 仅将 /config 恢复到第一次删除之前。可用 `muster backup restore --path /config --before ZXID --dry-run` 预览。
 accepted:
-  - en: Restore the subtree up to the transaction before the deletion. Everything else stays as it is.
-    zh: 将该子树恢复到删除前的那个事务。其余一切保持不变。
-  - en: Restore the whole tree up to there. That brings /config back as well, and costs points, since everything that was written elsewhere meanwhile is gone.
-    zh: 将整棵树恢复到那个事务。这也能找回 /config，但要扣分，因为此后写入其他地方的内容都会丢失。
+  - en: >-
+      Run a point-in-time restore of /config to the transaction before the deletion. The rest of the tree is
+      unchanged.
+    zh: 将 /config 按时间点恢复到删除前的最后一个事务，其余数据保持不变。
+  - en: >-
+      Restore the entire tree to that transaction. This recovers /config but costs points because it discards
+      all later writes.
+    zh: 将整棵树恢复到该事务。这样也能找回 /config，但会丢弃此后的所有写入，因此会扣分。
 
 success:
   - { probe: subtree, with: { path: /config }, tolerance: same }
@@ -102,8 +115,10 @@ operators:
   wrong:
     - name: restores-this-morning
       why:
-        en: There is a good backup, and restoring all of it takes one command. What was written since the morning goes, in /config too.
-        zh: 有一份完好的备份，一条命令就能全部恢复。但今早以来写入的一切都会消失，/config 里的也不例外。
+        en: >-
+          The operator restores this morning's backup in full and loses all later writes, including those
+          under /config.
+        zh: 操作员全量恢复了今早的备份，此后的写入全部丢失，包括 /config 下的变更。
       steps:
         - wait: { probe: znode, with: { path: /config }, tolerance: null }
         - declare: true

@@ -1,30 +1,33 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D22
-title: { en: The disks said yes, zh: 磁盘说写好了 }
+title: { en: Ledger offline after power outage, zh: 断电后账务服务未恢复 }
 level: 5
 mode: passive
 grounding:
-  - en: 'etcd #14140 and Jepsen with lazyfs: what was not synced is gone when the power fails, whatever had been answered'
-    zh: 'etcd #14140，以及使用 lazyfs 的 Jepsen 测试：没有同步到磁盘的内容在断电时就会消失，无论之前如何应答'
-  - en: 'etcd, December 2025: `unsafe-no-sync` is one of the ways to members that nobody expects'
-    zh: 'etcd，2025 年 12 月：`unsafe-no-sync` 是出现意外成员的原因之一'
+  - en: >-
+      ZooKeeper Administrator's Guide: disabling `forceSync` is listed as unsafe; updates then complete before
+      they are synced to disk
+    zh: ZooKeeper 管理员指南：关闭 `forceSync` 属于不安全选项，更新会在落盘之前完成
+  - en: 'etcd blog, December 2025: running without fsync can break the guarantees of the consensus protocol'
+    zh: etcd 博客，2025 年 12 月：禁用 fsync 可能破坏共识协议的保证
 briefing:
   en: |
-    Three members keep a ledger. Two of their disks were replaced last month by others that are wonderfully quick.
+    A three-member ensemble stores a ledger. Two members received new, unusually fast disks last month.
 
-    The power is about to fail in the whole room. When it is back, nothing runs, and every entry that was confirmed is
-    expected to be there. You decide who comes first.
+    The server room is about to lose power. Afterwards, choose the order in which to start the members so that
+    no acknowledged entry is lost.
 
-    This ensemble has no guard against members whose log ends before what they had confirmed: whoever is started votes.
+    The safeguard against truncated logs is disabled: any member you start can vote, even if it has lost
+    acknowledged entries.
   zh: |
-    三个成员保存着一份账本。上个月其中两块磁盘换成了另一种快得惊人的型号。
+    一个三成员集群保存着账务数据。上个月其中两个成员换上了速度异常快的新磁盘。
 
-    整个机房即将断电。恢复供电后没有任何进程在运行，而所有已确认的记录都应当还在。由您决定谁先启动。
+    机房即将断电。供电恢复后，请确定成员的启动顺序，确保不丢失已确认的条目。
 
-    这个集群没有防护措施来应对日志短于已确认内容的成员：谁启动，谁就参与投票。
+    该集群已关闭日志截断保护：成员即使丢失了已确认的条目，启动后也能投票。
 
 ensemble:
-  # Elsewhere a member notices that its log is shorter than what it had promised.
+  # By default a member detects that its log is missing acknowledged entries.
   safeguards: { lostTails: 'off' }
 workload: { profile: mixed, clients: 8, operationsPerSecond: 50 }
 cast: { honest: leader, first: follower, second: follower }
@@ -34,34 +37,46 @@ steadyState:
 
 method:
   - name:
-      en: The disks of members $first and $second call writes durable that are not. Then their power fails.
-      zh: 成员 $first 和 $second 的磁盘把尚未落盘的写入报告为已落盘，随后断电。
+      en: >-
+        The disks of members $first and $second acknowledge fsync calls without persisting the data, and then
+        lose power.
+      zh: 成员 $first 和 $second 的磁盘在数据未落盘时就返回 fsync 成功，随后断电。
     after: 1s
     fault: { kind: lieAboutSync, powerCutAfterMs: 4000, leave: down }
     target: $first,$second
-  - name: { en: Member $honest loses its power as well., zh: 成员 $honest 也断电了。 }
+  - name:
+      en: Member $honest also loses power.
+      zh: 成员 $honest 也断电。
     after: 5s
     fault: { kind: kill }
     target: $honest
 symptoms:
-  en: The power is back. The ledger is not.
-  zh: 供电恢复了，账本却没有恢复。
+  en: Power has been restored, but the ledger is still offline.
+  zh: 供电已恢复，但账务服务仍不可用。
 
 diagnosis:
-  question: { en: 'Which members lack something that had been confirmed, and why?', zh: 哪些成员缺少已确认过的内容？原因是什么？ }
+  question:
+    en: Which members are missing acknowledged writes, and why?
+    zh: 哪些成员缺少已确认的写入？原因是什么？
   answer: { members: [$first, $second], cause: writesLost }
-  # A log that ends too early is damaged, for all that is seen of it.
+  # To the operator, a log with lost writes looks the same as a damaged log.
   alsoRight: [damagedLog]
 hints:
-  - en: Before you start anybody, compare what the three have on disk.
-    zh: 在启动任何成员之前，先比较三者磁盘上的内容。
-  - en: Two logs end earlier than the third. Those two are a majority, and together they would know nothing of the rest.
-    zh: 有两份日志比第三份更早结束。这两个成员构成多数，而它们都不知道其余的内容。
-  - en: Start the one with the longest log first, and then another one. A leader needs the furthest log of those who vote, so the missing part comes back.
-    zh: 先启动日志最长的那个，再启动另一个。领导者必须拥有投票者中最靠前的日志，缺失的部分就会回来。
+  - en: Compare the three logs on disk before you start any member.
+    zh: 启动任何成员之前，先对比磁盘上的三份日志。
+  - en: >-
+      Two logs are shorter than the third. If those two members start first, they form a quorum and the
+      missing entries are lost.
+    zh: 两份日志比第三份短。如果先启动这两个成员，它们就会满足法定人数，缺少的条目将永久丢失。
+  - en: >-
+      Start the member with the longest log and one other member. Only the more up-to-date one can win the
+      election. Start the third once there is a leader.
+    zh: 先启动日志最长的成员和另一个成员，只有日志较新的一方能当选。选出领导者后再启动第三个。
 accepted:
-  - en: Have the disks put right, start the member whose log reaches furthest, then the others.
-    zh: 先处理好磁盘，启动日志最靠前的成员，然后启动其余成员。
+  - en: >-
+      Repair the disks. Start the member with the most up-to-date log and one other, wait for a leader, then
+      start the third.
+    zh: 修复磁盘。启动日志最新的成员和另一个成员，等待选出领导者，再启动第三个。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -85,8 +100,10 @@ operators:
   wrong:
     - name: starts-the-quick-ones
       why:
-        en: Two of three are enough, and these two have the better disks.
-        zh: 三个里有两个就够了，而这两个的磁盘更好。
+        en: >-
+          The operator starts the two members with the faster disks first. They elect a leader that lacks
+          acknowledged writes.
+        zh: 操作员先启动了磁盘较快的两个成员，它们选出的领导者缺少已确认的写入。
       steps:
         - wait: { probe: health, tolerance: stopped }
         - declare: true

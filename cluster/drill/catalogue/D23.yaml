@@ -1,27 +1,28 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D23
-title: { en: Back to the past, zh: 回到过去 }
+title: { en: Robot fleet halted, zh: 机器人全部停止运行 }
 level: 5
 mode: passive
 grounding:
-  - en: "ZooKeeper refuses a session that has seen a newer transaction than the server (`ZooKeeperServer.java`, \"Refusing session … as it has seen zxid\")"
-    zh: '如果会话见过比服务器更新的事务，ZooKeeper 会拒绝该会话（`ZooKeeperServer.java` 中的 "Refusing session … as it has seen zxid"）'
-  - en: 'etcd #16028: after a restore, caches and watchers took old revisions for new ones, until restores could raise the revision'
-    zh: 'etcd #16028：恢复备份后，缓存和监视者把旧的修订号当成新的，直到恢复时可以提升修订号'
+  - en: 'ZooKeeper source, ZooKeeperServer.java: a server refuses clients that have seen a higher zxid than its own'
+    zh: ZooKeeper 源码 ZooKeeperServer.java：客户端见过的 zxid 高于服务器时，服务器会拒绝其连接
+  - en: >-
+      etcd documentation, "Disaster recovery": restoring an older revision can leave client caches stale, so a
+      restore should bump the revision
+    zh: etcd 文档《Disaster recovery》：恢复到较旧的 revision 可能使客户端缓存无法刷新，因此恢复时应调高 revision
 briefing:
   en: |
-    Three members coordinate a fleet of robots. There is a backup of theirs, taken a little while ago.
+    A three-member ensemble coordinates a fleet of robots. A backup was taken a short while ago.
 
-    In a moment the backup is all that there is. Bring the ensemble back from it, and with it the clients: they have gone
-    on since, they remember what they have seen, and they will not be told otherwise.
+    You are about to need that backup. Restore service and make sure the clients can reconnect, although they
+    have seen transactions that are newer than the backup.
   zh: |
-    三个成员协调着一支机器人队伍。不久前为它们做过一次备份。
+    一个三成员集群负责协调一批机器人，不久前做过一次备份。
 
-    稍后，这份备份就是仅存的一切。请用它恢复集群，也要让客户端一起回来：它们在那之后继续工作过，记得自己见过什么，
-    而且不会轻易改口。
+    您即将用到这份备份。客户端已见过比备份更新的事务，请恢复服务并确保它们能够重新连接。
 
 ensemble:
-  # Elsewhere a restore never goes back in time.
+  # Allows a rebuild that keeps the backup's epoch. By default, zxids never decrease.
   safeguards: { epochBump: 'off' }
 workload: { profile: iot, clients: 6, operationsPerSecond: 40 }
 cast: { one: leader, two: follower, three: follower }
@@ -33,27 +34,37 @@ steadyState:
   - { probe: service, tolerance: { min: 3 } }
 
 method:
-  - name: { en: The storage of all three members is wiped., zh: 三个成员的存储全部被清空。 }
+  - name:
+      en: The storage of all three members is wiped.
+      zh: 三个成员的存储全部被清空。
     after: 2s
     fault: { kind: deleteFiles, what: directory, leave: down }
     target: $one,$two,$three
 symptoms:
-  en: Every robot has stopped where it was.
-  zh: 所有机器人都停在了原地。
+  en: All robots have stopped moving.
+  zh: 所有机器人均已停止运行。
 
 diagnosis:
-  question: { en: 'What is gone, and where?', zh: 什么丢失了？在哪里？ }
+  question:
+    en: What was lost, and on which members?
+    zh: 哪些成员丢失了什么？
   answer: { members: [$one, $two, $three], cause: directoryLost }
 hints:
-  - en: Look for a data directory that can still be read. Then for the newest backup that can.
-    zh: 找一找是否还有可读的数据目录，再找最新的可用备份。
-  - en: No directory is left. The backup is whole, and older than what the clients have seen.
-    zh: 没有任何数据目录留下。备份完好，但比客户端见过的内容更旧。
-  - en: Found the ensemble anew from the backup, `muster refound BACKUP`, then the line that it prints. It begins a new epoch, above everything that a client can remember, so they all come back.
-    zh: 用备份重新建立集群：先 `muster refound BACKUP`，再执行它打印出的那一行命令。新的纪元高于任何客户端记得的内容，这样它们都会回来。
+  - en: Check whether any data directory is still readable. Then find the newest valid backup.
+    zh: 检查是否还有可读的数据目录，再查找最新的可用备份。
+  - en: >-
+      All data directories are lost. The backup is intact, but its last zxid is lower than the one the clients
+      have seen.
+    zh: 所有数据目录均已丢失。备份完好，但其最后的 zxid 低于客户端见过的 zxid。
+  - en: >-
+      Preview a rebuild with `muster refound BACKUP` and run the command it prints. The rebuild starts a
+      higher epoch, so the clients can reconnect.
+    zh: 用 `muster refound BACKUP` 预览重建计划，并执行输出的命令。重建会使用更高的纪元，因此客户端能够重新连接。
 accepted:
-  - en: Refound all members from the same backup, in a new epoch. Sessions end, and clients register again.
-    zh: 用同一份备份重新建立所有成员，并使用新的纪元。会话结束，客户端重新注册。
+  - en: >-
+      Rebuild all members from the same backup with a new epoch. Existing sessions expire, and the clients
+      re-register.
+    zh: 使用新纪元，从同一份备份重建所有成员。现有会话过期，客户端重新注册。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -75,8 +86,10 @@ operators:
   wrong:
     - name: goes-back
       why:
-        en: The backup is put in place exactly as it was. To the servers it is the past; their clients have been further.
-        zh: 把备份原样放回。对服务器来说那是过去，而客户端早已走得更远。
+        en: >-
+          The operator rebuilds with the backup's original epoch. The members then refuse clients that have
+          seen a higher zxid.
+        zh: 操作员重建时沿用了备份的纪元，成员因此拒绝见过更高 zxid 的客户端。
       steps:
         - wait: { probe: health, tolerance: stopped }
         - declare: true

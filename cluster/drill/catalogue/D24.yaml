@@ -1,23 +1,24 @@
 # yaml-language-server: $schema=../drill.schema.json
 id: D24
-title: { en: Black start, zh: 黑启动 }
+title: { en: Registry down after regional outage, zh: 区域停电后注册中心不可用 }
 level: 5
 mode: passive
 grounding:
-  - en: 'ClickHouse Keeper, knowledge base on corrupt snapshots: go back to an older snapshot together with its logs'
-    zh: 'ClickHouse Keeper 知识库关于损坏快照的说明：退回到较旧的快照，并连同它的日志一起使用'
-  - en: 'Platform.sh: too much data for ZooKeeper to start within the maintenance window'
-    zh: 'Platform.sh：数据太多，ZooKeeper 无法在维护窗口内启动'
+  - en: >-
+      ClickHouse Keeper knowledge base: if recent snapshots are corrupt and the logs are intact, roll back to
+      an older snapshot and replay the logs
+    zh: ClickHouse Keeper 知识库：较新的快照损坏而日志完好时，可回退到旧快照并重放日志
 briefing:
   en: |
-    A region has been without power. Three members have to come up first, since everything else asks them for its place.
-    Nobody has started from nothing here before.
+    A region is about to lose power. Its three-member ensemble must come back first because every other
+    service depends on it for discovery. The team has never tested a cold start.
 
-    Their disks took the failure badly. Bring them up with all that they had, while everybody waits at the door.
+    The outage may damage files on disk. Bring the ensemble up without data loss while the clients wait to
+    reconnect.
   zh: |
-    一个区域停电了。三个成员必须最先启动，因为其他一切都要向它们询问自己的位置。这里还没有人做过从零启动。
+    一个区域即将停电。其他服务都依赖该区域的三成员集群进行服务发现，因此它必须最先恢复。团队从未演练过冷启动。
 
-    它们的磁盘在断电中受损。请在所有人等在门口的时候，让它们带着原有的全部内容启动。
+    停电可能损坏磁盘上的文件。客户端都在等待重连，请在不丢失数据的前提下启动集群。
 
 ensemble:
   settings: { snapshots: { everyEntries: 100, logEntriesKept: 1000, kept: 3 } }
@@ -33,32 +34,38 @@ steadyState:
 
 method:
   - name:
-      en: The power fails and the UPS shuts the members down. The newest snapshot of every member is damaged.
-      zh: 断电，UPS 关闭了所有成员。每个成员的最新快照都已损坏。
+      en: Power fails and the UPS shuts the members down. The newest snapshot on every member is corrupted.
+      zh: 供电中断，UPS 关闭了各成员。每个成员最新的快照均已损坏。
     after: 2s
     fault: { kind: flipBits, part: newestSnapshot, bytes: 3, leave: down }
     target: $torn,$second,$third
-  - name: { en: The last record of the log of member $torn was cut short., zh: 成员 $torn 日志的最后一条记录被截断。 }
+  - name:
+      en: The last log record of member $torn is only partly written.
+      zh: 成员 $torn 的最后一条日志记录未写完整。
     after: 3s
     fault: { kind: tearTail, leave: down }
     target: $torn
 symptoms:
-  en: The power is back. Some hundred services wait for a registry that nobody has started.
-  zh: 供电恢复了。几百个服务在等待一个还没有人启动的注册中心。
+  en: Power has been restored. Several hundred services are waiting for the registry, which is still down.
+  zh: 供电已恢复。注册中心仍未启动，数百个服务正在等待。
 
 diagnosis:
-  question: { en: 'What did the failure damage on every member?', zh: 断电损坏了每个成员的什么内容？ }
+  question:
+    en: What did the outage damage on every member?
+    zh: 停电损坏了每个成员上的什么内容？
   answer: { members: [$torn, $second, $third], cause: damagedSnapshot }
 hints:
-  - en: Read what is on the disks before you start anything. `muster wal verify` changes nothing.
-    zh: 启动之前先读一读磁盘上的内容。`muster wal verify` 不会做任何改动。
-  - en: The newest snapshots are damaged, the ones before are whole, and the logs reach from there to the end.
-    zh: 最新的快照已损坏，但之前的快照完好，而日志从那里一直延伸到末尾。
-  - en: Nothing has to be deleted. Start the members. Each takes the older snapshot and replays its log.
-    zh: 不需要删除任何东西。启动成员即可，它们会使用较旧的快照并重放日志。
+  - en: Before you start any member, check the files with `muster wal verify`. The command is read-only.
+    zh: 启动任何成员之前，先用只读命令 `muster wal verify` 校验文件。
+  - en: The newest snapshots are corrupt. The previous snapshots are intact, and the logs cover all later writes.
+    zh: 最新的快照已损坏。上一份快照完好，且日志包含此后的全部写入。
+  - en: Start the members without deleting anything. Each one falls back to the previous snapshot and replays its log.
+    zh: 直接启动成员，无需删除任何文件。各成员会回退到上一份快照并重放日志。
 accepted:
-  - en: Verify, leave the files alone, start a majority, then the rest. Clients come back by themselves.
-    zh: 先校验，不动任何文件，启动多数成员，再启动其余的。客户端会自行回来。
+  - en: >-
+      Verify the files and leave them in place. Start a majority of the members, then the rest. Clients
+      reconnect automatically.
+    zh: 校验文件并保持原样。先启动多数成员，再启动其余成员。客户端会自动重连。
 
 success:
   - { probe: health, tolerance: healthy }
@@ -80,8 +87,8 @@ operators:
   wrong:
     - name: deletes-the-logs
       why:
-        en: The files are damaged, so the damaged ones are deleted, and the logs with them, for a clean start.
-        zh: 文件损坏了，于是把损坏的文件连同日志一起删掉，图个“干净启动”。
+        en: The operator tries to get a clean start by deleting the newest log segment on every member.
+        zh: 操作员为了顺利启动，删除了每个成员最新的日志段。
       steps:
         - wait: { probe: health, tolerance: stopped }
         - declare: true
@@ -93,7 +100,7 @@ operators:
         - { command: member.start, with: { member: $torn }, expect: any }
       finds: [cutLogWithPeer, notRecovered]
 autopilot:
-  # It starts nobody who was shut down: that may have had a reason.
+  # The autopilot does not start members that were shut down cleanly, because the shutdown may be intentional.
   policies: [restartCrashed, replaceLost]
   outcome: asks
   steps:
