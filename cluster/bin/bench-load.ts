@@ -1,9 +1,9 @@
-/** The load generator of the bench: a process of its own that carries out one plan at a time (load-plan.ts). */
+/** The benchmark's load generator process. Runs one `LoadPlan` at a time. */
 import type { LoadAnswer, LoadPlan } from '../tools/bench/load/load-plan.ts';
 import { runLoad } from '../tools/bench/load/run-load.ts';
 
 if (process.send === undefined) {
-  process.stderr.write('The load generator is started by the bench: run `npm run bench`.\n');
+  process.stderr.write('The benchmark starts the load generator. Run `npm run bench`.\n');
   process.exit(2);
 }
 

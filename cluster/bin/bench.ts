@@ -1,6 +1,6 @@
 /**
- * `npm run bench`: what three members can do, beside as many Apache ZooKeeper servers in the same minutes
- * where Debian's packages are installed, and beside the budgets of the design.
+ * `npm run bench`: measures three members against the performance budgets, and against three Apache ZooKeeper
+ * servers if the Debian packages are installed.
  */
 
 import { join } from 'node:path';
@@ -36,28 +36,28 @@ interface Arguments {
 
 const interruptedCode = 130;
 const usualRuns = 5;
-/** One run of a fifth of the work: two minutes on two idle cores. */
+/** A quick run takes about two minutes on two idle cores. */
 const quickShare = 0.2;
 
 const command = new Command('bench')
-  .description('Measure three members, beside Apache ZooKeeper where it is installed.')
-  .option('--runs <count>', `runs of each measure (default: ${usualRuns}, with --quick 1)`, parseRuns)
+  .description('Benchmark three members and, if it is installed, Apache ZooKeeper.')
+  .option('--runs <count>', `runs per benchmark (default: ${usualRuns}, or 1 with --quick)`, parseRuns)
   .option(
     '--only <names>',
-    `some of ${measureNames.join(', ')} (default: ${usualMeasures.map(({ name }) => name).join(', ')})`,
+    `benchmarks to run: ${measureNames.join(', ')} (default: ${usualMeasures.map(({ name }) => name).join(', ')})`,
     parseNames,
   )
   .addOption(
-    new Option('--client <client>', `c: Apache's C client, for ${cClientLoads.join(', ')}`)
+    new Option('--client <client>', `client library; Apache's C client supports ${cClientLoads.join(', ')}`)
       .choices(['builtin', 'c'])
       .default('builtin'),
   )
-  .option('--quick', 'a fifth of the work, once')
-  .option('--share <factor>', 'of the usual work, such as 0.01', parseShare)
-  .option('--no-apache', 'leave Apache ZooKeeper out')
-  .option('--profile', "tell where Muster's leader spends its time under each load")
+  .option('--quick', 'run once with 20% of the default load')
+  .option('--share <factor>', 'scale the default load, for example by 0.01', parseShare)
+  .option('--no-apache', 'skip Apache ZooKeeper')
+  .option('--profile', "profile the Muster leader under each load")
   .option('--json', 'print one JSON object instead of the table')
-  .option('--report <file.md>', 'write a report, with a picture beside it', parseReport)
+  .option('--report <file.md>', 'write a Markdown report and a chart', parseReport)
   .addHelpText(
     'after',
     '\nExample: npm run bench -- --only set,get,failover --runs 3\nExit code 1 when a budget is missed.',
@@ -85,7 +85,7 @@ async function main(given: Arguments): Promise<void> {
     const result = await Promise.race([running, signals.requested.then(() => null)]);
     progress('');
     if (result === null) {
-      // Its ensembles go away under it: how it fails tells nothing.
+      // Closing the ensembles makes the interrupted run fail; that error is expected.
       running.catch(() => undefined);
       process.exitCode = interruptedCode;
       return;
@@ -100,7 +100,7 @@ async function main(given: Arguments): Promise<void> {
   } finally {
     await contest.close();
     signals.release();
-    // Clients of an interrupted run would try on for as long as their requests may take.
+    // The clients of an interrupted run would keep retrying until their requests time out.
     if (process.exitCode === interruptedCode) process.exit();
   }
 }
@@ -127,11 +127,11 @@ function cGeneratorFor(measures: readonly Measure[]): LoadGenerator {
 function enginesOf({ apache }: Arguments): readonly Engine[] {
   const muster = musterEngine({ memberModule: fileURLToPath(new URL('./member.js', import.meta.url)) });
   const found = findApache();
-  if (apache && !found.ok) process.stderr.write(`Without Apache ZooKeeper: ${found.error}.\n`);
+  if (apache && !found.ok) process.stderr.write(`Skipping Apache ZooKeeper: ${found.error}.\n`);
   return apache && found.ok ? [muster, zookeeperEngine] : [muster];
 }
 
-/** One line that is written over, and only where somebody watches. */
+/** Overwrites the current terminal line. */
 function progress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
 }
@@ -139,22 +139,22 @@ function progress(text: string): void {
 function parseRuns(text: string): number {
   const runs = Number(text);
   if (Number.isInteger(runs) && runs >= 1 && runs <= 1_000) return runs;
-  throw new InvalidArgumentError('A number from 1 to 1000.');
+  throw new InvalidArgumentError('Expected an integer from 1 to 1000.');
 }
 
 function parseShare(text: string): number {
   const share = Number(text);
   if (share > 0 && share <= 100) return share;
-  throw new InvalidArgumentError('A number above 0, at most 100.');
+  throw new InvalidArgumentError('Expected a number above 0 and at most 100.');
 }
 
 function parseNames(text: string): readonly Measure[] {
   const measures = measuresNamed(text.split(','));
   if (measures !== null) return measures;
-  throw new InvalidArgumentError(`Some of ${measureNames.join(',')}, separated by commas.`);
+  throw new InvalidArgumentError(`Expected a comma-separated subset of ${measureNames.join(',')}.`);
 }
 
 function parseReport(text: string): string {
   if (text.endsWith('.md')) return text;
-  throw new InvalidArgumentError('A file name that ends in .md; the picture goes beside it.');
+  throw new InvalidArgumentError('Expected a file name ending in .md.');
 }

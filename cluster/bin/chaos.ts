@@ -1,6 +1,6 @@
 /**
- * `npm run chaos -- --minutes 10`: real processes, real clients, real faults from a seed; then everything is
- * healed and every promise is looked at. Real time is not the simulator's: a seed repeats the faults, not the run.
+ * `npm run chaos`: injects faults into real processes under load, heals them and checks the invariants. A
+ * seed reproduces the faults but, unlike in the simulator, not the timing.
  */
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -28,22 +28,22 @@ interface Arguments {
 process.exitCode = await main(
   new Command('chaos')
     .description(
-      'Break a real ensemble under load in every way, heal it, and see whether every promise was kept.',
+      'Inject random faults into a real ensemble under load, heal them and check the invariants.',
     )
-    .option('--minutes <count>', 'how long faults strike', positive, 10)
-    .option('--seed <seed>', 'decides the faults and the load; drawn when left out')
-    .option('--members <count>', '3, 5 or 7', members, 5)
+    .option('--minutes <count>', 'duration of fault injection', positive, 10)
+    .option('--seed <seed>', 'seed for the faults and the workload (default: random)')
+    .option('--members <count>', 'ensemble size: 3, 5 or 7', members, 5)
     .option('--every-ms <count>', 'mean time between faults', positive, 700)
-    .option('--only <kinds>', `only these faults, of ${faultKinds.join(', ')}`, kinds)
+    .option('--only <kinds>', `faults to inject: ${faultKinds.join(', ')}`, kinds)
     .addOption(
-      new Option('--profile <name>', 'what clients do meanwhile')
+      new Option('--profile <name>', 'workload profile')
         .choices(workloadProfile.options)
         .default('mixed'),
     )
     .option('--json', 'print the report as JSON')
     .addHelpText(
       'after',
-      '\nCtrl-C ends the faults early and looks at the promises. Exit code 1 when one was broken; the data folders and the history are kept then.',
+      '\nCtrl-C skips to the checks. On a violation, the exit code is 1 and the data and history are kept.',
     )
     .parse()
     .opts<Arguments>(),
@@ -76,8 +76,8 @@ async function main(given: Arguments): Promise<number> {
   }
   const historyFile = join(folder, 'ensemble/workload/history.jsonl');
   process.stderr.write(
-    `A promise was broken. Kept: ${folder}\n` +
-      `Look at the history: npm run -s muster -- check ${historyFile} --model znode\n` +
+    `An invariant was violated. Files are kept in ${folder}\n` +
+      `Check the history: npm run -s muster -- check ${historyFile} --model znode\n` +
       `Repeat the faults: npm run chaos -- --minutes ${given.minutes} --members ${given.members} --seed ${seed}\n`,
   );
   return 1;
@@ -87,7 +87,7 @@ function isGood({ findings }: ChaosReport): boolean {
   return findings.every(({ wrong }) => wrong === null);
 }
 
-/** The supervisor shows a pid only while it holds that process. */
+/** The view has a pid only while the supervisor owns the process, so the pid cannot have been reused. */
 function killAll(supervisor: Supervisor): void {
   for (const { process: state } of supervisor.view().members)
     if ('pid' in state) process.kill(state.pid, 'SIGKILL');
@@ -96,17 +96,17 @@ function killAll(supervisor: Supervisor): void {
 function kinds(text: string): readonly FaultKind[] {
   const named = text.split(',').map((name) => faultKinds.find((kind) => kind === name));
   const known = named.filter((kind) => kind !== undefined);
-  if (known.length < named.length) throw new InvalidArgumentError('names a fault that does not exist.');
+  if (known.length < named.length) throw new InvalidArgumentError('Unknown fault kind.');
   return known;
 }
 
 function positive(text: string): number {
   const value = Number(text);
-  if (!(value > 0)) throw new InvalidArgumentError('must be a number above 0.');
+  if (!(value > 0)) throw new InvalidArgumentError('Expected a number above 0.');
   return value;
 }
 
 function members(text: string): number {
   if (['3', '5', '7'].includes(text)) return Number(text);
-  throw new InvalidArgumentError('must be 3, 5 or 7.');
+  throw new InvalidArgumentError('Expected 3, 5 or 7.');
 }

@@ -1,6 +1,6 @@
 /**
- * `npm run drills`: every drill with its reference operator, then the wrong ways, then with the autopilot; several at
- * once, since most of a drill is waiting. The exit code is 1 when anything is not as the drill says.
+ * `npm run drills`: runs every drill with its reference operator, its wrong operators and the autopilot.
+ * Drills mostly wait, so several run in parallel. Exits with 1 on any unexpected result.
  */
 import { Command, InvalidArgumentError } from 'commander';
 import { drillCatalogue, instanceContext, sweepDrills } from '../cli/instance-context.ts';
@@ -27,15 +27,15 @@ interface Arguments {
 process.exitCode = await main(
   new Command('drills')
     .description(
-      'Run every drill with its scripted operators, and see whether all comes out as the drills say.',
+      'Run every drill with its scripted operators and check the results.',
     )
-    .option('--only <drills>', 'only these, such as D05,D13', list)
-    .option('--kinds <kinds>', `of ${jobKinds.join(', ')}`, kinds, jobKinds)
-    .option('--at-once <count>', 'drills at the same time', parseWhole({ min: 1, max: 50 }), 6)
-    .option('--repeat <count>', 'the whole, so many times', parseWhole({ min: 1, max: 100 }), 1)
+    .option('--only <drills>', 'drills to run, such as D05,D13', list)
+    .option('--kinds <kinds>', `kinds of run: ${jobKinds.join(', ')}`, kinds, jobKinds)
+    .option('--at-once <count>', 'number of parallel drills', parseWhole({ min: 1, max: 50 }), 6)
+    .option('--repeat <count>', 'number of repetitions', parseWhole({ min: 1, max: 100 }), 1)
     .option(
       '--hold <seconds>',
-      'success has to last so long, or as the drill says if that is less',
+      'maximum time for which the success conditions must hold',
       parseWhole({ min: 0 }),
       5,
     )
@@ -55,7 +55,7 @@ async function main({ only, kinds: chosen, atOnce, repeat, hold }: Arguments): P
   );
   const jobs = Array.from({ length: repeat }, () => once).flat();
   const { runs: runsFolder, campaigns } = drillFolders(hostContext());
-  // Reports of scripts are no part of anybody's history. They stay when something is wrong.
+  // Scripted runs stay out of the user's history. Their reports are kept only on failure.
   const folder = makeRunFolder(runsFolder, `check-${process.pid}`);
   const history = new DrillHistory(folder.dataFolder);
   const service = new DrillService({
@@ -82,7 +82,7 @@ async function main({ only, kinds: chosen, atOnce, repeat, hold }: Arguments): P
   signals.release();
   const wrong = results.filter(({ deviations }) => deviations.length > 0).length;
   const isGood = wrong === 0 && broken.length === 0 && results.length === jobs.length && jobs.length > 0;
-  console.log(`\n${results.length} of ${jobs.length} runs, ${wrong} not as they should be.`);
+  console.log(`\n${results.length} of ${jobs.length} runs finished, ${wrong} with unexpected results.`);
   if (isGood) folder.remove();
   else {
     folder.keep();
@@ -99,6 +99,6 @@ function kinds(text: string): readonly JobKind[] {
   const named = text.split(',').map((name) => jobKinds.find((kind) => kind === name));
   const known = named.filter((kind) => kind !== undefined);
   if (known.length < named.length)
-    throw new InvalidArgumentError(`It names others than ${jobKinds.join(', ')}.`);
+    throw new InvalidArgumentError(`Expected a subset of ${jobKinds.join(',')}.`);
   return known;
 }

@@ -1,7 +1,6 @@
 /**
- * One member's process. It does what its supervisor says over the channel (member-messages.ts), and
- * ends when the supervisor is gone. The signals of a terminal are the supervisor's business: Ctrl-C
- * reaches the whole process group, and members must outlive it until they are asked to stop.
+ * The member process. It is controlled over IPC and exits when the supervisor disconnects. It ignores
+ * terminal signals: Ctrl-C reaches the whole process group, and the supervisor coordinates the shutdown.
  */
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -26,17 +25,17 @@ import type { Trace } from '../ports/trace.ts';
 import type { LoadProgress } from '../replica/snapshots/loading.ts';
 import { connectParent, type Parent } from '../supervisor/parent.ts';
 
-/** Reports come five times a second, and at once when the role changes. */
+/** A role change is also reported immediately. */
 const reportPeriodMs = 200;
 /** The leader reports just after its followers, so that the supervisor can publish a consistent sample. */
 const leaderReportDelayMs = 15;
 /** Below one second, so that every sample of the metrics has a new report. */
 const idleReportPeriodMs = 840;
-/** Handing over and closing take at most this long; what was acknowledged is on disk already. */
+/** Limit for transferring leadership and closing. Acknowledged writes are already on disk. */
 const stopTimeoutMs = 1_500;
-/** How long last words may take to leave. */
+/** Limit for sending a fatal error to the supervisor. */
 const lastWordsTimeoutMs = 200;
-/** How often a member that loads a snapshot says so. */
+/** Minimum interval between progress messages while a snapshot loads. */
 const loadingPeriodMs = 200;
 
 type MessageOf<Kind extends SupervisorMessage['kind']> = Extract<SupervisorMessage, { readonly kind: Kind }>;
@@ -62,7 +61,7 @@ class MemberProgram {
       parse: parseSupervisorMessage,
       message: (message) => this.#handle(message),
       notUnderstood: (problem) => void this.refuse(misused(problem)),
-      gone: () => void this.#stop('the supervisor is gone'),
+      gone: () => void this.#stop('the supervisor disconnected'),
     });
     if (parent === null) {
       process.stderr.write('A member is started by its supervisor: run `muster up`.\n');
@@ -72,7 +71,7 @@ class MemberProgram {
     this.#questions = new Questions(parent);
   }
 
-  /** Says why, then ends. */
+  /** Reports a fatal error and exits. */
   async refuse({ exitCode, reason }: Refusal): Promise<void> {
     if (this.#ending) return;
     this.#ending = true;
@@ -82,7 +81,7 @@ class MemberProgram {
     process.exit(exitCode);
   }
 
-  /** Something was thrown that nobody caught: an assertion, most likely. */
+  /** Handles an uncaught exception, usually a failed assertion. */
   crash(failure: unknown): void {
     const stack = failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);
     process.stderr.write(`${stack}\n`);
@@ -122,7 +121,7 @@ class MemberProgram {
         break;
       case 'stop':
         if (message.removed) this.#running?.tellRemoved();
-        void this.#stop('asked by the supervisor');
+        void this.#stop('requested by the supervisor');
         break;
       default:
         unreachable(message);
@@ -163,7 +162,7 @@ class MemberProgram {
     await this.#parent.send({ kind: 'ready' });
   }
 
-  /** Tells that the directory is made, and waits until the supervisor has that on record. */
+  /** Reports a new data directory and waits until the supervisor has persisted its incarnation. */
   async #created(incarnation: number): Promise<void> {
     const proceed = new Promise<void>((settle) => {
       this.#proceed = settle;
@@ -183,7 +182,7 @@ class MemberProgram {
     if (finding !== undefined) await this.#parent.send({ kind: 'looked', request, finding });
   }
 
-  /** What comes before the member runs is remembered for then. */
+  /** Updates that arrive during startup are stored and applied once the member runs. */
   #set(message: Setting): void {
     const running = this.#running;
     switch (message.kind) {
@@ -208,7 +207,7 @@ class MemberProgram {
     if (this.#configuration !== null) this.#configuration = { ...this.#configuration, ...changed };
   }
 
-  /** Whoever asks meanwhile is told the same: two would be in each other's way. */
+  /** Concurrent requests share one probe, because two probes would interfere. */
   async #probe(request: number): Promise<void> {
     if (this.#context === null) return;
     this.#probing ??= probePorts(this.#context.ports);
@@ -222,7 +221,7 @@ class MemberProgram {
     void this.#parent.send({ kind: 'operated', request, outcome: this.#running.operate(operation) });
   }
 
-  /** Says now and then that the start goes on: the supervisor's patience begins anew each time. */
+  /** Each progress message resets the supervisor's startup timeout. */
   #loading({ doneBytes, totalBytes }: LoadProgress): void {
     const nowMs = performance.now();
     if (nowMs - this.#toldLoadingMs < loadingPeriodMs) return;
@@ -230,7 +229,7 @@ class MemberProgram {
     void this.#parent.send({ kind: 'starting', done: doneBytes, total: totalBytes });
   }
 
-  /** Called from inside a step of the member: what it is to report settles within this turn. */
+  /** Called in the middle of a state change, so the report waits for the end of this event loop turn. */
   #reportAtOnce(then: () => void): void {
     if (!this.#reportSoon) {
       this.#reportSoon = true;

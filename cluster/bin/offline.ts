@@ -1,6 +1,6 @@
 /**
- * One job on files, in a process of its own: the supervisor says which, is told how far it is and what came of
- * it, and the process ends. It also ends when its supervisor is gone.
+ * Worker process for one file job. Reports progress and the result, then exits; also exits with its
+ * supervisor.
  */
 
 import { memberExitCodes } from '../member/exit-codes.ts';
@@ -22,14 +22,14 @@ if (parent === null) {
   process.stderr.write('This program is started by a supervisor: run `muster up`.\n');
   process.exit(memberExitCodes.misused);
 }
-// Ctrl-C reaches the whole process group: when to end is the supervisor's business.
+// Ctrl-C reaches the whole process group; the supervisor coordinates the shutdown.
 process.on('SIGINT', () => undefined);
 process.on('SIGHUP', () => undefined);
 
 async function work(request: JobRequest): Promise<void> {
   const answer = await carryOutJob(request, async (progress) => {
     await parent?.send({ kind: 'progress', ...progress });
-    // A turn in which the end of the supervisor can be noticed.
+    // Yield so that a cancellation or a disconnect can be handled.
     await new Promise<void>((settle) => setImmediate(settle));
     return !isCalledOff;
   });

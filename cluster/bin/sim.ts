@@ -1,6 +1,6 @@
 /**
- * `npm run sim -- --seeds 50`: whole members under virtual time, one run per seed, as many at once as
- * there are cores. A run that fails is made smaller, traced and printed with the command that repeats it.
+ * `npm run sim`: simulates an ensemble in virtual time, one run per seed and core. A failing run is shrunk,
+ * traced and printed with the command that reproduces it.
  */
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -35,18 +35,18 @@ else serve();
 
 function parse(): Arguments {
   return new Command('sim')
-    .description('Run whole members under virtual time, with faults, from seeds.')
-    .option('--seeds <count>', 'how many seeds to run, numbered from 1', wholeNumber, 50)
-    .option('--from <first>', 'number of the first seed', wholeNumber, 1)
-    .option('--seed <seed>', 'run this one seed instead')
-    .option('--ticks <count>', 'virtual ticks of 10 ms under faults, before all heals', wholeNumber, 3_000)
-    .option('--without <kinds>', 'leave out these kinds of faults, such as crash,pause', faultList)
-    .option('--clients <count>', 'at most so many clients', wholeNumber)
-    .option('--trace [file]', 'write every line of the run there, or to the terminal; with --seed')
-    .option('--json', 'one JSON object per run')
-    .option('--jobs <count>', 'runs at once', wholeNumber, availableParallelism())
-    .option('--shrink <seconds>', 'time to make a failing run smaller; 0: none', seconds, 20)
-    .option('--record <file>', 'append the seeds that fail there, as .ci/seeds.txt has them')
+    .description('Simulate an ensemble in virtual time with seeded faults.')
+    .option('--seeds <count>', 'number of consecutive seeds to run', wholeNumber, 50)
+    .option('--from <first>', 'first seed', wholeNumber, 1)
+    .option('--seed <seed>', 'run only this seed')
+    .option('--ticks <count>', 'duration of fault injection, in virtual ticks of 10 ms', wholeNumber, 3_000)
+    .option('--without <kinds>', 'fault kinds to exclude, such as crash,pause', faultList)
+    .option('--clients <count>', 'maximum number of clients', wholeNumber)
+    .option('--trace [file]', 'with --seed, write the trace to a file or standard output')
+    .option('--json', 'print one JSON object per run')
+    .option('--jobs <count>', 'number of parallel runs', wholeNumber, availableParallelism())
+    .option('--shrink <seconds>', 'time limit for shrinking a failure; 0 disables it', seconds, 20)
+    .option('--record <file>', 'append failing seeds in the format of .ci/seeds.txt')
     .addHelpText(
       'after',
       '\nExample: npm run sim -- --seed 17 --trace /tmp/17.txt\nExit code 1 when a run failed.',
@@ -67,7 +67,6 @@ async function main(given: Arguments): Promise<number> {
   return summary.good ? 0 : 1;
 }
 
-/** A worker thread: runs what it is given until it is told to end. */
 function serve(): void {
   parentPort?.on('message', (task: WorkerTask) => {
     if (task.kind === 'end') parentPort?.close();
@@ -124,7 +123,7 @@ async function smallestOf(failure: RunFailure, budgetSeconds: number): Promise<R
   });
 }
 
-/** The failing run once more, line by line, into a file. */
+/** Repeats the failing run with tracing and returns the trace file. */
 async function writeTrace({ request, checker }: RunFailure): Promise<string> {
   if (checker === hang) return 'none';
   const file = join(tmpdir(), `muster-sim-${request.seed.replace(/[^\w-]/g, '_')}.log`);
@@ -137,18 +136,18 @@ async function writeTrace({ request, checker }: RunFailure): Promise<string> {
 function wholeNumber(text: string): number {
   const value = Number(text);
   if (!Number.isInteger(value) || value < 1)
-    throw new InvalidArgumentError('must be a whole number, 1 or more.');
+    throw new InvalidArgumentError('Expected a positive integer.');
   return value;
 }
 
 function seconds(text: string): number {
   const value = Number(text);
-  if (!(value >= 0)) throw new InvalidArgumentError('must be a number of seconds, 0 or more.');
+  if (!(value >= 0)) throw new InvalidArgumentError('Expected 0 or more seconds.');
   return value;
 }
 
 function faultList(text: string): readonly FaultKind[] {
   const kinds = parseFaultKinds(text);
-  if (kinds === null) throw new InvalidArgumentError('names a fault that does not exist.');
+  if (kinds === null) throw new InvalidArgumentError('Unknown fault kind.');
   return kinds;
 }

@@ -1,14 +1,11 @@
-/**
- * Clients in a process of their own, which does what its supervisor says (supervisor/workload/messages.ts) and ends
- * at once when the supervisor is gone.
- */
+/** The workload client process. It is controlled over IPC and exits when the supervisor disconnects. */
 import { unreachable } from '../base/assert.ts';
 import { type ClientsOrder, type ClientsWord, parseClientsOrder } from '../ops/workload/messages.ts';
 import { beginLoad, type Load } from '../ops/workload/worker/loads/load.ts';
 import { beginWorkload, type Workload } from '../ops/workload/worker/workload.ts';
 import { connectParent, type Parent } from '../supervisor/parent.ts';
 
-/** A load takes away what it made. */
+/** Time for a load to delete its znodes on shutdown. Any that remain are left behind. */
 const endTimeoutMs = 10_000;
 
 type OrderOf<Kind extends ClientsOrder['kind']> = Extract<ClientsOrder, { readonly kind: Kind }>;
@@ -22,7 +19,7 @@ class ClientsProgram {
     const parent = connectParent<ClientsOrder, ClientsWord>({
       parse: parseClientsOrder,
       message: (order) => this.#handle(order),
-      notUnderstood: (problem) => void this.fail(`an order was not understood: ${problem}`),
+      notUnderstood: (problem) => void this.fail(`invalid message from the supervisor: ${problem}`),
       gone: () => process.exit(0),
     });
     if (parent === null) {
@@ -32,7 +29,7 @@ class ClientsProgram {
     this.#parent = parent;
   }
 
-  /** Says why, then ends. */
+  /** Reports a fatal error and exits. */
   async fail(problem: string): Promise<void> {
     process.stderr.write(`${problem}\n`);
     await this.#parent.sendLast({ kind: 'failed', problem: problem.split('\n')[0] ?? '' });
@@ -63,7 +60,6 @@ class ClientsProgram {
     }
   }
 
-  /** Anything left after that time stays. */
   async #end(): Promise<void> {
     setTimeout(() => process.exit(0), endTimeoutMs);
     await Promise.all([this.#load?.stop(), this.#workload?.abandon()]);
@@ -86,7 +82,7 @@ class ClientsProgram {
   }
 }
 
-// Ctrl-C reaches the whole process group; when this process ends is the supervisor's business.
+// Ctrl-C reaches the whole process group; the supervisor coordinates the shutdown.
 process.on('SIGINT', () => undefined);
 process.on('SIGHUP', () => undefined);
 const program = new ClientsProgram();

@@ -1,4 +1,4 @@
-/** `transfer campaign snapshot`: what members are asked to do without changing who they are. */
+/** `transfer`, `campaign` and `snapshot`: member actions that do not change the membership. */
 import type { Command } from 'commander';
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
 import { unreachable } from '../base/assert.ts';
@@ -11,23 +11,22 @@ interface ActionOptions extends ReachOptions {
   readonly dryRun?: boolean;
 }
 
-/** Adds the three commands. */
 export function addActionCommands(program: Command): void {
   actionCommand(program, 'transfer')
     .description('transfer leadership; by default to the most up-to-date member')
-    .argument('[member]', 'who is to lead', parseMember)
-    .addHelpText('after', '\nThe target is caught up first.\n\nExample:\n  $ muster transfer 3')
+    .argument('[member]', 'id of the new leader', parseMember)
+    .addHelpText('after', '\nThe target catches up before the transfer.\n\nExample:\n  $ muster transfer 3')
     .action((to: number | undefined, options: ActionOptions) =>
       run({ kind: 'transfer', to: to ?? null }, options),
     );
   actionCommand(program, 'campaign')
     .description('start an election when there is no leader; required with manual elections')
-    .argument('<member>', 'who is to campaign', parseMember)
+    .argument('<member>', 'id of the candidate', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster campaign 2')
     .action((member: number, options: ActionOptions) => run({ kind: 'campaign', member }, options));
   actionCommand(program, 'snapshot')
     .description('take a snapshot on one member or all running members')
-    .argument('[member]', 'who is to take one', parseMember)
+    .argument('[member]', 'member id (default: all running members)', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster snapshot')
     .action((member: number | undefined, options: ActionOptions) =>
       run({ kind: 'snapshot', member: member ?? null }, options),
@@ -37,7 +36,7 @@ export function addActionCommands(program: Command): void {
 function actionCommand(program: Command, name: string): Command {
   return withReachOptions(program.command(name)).option(
     '--dry-run',
-    'print what would be asked of whom, and what speaks against it (exit code 1 then); change nothing',
+    'preview the action; exit code 1 if it would be rejected',
   );
 }
 
@@ -61,18 +60,18 @@ function run(action: ActionRequest, options: ActionOptions): Promise<void> {
 function planText(plan: ActionPlan): string {
   if (plan.refusals.length > 0) {
     const refusals = plan.refusals.flatMap((refusal) => failureLines(refusal).map((line) => `  ${line}`));
-    return ['It would be refused now:', ...refusals].join('\n');
+    return ['The action would be rejected:', ...refusals].join('\n');
   }
-  return `${planSentence(plan)} Nothing was changed. Leave out --dry-run to do it.`;
+  return `${planSentence(plan)} Nothing was changed. Repeat without --dry-run to apply.`;
 }
 
 function planSentence({ kind, members, leader }: ActionPlan): string {
   const [first] = members;
   switch (kind) {
     case 'transfer':
-      return `Member ${leader} would stop taking writes, catch ${first === undefined ? 'the follower that is furthest' : `member ${first}`} up, and have it elected.`;
+      return `Member ${leader} would pause writes and transfer leadership to ${first === undefined ? 'the most up-to-date follower' : `member ${first}`} once it has caught up.`;
     case 'campaign':
-      return `Member ${first} would ask the others for their votes${leader === null ? '' : `, against member ${leader}, which leads`}.`;
+      return `Member ${first} would start an election${leader === null ? '' : ` although member ${leader} is the leader`}.`;
     case 'snapshot':
       return `A snapshot would be taken by ${members.length === 1 ? 'member' : 'members'} ${members.join(', ')}.`;
     default:
@@ -83,7 +82,7 @@ function planSentence({ kind, members, leader }: ActionPlan): string {
 function outcomeText(outcome: ActionOutcome): string {
   switch (outcome.kind) {
     case 'leads':
-      return `Member ${outcome.member} leads in term ${outcome.term}, after ${outcome.tookMs} ms.`;
+      return `Member ${outcome.member} is the leader in term ${outcome.term} (took ${outcome.tookMs} ms).`;
     case 'snapshots':
       return outcome.taken
         .map(

@@ -1,4 +1,4 @@
-/** `archive list` and `archive prune`: the data directories that were moved aside. */
+/** `archive list|prune`: manages the data directories of replaced and removed members. */
 import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
 import { type ArchiveListing, listingOf } from '../api/archive.ts';
@@ -25,11 +25,11 @@ export function addArchiveCommands(program: Command): void {
     .addHelpText('after', '\nExample:\n  $ muster archive list')
     .action(list);
   withReachOptions(archive.command('prune'))
-    .description('preview a deletion of archived directories, or carry it out with --confirm')
+    .description('delete archived directories; only previews without --confirm')
     .option('--older-than <duration>', 'only entries older than this, such as 7d', parseDuration)
-    .option('--keep <count>', 'newest entries to keep', parseWhole({ min: 0 }), 0)
+    .option('--keep <count>', 'number of newest entries to keep', parseWhole({ min: 0 }), 0)
     .option('--dry-run', 'only preview, even with --confirm')
-    .option('--confirm <plan>', 'delete the entries of the preview with this id')
+    .option('--confirm <plan>', 'apply the plan with this id')
     .addHelpText('after', '\nExample:\n  $ muster archive prune --older-than 7d --keep 1')
     .action(prune);
 }
@@ -62,7 +62,7 @@ function prune(options: PruneOptions): Promise<void> {
       if (!pruned.ok) return pruned;
     }
     const outcome = dryRun
-      ? `Nothing was deleted. These may hold the only copy of writes that a recovery gave up.\nTo delete them permanently, repeat with --confirm ${id}.`
+      ? `Nothing was deleted. These may hold the only copy of writes that a recovery discarded.\nTo delete them permanently, repeat with --confirm ${id}.`
       : 'Deleted.';
     const human =
       selected.entries.length === 0 ? 'Nothing to prune.' : `${listingText(selected)}\n${outcome}`;

@@ -1,4 +1,4 @@
-/** `autopilot on|off|status`: which troubles Muster puts right by itself, and what it needs a person for. */
+/** `autopilot on|off|status`: controls automatic recovery policies. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../api/autopilot.ts';
 import { ok } from '../base/result.ts';
@@ -8,15 +8,15 @@ import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 import { table } from './table.ts';
 
 const about = {
-  restartCrashed: 'starts a member that ended by itself; gives up on one that keeps crashing',
-  replaceLost: 'replaces a member whose directory is gone or refused, while the others are a quorum',
-  leaveSickDisk: 'takes leadership and clients from a member whose disk is slow',
-  readOnlyWhenFull: 'lets a member with a full disk serve clients that may be read-only',
-  backups: 'sees to it that there is a recent backup that can be read',
-  mendDiverged: "replaces a member whose store differs from the majority's",
-  resumePaused: 'wakes members that were paused',
-  restartStalled: 'restarts members that do not move, one after the other',
-  applySettings: 'restarts members whose settings wait for it, one after the other',
+  restartCrashed: 'restart a crashed member, unless it crashes repeatedly',
+  replaceLost: 'replace a member with a missing or unusable data directory (requires quorum)',
+  leaveSickDisk: 'move leadership and clients away from a member with a slow disk',
+  readOnlyWhenFull: 'serve read-only clients from a member with a full disk',
+  backups: 'maintain a recent, verified backup',
+  mendDiverged: "replace a member whose data differs from the majority's",
+  resumePaused: 'resume paused members',
+  restartStalled: 'restart stalled members one at a time',
+  applySettings: 'apply pending settings with a rolling restart',
 } as const satisfies Record<AutopilotPolicy, string>;
 
 const help = `
@@ -37,8 +37,8 @@ export function addAutopilotCommand(program: Command): void {
     .addHelpText('after', help);
   for (const name of ['on', 'off'] as const) {
     withReachOptions(autopilot.command(name))
-      .description(`switch policies ${name}`)
-      .argument('[policy...]', 'which ones; none: all', parsePolicies)
+      .description(`turn policies ${name}`)
+      .argument('[policy...]', 'policy names (default: all)', parsePolicies)
       .addHelpText('after', help)
       .action((policies: readonly AutopilotPolicy[] | undefined, options: ReachOptions) =>
         set({ policies: policies ?? [], on: name === 'on' }, options),
@@ -82,11 +82,11 @@ function describe({ policies, needsPerson }: AutopilotView, nowMs: number): stri
   ]);
   const needs = needsPerson.flatMap(({ what, todo, page }) => [
     '',
-    `It needs a person: ${what}`,
+    `Operator needed: ${what}`,
     `  do     ${todo}`,
-    `  page   muster doctor ${page}`,
+    `  runbook  muster doctor ${page}`,
   ]);
-  return [table([['policy', '', 'did last'], ...rows]), ...needs].join('\n');
+  return [table([['policy', '', 'last action'], ...rows]), ...needs].join('\n');
 }
 
 function parsePolicies(text: string, before: readonly AutopilotPolicy[] | undefined): AutopilotPolicy[] {

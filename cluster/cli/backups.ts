@@ -1,4 +1,4 @@
-/** `backup take list verify compare delete schedule import`: what is kept of the ensemble, and whether it is worth anything. */
+/** `backup take|list|verify|compare|delete|schedule|import`. For `backup restore`, see restore.ts. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -16,7 +16,7 @@ interface CompareOptions extends ReachOptions {
 }
 
 interface ScheduleOptions extends ReachOptions {
-  /** Milliseconds; 0: never. */
+  /** Milliseconds; 0 disables the schedule. */
   readonly every?: number;
   readonly keep?: number;
 }
@@ -26,12 +26,12 @@ interface ImportOptions extends ReachOptions {
   readonly upTo?: string;
 }
 
-/** Adds `backup` with its commands, and gives it back for more of them. */
+/** Returns the `backup` command so that more subcommands can be added. */
 export function addBackupCommands(program: Command): Command {
   const backup = program.command('backup').description('take, verify and restore backups');
   withReachOptions(backup.command('take'))
     .description('take and verify a backup that includes all acknowledged writes')
-    .option('--to <file>', 'write a copy there as well', (file) => resolve(file))
+    .option('--to <file>', 'also write a copy to this file', (file) => resolve(file))
     .addHelpText('after', takeHelp)
     .action(take);
   withReachOptions(backup.command('list'))
@@ -40,38 +40,38 @@ export function addBackupCommands(program: Command): Command {
     .action(list);
   withReachOptions(backup.command('verify'))
     .description('verify a backup by restoring it into a temporary store')
-    .argument('[backup]', 'its name, or a file (default: all)')
+    .argument('[backup]', 'backup name or file (default: all backups)')
     .addHelpText(
       'after',
-      '\nThe exit code is 1 when one cannot be relied on.\n\nExample:\n  $ muster backup verify',
+      '\nExit code 1 if a backup fails verification.\n\nExample:\n  $ muster backup verify',
     )
     .action(verify);
   withReachOptions(backup.command('compare'))
     .description('show the differences between two trees')
-    .argument('<from>', 'a backup, a file, a transaction (0x…), or "now"')
-    .argument('[to]', 'the same', 'now')
-    .option('--path <path>', 'this znode, and all below it', '/')
+    .argument('<from>', 'backup name, file, zxid (0x…) or "now"')
+    .argument('[to]', 'tree to compare with, in the same format', 'now')
+    .option('--path <path>', 'compare only this subtree', '/')
     .addHelpText('after', '\nExample:\n  $ muster backup compare 0x1000002a --path /config')
     .action(compare);
   withReachOptions(backup.command('delete'))
     .description('delete a backup')
-    .argument('<backup>', 'its name')
+    .argument('<backup>', 'backup name')
     .addHelpText(
       'after',
-      '\nThe one after it no longer reaches back to it.\n\nExample:\n  $ muster backup delete NAME',
+      '\nPoint-in-time restore between this backup and the next depends on it.\n\nExample:\n  $ muster backup delete NAME',
     )
     .action(remove);
   withReachOptions(backup.command('schedule'))
     .description('set the backup schedule; without options, show it')
-    .option('--every <time>', 'such as 90s, 10m, 6h; "off" ends it', parseEvery)
-    .option('--keep <count>', 'scheduled backups that are kept', parseWhole({ min: 1, max: 10_000 }))
+    .option('--every <time>', 'interval such as 90s, 10m or 6h, or "off"', parseEvery)
+    .option('--keep <count>', 'number of scheduled backups to keep', parseWhole({ min: 1, max: 10_000 }))
     .addHelpText('after', '\nExample:\n  $ muster backup schedule --every 10m --keep 48')
     .action(schedule);
   withReachOptions(backup.command('import'))
     .description('create a backup from an Apache ZooKeeper data directory')
-    .argument('<place>', 'its dataDir, the folder version-2, or one snapshot file', (place) => resolve(place))
-    .option('--logs <folder>', 'its dataLogDir, when that is another folder', (folder) => resolve(folder))
-    .option('--up-to <zxid>', 'the tree right after this transaction', parseZxid)
+    .argument('<place>', 'dataDir, its version-2 folder or a snapshot file', (place) => resolve(place))
+    .option('--logs <folder>', 'dataLogDir, if it differs from dataDir', (folder) => resolve(folder))
+    .option('--up-to <zxid>', 'last transaction to include', parseZxid)
     .addHelpText('after', importHelp)
     .action(importServer);
   return backup;
@@ -110,7 +110,7 @@ async function list(options: ReachOptions): Promise<void> {
   });
 }
 
-const wordsOfParts = 'whole, but too large to come back at once: restore parts of it, with --path';
+const wordsOfParts = 'verified, but too large for a full restore; restore subtrees with --path';
 
 async function verify(place: string | undefined, options: ReachOptions): Promise<void> {
   await withInstance(options, async ({ ask }) => {
@@ -130,7 +130,7 @@ async function verify(place: string | undefined, options: ReachOptions): Promise
       checked.push({ backup, problem, partsOnly });
     }
     const lines = checked.map(({ backup, problem, partsOnly }) => {
-      const whole = partsOnly === true ? wordsOfParts : 'whole, and it comes back';
+      const whole = partsOnly === true ? wordsOfParts : 'verified';
       return `${backup}: ${problem ?? whole}`;
     });
     printResult(formatOf(options), { human: lines.join('\n') || 'There are no backups.', json: { checked } });
@@ -156,7 +156,7 @@ async function remove(backup: string, options: ReachOptions): Promise<void> {
   await withInstance(options, async ({ ask }) => {
     const removed = await ask('backup.delete', { backup });
     if (!removed.ok) return removed;
-    printResult(formatOf(options), { human: `${backup} is deleted.`, json: { backup } });
+    printResult(formatOf(options), { human: `Deleted ${backup}.`, json: { backup } });
     return ok(null);
   });
 }
@@ -194,11 +194,11 @@ async function importServer(place: string, options: ImportOptions): Promise<void
 function importText({ backup, snapshot, transactions, digest, passedOver }: ServerImport): string {
   return [
     backupText(backup),
-    `  from ${snapshot} and ${transactions} transactions behind it`,
-    ...passedOver.map((line) => `  passed over ${line}`),
-    ...(digest === 'matches' ? ['  its digest is the one that the server itself had added up'] : []),
+    `  from ${snapshot} and ${transactions} later transactions`,
+    ...passedOver.map((line) => `  skipped ${line}`),
+    ...(digest === 'matches' ? ['  the digest matches the one recorded by the server'] : []),
     '',
-    `To put it in the place of the ensemble's tree: muster backup restore ${backup.name} --dry-run`,
+    `Preview a restore: muster backup restore ${backup.name} --dry-run`,
   ].join('\n');
 }
 
@@ -206,14 +206,14 @@ function digestDiffers({ backup }: ServerImport): CliFailure {
   return {
     exit: exitCodes.refused,
     code: 'digestDiffers',
-    what: 'The tree is not the one that the server had added up when it wrote its last transaction.',
-    meaning: 'Its files contradict each other: something is missing in them, or was damaged unnoticed.',
-    todo: 'Compare with the files of another server of that ensemble before relying on this one.',
+    what: 'The digest of the imported tree differs from the one in the server\'s last transaction.',
+    meaning: 'The snapshot or the transaction logs are incomplete or corrupt.',
+    todo: 'Compare with an import from another server of that ensemble before using this backup.',
     facts: { backup: backup.name },
   };
 }
 
-/** A file that is there is meant before a backup of that name. */
+/** An existing file takes precedence over a backup with the same name. */
 export function placeOf(text: string): string {
   return existsSync(text) || /[\\/]/.test(text) ? resolve(text) : text;
 }

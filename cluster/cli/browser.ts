@@ -1,12 +1,12 @@
-/** Opening the console in the operator's browser, where there is one. */
+/** Opens a URL in the default browser. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import open from 'open';
 
-/** How long the opening program is watched for failing at once. */
+/** An opener that is still running after this time counts as successful. */
 const failsWithinMs = 1_500;
 
-/** True when the browser was asked to open `address`; false when there is none to ask. */
+/** Returns false if no browser could be launched. */
 export async function openInBrowser(address: string): Promise<boolean> {
   if (!mayHaveBrowser()) return false;
   try {
@@ -25,7 +25,7 @@ export async function openInBrowser(address: string): Promise<boolean> {
   }
 }
 
-/** On Linux the opener needs a desktop to open in, and is often there without one. */
+/** On Linux, xdg-open is often installed without a display. */
 function mayHaveBrowser(): boolean {
   if (process.platform !== 'linux') return true;
   const { DISPLAY: x11, WAYLAND_DISPLAY: wayland, WSL_DISTRO_NAME: wsl, PATH: path } = process.env;

@@ -1,4 +1,4 @@
-/** `certificates`: makes what TLS needs, for the members and for clients. */
+/** `certificates`: creates TLS certificates for members and clients. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { createClientCertificate, prepareTls } from '../supervisor/certificates/tls-folder.ts';
 import { type FolderOptions, readOffline, withFolderOptions } from './offline-folder.ts';
@@ -8,14 +8,14 @@ export function addCertificatesCommand(program: Command): void {
   const command = program
     .command('certificates')
     .description('create a CA and TLS certificates for members and clients')
-    .argument('[client...]', 'names of clients; ACLs know them as x509:CN=name', parseName);
+    .argument('[client...]', 'client names; the ACL id is x509:CN=name', parseName);
   withFolderOptions(command)
     .addHelpText(
       'after',
       [
         '',
-        'The files lie in tls/ of the data folder, readable by their owner alone. Members read theirs when they',
-        'start. A client needs ca.pem and its own file, which holds key and certificate.',
+        'Files are written to tls/ in the data folder with owner-only access. Members load them at startup.',
+        'A client needs ca.pem and its own PEM file, which contains its key and certificate.',
         '',
         'Example:',
         '  $ muster certificates ann',
@@ -54,14 +54,14 @@ function notMade(failure: unknown) {
   return {
     exit: exitCodes.refused,
     code: 'noCertificates',
-    what: `The certificates could not be made: ${reason}.`,
-    meaning: 'What was there before is there still.',
-    todo: 'Look at the folder tls in the data folder: what is removed there is made anew.',
+    what: `Cannot create the certificates: ${reason}.`,
+    meaning: 'Existing certificates were kept.',
+    todo: 'Check tls/ in the data folder. Delete invalid files to have them regenerated.',
     facts: { reason },
   };
 }
 
 function parseName(text: string, before: readonly string[] = []): readonly string[] {
   if (/^[A-Za-z0-9][A-Za-z0-9 ._-]{0,62}$/.test(text)) return [...before, text];
-  throw new InvalidArgumentError('A name has up to 63 letters, digits, dots, dashes and spaces.');
+  throw new InvalidArgumentError('Expected up to 63 letters, digits, dots, dashes, underscores or spaces.');
 }

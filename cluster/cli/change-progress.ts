@@ -1,14 +1,14 @@
-/** The progress of a change on the terminal: one line per step, and how far a long one is. */
+/** Prints the progress of a membership change, one line per step. */
 import type { ChangeStep, EnsembleChange } from '../api/changes.ts';
 import { cutText, progressText, stepText } from './change-words.ts';
 import { type Format, printLine } from './outcome.ts';
 
-/** How far a step is, is printed at most this often. */
+/** Minimum interval between progress lines within a step. */
 const progressMs = 1_000;
 
 export class ChangeProgress {
   readonly format: Format;
-  /** Not printed yet: a step can be over before anybody looks. */
+  /** Steps not printed yet. A step can finish between two polls. */
   readonly #steps: ChangeStep[];
   #shownMs = 0;
   #shown = '';
@@ -18,7 +18,7 @@ export class ChangeProgress {
     this.#steps = [...steps];
   }
 
-  /** Prints what is new since the last look. */
+  /** Prints what changed since the last poll. */
   show(change: EnsembleChange): void {
     if (this.format === 'json') return;
     const { step, state, progress } = change;

@@ -1,4 +1,4 @@
-/** `settings`: shows how the running ensemble behaves, and changes it with the options that `up` has. */
+/** `settings`: shows or changes the settings of the running ensemble, with the same options as `up`. */
 import type { Command } from 'commander';
 import { needsRestart, type ShownSettings } from '../api/settings.ts';
 import { ok } from '../base/result.ts';
@@ -40,11 +40,11 @@ function rowsOf({ snapshots, clients, identities, ...plain }: ShownSettings): re
       prefix + name,
       textOf(value),
       flagOf.get(name) ?? '-',
-      needsRestart(prefix + name) ? "with a member's next start" : 'at once',
+      needsRestart(prefix + name) ? "after a member restart" : 'immediately',
     ]);
   };
   return [
-    ['setting', 'value', 'changed by', 'a change holds'],
+    ['setting', 'value', 'option', 'takes effect'],
     ...rows('', { group: plain, flags: settingFlags }),
     ...rows('snapshots.', { group: snapshots, flags: settingFlags.snapshots }),
     ...rows('clients.', { group: clients, flags: settingFlags.clients }),

@@ -1,4 +1,4 @@
-/** Changes of members in words: what a step would do, and what it is doing. */
+/** Formats the plan, progress and result of a membership change. */
 import type { ChangeKind, ChangePlan, ChangeStep, EnsembleChange, PlannedStep } from '../api/changes.ts';
 import { unreachable } from '../base/assert.ts';
 import { failureLines } from './outcome.ts';
@@ -10,23 +10,21 @@ const gerunds: Readonly<Record<ChangeKind, string>> = {
   replace: 'Replacing',
 };
 
-/** "Replacing member 2". */
 export function changeTitle({ kind, member }: Pick<EnsembleChange, 'kind' | 'member'>): string {
   return `${gerunds[kind]} member ${member}`;
 }
 
-/** A plan for people: every step, and everything that speaks against it. */
 export function planText(plan: ChangePlan): string {
   const steps = plan.steps.map((planned, at) => {
-    const done = planned.done ? ' (done, or not needed)' : '';
+    const done = planned.done ? ' (done or not needed)' : '';
     return `  ${at + 1}. ${plannedSentence(planned)}${done}`;
   });
   const lines = [`${changeTitle(plan)} would take these steps:`, ...steps, ''];
   if (plan.refusals.length === 0)
-    return [...lines, 'Nothing was changed. Leave out --dry-run to do it.'].join('\n');
+    return [...lines, 'Nothing was changed. Repeat without --dry-run to apply.'].join('\n');
   return [
     ...lines,
-    'It would be refused now:',
+    'The change would be rejected:',
     ...plan.refusals.flatMap((refusal) => failureLines(refusal).map((line) => `  ${line}`)),
   ].join('\n');
 }
@@ -35,43 +33,42 @@ function plannedSentence({ step, facts }: PlannedStep): string {
   const fact = (name: string): string => String(facts[name] ?? '');
   switch (step) {
     case 'handOver':
-      return `if member ${fact('member')} leads, hand leadership to another voter`;
+      return `transfer leadership if member ${fact('member')} is the leader`;
     case 'removeSeat': {
-      const left = facts['votersLeft'] === undefined ? '' : `; the voters ${fact('votersLeft')} remain`;
-      return `give up its seat (incarnation ${fact('incarnation')}) by agreement of a majority${left}`;
+      const left = facts['votersLeft'] === undefined ? '' : `; remaining voters: ${fact('votersLeft')}`;
+      return `remove incarnation ${fact('incarnation')} from the membership (requires quorum)${left}`;
     }
     case 'stopProcess':
       return `stop the process of member ${fact('member')}`;
     case 'archive':
       return `move ${fact('from')} to ${fact('to')} in the data folder; nothing is deleted`;
     case 'makeDirectory':
-      return `make a new data directory ${fact('folder')} (a new incarnation), and start member ${fact('member')} on it`;
+      return `create the data directory ${fact('folder')} with a new incarnation and start member ${fact('member')}`;
     case 'introduce':
-      return 'tell every running member its address';
+      return 'send its address to all running members';
     case 'addLearner':
-      return `take member ${fact('member')} in as a learner: it receives the log and does not vote`;
+      return `add member ${fact('member')} as a non-voting learner`;
     case 'catchUp':
-      return `wait until it has caught up with ${fact('entries')} entries, by snapshot and log`;
+      return `wait until it has replicated ${fact('entries')} entries`;
     case 'promote':
-      return `make member ${fact('member')} a voter, by agreement of a majority of the old and of the new voters`;
+      return `promote member ${fact('member')} to voter (requires a quorum of both the old and the new voters)`;
     default:
       return unreachable(step);
   }
 }
 
 const underWay: Readonly<Record<ChangeStep, string>> = {
-  handOver: 'handing leadership over',
-  removeSeat: 'giving up its seat',
+  handOver: 'transferring leadership',
+  removeSeat: 'removing it from the membership',
   stopProcess: 'stopping its process',
   archive: 'archiving its data directory',
-  makeDirectory: 'making a new data directory and starting it',
-  introduce: 'telling the others its address',
-  addLearner: 'taking it in as a learner',
+  makeDirectory: 'starting it with a new data directory',
+  introduce: 'sending its address to the other members',
+  addLearner: 'adding it as a learner',
   catchUp: 'catching up',
-  promote: 'making it a voter',
+  promote: 'promoting it to voter',
 };
 
-/** What a step does, while it does it. */
 export function stepText(step: ChangeStep): string {
   return underWay[step];
 }
@@ -80,32 +77,30 @@ export function progressText({ done, total }: NonNullable<EnsembleChange['progre
   return `${done} of ${total} entries`;
 }
 
-/** Empty: nothing is in the way. Without the time, so that it is printed once. */
+/** Empty if the link works. Omits the outage duration so that the line is printed only once. */
 export function cutText({ member, cut }: Pick<EnsembleChange, 'member' | 'cut'>): string {
   if (cut === null) return '';
-  return `: nothing passes between members ${cut.leader}, which leads, and ${member}; mend that link`;
+  return `: the link between leader ${cut.leader} and member ${member} is down; repair it to continue`;
 }
 
-/** How a change that is done is told, with what comes next. */
 export function doneText({ kind, member, archive }: EnsembleChange, standing: string | null): string {
   switch (kind) {
     case 'add':
       return standing === 'voter'
-        ? `Member ${member} was added and votes.`
-        : `Member ${member} was added as a learner: it receives everything and does not vote. Make it a voter: muster member promote ${member}`;
+        ? `Member ${member} was added as a voter.`
+        : `Member ${member} was added as a non-voting learner. To promote it: muster member promote ${member}`;
     case 'promote':
-      return `Member ${member} votes now.`;
+      return `Member ${member} is now a voter.`;
     case 'remove':
-      return `Member ${member} was removed. Its data directory, if there was one, is ${archive} in the data folder.`;
+      return `Member ${member} was removed. Its data directory, if any, was moved to ${archive} in the data folder.`;
     case 'replace':
-      return `Member ${member} was replaced and is a ${standing ?? 'member'} again. Its old data directory, if there was one, is ${archive} in the data folder.`;
+      return `Member ${member} was replaced and is a ${standing ?? 'member'} again. Its old data directory, if any, was moved to ${archive} in the data folder.`;
     default:
       return unreachable(kind);
   }
 }
 
-/** A change that stopped half-way, and how to go on. */
 export function unfinishedText(change: EnsembleChange): string {
-  const why = change.error === null ? 'its supervisor was stopped or killed.' : change.error.what;
-  return `${changeTitle(change)} stopped while ${underWay[change.step]}: ${why} Go on: muster member continue. Give it up: muster member abandon.`;
+  const why = change.error === null ? 'the supervisor was stopped or killed.' : change.error.what;
+  return `${changeTitle(change)} stopped while ${underWay[change.step]}: ${why} Run \`muster member continue\` or \`muster member abort\`.`;
 }

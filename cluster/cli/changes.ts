@@ -1,4 +1,4 @@
-/** `member add promote remove replace continue abandon`: who belongs to the ensemble. */
+/** `member add|promote|remove|replace|continue|abort`: membership changes. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
 import type { ChangePlan, ChangeRequest, EnsembleChange } from '../api/changes.ts';
@@ -18,7 +18,6 @@ import {
 } from './outcome.ts';
 import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 
-/** How often a change under way is looked at, and how long in all: each of its steps has a deadline of its own. */
 const lookMs = 150;
 const waitMaxMs = 60 * 60_000;
 
@@ -28,7 +27,6 @@ interface ChangeOptions extends ReachOptions {
 
 type Answer = Promise<Result<null, CliFailure>>;
 
-/** Adds `member` with its commands. */
 export function addChangeCommands(program: Command): void {
   const member = program
     .command('member')
@@ -36,23 +34,23 @@ export function addChangeCommands(program: Command): void {
     .addHelpText('after', changesHelp);
   changeCommand(member, 'add')
     .description('add a learner with the next free id and ports')
-    .option('--promote', 'wait until it has caught up, then make it a voter')
+    .option('--promote', 'promote it to voter once it has caught up')
     .action((options: ChangeOptions & { readonly promote?: boolean }) =>
       run({ kind: 'add', promote: options.promote === true }, options),
     );
   const named = [
-    { kind: 'promote', about: 'make a learner a voter, once it has caught up' },
+    { kind: 'promote', about: 'promote a learner to voter once it has caught up' },
     { kind: 'remove', about: 'remove a member; its data directory is archived, not deleted' },
     {
       kind: 'replace',
       about:
-        'give up the data directory of a member and take it in anew: for one that is lost, damaged, diverged or was removed',
+        're-add a lost, corrupt, diverged or removed member with a new data directory',
     },
   ] as const;
   for (const { kind, about } of named) {
     changeCommand(member, kind)
       .description(about)
-      .argument('<member>', 'number of the member', parseMember)
+      .argument('<member>', 'member id', parseMember)
       .addHelpText('after', `\nExample:\n  $ muster member ${kind} 2 --dry-run`)
       .action((id: number, options: ChangeOptions) => run({ kind, member: id }, options));
   }
@@ -60,7 +58,7 @@ export function addChangeCommands(program: Command): void {
     .description('resume a failed or interrupted membership change')
     .action((options: ChangeOptions) => run(null, options));
   changeCommand(member, 'abandon')
-    .description('abandon a membership change at its current step')
+    .description('abort a membership change at its current step')
     .action(abandon);
 }
 
@@ -74,11 +72,11 @@ Example:
 function changeCommand(parent: Command, name: string): Command {
   return withReachOptions(parent.command(name)).option(
     '--dry-run',
-    'print what would be done, and what speaks against it (exit code 1 then); change nothing',
+    'preview the change; exit code 1 if it would be rejected',
   );
 }
 
-/** Plans or carries out a change; null: the unfinished one. */
+/** Previews or applies a change. Null resumes the unfinished change. */
 function run(change: ChangeRequest | null, options: ChangeOptions): Promise<void> {
   const format = formatOf(options);
   return withInstance(options, async (reached) => {
@@ -102,7 +100,7 @@ function showPlan(plan: ChangePlan, format: Format): Result<null, CliFailure> {
   return ok(null);
 }
 
-/** Prints the progress of a change until it has ended. */
+/** Prints progress until the change ends. The supervisor enforces a separate deadline for each step. */
 async function follow(
   { ask }: Reached,
   { begun, progress }: { readonly begun: EnsembleChange; readonly progress: ChangeProgress },
@@ -130,13 +128,13 @@ function abandon(options: ChangeOptions): Promise<void> {
       const plan = await ask('change.plan', { change: null });
       if (!plan.ok) return plan;
       const open = plan.value.steps.filter(({ done }) => !done).map(({ step }) => step);
-      const human = `${changeTitle(plan.value)} would be given up where it stands. Not done would stay: ${open.join(', ') || 'nothing'}. Nothing was changed.`;
+      const human = `${changeTitle(plan.value)} would be aborted. Steps skipped: ${open.join(', ') || 'none'}. Nothing was changed.`;
       printResult(format, { human, json: { dryRun: true, plan: plan.value } });
       return ok(null);
     }
     const abandoned = await ask('change.abandon', {});
     if (!abandoned.ok) return abandoned;
-    const human = `${changeTitle(abandoned.value)} was given up. What was done stays done: see \`muster status\`.`;
+    const human = `${changeTitle(abandoned.value)} was aborted. Completed steps are not rolled back; see \`muster status\`.`;
     printResult(format, { human, json: { change: abandoned.value } });
     return ok(null);
   });
@@ -153,9 +151,9 @@ function failureOf({ kind, member, error, step }: EnsembleChange): CliFailure {
   return {
     exit: exitCodes.refused,
     code: 'changeUnfinished',
-    what: `The change (${kind} member ${member}) was given up by somebody else.`,
-    meaning: 'What was done before stays done.',
-    todo: 'Look at `muster status`.',
+    what: `The change (${kind} member ${member}) was aborted by another operator.`,
+    meaning: 'Completed steps are not rolled back.',
+    todo: 'Check `muster status`.',
     facts: { step },
   };
 }
@@ -164,9 +162,9 @@ function lostSight({ kind, member }: EnsembleChange, cause: CliFailure | null): 
   return {
     exit: cause?.exit ?? exitCodes.cannotServe,
     code: cause?.code ?? 'deadline',
-    what: `The change (${kind} member ${member}) was begun, and how it goes on cannot be seen any more.`,
-    meaning: `${cause === null ? 'Another one took its place, or it takes very long.' : cause.what} It is on record.`,
-    todo: 'Look at `muster status`: it shows where the change stands, and how to go on.',
+    what: `The change (${kind} member ${member}) started, but its progress is no longer available.`,
+    meaning: `${cause === null ? 'Another change started, or the wait timed out.' : cause.what} Its state is saved.`,
+    todo: 'Run `muster status` to see the current step and how to continue.',
     facts: { kind, member },
   };
 }

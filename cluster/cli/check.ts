@@ -1,4 +1,4 @@
-/** `check`: judges a recorded history by itself; no instance is asked. */
+/** `check`: checks a recorded history for linearizability. Needs no running instance. */
 import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
@@ -22,7 +22,7 @@ import { readTextFile } from '../node/text-file.ts';
 import { parseDuration, parseWhole } from './option-values.ts';
 import { type CliFailure, endWith, type FormatOptions, formatOf, printLine } from './outcome.ts';
 
-/** Of this command alone; documented in its help. */
+/** These differ from the exit codes of the other commands. */
 export const checkExitCodes = { ok: 0, illegal: 1, unknown: 2, badInput: 3 } as const;
 
 /** Reading stopped at a limit of size, time or memory; the verdict is UNKNOWN. */
@@ -65,27 +65,27 @@ export function addCheckCommand(program: Command): void {
   program
     .command('check')
     .description('check a recorded history for linearizability')
-    .argument('<file>', 'the history; - for standard input')
+    .argument('<file>', 'history file, or - for standard input')
     .addOption(
-      new Option('--model <model>', 'what the objects are')
+      new Option('--model <model>', 'data model of the objects')
         .choices(Object.keys(modelsByName))
         .makeOptionMandatory(),
     )
     .option(
       '--budget <seconds>',
-      'time for reading and checking, such as 30 or 2min',
+      'time limit for reading and checking, such as 30 or 2min',
       parseSeconds,
       budgetMsDefault / 1_000,
     )
     // 400 MiB is close to the longest string that Node can hold.
     .option(
       '--max-size <MiB>',
-      'largest history to read; needs about 8 times as much memory',
+      'maximum history size; checking needs about 8 times as much memory',
       parseWhole({ min: 1, max: 400 }),
       100,
     )
-    .option('--initial <json>', 'what every object holds at first (default: nothing)', parseValue, null)
-    .option('--html <file>', 'on ILLEGAL, write a picture of the failure')
+    .option('--initial <json>', 'initial value of every object', parseValue, null)
+    .option('--html <file>', 'on ILLEGAL, write a diagram of the violation')
     .option('--json', 'print JSON')
     .addHelpText('after', help)
     .action((file: string, options: CheckOptions) => check(file, options));
@@ -191,7 +191,7 @@ function malformed(what: string): CliFailure {
     exit: checkExitCodes.badInput,
     code: 'malformedHistory',
     what,
-    meaning: 'The history is not one; nothing was judged.',
+    meaning: 'The history is malformed and was not checked.',
     todo: 'Correct the line, or see `muster check --help` for the format.',
     facts: {},
   };
@@ -203,7 +203,7 @@ function unreadable(what: string): CliFailure {
     code: 'file',
     what,
     meaning: 'Nothing was judged.',
-    todo: 'Name a file that can be used.',
+    todo: 'Check the path and its permissions.',
     facts: {},
   };
 }
@@ -221,29 +221,29 @@ function asText(judgement: Judgement, html: string | null): string {
   // A history that was not read has no counts.
   if (judgement.operations + failed > 0)
     lines.push(
-      `  ${unknownOutcomes} with unknown outcome; ${failed} that failed left out; ${(tookMs / 1_000).toFixed(2)} s.`,
+      `  ${unknownOutcomes} with unknown outcome; ${failed} failed and excluded; ${(tookMs / 1_000).toFixed(2)} s.`,
     );
   if (failure !== null) {
-    lines.push('', `The operations around it (${failure.window.length}):`);
+    lines.push('', `Operations near the violation (${failure.window.length}):`);
     for (const shown of failure.window.slice(-operationsListed))
       lines.push(
         `  ${shown.isCulprit ? '→' : ' '} process ${shown.process}: ${shown.text}  (${shown.place})`,
       );
   }
-  if (html !== null) lines.push('', `Picture: ${html}`);
+  if (html !== null) lines.push('', `Diagram: ${html}`);
   return lines.join('\n');
 }
 
 function parseSeconds(text: string): number {
   const seconds = Number.isNaN(Number(text)) ? parseDuration(text) / 1_000 : Number(text);
   if (text.trim() !== '' && seconds > 0 && Number.isFinite(seconds)) return seconds;
-  throw new InvalidArgumentError('It is a number of seconds above 0.');
+  throw new InvalidArgumentError('Expected a positive number of seconds.');
 }
 
 function parseValue(text: string): Value {
   try {
     return parseExactJson(text);
   } catch {
-    throw new InvalidArgumentError('It is a value of JSON, such as 0 or "a".');
+    throw new InvalidArgumentError('Expected a JSON value such as 0 or "a".');
   }
 }

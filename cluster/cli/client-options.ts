@@ -1,4 +1,4 @@
-/** The options of `up` for clients: their limits, and who they may be. */
+/** Client limit and authentication options of `up` and `settings`. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { z } from 'zod';
 import {
@@ -12,7 +12,6 @@ import { describeProblem } from '../api/problem.ts';
 import { type OnOff, parseMilliseconds, parseOnOff, withoutUndefined } from './option-values.ts';
 import { parseSaslUsers } from './sasl-users.ts';
 
-/** As commander collects them. */
 export interface ClientOptions {
   readonly maxPacket?: number;
   readonly minSessionTimeout?: number;
@@ -34,22 +33,22 @@ export interface ClientOptions {
 }
 
 const limits = [
-  ['--max-packet <bytes>', 'packetBytesMax', 'largest packet of a client: jute.maxbuffer'],
-  ['--min-session-timeout <ms>', 'sessionTimeoutMinMs', 'shorter wishes are raised to it'],
-  ['--max-session-timeout <ms>', 'sessionTimeoutMaxMs', 'longer wishes are lowered to it'],
+  ['--max-packet <bytes>', 'packetBytesMax', 'maximum client packet size, like jute.maxbuffer'],
+  ['--min-session-timeout <ms>', 'sessionTimeoutMinMs', 'minimum negotiated session timeout'],
+  ['--max-session-timeout <ms>', 'sessionTimeoutMaxMs', 'maximum negotiated session timeout'],
   [
     '--max-client-cnxns <count>',
     'connectionsPerAddressMax',
-    'connections to a member from one address, 0: any',
+    'maximum connections per member from one address; 0 for no limit',
   ],
-  ['--max-cnxns <count>', 'connectionsMax', 'connections to a member in all'],
-  ['--max-session-requests <count>', 'requestsPerSessionMax', 'unanswered requests of one session'],
-  ['--max-requests <count>', 'requestsMax', 'unanswered requests of all: globalOutstandingLimit'],
-  ['--container-check <ms>', 'containerCheckMs', 'how often empty containers and expired znodes go'],
+  ['--max-cnxns <count>', 'connectionsMax', 'maximum connections per member'],
+  ['--max-session-requests <count>', 'requestsPerSessionMax', 'maximum outstanding requests per session'],
+  ['--max-requests <count>', 'requestsMax', 'maximum outstanding requests, like globalOutstandingLimit'],
+  ['--container-check <ms>', 'containerCheckMs', 'cleanup interval for container and TTL znodes'],
 ] as const;
 
 export function withClientOptions(command: Command): Command {
-  command.optionsGroup('What clients may do (kept as well):');
+  command.optionsGroup('Client settings (saved in the data folder):');
   for (const [flags, name, help] of limits) {
     command.option(
       flags,
@@ -60,24 +59,24 @@ export function withClientOptions(command: Command): Command {
     );
   }
   return command
-    .option('--four-letter-words <words>', 'those answered, such as ruok,srvr (default: *, all)', parseWords)
-    .option('--quotas <on|off>', 'refuse what exceeds a hard quota (default: on)', parseOnOff)
+    .option('--four-letter-words <words>', 'allowed words, such as ruok,srvr (default: *)', parseWords)
+    .option('--quotas <on|off>', 'enforce hard quotas (default: on)', parseOnOff)
     .option(
       '--read-only-mode <on|off>',
-      'without a quorum, serve readers that allow it (default: on)',
+      'serve read-only clients when there is no quorum (default: on)',
       parseOnOff,
     )
-    .option('--tls-port <port|off>', 'TLS port of member 1, 0: any (default: off)', parseTlsPort)
+    .option('--tls-port <port|off>', 'TLS port of member 1, 0 for any (default: off)', parseTlsPort)
     .option(
       '--tls-client-auth <need|want|none>',
-      'certificates of clients there: ssl.clientAuth (default: need)',
+      'client certificate policy, like ssl.clientAuth (default: need)',
       parseClientAuth,
     )
-    .optionsGroup('Who clients may be (passwords are kept as digests):')
-    .option('--super-digest <digest|off>', 'may do all: user:base64(sha1(user:password))', parseSuperDigest)
-    .option('--super-subject <name|off>', 'may do all: subject of a certificate, CN=ann', parseSuperSubject)
-    .option('--sasl-users <file|off>', 'for DIGEST-MD5: name:password lines, # for comments', parseSaslUsers)
-    .option('--sasl-super-users <names|off>', 'may do all: those of them, such as ann,bob', parseNames);
+    .optionsGroup('Authentication (passwords are saved as digests):')
+    .option('--super-digest <digest|off>', 'superuser: user:base64(sha1(user:password))', parseSuperDigest)
+    .option('--super-subject <name|off>', 'superuser certificate subject, such as CN=ann', parseSuperSubject)
+    .option('--sasl-users <file|off>', 'DIGEST-MD5 users, as name:password lines; # for comments', parseSaslUsers)
+    .option('--sasl-super-users <names|off>', 'SASL superusers, such as ann,bob', parseNames);
 }
 
 export function clientSettingsUpdate(options: ClientOptions): Partial<ClientSettings> {
@@ -107,7 +106,6 @@ export function identitySettingsUpdate({
   return withoutUndefined({ superDigest, superSubject, saslUsers, saslSuperUsers });
 }
 
-/** Bounds are the settings' own. */
 function parseWith<T>(schema: z.ZodType<T>, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
@@ -117,7 +115,7 @@ function parseWith<T>(schema: z.ZodType<T>, value: unknown): T {
 function parseNumber<T>(schema: z.ZodType<T>): (text: string) => T {
   return (text) => {
     if (/^[0-9]+$/.test(text)) return parseWith(schema, Number(text));
-    throw new InvalidArgumentError('It is a whole number, in digits.');
+    throw new InvalidArgumentError('Expected a non-negative integer.');
   };
 }
 
@@ -125,7 +123,7 @@ function parseWords(text: string): ClientSettings['fourLetterWords'] {
   const words = text.split(',').map((word) => word.trim());
   const parsed = clientLimits.shape.fourLetterWords.safeParse(words);
   if (parsed.success) return parsed.data;
-  throw new InvalidArgumentError('They are words of four small letters with commas between, or * for all.');
+  throw new InvalidArgumentError('Expected comma-separated lowercase four-letter words, or * for all.');
 }
 
 function parseTlsPort(text: string): number | null {
@@ -136,7 +134,7 @@ function parseClientAuth(text: string): ClientSettings['tlsClientAuth'] {
   const parsed = clientLimits.shape.tlsClientAuth.safeParse(text);
   if (parsed.success) return parsed.data;
   throw new InvalidArgumentError(
-    'It is "need" (a client shows a certificate or is not let in), "want" (it may) or "none" (it is not asked).',
+    'Expected "need" (certificate required), "want" (optional) or "none" (not requested).',
   );
 }
 
@@ -145,7 +143,7 @@ function parseSuperDigest(text: string): string | null {
   const parsed = identityLimits.shape.superDigest.safeParse(text);
   if (parsed.success) return parsed.data;
   throw new InvalidArgumentError(
-    'It is user:base64(sha1(user:password)); the part after the first colon comes from: printf super:secret | openssl sha1 -binary | base64.',
+    'Expected user:base64(sha1(user:password)). To compute the hash: printf super:secret | openssl sha1 -binary | base64.',
   );
 }
 
@@ -154,7 +152,7 @@ function parseSuperSubject(text: string): string | null {
   const parsed = identityLimits.shape.superSubject.safeParse(text);
   if (parsed.success) return parsed.data;
   throw new InvalidArgumentError(
-    'It is a subject without spaces around its commas, such as CN=ann,O=home; a certificate’s own comes from: openssl x509 -noout -subject -nameopt RFC2253 -in FILE.',
+    'Expected a subject without spaces around commas, such as CN=ann,O=home. To print it: openssl x509 -noout -subject -nameopt RFC2253 -in FILE.',
   );
 }
 

@@ -1,4 +1,4 @@
-/** `connect`: the console for an ensemble that somebody else runs. Nothing is started but a server on this machine. */
+/** `connect`: serves a local console for a remote ZooKeeper cluster. */
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import type { Command } from 'commander';
@@ -42,30 +42,30 @@ interface ConnectOptions extends FormatOptions {
   readonly open: boolean;
 }
 
-/** What is written down with a connection. */
+/** Options that are saved with a connection. */
 const written = ['name', 'environment', 'digest', 'sasl', 'tls', 'ca', 'certificate', 'key'] as const;
 
 export function addConnectCommand(program: Command): void {
   program
     .command('connect')
-    .argument('[servers]', 'a connection string, or the name of a saved connection; none: lists those')
+    .argument('[servers]', 'connection string or saved connection name; omit to list saved connections')
     .description('open the console for a remote ZooKeeper cluster; Ctrl-C disconnects')
-    .option('--name <name>', 'saves it under this name (default: its first server)')
+    .option('--name <name>', 'name of the saved connection (default: its first server)')
     .option('--environment <class>', 'development, staging or production (default: production)')
-    .option('--digest <user>', 'proves this user for ACLs')
-    .option('--sasl <user>', 'logs in with SASL DIGEST-MD5')
-    .option('--tls', 'speaks TLS')
-    .option('--ca <file>', 'PEM file of who signs the servers’ certificates')
-    .option('--certificate <file>', 'PEM file with a certificate of your own')
-    .option('--key <file>', 'PEM file with its key, when it is in another one')
+    .option('--digest <user>', 'authenticate with the digest scheme')
+    .option('--sasl <user>', 'authenticate with SASL DIGEST-MD5')
+    .option('--tls', 'connect with TLS')
+    .option('--ca <file>', 'CA certificate for verifying the servers (PEM)')
+    .option('--certificate <file>', 'client certificate (PEM)')
+    .option('--key <file>', 'client private key, if not in the certificate file (PEM)')
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready')
     .addHelpText(
       'after',
       [
         '',
-        'A production is read-only until its protection is lowered in the console. Passwords are asked for, or taken',
-        'from MUSTER_PASSWORD, and kept in memory alone.',
+        'Production connections are read-only until you change their protection in the console. The password is',
+        'prompted for or read from MUSTER_PASSWORD, and is never saved. Options update a saved connection.',
         '',
         'Example:',
         '  $ muster connect zk1:2181,zk2:2181,zk3:2181/kafka --name kafka --environment staging',
@@ -98,7 +98,7 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
   }
   containFailures();
   await announce(connection, opened.value.address, options);
-  // Open in another program of Muster already: it stays there.
+  // If another Muster process has this connection open, it keeps serving the console.
   await Promise.race([signals.requested, connections.untilClosed(connection.id)]);
   await connections.close();
   signals.release();
@@ -140,7 +140,7 @@ function list(saved: readonly ConnectionView[], options: ConnectOptions): void {
   printResult(formatOf(options), {
     human:
       rows.length === 0
-        ? 'No connection is saved yet: `muster connect HOST:PORT,HOST:PORT --name NAME` makes one.'
+        ? 'No saved connections. Add one with `muster connect HOST:PORT,HOST:PORT --name NAME`.'
         : table([['name', 'environment', 'servers'], ...rows]),
     json: { connections: saved },
   });
@@ -155,16 +155,16 @@ async function announce(
     printLine(JSON.stringify({ ready: true, name, servers, console: address }));
     return;
   }
-  printLine(`Console of ${name}: ${address}`);
+  printLine(`Console for ${name}: ${address}`);
   if (options.open && !(await openInBrowser(address)))
-    printLine('No browser could be opened here; open this address in one.');
+    printLine('Cannot launch a browser. Open the address manually.');
 }
 
-/** Typed unseen, or from the environment for scripts; an argument would stand in the list of processes. */
+/** Prompts without echo. There is no password option, because arguments are visible in the process list. */
 function passwordOf(user: string): Promise<string> {
   const { MUSTER_PASSWORD: given } = process.env;
   if (given !== undefined) return Promise.resolve(given);
-  process.stderr.write(`Password of ${escapeControls(user)}: `);
+  process.stderr.write(`Password for ${escapeControls(user)}: `);
   const unseen = new Writable({ write: (_text, _encoding, done) => done() });
   const terminal = createInterface({
     input: runtime.stdin(),

@@ -1,4 +1,4 @@
-/** Keeps a process that hosts ensembles running when a callback or a promise that nobody awaits fails. */
+/** Keeps a process that hosts ensembles running after an uncaught exception or unhandled rejection. */
 import { printError } from './outcome.ts';
 
 let isContaining = false;

@@ -1,4 +1,4 @@
-/** `directory`: what an operator with a shell could do to a member's files; in the ensemble of a drill only. */
+/** `directory`: file operations on a member's data directory, available only in drills. */
 import { Argument, type Command } from 'commander';
 import { type DirectoryAct, directoryAct } from '../api/faults.ts';
 import { ok } from '../base/result.ts';
@@ -22,9 +22,9 @@ Example:
 export function addDirectoryCommand(program: Command): void {
   withReachOptions(program.command('directory'))
     .description('modify the data directory of a stopped member (drills only)')
-    .addArgument(new Argument('<act>', 'what to do').choices(directoryAct.shape.act.options))
-    .argument('<member>', 'number of the member', parseMember)
-    .option('--from <member>', 'with copyFrom: whose directory', parseMember)
+    .addArgument(new Argument('<act>', 'operation to perform').choices(directoryAct.shape.act.options))
+    .argument('<member>', 'member id', parseMember)
+    .option('--from <member>', 'source member for copyFrom', parseMember)
     .addHelpText('after', help)
     .action((act: DirectoryAct['act'], member: number, options: ReachOptions & { readonly from?: number }) =>
       withInstance(options, async ({ ask }) => {

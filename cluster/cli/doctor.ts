@@ -1,4 +1,4 @@
-/** `doctor`: what is wrong, where, since when, what shows it, and what to do; or a page of the runbook. */
+/** `doctor`: prints health findings with evidence and recommended actions, or a runbook page. */
 import type { Command } from 'commander';
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { firstAid } from '../api/first-aid.ts';
@@ -25,7 +25,7 @@ Examples:
 export function addDoctorCommand(program: Command): void {
   withReachOptions(program.command('doctor'))
     .description('diagnose problems, or show a runbook page')
-    .argument('[page]', 'a page of the runbook, as the findings name them; "pages" lists all')
+    .argument('[page]', 'runbook page name, or "pages" to list them')
     .addHelpText('after', help)
     .action((page: string | undefined, options: ReachOptions) =>
       page === undefined ? examine(options) : explain(page, options),
@@ -61,14 +61,13 @@ function explain(page: string, options: ReachOptions): void {
     return;
   }
   if (!isPage(page)) {
-    endWith(usageFailure(`The runbook has no page "${page}".`, `It has: ${pageNames.join(', ')}.`), format);
+    endWith(usageFailure(`The runbook has no page "${page}".`, `Available pages: ${pageNames.join(', ')}.`), format);
     return;
   }
   const text = readPage(page);
   printResult(format, { human: pageInLines(text), json: { page, text } });
 }
 
-/** One finding for scripts: the numbers that show it are its evidence. */
 function findingFacts(finding: Finding, ensemble: EnsembleView) {
   const { kind, sinceMs, ...evidence } = finding;
   return {
@@ -87,9 +86,9 @@ function report(ensemble: EnsembleView, nowMs: number): string {
   const { health, autopilot } = ensemble;
   const findings = health.reasons.flatMap((finding) => [...findingLines(finding, { ensemble, nowMs }), '']);
   const needs = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
-    `The autopilot needs a person: ${what}`,
+    `Autopilot needs an operator: ${what}`,
     `  do     ${todo}`,
-    `  page   muster doctor ${page}`,
+    `  runbook  muster doctor ${page}`,
     '',
   ]);
   const heading = [
@@ -121,35 +120,34 @@ function findingLines(
   return [
     `${String(text).charAt(0).toUpperCase()}${String(text).slice(1)}`,
     `  since  ${since}`,
-    ...details(finding, ensemble).map((line, at) => `  ${at === 0 ? 'shown' : '     '}  ${line}`),
-    `  do     ${firstAid(finding, ensemble.health)}`,
-    `  page   muster doctor ${pageOf(finding)}`,
+    ...details(finding, ensemble).map((line, at) => `  ${at === 0 ? 'details' : '       '}  ${line}`),
+    `  action   ${firstAid(finding, ensemble.health)}`,
+    `  runbook  muster doctor ${pageOf(finding)}`,
   ];
 }
 
-/** What the sentence leaves out: last words, files, clients. */
 function details(finding: Finding, { members }: EnsembleView): readonly string[] {
   const [id] = membersOf(finding);
   const member = members.find((one) => one.id === id);
   if ('words' in finding) {
-    const words = finding.words === null ? [] : [`its last words: ${finding.words}`];
-    return member === undefined ? words : [...words, `its log: ${member.logFile}`];
+    const words = finding.words === null ? [] : [`last output: ${finding.words}`];
+    return member === undefined ? words : [...words, `log file: ${member.logFile}`];
   }
   switch (finding.kind) {
     case 'overload':
       return finding.clients.map(
         ({ client, session, perSecond }) =>
-          `${client} (session ${session}) asks ${perSecond} of ${finding.perSecond} requests a second`,
+          `${client} (session ${session}) sends ${perSecond} of ${finding.perSecond} requests per second`,
       );
     case 'diskTrouble':
     case 'slowDisk':
-      return member === undefined ? [] : [`its files: ${member.dataFolder}`];
+      return member === undefined ? [] : [`data directory: ${member.dataFolder}`];
     default:
       return [];
   }
 }
 
-/** The numbers that were looked at; null: the member has not told. */
+/** `report` is null if the member is not up or has not reported. `hears` lists peers seen in the last 2 s. */
 function measured({ id, process, report: known, reportedAtMs }: MemberView) {
   if (process.kind !== 'up' || known === null || reportedAtMs === null) return { member: id, report: null };
   const { role, applied, commit, fsyncP99Ms, unanswered, latencyP99Ms, links, wallMs } = known;

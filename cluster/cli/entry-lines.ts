@@ -1,10 +1,9 @@
-/** Log entries for people, one per line, the first few of many. */
+/** Formats a truncated list of log entries, one per line. */
 import type { LogEntryView } from '../api/log.ts';
 
-/** Lines printed; JSON has more. */
 const entryLinesMax = 20;
 
-/** `total`: how many there are, with those that are not among `entries`. */
+/** `total` includes entries that are missing from `entries`. */
 export function entryLines(entries: readonly LogEntryView[], total: number): readonly string[] {
   const lines = entries
     .slice(0, entryLinesMax)

@@ -11,8 +11,8 @@ function problemOf(act: () => unknown): string {
   }
 }
 
-describe('a fault of the command line', () => {
-  it('is as usual, but for what is set', () => {
+describe('fault arguments', () => {
+  it('uses defaults for omitted settings', () => {
     expect(parseFault('delayLinks', ['delayMs=20', 'peers=2'])).toEqual({
       kind: 'delayLinks',
       delayMs: 20,
@@ -22,31 +22,31 @@ describe('a fault of the command line', () => {
     expect(parseFault('lieAboutSync', ['powerCutAfterMs=none'])).toMatchObject({ powerCutAfterMs: null });
   });
 
-  it('tells what is possible when something is not', () => {
+  it('lists the valid choices in errors', () => {
     expect(problemOf(() => parseFault('explode', []))).toMatch(
       /^There is no fault "explode"\. There are: kill, /,
     );
     expect(problemOf(() => parseFault('kill', ['hard=yes']))).toBe(
-      'kill knows no "hard=yes". It knows: no settings.',
+      'Invalid setting "hard=yes" for kill. Settings: none.',
     );
     expect(problemOf(() => parseFault('writeErrors', ['how=slowly']))).toMatch(
       /^Wrong value for writeErrors: how: .*\. It knows: how=full\|failing freeBytes=0\.$/,
     );
   });
 
-  it('says what is wrong with a number, and takes none that is not there', () => {
+  it('rejects negative and empty numbers', () => {
     expect(problemOf(() => parseFault('slowDisk', ['delayMs=-5']))).toMatch(/delayMs: .*(>=|small)/);
     expect(problemOf(() => parseFault('slowDisk', ['delayMs=']))).toMatch(/delayMs: .*number/);
   });
 
-  it('can describe the settings of every kind', () => {
+  it('describes the settings of every fault kind', () => {
     const texts = faultKinds.map(describeSettings);
     expect(texts.filter((text) => text !== null && !/^(\w+=[^ ]+ ?)+$/.test(text))).toEqual([]);
   });
 });
 
-describe('a duration', () => {
-  it('has a unit', () => {
+describe('parseDuration', () => {
+  it('requires a unit', () => {
     expect(['500ms', '30s', '2m', '1h'].map(parseDuration)).toEqual([500, 30_000, 120_000, 3_600_000]);
     expect(['10min', '10 min', '1d'].map(parseDuration)).toEqual([600_000, 600_000, 86_400_000]);
     expect(problemOf(() => parseDuration('30'))).toContain('30s');

@@ -1,4 +1,4 @@
-/** Faults as the command line writes them: a kind, and `name=value` for what is not to be as usual. */
+/** Parses fault arguments: a kind followed by `name=value` settings. */
 import { InvalidArgumentError } from 'commander';
 import { z } from 'zod';
 import { type Fault, type FaultKind, fault } from '../api/faults.ts';
@@ -7,19 +7,19 @@ import { parseDurationMs } from '../base/duration.ts';
 
 export const faultKinds: readonly FaultKind[] = fault.options.map(({ shape }) => shape.kind.value);
 
-/** Fails with a sentence that lists what is possible. */
+/** Throws an `InvalidArgumentError` that lists the valid choices. */
 export function parseFault(name: string, settings: readonly string[]): Fault {
   const kind = faultKinds.find((one) => one === name);
   if (kind === undefined) {
-    throw new InvalidArgumentError(`There is no fault "${name}". There are: ${faultKinds.join(', ')}.`);
+    throw new InvalidArgumentError(`Unknown fault "${name}". Available faults: ${faultKinds.join(', ')}.`);
   }
   const known = settingsOf(kind);
-  const possible = `It knows: ${describeSettings(kind) ?? 'no settings'}.`;
+  const possible = `Settings: ${describeSettings(kind) ?? 'none'}.`;
   const given = settings.map((setting) => {
     const [key = '', ...value] = setting.split('=');
     const schema = known.get(key);
     if (schema === undefined || value.length === 0) {
-      throw new InvalidArgumentError(`${kind} knows no "${setting}". ${possible}`);
+      throw new InvalidArgumentError(`Invalid setting "${setting}" for ${kind}. ${possible}`);
     }
     const text = value.join('=');
     const durationMs = key.endsWith('Ms') ? parseDurationMs(text) : null;
@@ -28,10 +28,10 @@ export function parseFault(name: string, settings: readonly string[]): Fault {
   const parsed = fault.safeParse({ kind, ...Object.fromEntries(given) });
   if (parsed.success) return parsed.data;
   const problem = describeProblem(parsed.error);
-  throw new InvalidArgumentError(`Wrong value for ${kind}: ${problem}. ${possible}`);
+  throw new InvalidArgumentError(`Invalid value for ${kind}: ${problem}. ${possible}`);
 }
 
-/** What can be set, with what it is otherwise: `how=full|failing freeBytes=0`. Null: nothing. */
+/** Lists each setting with its default first: `how=full|failing freeBytes=0`. Null if there are none. */
 export function describeSettings(kind: FaultKind): string | null {
   const settings = [...settingsOf(kind)].map(([name, schema]) => {
     const { default: usual, ...rest } = z.toJSONSchema(schema, { io: 'input' });
@@ -46,7 +46,7 @@ function settingsOf(kind: FaultKind): ReadonlyMap<string, z.ZodType> {
   return new Map(Object.entries<z.ZodType>(option?.shape ?? {}).filter(([name]) => name !== 'kind'));
 }
 
-/** Whatever the setting takes of a text, a number and `none`; when it takes none of them, what was most likely meant. */
+/** Tries string, number and null (`none`). If all are invalid, returns the likeliest, for a useful error. */
 function readSetting(schema: z.ZodType, text: string): unknown {
   const isNumber = text.trim() !== '' && !Number.isNaN(Number(text));
   const meant = isNumber ? Number(text) : text;

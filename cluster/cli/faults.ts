@@ -1,4 +1,4 @@
-/** `fault list inject heal`, `heal` and `repair`: breaking things on purpose, and bringing them back. */
+/** `fault list|inject|heal`, `heal` and `repair`. */
 import { Argument, type Command, InvalidArgumentError } from 'commander';
 import {
   type FaultRecord,
@@ -24,8 +24,8 @@ export function addFaultCommands(program: Command): void {
   addInject(command);
   withReachOptions(command.command('heal'))
     .description('heal one fault; without an id, heal all and verify the ensemble')
-    .argument('[id]', 'as `muster fault list` shows it')
-    .addHelpText('after', '\nExit code 1 when something resists.\n\nExample:\n  $ muster fault heal f2')
+    .argument('[id]', 'fault id from `muster fault list`')
+    .addHelpText('after', '\nExit code 1 if healing or a check fails.\n\nExample:\n  $ muster fault heal f2')
     .action((id: string | undefined, options: ReachOptions) => heal(id ?? null, options));
   withReachOptions(program.command('heal'))
     .description('heal all injected faults and verify the ensemble')
@@ -37,14 +37,14 @@ export function addFaultCommands(program: Command): void {
 function addList(command: Command): void {
   withReachOptions(command.command('list'))
     .description('list the faults injected since the instance started')
-    .option('--kinds', 'list what can be broken instead, with its settings')
+    .option('--kinds', 'list the available fault kinds and their settings')
     .addHelpText('after', '\nExample:\n  $ muster fault list --kinds')
     .action(async (options: ReachOptions & { readonly kinds?: true }) => {
       if (options.kinds) return listKinds(options);
       await withInstance(options, async ({ ask }) => {
         const faults = await ask('fault.list', {});
         if (!faults.ok) return faults;
-        const human = faults.value.length === 0 ? 'Nothing was broken.' : table(rowsOf(faults.value));
+        const human = faults.value.length === 0 ? 'No faults have been injected.' : table(rowsOf(faults.value));
         printResult(formatOf(options), { human, json: { faults: faults.value } });
         return ok(null);
       });
@@ -58,12 +58,12 @@ function listKinds(options: ReachOptions): void {
     what: faultCatalogue[kind].what.en,
     settings: describeSettings(kind),
   }));
-  // Settings below, or the lines would be wider than a terminal.
+  // Settings get their own row so that the table fits the terminal.
   const rows = kinds.flatMap(({ code, kind, what, settings }) => [
     [code, kind, what],
     ...(settings === null ? [] : [['', '', `  ${settings}`]]),
   ]);
-  const human = table([['', 'kind', 'what happens; settings, as they are unless set'], ...rows]);
+  const human = table([['', 'kind', 'effect and settings (default first)'], ...rows]);
   printResult(formatOf(options), { human, json: { kinds } });
 }
 
@@ -88,16 +88,16 @@ interface InjectOptions extends ReachOptions {
 function addInject(command: Command): void {
   withReachOptions(command.command('inject'))
     .description('inject a fault')
-    .argument('<kind>', 'as `muster fault list --kinds` shows it')
+    .argument('<kind>', 'fault kind from `muster fault list --kinds`')
     .argument(
       '<target>',
       'members such as 1,3, or leader, follower, followers, minority, majority, all, random:2',
       parseTarget,
     )
-    .argument('[settings...]', 'name=value, as that list has them')
-    .option('--for <duration>', 'heal it after so long: 500ms, 30s, 2m', parseDuration)
-    .option('--probability <chance>', 'that each target is struck, 0 to 1; 1 when left out', parseChance)
-    .option('--seed <seed>', 'decides what is left to chance; drawn when left out')
+    .argument('[settings...]', 'fault settings as name=value')
+    .option('--for <duration>', 'heal automatically after this time, such as 30s', parseDuration)
+    .option('--probability <chance>', 'probability per target, 0 to 1 (default: 1)', parseChance)
+    .option('--seed <seed>', 'seed for random choices (default: random)')
     .addHelpText('after', '\nExample:\n  $ muster fault inject delayLinks leader delayMs=200 --for 30s')
     .action(async (kind: string, target: string, settings: readonly string[], options: InjectOptions) => {
       const fault = parseFault(kind, settings);
@@ -117,20 +117,20 @@ function addInject(command: Command): void {
 function parseTarget(text: string): string {
   const parsed = faultTarget.safeParse(text);
   if (parsed.success) return parsed.data;
-  throw new InvalidArgumentError(`It is ${describeProblem(parsed.error)}.`);
+  throw new InvalidArgumentError(`Invalid target: ${describeProblem(parsed.error)}.`);
 }
 
 function parseChance(text: string): number {
   const parsed = faultRequest.shape.probability.safeParse(text.trim() === '' ? null : Number(text));
   if (parsed.success) return parsed.data;
-  throw new InvalidArgumentError('It is a number from 0 to 1, such as 0.5.');
+  throw new InvalidArgumentError('Expected a number from 0 to 1.');
 }
 
 function injectedText({ id, request, members, state, done, undo }: FaultRecord): string {
   const struck = members.length === 0 ? 'nobody' : `member ${members.join(', ')}`;
   const lines = done.map(({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${what}`);
-  const end = state === 'healed' ? 'It is over already.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
-  return [`${id}: ${request.fault.kind} strikes ${struck}.`, ...lines, end].join('\n');
+  const end = state === 'healed' ? 'The fault has already ended.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
+  return [`${id}: injected ${request.fault.kind} into ${struck}.`, ...lines, end].join('\n');
 }
 
 function heal(id: string | null, options: ReachOptions): Promise<void> {
@@ -144,11 +144,11 @@ function heal(id: string | null, options: ReachOptions): Promise<void> {
   });
 }
 
-/** What ended a process was no fault; what depends on it could not be looked at. */
+/** Lists members that could not be checked because they are down for a reason other than a fault. */
 function notRunning(probes: HealReport['probes']): readonly string[] {
   return probes.flatMap(({ what, ok: isOk, found }) =>
     isOk && (found === 'stopped' || found === 'crashed')
-      ? [`Not looked at, and no fault did it: ${what} is ${found}.`]
+      ? [`Not checked: ${what} is ${found}, but not because of an injected fault.`]
       : [],
   );
 }
@@ -160,13 +160,13 @@ function healedText({ healed, stuck, probes }: HealReport): string {
       ? []
       : wrong.length === 0
         ? [
-            `${probes.length} probes feel nothing of any fault in processes, stores, links, disks and clocks.`,
+            `All ${probes.length} checks of processes, stores, links, disks and clocks passed.`,
             ...notRunning(probes),
           ]
-        : ['Still felt:', ...wrong.map(({ what, found }) => `  ${what}: ${found}`)];
+        : ['Failed checks:', ...wrong.map(({ what, found }) => `  ${what}: ${found}`)];
   return [
     ...(healed.length > 0 ? [`Healed: ${healed.join(', ')}.`] : []),
-    ...(healed.length === 0 && stuck.length === 0 ? ['There was nothing to heal.'] : []),
+    ...(healed.length === 0 && stuck.length === 0 ? ['No faults to heal.'] : []),
     ...stuck.map(({ id, reason }) => `${id} cannot be healed yet: ${reason}`),
     ...proof,
   ].join('\n');
@@ -177,31 +177,31 @@ function addRepair(program: Command): void {
   withReachOptions(program.command('repair'))
     .description('repair a component, such as a disk, without naming the fault')
     .addArgument(new Argument('<what>', things.join(', ')).choices(things))
-    .argument('[member]', 'where; everywhere when left out', parseMember)
+    .argument('[member]', 'member id (default: all members)', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster repair links 2')
     .action(async (what: SiteRepair['what'], member: number | undefined, options: ReachOptions) => {
       await withInstance(options, async ({ ask }) => {
         const repaired = await ask('site.repair', { what, member: member ?? null });
         if (!repaired.ok) return repaired;
         const { mended } = repaired.value;
-        const human = mended.length === 0 ? nothingMended(what) : `Mended: ${mended.join(', ')}.`;
+        const human = mended.length === 0 ? nothingMended(what) : `Repaired: ${mended.join(', ')}.`;
         printResult(formatOf(options), { human, json: { mended } });
         return ok(null);
       });
     });
 }
 
-/** What nobody injected is for whoever stands there. */
+/** Advice for problems that no injected fault caused. */
 const byHand: Readonly<Record<SiteRepair['what'], string>> = {
-  links: 'look for a firewall or a busy machine between the members',
-  clientLinks: 'look at the network between the clients and the members',
-  disk: 'free space on it, or see why it fails; files that are gone or damaged come back with `muster heal` if a fault did it, or with `muster member replace N`',
-  clock: "set the machine's clock",
-  configuration: 'restart the member, which is told everything anew',
-  load: 'end the clients that ask most; `muster doctor` names them',
-  strays: 'end the process that runs on an archived directory',
+  links: 'check for a firewall between the members or an overloaded host',
+  clientLinks: 'check the network between the clients and the members',
+  disk: 'free space or check for I/O errors; for missing or corrupt files, run `muster heal` (injected faults) or `muster member replace N`',
+  clock: "correct the system clock",
+  configuration: 'restart the member to reload its configuration',
+  load: 'stop the busiest clients, which `muster doctor` lists',
+  strays: 'stop the process that is using an archived data directory',
 };
 
 function nothingMended(what: SiteRepair['what']): string {
-  return `Nothing there can be mended on the spot. If there is trouble, mend it by hand: ${byHand[what]}.`;
+  return `Nothing to repair automatically. If the problem persists, ${byHand[what]}.`;
 }

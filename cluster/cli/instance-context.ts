@@ -1,4 +1,4 @@
-/** What every instance that the command line starts is made of: the programs beside this one, and where it is listed. */
+/** Creates the services and resolves the paths shared by all instances that the CLI starts. */
 import { fileURLToPath } from 'node:url';
 import { Catalogue } from '../ops/drills/catalogue.ts';
 import type { InstanceContext } from '../ops/drills/drill-options.ts';
@@ -51,15 +51,15 @@ export function drillService(common: InstanceContext): DrillService {
   });
 }
 
-/** Removes what killed programs left of their drills, and says so on standard error. */
+/** Removes the leftovers of killed drill processes and reports them on standard error. */
 export async function sweepDrills(): Promise<void> {
   const swept = await sweepRuns(drillFolders(hostContext()).runs);
   if (swept.length === 0) return;
   const what =
     swept.length === 1
-      ? 'a drill whose program was killed'
-      : `${swept.length} drills whose programs were killed`;
-  process.stderr.write(`Removed what was left of ${what}: ${swept.join(', ')}.\n`);
+      ? 'an interrupted drill'
+      : `${swept.length} interrupted drills`;
+  process.stderr.write(`Cleaned up ${what}: ${swept.join(', ')}.\n`);
 }
 
 /** This code is bundled into both `dist/node` and `dist/electron`, so paths go through `dist`. */

@@ -1,4 +1,4 @@
-/** `log`: a member's replicated log, decoded. */
+/** `log`: prints or searches a member's decoded Raft log. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { CommandInput } from '../api/commands.ts';
 import { type LogEntryView, type LogPage, logFoundMax } from '../api/log.ts';
@@ -23,14 +23,14 @@ interface LogOptions extends ReachOptions {
 export function addLogCommand(program: Command): void {
   withReachOptions(program.command('log'))
     .description('print or search the Raft log of a member')
-    .argument('<member>', 'number of the member', parseMember)
-    .option('--from <index>', 'first entry (default: the last ones)', parseNumber)
-    .option('--count <count>', `entries, at most ${logPageEntriesMax}`, parseNumber, 20)
-    .option('--path <path>', 'only entries about this znode')
-    .option('--below', 'and about those below it')
-    .option('--session <id>', 'only what this session asked for', parseSession)
-    .option('--term <term>', 'only of this term', parseNumber)
-    .option('--refused', 'only what was refused when it was applied, as far as that is remembered')
+    .argument('<member>', 'member id', parseMember)
+    .option('--from <index>', 'first index (default: show the newest entries)', parseNumber)
+    .option('--count <count>', `number of entries, at most ${logPageEntriesMax}`, parseNumber, 20)
+    .option('--path <path>', 'only entries for this znode')
+    .option('--below', 'include the descendants of --path')
+    .option('--session <id>', 'only entries from this session', parseSession)
+    .option('--term <term>', 'only entries of this term', parseNumber)
+    .option('--refused', 'only entries rejected when applied, if their result is still retained')
     .addHelpText(
       'after',
       '\nExamples:\n  $ muster log 1 --from 1 --count 5\n  $ muster log 1 --path /config --below',
@@ -53,7 +53,7 @@ export function addLogCommand(program: Command): void {
     });
 }
 
-/** Null: all entries are wanted. */
+/** Returns null if no filter option is set. */
 function filterOf({ path, below, session, term, refused }: LogOptions): Filter | null {
   const isAsked = [path, session, term, refused].some((wish) => wish !== undefined);
   if (!isAsked && below === undefined) return null;
@@ -69,7 +69,10 @@ function filterOf({ path, below, session, term, refused }: LogOptions): Filter |
 
 type Filter = CommandInput<'log.search'>['filter'];
 
-/** The newest that fit, or the first ones from an index on: step by step, as no step holds a member up. */
+/**
+ * Finds the newest matches, or the first ones starting at `from`. Uses bounded requests to avoid blocking the
+ * member.
+ */
 async function search(
   ask: Reached['ask'],
   wish: {
@@ -102,7 +105,7 @@ function describe(page: LogPage): string {
       ...rows,
     ]),
     '',
-    `Member ${page.member} holds entries ${page.first} to ${page.last}; committed to ${page.commit}, applied to ${page.applied}.`,
+    `Member ${page.member} has entries ${page.first} to ${page.last}; commit index ${page.commit}, applied index ${page.applied}.`,
   ].join('\n');
 }
 
@@ -120,7 +123,7 @@ function entryRow(entry: LogEntryView, page: LogPage): readonly string[] {
   ];
 }
 
-/** What a `multi` does, below it. */
+/** Rows for the operations of a `multi`. */
 function partRows({ parts }: LogEntryView): readonly (readonly string[])[] {
   if (parts === null) return [];
   const { total, first } = parts;
@@ -128,11 +131,11 @@ function partRows({ parts }: LogEntryView): readonly (readonly string[])[] {
   const more = total - first.length;
   return [
     ...first.map(({ operation, path }) => row(operation, path)),
-    ...(more > 0 ? [row('…', `and ${more} more: muster wal export has them`)] : []),
+    ...(more > 0 ? [row('…', `and ${more} more; see \`muster wal export\``)] : []),
   ];
 }
 
 function parseNumber(text: string): number {
   if (/^[1-9][0-9]{0,15}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('It is a whole number from 1.');
+  throw new InvalidArgumentError('Expected a positive integer.');
 }

@@ -1,4 +1,4 @@
-/** `start stop kill pause resume restart partition`: what can be done to members. */
+/** Process control (`start`, `stop`, `kill`, `restart`, `pause`, `resume`) and `partition`. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { CommandName } from '../api/commands.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -17,12 +17,11 @@ const operations: readonly {
   { name: 'start', command: 'member.start', about: 'start a stopped or crashed member', done: 'started' },
   { name: 'stop', command: 'member.stop', about: 'stop a member gracefully', done: 'stopped' },
   { name: 'kill', command: 'member.kill', about: 'kill a member with SIGKILL', done: 'killed' },
-  { name: 'restart', command: 'member.restart', about: 'stop a member and start it', done: 'restarted' },
+  { name: 'restart', command: 'member.restart', about: 'restart a member', done: 'restarted' },
   { name: 'pause', command: 'member.pause', about: 'pause a member with SIGSTOP', done: 'paused' },
   { name: 'resume', command: 'member.resume', about: 'resume a paused member', done: 'resumed' },
 ];
 
-/** Adds one command per operation on a member. */
 export function addMemberCommands(program: Command): void {
   for (const { name, command, about, done } of operations) {
     withReachOptions(program.command(name))
@@ -64,10 +63,10 @@ function parseTarget(text: string): Target {
 export function addPartitionCommand(program: Command): void {
   withReachOptions(program.command('partition'))
     .description('cut every link between groups of members')
-    .argument('<groups>', 'members by commas, groups by slashes', parseGroups)
+    .argument('<groups>', 'comma-separated member ids, with / between groups', parseGroups)
     .addHelpText(
       'after',
-      '\nA member in no group is a group of its own.\n\nExample:\n  $ muster partition 1,2/3',
+      '\nEach unlisted member is isolated.\n\nExample:\n  $ muster partition 1,2/3',
     )
     .action(async (groups: number[][], options: ReachOptions) => {
       await withInstance(options, async ({ ask }) => {
@@ -85,7 +84,6 @@ export function addPartitionCommand(program: Command): void {
     });
 }
 
-/** A member's number from the command line. */
 export function parseMember(text: string): number {
   const member = Number(text);
   if (/^[0-9]{1,3}$/.test(text) && member >= 1 && member <= 255) return member;

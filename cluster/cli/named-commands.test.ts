@@ -1,4 +1,4 @@
-/** What people are told to type exists: every command between backticks, with its flags and its arguments. */
+/** Checks that every `muster` command quoted in runbooks, drills and messages is valid. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -8,14 +8,14 @@ import { createProgram } from './program.ts';
 
 const program = createProgram(async () => undefined);
 
-/** What is wrong with a command line; null: nothing. */
+/** Returns null for a valid command line. */
 function problemOf(line: string): string | null {
   let command: Command = program;
   const words = line.split(/\s+/).slice(1);
   while (command.commands.length > 0 && words.length > 0 && !words[0]?.startsWith('-')) {
     const name = words.shift() ?? '';
     const next = command.commands.find((one) => one.name() === name || one.aliases().includes(name));
-    if (next === undefined) return `there is no ${name}`;
+    if (next === undefined) return `unknown command ${name}`;
     command = next;
   }
   let given = 0;
@@ -24,7 +24,7 @@ function problemOf(line: string): string | null {
     if (!word.startsWith('--')) given += 1;
     else if (word !== '--help') {
       const option = command.options.find(({ long }) => long === word);
-      if (option === undefined) return `there is no ${word}`;
+      if (option === undefined) return `unknown option ${word}`;
       if (option.required) words.shift();
     }
   }
@@ -34,15 +34,14 @@ function problemOf(line: string): string | null {
 }
 
 function linesIn(file: string): readonly string[] {
-  // Values that a program fills in.
+  // Replace template placeholders.
   const text = readFileSync(file, 'utf8').replace(/\$\{[^{}]*\}/g, 'X');
   return [...text.matchAll(/`(muster\s[^`\\]+)/g)].map(([, line = '']) => line);
 }
 
-/** Where people are told what to do. */
 const folders = ['runbook', 'api', 'supervisor', 'drill/catalogue'];
 
-it('names no command that is not there', () => {
+it('mentions only existing commands and options', () => {
   const files = folders.flatMap((folder) => {
     const path = join(repositoryRoot, 'cluster', folder);
     return readdirSync(path, { recursive: true, encoding: 'utf8' }).map((file) => join(path, file));

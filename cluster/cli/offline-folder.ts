@@ -1,4 +1,4 @@
-/** From the command line to a data folder on which no instance runs, or may run when it is only read. */
+/** Opens a data folder directly, without going through a running instance. */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -13,24 +13,23 @@ export interface FolderOptions extends FormatOptions {
   readonly data?: string;
 }
 
-/** Adds the options of every command that works on a data folder. */
 export function withFolderOptions(command: Command): Command {
   return command
     .option('--data <folder>', `data folder (default: ${defaultDataFolder(hostContext())})`)
     .option('--json', 'print one JSON object instead of text');
 }
 
-/** An ensemble on disk. While it is `locked`, no instance can start on it. */
+/** Call `release` when done: no instance can start while the folder is locked. */
 export interface OfflineFolder {
   readonly path: string;
   readonly record: EnsembleRecord;
   release(): void;
 }
 
-/** Takes the folder for this command alone; fails when an instance runs on it. */
+/** Locks the folder exclusively. Fails if an instance is running on it. */
 export function lockOffline(options: FolderOptions): Result<OfflineFolder, CliFailure> {
   const path = folderOf(options);
-  // Opening would make a folder that is absent.
+  // `openDataFolder` would create a missing folder.
   if (!existsSync(join(path, 'ensemble.json'))) return fail(noEnsemble(path));
   const opened = openDataFolder(path);
   if (!opened.ok) return fail(notOpened(opened.error));
@@ -40,7 +39,7 @@ export function lockOffline(options: FolderOptions): Result<OfflineFolder, CliFa
   return fail(noEnsemble(path));
 }
 
-/** To read only: also while an instance runs on it, and then `live`. */
+/** Opens the folder for reading. If an instance is running on it, takes no lock and sets `live`. */
 export function readOffline(
   options: FolderOptions,
 ): Result<OfflineFolder & { readonly live: boolean }, CliFailure> {
@@ -63,8 +62,8 @@ function noEnsemble(path: string): CliFailure {
     exit: exitCodes.refused,
     code: 'noEnsemble',
     what: `There is no ensemble in ${path}.`,
-    meaning: 'This command works on the files of an ensemble that was founded there.',
-    todo: 'Name its data folder with --data FOLDER.',
+    meaning: 'This command needs an existing data folder.',
+    todo: 'Specify it with --data FOLDER.',
     facts: { folder: path },
   };
 }
@@ -74,7 +73,7 @@ function notOpened(error: StartError): CliFailure {
   return {
     ...error,
     exit: exitCodes.alreadyRunning,
-    meaning: 'This command writes into data directories, and no member may be at work meanwhile.',
+    meaning: 'This command modifies data directories, so all members must be stopped.',
     todo: 'Stop the instance first (Ctrl-C, or `kill` its process), then repeat.',
   };
 }

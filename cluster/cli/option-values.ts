@@ -1,4 +1,4 @@
-/** How options of the command line read their values. */
+/** Shared parsers for option values. */
 import { InvalidArgumentError } from 'commander';
 import { parseDurationMs } from '../base/duration.ts';
 import { hex, parseId } from '../base/ids.ts';
@@ -7,10 +7,9 @@ export type OnOff = 'on' | 'off';
 
 export function parseOnOff(text: string): OnOff {
   if (text === 'on' || text === 'off') return text;
-  throw new InvalidArgumentError('It is "on" or "off".');
+  throw new InvalidArgumentError('Expected "on" or "off".');
 }
 
-/** A whole number within bounds. */
 export function parseWhole({
   min,
   max = 999_999_999,
@@ -21,11 +20,11 @@ export function parseWhole({
   return (text) => {
     const value = Number(text);
     if (/^[0-9]{1,9}$/.test(text) && value >= min && value <= max) return value;
-    throw new InvalidArgumentError(`It is a whole number from ${min} to ${max}.`);
+    throw new InvalidArgumentError(`Expected an integer from ${min} to ${max}.`);
   };
 }
 
-/** In milliseconds. */
+/** Returns milliseconds. */
 export function parseDuration(text: string): number {
   const ms = parseDurationMs(text);
   if (ms !== null) return ms;
@@ -34,12 +33,12 @@ export function parseDuration(text: string): number {
 
 type Defined<T> = { [Key in keyof T]?: Exclude<T[Key], undefined> };
 
-/** What was given of a set of options: a key with nothing behind it would overwrite what is kept. */
+/** Drops unset options, which would otherwise overwrite saved settings. */
 export function withoutUndefined<T extends object>(options: T): Defined<T> {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as Defined<T>;
 }
 
-/** For options in milliseconds, where the unit may be left out. */
+/** The unit is optional and defaults to milliseconds. */
 export function parseMilliseconds(text: string): number {
   return /^[0-9]{1,13}$/.test(text) ? Number(text) : parseDuration(text);
 }

@@ -1,4 +1,4 @@
-/** How every command of the CLI ends: what goes to standard output and error, and the exit code. */
+/** Output and exit codes shared by all commands. */
 import type { ApiErrorCode } from '../api/errors.ts';
 import { escapeControls, withCommand } from '../base/command-text.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
@@ -16,7 +16,10 @@ export const exitCodes = {
 } as const;
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
-/** What happened, what it means, what to do; and the exit code that says it to a script. */
+/**
+ * `what` is the error, `meaning` its consequence (may be empty) and `todo` the next step. All but `exit` is
+ * JSON output.
+ */
 export interface CliFailure {
   readonly exit: ExitCode;
   readonly code: string;
@@ -28,7 +31,6 @@ export interface CliFailure {
 
 export type Format = 'human' | 'json';
 
-/** Options that every command has. */
 export interface FormatOptions {
   readonly json?: boolean;
 }
@@ -37,7 +39,7 @@ export function formatOf(options: FormatOptions): Format {
   return options.json === true ? 'json' : 'human';
 }
 
-/** Prints a result: `human` in lines that fit the terminal, or `{"ok":true,…}` on one line. */
+/** Prints `human` wrapped to the terminal, or `{"ok":true,…}` on one line. */
 export function printResult(
   format: Format,
   result: {
@@ -54,7 +56,7 @@ export function printResult(
   }
 }
 
-/** Prints a failure and sets the exit code: always on standard error, as JSON on standard output too. */
+/** Prints a failure to standard error, and as JSON to standard output if requested. Sets the exit code. */
 export function endWith(failure: CliFailure, format: Format): void {
   const { exit, ...error } = failure;
   if (format === 'json') printLine(JSON.stringify({ ok: false, error }));
@@ -66,7 +68,6 @@ export function endWith(failure: CliFailure, format: Format): void {
 /** Kept in JSON output; in text it would only repeat the first line. */
 const usageMeaning = 'The command line is invalid.';
 
-/** A failure for people, as lines: what happened, what it means, what to do. */
 export function failureLines({
   what,
   meaning,
@@ -88,12 +89,11 @@ export function printError(line: string): void {
   process.stderr.write(`${escapeControls(line)}\n`);
 }
 
-/** Bad usage found after parsing the command line. */
+/** A usage error that Commander cannot detect. */
 export function usageFailure(what: DisplayText, todo: DisplayText): CliFailure {
   return { exit: exitCodes.usage, code: 'usage', what, meaning: usageMeaning, todo, facts: {} };
 }
 
-/** The exit code of an error that the running instance answered. */
 export function exitCodeOf(code: ApiErrorCode): ExitCode {
   switch (code) {
     case 'noQuorum':

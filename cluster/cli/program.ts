@@ -1,4 +1,4 @@
-/** The commands of `muster`, each with its help. */
+/** Assembles the `muster` command tree. */
 import { Command } from 'commander';
 import { musterVersion } from '../base/version.ts';
 import { addActionCommands } from './actions.ts';
@@ -39,16 +39,16 @@ Exit codes:
   5  an instance is running on this data folder already
 check has its own (check --help).`;
 
-/** `run` carries out a further command line, to its end. */
+/** `run` executes the commands typed at a drill prompt. */
 export function createProgram(run: RunLine): Command {
   const program = new Command('muster')
     .description('A local ZooKeeper-compatible ensemble for practising failure recovery.')
     .addHelpText('after', exitCodeHelp)
     .configureHelp({ showGlobalOptions: false })
     .version(musterVersion, '--version', 'print the version')
-    // `set --version 3` means the znode's.
+    // Lets `set --version 3` refer to the znode version.
     .enablePositionalOptions()
-    // Errors of usage are printed in the same form as all others.
+    // `runCli` prints usage errors in the same format as other errors.
     .configureOutput({
       outputError: () => undefined,
       writeOut: (text) => process.stdout.write(withOwnCommand(text)),

@@ -1,4 +1,4 @@
-/** From the command line to the running instance: finds it, asks it, ends with what it answered. */
+/** Finds the running instance and sends it API commands. */
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { type CommandInput, type CommandName, type CommandOutput, parseInput } from '../api/commands.ts';
@@ -23,21 +23,19 @@ import {
   usageFailure,
 } from './outcome.ts';
 
-/** The instance is on this machine, which may be very busy: past this it hangs. */
+/** Generous for a loopback connection, because the machine may be heavily loaded. */
 const connectTimeoutMs = 10_000;
 
 export interface ReachOptions extends FormatOptions {
   readonly data?: string;
 }
 
-/** Adds the options of every command that talks to a running instance. */
 export function withReachOptions(command: Command): Command {
   return command
-    .option('--data <folder>', 'data folder of the instance to talk to, when several run')
+    .option('--data <folder>', 'data folder of the instance, if several are running')
     .option('--json', 'print one JSON object instead of text');
 }
 
-/** What a command works with once it has reached the instance. */
 export interface Reached {
   readonly instance: Instance;
   ask<Name extends CommandName>(
@@ -47,13 +45,13 @@ export interface Reached {
 }
 
 export interface InstanceSelection {
-  /** The command is for drills: one that runs is meant, whatever else does. */
+  /** Prefer the instance of a running drill. */
   readonly ofDrill?: boolean;
-  /** What is done when no instance runs, instead of saying so. */
+  /** Runs instead of failing when no instance is running. */
   readonly otherwise?: () => Promise<Result<null, CliFailure>>;
 }
 
-/** Runs `act` with the running instance; prints whatever failure comes of it. */
+/** Connects, runs `action` and prints any failure. */
 export async function withInstance(
   options: ReachOptions,
   act: (reached: Reached) => Promise<Result<null, CliFailure>>,
@@ -95,7 +93,7 @@ async function ask<Name extends CommandName>(
 ): Promise<Result<CommandOutput<Name>, CliFailure>> {
   const checked = parseInput(name, input);
   if (!checked.ok)
-    return fail(usageFailure(`Wrong input: ${checked.error}.`, 'See the help of this command (--help).'));
+    return fail(usageFailure(`Invalid input: ${checked.error}.`, 'Add --help for the usage.'));
   const answer = await client.command(name, checked.value);
   return answer.ok ? answer : fail({ exit: exitCodeOf(answer.error.code), ...answer.error });
 }
@@ -107,15 +105,15 @@ function notChosen(failure: ChooseFailure): CliFailure {
         exit: exitCodes.noInstance,
         code: 'noInstance',
         what: `No instance is running${failure.dataFolder === null ? '' : ` on ${failure.dataFolder}`}.`,
-        meaning: 'This command acts on a running ensemble, and there is none.',
-        todo: 'Start one with `muster up`, and leave it running.',
+        meaning: 'This command needs a running ensemble.',
+        todo: 'Start one with `muster up` in another terminal.',
         facts: { dataFolder: failure.dataFolder },
       };
     case 'several':
       return {
         ...usageFailure(
           `${failure.instances.length} instances are running: ${failure.instances.map((one) => one.dataFolder).join(', ')}.`,
-          'Name one by its data folder: --data FOLDER.',
+          'Select one with --data FOLDER.',
         ),
         code: 'severalInstances',
         meaning: 'It is not clear which one is meant; nothing was done.',
@@ -129,9 +127,9 @@ function notAnswering(instance: Instance, why: string): CliFailure {
   return {
     exit: exitCodes.noInstance,
     code: 'noInstance',
-    what: `The instance on ${instance.dataFolder} does not answer at ${instance.url}: ${why}.`,
-    meaning: 'It has ended without tidying up, or hangs.',
-    todo: `See whether process ${instance.pid} is still running; if not, start again with \`muster up\`.`,
+    what: `The instance on ${instance.dataFolder} is not responding at ${instance.url}: ${why}.`,
+    meaning: 'It may have crashed or hung.',
+    todo: `Check whether process ${instance.pid} is running; if not, run \`muster up\`.`,
     facts: { pid: instance.pid, url: instance.url },
   };
 }

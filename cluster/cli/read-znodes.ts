@@ -1,4 +1,4 @@
-/** `ls get stat`: looking at znodes. */
+/** `ls`, `get` and `stat`: reads znodes. */
 import type { Command } from 'commander';
 import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
 import { childrenPageMax } from '../base/limits.ts';
@@ -6,7 +6,7 @@ import { ok, type Result } from '../base/result.ts';
 import { type CliFailure, formatOf, printLine, printResult } from './outcome.ts';
 import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
 
-/** Bytes shown on a terminal when a value is not text. */
+/** Maximum length of the hex dump of a binary value. */
 const hexBytesShown = 256;
 
 export function addReadCommands(program: Command): void {
@@ -52,7 +52,7 @@ export function addReadCommands(program: Command): void {
     });
 }
 
-/** Page by page; a list that changes meanwhile is as exact as `ls` can be. */
+/** Reads page by page, so the result is not atomic if the children change meanwhile. */
 async function allChildren({ ask }: Reached, path: string): Promise<Result<readonly string[], CliFailure>> {
   const names: string[] = [];
   for (;;) {
@@ -75,10 +75,10 @@ function printValue(value: ZnodeValue, options: ReachOptions): void {
   else process.stdout.write(bytes);
 }
 
-/** Text where the bytes are text that a terminal shows; else a note and the bytes in hexadecimal. */
+/** Returns printable UTF-8 as text and anything else as a hex dump. */
 function readable(bytes: Buffer): string {
   const text = bytes.toString('utf8');
-  // Control characters could drive the terminal.
+  // The terminal would interpret control characters.
   const isText = Buffer.from(text).equals(bytes) && !/[\p{Cc}]/u.test(text.replace(/[\n\t]/g, ''));
   if (isText) return text;
   const rows =
@@ -88,13 +88,13 @@ function readable(bytes: Buffer): string {
       .match(/.{1,64}/g) ?? [];
   const more = bytes.length > hexBytesShown ? [`… ${bytes.length - hexBytesShown} more`] : [];
   return [
-    `${bytes.length} bytes that are not text; pipe them to a file to keep them:`,
+    `${bytes.length} bytes of binary data; redirect the output to save them:`,
     ...rows,
     ...more,
   ].join('\n');
 }
 
-/** As zkCli prints it: ids in hexadecimal, times as dates. */
+/** Uses the field names and order of zkCli. */
 export function statText(stat: ZnodeStat): string {
   const lines: readonly (readonly [string, string | number])[] = [
     ['cZxid', hexId(stat.czxid)],

@@ -1,4 +1,4 @@
-/** What `up` prints when the ensemble serves, or will not by itself. */
+/** Formats the startup output of `up`. */
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { table } from './table.ts';
 import { tlsLines } from './tls-line.ts';
@@ -8,7 +8,7 @@ export interface ReadyPlaces {
   readonly dataFolder: string;
 }
 
-/** For scripts: one line. `ready` false: it runs, and nobody leads. */
+/** The JSON line for scripts. `ready` is false if automatic elections produced no leader. */
 export function readyLine(view: EnsembleView, address: string): string {
   const members = view.members.map((member) => ({
     id: member.id,
@@ -25,7 +25,6 @@ export function readyLine(view: EnsembleView, address: string): string {
   });
 }
 
-/** For people. */
 export function readyBlock(view: EnsembleView, { address, dataFolder }: ReadyPlaces): string {
   const rows = view.members.map((member) => [
     String(member.id),
@@ -53,18 +52,18 @@ export function readyBlock(view: EnsembleView, { address, dataFolder }: ReadyPla
 
 function titleLines(view: EnsembleView): readonly string[] {
   const { leader, members, health } = view;
-  const working = `${health.working} of ${health.total} voters work`;
-  if (leader !== null) return [`Muster is ready: ${working}, member ${leader} leads.`];
+  const working = `${health.working} of ${health.total} voters available`;
+  if (leader !== null) return [`Muster is ready: ${working}, member ${leader} is the leader.`];
   if (isManual(view))
     return [
-      `Muster is ready, and no member leads: elections are manual. Elect one: muster campaign ${members[0]?.id ?? 1}`,
+      `Muster is ready. Elections are manual, so there is no leader yet. Elect one: muster campaign ${members[0]?.id ?? 1}`,
     ];
   return [
-    `Muster runs, and nobody leads: ${working}.`,
+    `Muster is running without a leader: ${working}.`,
     ...members.flatMap(({ id, process }) =>
       process.kind === 'crashed' && process.reason !== null ? [`  member ${id}: ${process.reason}`] : [],
     ),
-    'See what the members hold, and whether something has to be recovered: muster recover',
+    'Check whether recovery is needed: muster recover',
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Forced recovery in words: what everyone holds, what a plan means, and what comes after it. */
+/** Formats the directory survey, plan and result of a forced quorum recovery. */
 import type {
   RecoveryOutcome,
   RecoveryPlan,
@@ -15,7 +15,7 @@ import { fittingTable } from './table.ts';
 export function surveyText({ members, recommended }: RecoverySurvey): readonly string[] {
   const rows = members.map((member) => [String(member.member), ...cells(member)]);
   return [
-    'What the members hold:',
+    'Data directories:',
     '',
     fittingTable(
       [['member', 'directory', 'term', 'last entry', 'zxid', 'digest', 'znodes', 'snapshots'], ...rows],
@@ -24,25 +24,25 @@ export function surveyText({ members, recommended }: RecoverySurvey): readonly s
     '',
     ...members.flatMap(notes),
     recommended === null
-      ? 'No directory can be read that could carry the ensemble on. If all are gone for good: `muster refound`, from a backup.'
-      : `Recommended survivor: member ${recommended}, whose last entry is furthest by term and index.`,
+      ? 'No data directory is usable. If all are permanently lost, run `muster rebuild` with a backup.'
+      : `Recommended survivor: member ${recommended}, which has the most up-to-date log.`,
     '',
   ];
 }
 
 function cells({ directory, standing, olderCopy, runs }: SurveyedMember): readonly string[] {
-  const lost = `${standing === 'lost' ? ', given up' : ''}${runs ? ', running' : ''}`;
+  const lost = `${standing === 'lost' ? ', fenced' : ''}${runs ? ', running' : ''}`;
   switch (directory.kind) {
     case 'absent':
     case 'empty':
     case 'unreadable':
       return [`${directory.kind}${lost}`];
     case 'foreign':
-      return ['not the one that belongs here', ...logCells(directory)];
+      return ['identity mismatch', ...logCells(directory)];
     case 'readable': {
       const { state, damage, snapshots } = directory;
       return [
-        `${olderCopy ? 'older copy, ' : ''}${damage.length > 0 ? 'damaged' : 'whole'}${lost}`,
+        `${olderCopy ? 'older copy, ' : ''}${damage.length > 0 ? 'damaged' : 'intact'}${lost}`,
         ...logCells(directory),
         state === null ? '-' : hex(Number(state.zxid)),
         state?.digest ?? '-',
@@ -74,16 +74,16 @@ function notes({ member, directory }: SurveyedMember): readonly string[] {
     ...damage.map(({ what, file, offset }) =>
       say(`${what} (${file}${offset === null ? '' : ` at byte ${offset}`})`),
     ),
-    ...(votingBound === null ? [] : [say('it lost something that it had promised to keep')]),
-    ...(fenced === null ? [] : [say(`it fenced itself: ${fenced}`)]),
-    ...(problem === null ? [] : [say(`its store cannot be rebuilt: ${problem}`)]),
+    ...(votingBound === null ? [] : [say('lost data that it may have acknowledged')]),
+    ...(fenced === null ? [] : [say(`fenced itself: ${fenced}`)]),
+    ...(problem === null ? [] : [say(`cannot rebuild the store: ${problem}`)]),
   ];
 }
 
 export interface Asked {
-  /** The survivor that was asked for; null: none yet. */
+  /** Null if --survivor was omitted. */
   readonly survivor: number | null;
-  /** The command line that goes on from here. */
+  /** Builds the suggested `muster recover` command. */
   readonly command: (parts: string) => string;
 }
 
@@ -95,25 +95,25 @@ export function planText(
     return [
       ...planLines(plan),
       '',
-      'Nothing was changed. To do it:',
+      'Nothing was changed. To apply the plan:',
       `  ${command(`--survivor ${plan.survivor} --confirm ${plan.id}`)}`,
     ];
   if (survivor !== null) {
     return [
-      `Going on from member ${survivor} is refused:`,
+      `Cannot recover from member ${survivor}:`,
       ...refusals.flatMap((refusal) => failureLines(refusal).map((line) => `  ${line}`)),
     ];
   }
   if (majority !== null) {
     return [
-      `Nothing has to be recovered: ${majority.length} members can be started, and they are a majority.`,
+      `No recovery is needed: ${majority.length} members can start and form a quorum.`,
       '  muster up',
     ];
   }
   return recommended === null
     ? []
     : [
-        'Nothing was changed. To see what going on from it would mean:',
+        'Nothing was changed. To preview a recovery from this member:',
         `  ${command(`--survivor ${recommended}`)}`,
       ];
 }
@@ -124,21 +124,21 @@ function planLines(plan: RecoveryPlan): readonly string[] {
   const entries = (range: NonNullable<RecoveryPlan['committed']>) =>
     indented(entryLines(range.entries.toReversed(), range.to - range.from + 1));
   return [
-    `Plan ${id}: going on from member ${survivor} would`,
+    `Plan ${id}: force quorum recovery from member ${survivor}`,
     `  keep       entries up to ${kept.last.index} of term ${kept.last.term}; ${committedText(kept.committedAtLeast)}`,
     ...(committed === null
-      ? ['  commit     nothing that is not held by a majority already']
+      ? ['  commit     no entries beyond those already on a majority']
       : [
-          `  commit     ${rangeText(committed)}, which no majority is seen to hold: their clients may not have been told`,
+          `  commit     ${rangeText(committed)}, not found on a majority and possibly never acknowledged`,
           ...entries(committed),
         ]),
     ...(plan.lostAtLeast === 0
       ? []
       : [
-          `  lose       at least ${plan.lostAtLeast} committed ${plan.lostAtLeast === 1 ? 'entry' : 'entries'}, by the members' last reports`,
+          `  lose       at least ${plan.lostAtLeast} committed ${plan.lostAtLeast === 1 ? 'entry' : 'entries'}, according to the members' last reports`,
         ]),
     ...(lost.length === 0 && plan.lostAtLeast === 0
-      ? ['  lose       nothing that any other directory can be seen to hold']
+      ? ['  lose       no entries found in other readable directories']
       : lost.flatMap((range) => [
           `  lose       ${rangeText(range)} of ${range.holder}, which may have been acknowledged`,
           ...entries(range),
@@ -146,21 +146,21 @@ function planLines(plan: RecoveryPlan): readonly string[] {
     ...(unseen.length === 0
       ? []
       : [
-          `  not know   what ${named(unseen)} held: anything only they and others that are lost acknowledged is gone`,
+          `  unknown    data of ${named(unseen)}: writes stored only on lost members are lost`,
         ]),
-    `  append     entry ${appended.index} of term ${appended.term}: member ${survivor} is the only voter, every session ends, zxids go on above ${hex(zxidOf(term(appended.term), 0))}`,
-    `  give up    the data directories of ${givenUp.length === 0 ? 'nobody' : named(givenUp)}: ${seatsGivenUp} seats can never come back`,
+    `  append     entry ${appended.index} of term ${appended.term}: member ${survivor} becomes the only voter, all sessions expire, zxids continue above ${hex(zxidOf(term(appended.term), 0))}`,
+    `  fence      ${givenUp.length === 0 ? 'no members' : named(givenUp)}: ${seatsGivenUp} incarnations can never rejoin`,
     ...plan.warnings.map((warning) => `  beware     ${warning}`),
-    'Before it:',
+    'Preconditions:',
     ...plan.preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
   ];
 }
 
-/** A member that found no majority since its start knows of no entry whether it is committed. */
+/** A member that has not reached a quorum since it started does not know the commit index. */
 function committedText(committedAtLeast: number): string {
   return committedAtLeast === 0
-    ? 'of none it is known whether it is committed'
-    : `up to ${committedAtLeast} they are known to be committed`;
+    ? 'the commit index is unknown'
+    : `committed at least up to ${committedAtLeast}`;
 }
 
 function named(members: readonly number[]): string {
@@ -171,7 +171,7 @@ function rangeText({ from, to }: { readonly from: number; readonly to: number })
   return from === to ? `entry ${from}` : `entries ${from} to ${to}`;
 }
 
-/** What is to be run next, in order; `muster up` stays in the foreground. */
+/** The commands to run after the recovery, in order. */
 export function nextCommands(
   { lost, survivor }: Pick<RecoveryOutcome, 'lost' | 'survivor'>,
   {
@@ -182,7 +182,7 @@ export function nextCommands(
 ): readonly string[] {
   return [
     ...(isUp ? [] : [`muster up${dataOption}`]),
-    // Nobody leads by itself then, not even the only voter.
+    // With manual elections, even a sole voter must be told to campaign.
     ...(elections === 'manual' ? [`muster campaign ${survivor}${dataOption}`] : []),
     ...lost.map((member) => `muster member replace ${member}${dataOption}`),
   ];
@@ -192,12 +192,12 @@ export function recoveredText(
   { survivor, lost, archive }: RecoveryOutcome,
   { next, isUp }: { readonly next: readonly string[]; readonly isUp: boolean },
 ): string {
-  const others = lost.length === 0 ? '.' : ', one after the other.';
+  const others = lost.length === 0 ? '.' : ' one at a time.';
   const todo = isUp
-    ? `Next: take the others in anew${others}`
-    : `Next: start the ensemble and leave it running${lost.length === 0 ? '.' : `; then, in another terminal, take the others in anew${others}`}`;
+    ? `Next: replace the lost members${others}`
+    : `Next: start the ensemble${lost.length === 0 ? '.' : `; then, in another terminal, replace the lost members${others}`}`;
   return [
-    `Recovered from member ${survivor}. Its directory as it was is ${archive} in the data folder.`,
+    `Recovered from member ${survivor}. Its original data directory was copied to ${archive} in the data folder.`,
     ...(next.length === 0 ? [] : ['', todo, ...next.map((command) => `  ${command}`)]),
   ].join('\n');
 }

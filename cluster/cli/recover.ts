@@ -1,4 +1,4 @@
-/** `recover`: forced recovery from a chosen survivor, when a majority is lost for good. */
+/** `recover`: forces quorum recovery from one survivor after a majority is permanently lost. */
 import type { Command } from 'commander';
 import type { RecoveryOutcome, RecoveryPreview, RecoveryRefusal } from '../api/recovery.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -28,11 +28,11 @@ export function addRecoverCommand(program: Command): void {
     .description('force recovery from one survivor after permanent quorum loss')
     .option(
       '--survivor <member>',
-      'the member to go on from; without it, only what everyone holds is shown',
+      'member to recover from; omit to inspect all data directories',
       parseMember,
     )
-    .option('--confirm <plan>', 'do it, as planned under this id')
-    .option('--dry-run', 'show what would be done, also with --confirm; this is what happens without it')
+    .option('--confirm <plan>', 'apply the plan with this id')
+    .option('--dry-run', 'only preview, even with --confirm')
     .addHelpText('after', help)
     .action(recover);
 }
@@ -50,7 +50,7 @@ Example:
   $ muster recover --survivor 1
   $ muster recover --survivor 1 --confirm 3f9c0a12b7de`;
 
-/** Who looks and acts: the running instance, or this command on the files. */
+/** Recovery runs through the instance if there is one, otherwise directly on the data folder. */
 interface Recoverer {
   readonly isUp: boolean;
   preview(survivor: number | null): Promise<Result<RecoveryPreview, CliFailure>>;
@@ -98,7 +98,7 @@ function onFolder({ path, record }: OfflineFolder): Recoverer {
       const nowMs = Date.now();
       const done = await recoverFolder(path, { plan, record, nowMs });
       if (!done.ok) return fail(failureOf(done.error));
-      // The plan took the directory as it is, be it an older copy.
+      // The plan accepted this directory even if it is an older copy, so reset the recorded boot count.
       forgetLife(memberFolders(path, done.value.survivor).lifeFile);
       const saved = saveRecord(path, afterForcedRecovery(record, { outcome: done.value, nowMs }));
       return saved.ok ? done : fail({ exit: exitCodes.refused, ...saved.error });
@@ -138,14 +138,14 @@ function show(preview: RecoveryPreview, options: RecoverOptions): void {
   if (refusals.length > 0) process.exitCode = exitCodes.refused;
 }
 
-/** As it must be repeated in the commands that come next. */
+/** Repeats --data in the suggested commands. */
 function dataOption({ data }: RecoverOptions): string {
   return data === undefined ? '' : ` --data ${quoteArgument(data)}`;
 }
 
 const noSurvivor = usageFailure(
-  'A plan is confirmed (--confirm), and no survivor is named.',
-  'Name the one that the plan is for: `muster recover --survivor N --confirm PLAN`.',
+  '--confirm requires --survivor.',
+  'Run `muster recover --survivor N --confirm PLAN`.',
 );
 
 function failureOf({ code, what, meaning, todo }: RecoveryRefusal): CliFailure {

@@ -1,4 +1,4 @@
-/** `refound`: a new founding from a backup, when every data directory is lost. */
+/** `rebuild`: bootstraps the ensemble from a backup after all data directories are lost. */
 import type { Command } from 'commander';
 import type { RebuildSource, Refounding } from '../api/recovery.ts';
 import { hex } from '../base/ids.ts';
@@ -29,10 +29,10 @@ Example:
 export function addRefoundCommand(program: Command): void {
   withReachOptions(program.command('refound'))
     .description('rebuild the ensemble from a backup when all data directories are lost')
-    .argument('<backup>', 'its name, or a file')
-    .option('--confirm <plan>', 'do it, as planned under this id')
-    .option('--dry-run', 'show what would be done, also with --confirm; this is what happens without it')
-    .option('--keep-epoch', "in a drill: go on in the backup's epoch, and see what clients say")
+    .argument('<backup>', 'backup name or file')
+    .option('--confirm <plan>', 'apply the plan with this id')
+    .option('--dry-run', 'only preview, even with --confirm')
+    .option('--keep-epoch', "drills only: reuse the backup's epoch to see how clients react")
     .addHelpText('after', help)
     .action((backup: string, options: RefoundOptions) => {
       const wish: RebuildSource = { backup: placeOf(backup), epoch: options.keepEpoch ? 'kept' : 'new' };
@@ -56,29 +56,29 @@ export function addRefoundCommand(program: Command): void {
 
 function planLines({ plan, preconditions, ...outcome }: Refounding): readonly string[] {
   return [
-    `Founding the ensemble anew would bring back ${treeText(outcome)}`,
-    `  members    ${outcome.members.join(', ')}, each with a new directory`,
-    `  epoch      zxids go on above ${epochText(outcome)}; every session ends`,
-    'Before it:',
+    `Rebuilding would restore ${treeText(outcome)}`,
+    `  members    ${outcome.members.join(', ')}, each with a new data directory`,
+    `  epoch      zxids continue above ${epochText(outcome)}; all sessions expire`,
+    'Preconditions:',
     ...preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
     '',
-    `Nothing was changed. To do it, repeat the command with --confirm ${plan}`,
+    `Nothing was changed. To apply the plan, repeat with --confirm ${plan}`,
   ];
 }
 
 function doneLines(outcome: Refounding): readonly string[] {
   const { archived } = outcome;
   return [
-    `The ensemble was founded anew, with ${treeText(outcome)}`,
+    `Rebuilt the ensemble with ${treeText(outcome)}`,
     ...(archived.length === 0
       ? []
-      : [`What was left of the directories of ${archived.join(', ')} is in the archive.`]),
-    'Clients come back by themselves; their sessions and ephemeral znodes are new.',
+      : [`Archived the old data directories of members ${archived.join(', ')}.`]),
+    'Clients reconnect with new sessions and must recreate their ephemeral znodes.',
   ];
 }
 
 function treeText({ znodes, zxid }: Pick<Refounding, 'znodes' | 'zxid'>): string {
-  return `${znodes} znodes as they were at transaction ${hex(Number(zxid))}; what came after it is lost.`;
+  return `${znodes} znodes as of zxid ${hex(Number(zxid))}; later writes are lost.`;
 }
 
 function epochText({ term }: Pick<Refounding, 'term'>): string {

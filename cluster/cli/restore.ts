@@ -1,4 +1,4 @@
-/** `backup restore`, `export`, `import`: trees and parts of them on their way in and out. */
+/** `backup restore`, `export` and `import`. */
 import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import {
@@ -34,25 +34,24 @@ interface ExportOptions extends ReachOptions, MomentOptions {
   readonly backup?: string;
 }
 
-/** `backup`: the command that `restore` belongs to. */
 export function addRestoreCommands(program: Command, backup: Command): void {
   withMergeOptions(withMomentOptions(withReachOptions(backup.command('restore'))), 'replace')
     .description('restore the tree or a subtree from a backup or to a point in time')
-    .argument('[backup]', "its name, or a file; not needed to go back in the ensemble's own log")
-    .option('--path <path>', 'only this znode and all below it, by ordinary writes', '/')
+    .argument('[backup]', "backup name or file; optional with --up-to or --before")
+    .option('--path <path>', 'restore only this subtree, using ordinary writes', '/')
     .addHelpText('after', restoreHelp)
     .action(restore);
   withMomentOptions(withReachOptions(program.command('export')))
     .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
-    .argument('<file>', 'where to')
-    .option('--backup <backup>', 'from this backup, not from the tree as it is')
+    .argument('<file>', 'output file')
+    .option('--backup <backup>', 'export from this backup instead of the live tree')
     .addHelpText('after', '\nExample:\n  $ muster export /config config.jsonl')
     .action(exportTree);
   withMergeOptions(withReachOptions(program.command('import')), 'overwrite')
     .description('import an export file or zkui lines (/path=name=value)')
-    .argument('<file>', 'where from')
-    .argument('[path]', 'where to (default: where it was)')
+    .argument('<file>', 'input file')
+    .argument('[path]', 'destination path (default: the original path)')
     .addHelpText('after', '\nExample:\n  $ muster import config.jsonl /staging/config --dry-run')
     .action(importTree);
 }
@@ -71,8 +70,8 @@ Example:
 
 function withMomentOptions(command: Command): Command {
   return command
-    .option('--up-to <zxid>', 'as it was right after this transaction', parseZxid)
-    .option('--before <zxid>', 'as it was right before this transaction', parseZxid);
+    .option('--up-to <zxid>', 'use the state just after this transaction', parseZxid)
+    .option('--before <zxid>', 'use the state just before this transaction', parseZxid);
 }
 
 function withMergeOptions(command: Command, existing: ExistingRule): Command {
@@ -80,13 +79,13 @@ function withMergeOptions(command: Command, existing: ExistingRule): Command {
     .addOption(
       new Option(
         '--existing <rule>',
-        'znodes that are there; "replace" also deletes those that the source lacks',
+        'how to handle existing znodes; "replace" also deletes those missing from the source',
       )
         .choices(existingRule.options)
         .default(existing),
     )
-    .option('--dry-run', 'show what would be done')
-    .option('--confirm <plan>', 'do it, as planned under this id');
+    .option('--dry-run', 'only preview the changes')
+    .option('--confirm <plan>', 'apply the plan with this id');
 }
 
 async function restore(backup: string | undefined, options: RestoreOptions): Promise<void> {
@@ -95,8 +94,8 @@ async function restore(backup: string | undefined, options: RestoreOptions): Pro
     if (backup === undefined && upTo === null)
       return fail(
         usageFailure(
-          'It is not said what is to come back.',
-          'Name a backup, or a transaction with --up-to or --before.',
+          'No restore source was specified.',
+          'Specify a backup, or a zxid with --up-to or --before.',
         ),
       );
     const request: RestoreRequest = {
@@ -133,7 +132,7 @@ async function exportTree(path: string, file: string, options: ExportOptions): P
     });
     if (!written.ok) return written;
     const { znodes, skipped, sizeBytes, zxid } = written.value;
-    const left = skipped === 0 ? '' : `; ${skipped} belong to sessions and are not in it`;
+    const left = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
     const human = `${target}: ${znodes} znodes as of ${hexOf(zxid)}, ${sizeText(sizeBytes)}${left}.`;
     printResult(formatOf(options), { human, json: { file: target, ...written.value } });
     return ok(null);
@@ -145,28 +144,28 @@ function show(result: RestorePlan | RestoreOutcome, options: MergeOptions): void
   const json = { dryRun: options.dryRun === true, ...result };
   if (!('before' in result)) {
     const next = result.destroys
-      ? `Plan ${result.id}. Nothing was changed. To do it, repeat with --confirm ${result.id}.`
-      : 'Nothing was changed, and nothing that is there would go: repeat without --dry-run.';
+      ? `Plan ${result.id}. Nothing was changed. To apply it, repeat with --confirm ${result.id}.`
+      : 'Nothing was changed. No existing data would be lost. Repeat without --dry-run to apply.';
     printResult(formatOf(options), { human: `${differences}\n${next}`, json });
     return;
   }
   const place =
-    result.zxid === null ? [] : [`The tree is in place since ${hexOf(result.zxid)}; all sessions ended.`];
+    result.zxid === null ? [] : [`Restored the tree at zxid ${hexOf(result.zxid)}; all sessions expired.`];
   printResult(formatOf(options), { human: [differences, ...place, ...wayBackText(result)].join('\n'), json });
 }
 
-/** Clients went on until the tree was in place: a backup from before that lacks what they wrote. */
+/** Clients can write between the safety backup and the restore. Only the log has those writes. */
 function wayBackText({ before, beforeZxid, zxid }: RestoreOutcome): readonly string[] {
   if (before === null) return [];
   if (zxid === null || beforeZxid === null || BigInt(beforeZxid) + 1n === BigInt(zxid))
-    return [`As it was before: backup ${before}.`];
+    return [`The previous state is in backup ${before}.`];
   return [
-    `As it was at ${hexOf(beforeZxid)}: backup ${before}. What clients wrote after that is not in it.`,
-    `While the members' logs go back so far: muster backup restore --before ${hexOf(zxid)}`,
+    `The state at ${hexOf(beforeZxid)} is in backup ${before}, which does not include later writes.`,
+    `To undo the restore before the log is compacted: muster backup restore --before ${hexOf(zxid)}`,
   ];
 }
 
-/** The one before a transaction: there is none between two numbers. */
+/** The inclusive zxid limit. It need not be the zxid of an existing transaction. */
 function momentOf({ upTo, before }: MomentOptions): string | null {
   return before === undefined ? (upTo ?? null) : (BigInt(before) - 1n).toString();
 }

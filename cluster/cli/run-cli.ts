@@ -14,13 +14,12 @@ export function ignoreClosedOutput(): void {
   }
 }
 
-/** One command line, to its end: what it could not do is printed, and in the exit code. */
 export async function runCli(args: readonly string[]): Promise<void> {
   try {
     await createProgram(runCli).parseAsync(args, { from: 'user' });
   } catch (failure) {
     if (!(failure instanceof CommanderError)) throw failure;
-    // Help comes as an error with exit code 0; asked for by a wrong command line, with another.
+    // Commander throws after printing help: exit code 0 if it was requested, nonzero after a usage error.
     if (failure.exitCode === 0) return;
     if (failure.code === 'commander.help') process.exitCode = exitCodes.usage;
     else endWith(usageOf(failure, args), formatOf({ json: args.includes('--json') }));
@@ -33,6 +32,6 @@ export function usageOf({ message }: CommanderError, args: readonly string[]): C
     `${what[0]?.toUpperCase() ?? ''}${what.slice(1)}`,
     'Add --help for the usage and an example.',
   );
-  // The others of its exit codes are verdicts.
+  // For `check`, the normal usage exit code means UNKNOWN.
   return args[0] === 'check' ? { ...failure, exit: checkExitCodes.badInput } : failure;
 }

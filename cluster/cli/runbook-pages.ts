@@ -1,4 +1,4 @@
-/** The pages of the runbook: short Markdown files that the build puts beside the programs. */
+/** Reads and formats the Markdown runbook pages, which the build copies next to the bundles. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type PageName, pageNames } from '../api/runbook.ts';
@@ -16,10 +16,9 @@ export function readPage(name: PageName): string {
   ).trimEnd();
 }
 
-/** Lines that go on with the paragraph or the item before them. */
+/** A line break within a paragraph or list item. */
 const goesOn = /(?<=\S)\n *(?=[^\s#*\d])/g;
 
-/** A page for people: every paragraph and every item of a list in lines that fit. */
 export function pageInLines(text: string): string {
   return text
     .replace(goesOn, ' ')
@@ -28,7 +27,6 @@ export function pageInLines(text: string): string {
     .join('\n');
 }
 
-/** The first line, without its mark. */
 export function titleOf(text: string): string {
   return text.split('\n', 1)[0]?.replace(/^# /, '') ?? '';
 }

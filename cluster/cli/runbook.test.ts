@@ -10,18 +10,18 @@ const pages = new Map(
   readdirSync(folder).map((file) => [file.replace(/\.md$/, ''), readFileSync(folder + file, 'utf8')]),
 );
 
-/** Every kind, and of disks in trouble both. */
+/** The page of every finding kind. `diskTrouble` has two: full and failing. */
 const named = [
   ...healthReason.options.map((option) => pageOf({ kind: option.shape.kind.value } as HealthReason)),
   pageOf({ kind: 'diskTrouble', member: 1, disk: 'failing' }),
 ];
 
-it('has a page for every trouble', () => {
+it('has a page for every finding', () => {
   expect(named.filter((page) => !pages.has(page))).toEqual([]);
 });
 
-it('has no page that nothing leads to, and no way to a page that is not there', () => {
-  // What the autopilot sends people to has no finding of its own.
+it('has no unreachable pages or broken links', () => {
+  // The autopilot links to these two pages, which have no finding.
   const reached = new Set<string>([...named, 'lost-majority', 'no-backup']);
   for (const page of reached) {
     for (const [, next = ''] of (pages.get(page) ?? '').matchAll(/`muster doctor ([\w-]+)`/g))
@@ -31,7 +31,7 @@ it('has no page that nothing leads to, and no way to a page that is not there', 
   expect([...pages.keys()].sort()).toEqual([...pageNames]);
 });
 
-it('breaks the lines of a page between words, and keeps its paragraphs and items', () => {
+it('wraps pages between words and preserves paragraphs and lists', () => {
   const marks = /^(?:#+|\*|\d+\.) |^$/gm;
   for (const [name, text] of pages) {
     const shown = pageInLines(text.trimEnd());
@@ -41,7 +41,7 @@ it('breaks the lines of a page between words, and keeps its paragraphs and items
   }
 });
 
-it('says on every page how it looks, why, what to check, to do, and never to do', () => {
+it('has the standard sections on every page', () => {
   const headings = ['How it looks', 'Why', 'What to check', 'What to do', 'What never to do'];
   for (const [name, text] of pages) {
     expect(text, name).toMatch(/^# .+\n/);

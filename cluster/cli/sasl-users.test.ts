@@ -34,6 +34,6 @@ it.each([
   [/line 2 is not UTF-8/, Buffer.from(`\n${clean}`, 'latin1')],
   [/exceeds the limit of 1 MiB/, ' '.repeat(2e6)],
   [/exceeds the limit of 1 MiB/, gzipSync(' '.repeat(2e6))],
-])('refuses a file with %s', (message, content) => {
+])('rejects a file with %s', (message, content) => {
   expect(() => parse(content)).toThrow(message);
 });

@@ -1,4 +1,4 @@
-/** The file of `--sasl-users`. Passwords come from a file because command lines are public; only digests are kept. */
+/** Parses the `--sasl-users` file. A file keeps passwords out of the process list; only digests are saved. */
 import { InvalidArgumentError } from 'commander';
 import type { IdentitySettings } from '../api/client-settings.ts';
 import { readTextFile } from '../node/text-file.ts';

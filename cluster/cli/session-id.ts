@@ -10,5 +10,5 @@ export function hexSession(session: string): string {
 export function parseSession(text: string): string {
   const id = parseId(text);
   if (id !== null) return id;
-  throw new InvalidArgumentError('It is a session id such as 0x100000004.');
+  throw new InvalidArgumentError('Expected a session id such as 0x100000004.');
 }

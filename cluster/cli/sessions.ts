@@ -1,4 +1,4 @@
-/** `session list show expire` and `watches`: who is connected, what ends with them, who waits for what. */
+/** `session list|show|expire` and `watches`. */
 import type { Command } from 'commander';
 import {
   type SessionDetail,
@@ -22,17 +22,17 @@ export function addSessionCommands(program: Command): void {
     .action(list);
   withReachOptions(command.command('show'))
     .description('show the ephemeral znodes and watches of a session')
-    .argument('<session>', 'its id, as `muster session list` shows it', parseSession)
+    .argument('<session>', 'session id from `muster session list`', parseSession)
     .addHelpText('after', '\nExample:\n  $ muster session show 0x100000004')
     .action(show);
   withReachOptions(command.command('expire'))
     .description('expire a session and delete its ephemeral znodes')
-    .argument('<session>', 'its id, as `muster session list` shows it', parseSession)
+    .argument('<session>', 'session id from `muster session list`', parseSession)
     .addHelpText('after', '\nExample:\n  $ muster session expire 0x100000004')
     .action(expire);
   withReachOptions(program.command('watches'))
     .description('list watched paths and their sessions')
-    .argument('[text]', 'only paths that hold this text', '')
+    .argument('[text]', 'only paths that contain this text', '')
     .addHelpText('after', '\nExample:\n  $ muster watches /locks')
     .action(listWatches);
 }
@@ -63,7 +63,7 @@ async function expire(session: string, options: ReachOptions): Promise<void> {
   await withInstance(options, async ({ ask }) => {
     const expired = await ask('session.expire', { session });
     if (!expired.ok) return expired;
-    const human = `${hexSession(session)} is over, and with it ${counted(expired.value.ephemerals, 'ephemeral znode')}.`;
+    const human = `Expired session ${hexSession(session)} and deleted ${counted(expired.value.ephemerals, 'ephemeral znode')}.`;
     printResult(formatOf(options), { human, json: { session, ...expired.value } });
     return ok(null);
   });
@@ -83,12 +83,12 @@ async function listWatches(text: string, options: ReachOptions): Promise<void> {
 }
 
 function describeList({ sessions, total, member, leads }: SessionList): string {
-  if (total === 0) return 'Nobody is connected.';
+  if (total === 0) return 'No sessions.';
   const more = total - sessions.length;
   return [
     table([['session', 'client', 'member', 'timeout', 'expires in', 'ephemerals'], ...sessions.map(rowOf)]),
-    ...(more > 0 ? ['', `and ${more} more: the console's Sessions screen has them all`] : []),
-    ...(leads ? [] : ['', `Nobody leads, so none expires. As member ${member} knows them.`]),
+    ...(more > 0 ? ['', `and ${more} more; see the Sessions screen in the console`] : []),
+    ...(leads ? [] : ['', `Sessions do not expire while there is no leader. Source: member ${member}.`]),
   ].join('\n');
 }
 
@@ -105,13 +105,13 @@ function rowOf({ id, client, member, timeoutMs, expiresInMs, ephemerals, isOwn }
 }
 
 function describeOne(id: string, { session, ephemerals, watches }: SessionDetail): string {
-  if (session === null) return `There is no session ${hexSession(id)}, or it is over.`;
+  if (session === null) return `Session ${hexSession(id)} does not exist or has expired.`;
   const more = session.ephemerals - ephemerals.length;
   return [
     describeList({ sessions: [session], total: 1, next: null, atMs: 0, member: 0, applied: 0, leads: true }),
-    ...section('It ends with', [...ephemerals, ...(more > 0 ? [`and ${more} more`] : [])]),
+    ...section('Ephemeral znodes', [...ephemerals, ...(more > 0 ? [`and ${more} more`] : [])]),
     ...section(
-      'It waits for',
+      'Watches',
       watches.map(({ path, kinds }) => `${path} (${kinds.join(', ')})`),
     ),
   ].join('\n');
@@ -133,10 +133,10 @@ function describeWatches({ paths, more, silent }: WatchList): string {
   );
   return [
     rows.length === 0
-      ? 'Nobody waits for anything there.'
-      : table([['path', 'session', 'member', 'waits for', ''], ...rows]),
-    ...(more ? ['', 'There are more paths: name a part of the path.'] : []),
-    ...(silent.length > 0 ? ['', `Not known: clients of member ${silent.join(', ')}, silent now.`] : []),
+      ? 'No watches found.'
+      : table([['path', 'session', 'member', 'type', ''], ...rows]),
+    ...(more ? ['', 'More paths exist. Specify part of a path to filter them.'] : []),
+    ...(silent.length > 0 ? ['', `Watches on unresponsive members are not listed: ${silent.join(', ')}.`] : []),
   ].join('\n');
 }
 

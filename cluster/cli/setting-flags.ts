@@ -1,4 +1,4 @@
-/** Which option of `up` and `settings` changes which setting. */
+/** Maps each setting to its option of `up` and `settings`. */
 import type { ShownSettings } from '../api/settings.ts';
 
 type Groups = 'snapshots' | 'clients' | 'identities';

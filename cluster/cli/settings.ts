@@ -1,4 +1,4 @@
-/** The options of `up` that say how the ensemble behaves; what is left out stays as the data folder has it. */
+/** Ensemble options of `up` and `settings`. An omitted option keeps its saved value. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { SettingsUpdate } from '../api/settings.ts';
 import { parseDurationMs } from '../base/duration.ts';
@@ -10,7 +10,6 @@ import {
 } from './client-options.ts';
 import { type OnOff, parseOnOff, parseWhole, withoutUndefined } from './option-values.ts';
 
-/** As commander collects them. */
 export interface SettingsOptions extends ClientOptions {
   readonly elections?: 'automatic' | 'manual';
   readonly preVote?: OnOff;
@@ -23,27 +22,26 @@ export interface SettingsOptions extends ClientOptions {
   readonly logKept?: number;
 }
 
-/** Adds the options. They are kept in the data folder, for the next start as well. */
 export function withSettingsOptions(command: Command): Command {
   command
-    .optionsGroup('How the ensemble behaves (kept in the data folder):')
-    .option('--elections <how>', 'automatic, or manual: only `muster campaign` elects', parseElections)
-    .option('--pre-vote <on|off>', 'ask whether an election could be won before starting one', parseOnOff)
-    .option('--check-quorum <on|off>', 'a leader without a majority steps down', parseOnOff)
-    .option('--linearizable-reads <on|off>', 'every read as if a sync came before it', parseOnOff)
+    .optionsGroup('Ensemble settings (saved in the data folder):')
+    .option('--elections <mode>', 'automatic, or manual (only with `muster campaign`)', parseElections)
+    .option('--pre-vote <on|off>', 'run a pre-vote round before each election', parseOnOff)
+    .option('--check-quorum <on|off>', 'make a leader step down when it loses quorum', parseOnOff)
+    .option('--linearizable-reads <on|off>', 'perform an implicit sync before every read', parseOnOff)
     .option(
       '--slow-disk <ms|off>',
-      'a leader whose fsync p99 stays above this hands over',
+      'transfer leadership if the leader\'s fsync p99 stays above this',
       parseMillisecondsOrOff,
     )
-    .option('--snapshot-every <entries>', 'entries between two snapshots, from 100', parseWhole({ min: 100 }))
+    .option('--snapshot-every <entries>', 'entries between snapshots, at least 100', parseWhole({ min: 100 }))
     .option(
       '--snapshot-bytes <bytes>',
-      'bytes of log between two snapshots, from 1048576: whichever comes first',
+      'log bytes that also trigger a snapshot, at least 1048576',
       parseWhole({ min: 1_048_576 }),
     )
-    .option('--snapshots-kept <count>', 'snapshots kept, from 1', parseWhole({ min: 1, max: 100 }))
-    .option('--log-kept <entries>', 'entries kept in the log behind a snapshot', parseWhole({ min: 0 }));
+    .option('--snapshots-kept <count>', 'snapshots to retain, 1 to 100', parseWhole({ min: 1, max: 100 }))
+    .option('--log-kept <entries>', 'log entries to retain before a snapshot', parseWhole({ min: 0 }));
   return withClientOptions(command);
 }
 
@@ -65,12 +63,12 @@ export function settingsUpdate(options: SettingsOptions): SettingsUpdate {
 
 function parseElections(text: string): 'automatic' | 'manual' {
   if (text === 'automatic' || text === 'manual') return text;
-  throw new InvalidArgumentError('Elections are "automatic" or "manual".');
+  throw new InvalidArgumentError('Expected "automatic" or "manual".');
 }
 
 function parseMillisecondsOrOff(text: string): number | null {
   if (text === 'off') return null;
   const value = /^[0-9]+(\.[0-9]+)?$/.test(text) ? Number(text) : parseDurationMs(text);
   if (value !== null && value > 0) return value;
-  throw new InvalidArgumentError('It is a number of milliseconds, or "off".');
+  throw new InvalidArgumentError('Expected a number of milliseconds or "off".');
 }

@@ -1,4 +1,4 @@
-/** `status`: the ensemble at a glance. */
+/** `status`: prints cluster health and the state of each member. */
 import type { Command } from 'commander';
 import type { EnsembleChange } from '../api/changes.ts';
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
@@ -35,7 +35,6 @@ export function addStatusCommand(program: Command): void {
     });
 }
 
-/** The address to open: the token is in its fragment. */
 export function consoleAddress({ url, token }: Pick<Instance, 'url' | 'token'>): string {
   return `${url}#token=${token}`;
 }
@@ -47,7 +46,7 @@ function describe(
   return [
     healthSentence(ensemble.health),
     ...ensemble.health.reasons.map((reason) => `  ${reasonSentence(reason)}`),
-    ...ensemble.autopilot.needsPerson.map(({ what }) => `The autopilot needs a person: ${what}`),
+    ...ensemble.autopilot.needsPerson.map(({ what }) => `Autopilot needs an operator: ${what}`),
     '',
     fittingTable(
       [
@@ -80,7 +79,7 @@ function describe(
 export function healthSentence(health: Health): string {
   const { level, working, total, tolerance } = health;
   if (lacksLeader(health)) return 'No leader: writes wait until one is elected.';
-  const count = `${working} of ${total} voters work`;
+  const count = `${working} of ${total} voters available`;
   switch (level) {
     case 'healthy':
     case 'degraded': {
@@ -98,7 +97,7 @@ export function healthSentence(health: Health): string {
   }
 }
 
-/** The change of members that is under way or waits for the operator. */
+/** Describes a running, failed or interrupted membership change. */
 function changeLines(change: EnsembleChange | null): readonly string[] {
   if (change?.state === 'running') {
     const progress = change.progress === null ? '' : ` (${progressText(change.progress)})`;
@@ -108,7 +107,6 @@ function changeLines(change: EnsembleChange | null): readonly string[] {
   return [];
 }
 
-/** A fact that was not probed is a dash, and the age of the others is said. */
 function memberRow(member: MemberView, nowMs: number): string[] {
   const { report, process: state } = member;
   const isUp = state.kind === 'up' || state.kind === 'paused';

@@ -1,23 +1,22 @@
-/** SIGINT and SIGTERM: the first asks for an orderly end, a later one ends at once. */
+/** Shutdown signals: the first requests a graceful stop, and a later one exits immediately. */
 
 export interface StopSignals {
-  /** Settles with the first signal. */
+  /** Resolves on the first signal. */
   readonly requested: Promise<void>;
-  /** Counts as a signal: a Ctrl-C at a prompt, which comes as a key there. */
+  /** Simulates a signal, for a Ctrl-C that readline intercepted. */
   interrupt(): void;
-  /** Set what a later signal does before the process ends. */
+  /** Sets the cleanup to run before a forced exit. */
   onForce(action: () => void): void;
-  /** Leaves signals to Node again. */
+  /** Removes the signal handlers. */
   release(): void;
 }
 
-/** One Ctrl-C under npm arrives twice: from the terminal, and passed on by npm. */
+/** Under npm, one Ctrl-C arrives twice: from the terminal and forwarded by npm. */
 const sameRequestMs = 500;
 
-/** The exit code that shells give for an end by SIGINT. */
+/** The shell convention: 128 + SIGINT. */
 const interruptedCode = 130;
 
-/** Begins to listen for signals. SIGHUP: the terminal was closed. */
 export function stopSignals(): StopSignals {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   let request: () => void = () => undefined;

@@ -1,9 +1,9 @@
-/** Columns of text for a terminal, the first row as heading. */
+/** Formats text tables. The first row is the header. */
 
 import type { DisplayText } from '../base/i18n/message.ts';
 import { columnsOf } from './wrap.ts';
 
-/** Pads every cell to its column's width; two spaces between columns. */
+/** Aligns by display width, in which a CJK character takes two columns. */
 export function table(cells: readonly (readonly DisplayText[])[]): string {
   const rows = cells.map((row) => row.map(String));
   const widths = (rows[0] ?? []).map((_, column) =>
@@ -19,7 +19,7 @@ export function table(cells: readonly (readonly DisplayText[])[]): string {
     .join('\n');
 }
 
-/** As `table`, without those of the dispensable columns, the first ones first, that do not fit on the terminal. */
+/** Drops `optionalColumns`, in order, until the table fits the terminal. */
 export function fittingTable(rows: readonly (readonly string[])[], dispensable: readonly string[]): string {
   const text = table(rows);
   const [first, ...others] = dispensable;

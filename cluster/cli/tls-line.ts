@@ -1,4 +1,4 @@
-/** Where clients connect with TLS, as a line of `up` and `status`; nothing where it is off. */
+/** Formats the TLS addresses for `up` and `status`, if TLS is enabled. */
 import type { EnsembleView } from '../api/ensemble.ts';
 
 export function tlsLines({
@@ -10,7 +10,7 @@ export function tlsLines({
     report?.tlsPort == null ? [] : [`127.0.0.1:${report.tlsPort}`],
   );
   const closed = members.filter(({ report }) => report !== null && report.tlsPort === null);
-  const problem = `(not open at member ${closed.map(({ id }) => id).join(', ')}: restart it, or see its log for the reason)`;
+  const problem = `(not listening on member ${closed.map(({ id }) => id).join(', ')}: restart it or check its log)`;
   const parts = [...(open.length === 0 ? [] : [open.join(',')]), ...(closed.length === 0 ? [] : [problem])];
   return [`tls      ${parts.join('  ')}`];
 }

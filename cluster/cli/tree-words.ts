@@ -1,17 +1,17 @@
-/** Backups and differences of trees in words. */
+/** Formats backups and tree differences. */
 import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../api/backups.ts';
 import { fittingTable } from './table.ts';
 
-/** Lines printed of a difference; JSON has more. */
+/** JSON output lists more paths. */
 const pathsShown = 20;
 
 export function backupText({ name, znodes, zxid, sizeBytes }: BackupView): string {
-  return `${name}: ${znodes} znodes up to ${hexOf(zxid)}, ${sizeText(sizeBytes)}, read again and whole`;
+  return `${name}: ${znodes} znodes up to ${hexOf(zxid)}, ${sizeText(sizeBytes)}, verified`;
 }
 
 export function backupTable({ backups, unreadable }: BackupList): string {
   if (backups.length + unreadable.length === 0)
-    return 'There are no backups. `muster backup take` makes one.';
+    return 'There are no backups. Create one with `muster backup take`.';
   const rows = backups.map((backup) => [
     backup.name,
     hexOf(backup.zxid),
@@ -21,14 +21,14 @@ export function backupTable({ backups, unreadable }: BackupList): string {
     reachText(backup, backups),
     verifiedText(backup),
   ]);
-  const head = ['backup', 'up to', 'znodes', 'size', 'why', 'any moment since', 'verified'];
+  const head = ['backup', 'up to', 'znodes', 'size', 'why', 'restorable from', 'verified'];
   return [
     ...(rows.length === 0 ? [] : [fittingTable([head, ...rows], ['why', 'size', 'znodes'])]),
     ...unreadable.map(({ name, problem }) => `${name}: ${problem}`),
   ].join('\n');
 }
 
-/** The entries in it lead from another one's place in the log to its own. */
+/** Start of the point-in-time range: a backup includes the log entries since the backup that it follows. */
 function reachText({ follows }: BackupView, backups: readonly BackupView[]): string {
   if (follows === null) return '-';
   if (follows.index === 0) return 'the beginning';
@@ -44,9 +44,9 @@ function verifiedText({ verified }: BackupView): string {
 export function differenceText({ listed, lostCounters, ...counts }: TreeDifference): string {
   const { added, changed, removed, unchanged, kept, skipped } = counts;
   const words = [
-    `${added} added, ${changed} changed, ${removed} removed, ${unchanged} the same`,
-    ...(kept > 0 ? [`${kept} differ and stay`] : []),
-    ...(skipped > 0 ? [`${skipped} belong to sessions and are left alone`] : []),
+    `${added} added, ${changed} changed, ${removed} removed, ${unchanged} unchanged`,
+    ...(kept > 0 ? [`${kept} different but kept`] : []),
+    ...(skipped > 0 ? [`${skipped} ephemeral and skipped`] : []),
   ];
   const more = added + changed + removed + kept + skipped - Math.min(pathsShown, listed.length);
   return [
@@ -62,10 +62,10 @@ export function differenceText({ listed, lostCounters, ...counts }: TreeDifferen
 }
 
 export function scheduleText({ everyMs, kept }: BackupSchedule): string {
-  if (everyMs === null) return 'No backups are taken by themselves.';
+  if (everyMs === null) return 'Scheduled backups are off.';
   const minutes = everyMs / 60_000;
   const every = minutes >= 1 ? `${Number(minutes.toFixed(1))} min` : `${everyMs / 1_000} s`;
-  return `A backup is taken every ${every}; the newest ${kept} of these are kept.`;
+  return `A backup is taken every ${every}; the newest ${kept} are kept.`;
 }
 
 export function hexOf(decimal: string): string {

@@ -1,4 +1,4 @@
-/** `up`: starts an ensemble and its console, and keeps them until it is told to stop. */
+/** `up`: runs an ensemble and its console in the foreground. */
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { EnsembleView } from '../api/ensemble.ts';
@@ -24,12 +24,12 @@ import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './set
 import { consoleAddress } from './status.ts';
 import { stopSignals } from './stop-signals.ts';
 
-/** From the start of the members to a leader that serves. */
+/** Maximum wait for a serving leader. */
 const readyTimeoutMs = 20_000;
-/** Once a leader serves, the others that run get this long to join in, for a complete list. */
+/** Additional wait for the other members, so that the printed table is complete. */
 const othersReportTimeoutMs = 5_000;
 
-/** It stands in the top bar of the console. */
+/** The name must fit in the console's top bar. */
 const nameLengthMax = 40;
 
 export interface UpOptions extends FormatOptions, SettingsOptions {
@@ -50,8 +50,8 @@ export function withUpOptions(command: Command): Command {
   const dataFolder = defaultDataFolder(hostContext());
   command
     .description('start an ensemble and its console; Ctrl-C stops everything')
-    .option('--name <name>', 'what the console calls the ensemble (default: muster)', parseName)
-    .option('--members <count>', '1, 3, 5 or 7 members of a new ensemble (default: 3)', parseMembers)
+    .option('--name <name>', 'ensemble name shown in the console (default: muster)', parseName)
+    .option('--members <count>', 'size of a new ensemble: 1, 3, 5 or 7 (default: 3)', parseMembers)
     .option('--data <folder>', `data folder (default: ${dataFolder})`)
     .option('--client-port <port>', 'client port of member 1, 0 for any (default: 2181)', parsePort)
     .option('--console-port <port>', 'port of the console, 0 for any', parsePort, 0)
@@ -61,8 +61,8 @@ export function withUpOptions(command: Command): Command {
     'after',
     [
       '',
-      'Client ports in use are replaced by free ones. The options from --elections on are kept in the data',
-      'folder: they hold for its members until they are given anew.',
+      'If a client port is in use, a free one is chosen. Ensemble, client and authentication settings',
+      'persist across restarts until you change them.',
       '',
       'Example:',
       '  $ muster up --members 5 --no-open',
@@ -123,8 +123,8 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
 }
 
 /**
- * Settles when a leader serves clients, and every member that runs has had time to say its role; or when nobody
- * will lead by itself: then whoever is to bring the ensemble back needs the instance more than ever.
+ * Resolves when a leader is serving and the other members have reported. Also resolves if no leader can be
+ * elected, because the operator needs the running instance to recover the ensemble.
  */
 export async function untilReady({ supervisor }: RunningInstance): Promise<void> {
   const startedMs = performance.now();
@@ -144,7 +144,7 @@ export async function untilReady({ supervisor }: RunningInstance): Promise<void>
   }
 }
 
-/** So many voters refused to start that the others are no majority. Who votes, the logs of those that run know best. */
+/** Whether too many voters crashed to form a quorum. Prefers the newest reported membership to the saved one. */
 function isHopeless({ members }: EnsembleView): boolean {
   const running = members.filter(({ process }) => process.kind === 'starting' || process.kind === 'up');
   if (running.some(({ report }) => report === null)) return false;
@@ -157,7 +157,7 @@ function isHopeless({ members }: EnsembleView): boolean {
   return voters.length > 0 && (voters.length - refused.length) * 2 <= voters.length;
 }
 
-/** With manual elections nobody leads before the operator says so: then it is ready when the members run. */
+/** With manual elections, the ensemble is ready once all voters have reported. */
 function waitsForOperator({ settings, members }: EnsembleView): boolean {
   const voters = members.filter(({ standing }) => standing === 'voter');
   return settings.elections === 'manual' && voters.every(({ report }) => report !== null);
@@ -177,7 +177,7 @@ export async function announce(instance: RunningInstance, options: UpOptions): P
   printLine(withOwnCommand(readyBlock(view, { address, dataFolder: instance.supervisor.dataFolder })));
   if (!options.open) return;
   const opened = await openInBrowser(address);
-  if (!opened) printLine(`No browser could be opened here; open this address in one: ${address}`);
+  if (!opened) printLine(`Cannot launch a browser. Open this address manually: ${address}`);
 }
 
 function startFailure(failure: InstanceFailure, running: Instance | null): CliFailure {
@@ -188,7 +188,7 @@ function startFailure(failure: InstanceFailure, running: Instance | null): CliFa
   const console = consoleAddress(running);
   return {
     ...found,
-    todo: `Open ${console}, end it with Ctrl-C or \`kill ${pid}\`, or choose another folder with --data.`,
+    todo: `Open ${console}, stop the instance with Ctrl-C or \`kill ${pid}\`, or choose another folder with --data.`,
     facts: { ...failure.facts, pid, connect, console },
   };
 }
@@ -196,17 +196,17 @@ function startFailure(failure: InstanceFailure, running: Instance | null): CliFa
 function parseName(text: string): string {
   const name = text.trim();
   if (name.length > 0 && name.length <= nameLengthMax) return name;
-  throw new InvalidArgumentError(`A name has 1 to ${nameLengthMax} characters.`);
+  throw new InvalidArgumentError(`Expected 1 to ${nameLengthMax} characters.`);
 }
 
 function parseMembers(text: string): number {
   const count = Number(text);
   if ([1, 3, 5, 7].includes(count)) return count;
-  throw new InvalidArgumentError('An ensemble has 1, 3, 5 or 7 members.');
+  throw new InvalidArgumentError('Expected 1, 3, 5 or 7.');
 }
 
 function parsePort(text: string): number {
   const port = Number(text);
   if (/^[0-9]{1,5}$/.test(text) && port <= 65_535) return port;
-  throw new InvalidArgumentError('A port is a number from 0 to 65535.');
+  throw new InvalidArgumentError('Expected a port from 0 to 65535.');
 }

@@ -1,4 +1,4 @@
-/** `wal inspect|verify|export`: the files of a member, read without changing them. */
+/** `wal inspect|verify|export`: read-only access to data directories. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
@@ -35,34 +35,32 @@ interface ExportOptions extends WalOptions {
   readonly count?: number;
 }
 
-/** A data directory to look at. */
 interface Target {
   readonly member: number | null;
   readonly folder: string;
-  /** Its instance is running: what is being written now may look unfinished. */
+  /** The instance is running, so a write in progress may look like a torn record. */
   readonly live: boolean;
 }
 
 const sliceEntries = 1_000;
 
-/** Adds `wal` with its commands. */
 export function addWalCommands(program: Command): void {
   const wal = program.command('wal').description('inspect data directories (read-only)');
   walCommand(wal, 'inspect')
     .description('show the log, snapshots, term, membership and any corruption')
-    .argument('[member]', 'one member; without it, all of them', parseMember)
+    .argument('[member]', 'member id (default: all members)', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster wal inspect 2')
     .action((member: number | undefined, options: WalOptions) => inspect(member ?? null, options));
   walCommand(wal, 'verify')
     .description('verify all files and report what the next start will do')
-    .argument('[member]', 'one member; without it, all of them', parseMember)
-    .addHelpText('after', '\nThe exit code is 1 when anything is damaged.\n\nExample:\n  $ muster wal verify')
+    .argument('[member]', 'member id (default: all members)', parseMember)
+    .addHelpText('after', '\nExit code 1 if a file is damaged.\n\nExample:\n  $ muster wal verify')
     .action((member: number | undefined, options: WalOptions) => verify(member ?? null, options));
   walCommand(wal, 'export')
-    .description('print the entries of a log, decoded, one JSON object per line')
-    .argument('[member]', 'number of the member', parseMember)
-    .option('--from <index>', 'first entry', parseNumber, 1)
-    .option('--count <count>', 'entries (default: all)', parseNumber)
+    .description('print decoded log entries as JSON lines')
+    .argument('[member]', 'member id', parseMember)
+    .option('--from <index>', 'first index', parseNumber, 1)
+    .option('--count <count>', 'number of entries (default: all)', parseNumber)
     .addHelpText('after', '\nExample:\n  $ muster wal export 2 --from 100 --count 10')
     .action((member: number | undefined, options: ExportOptions) => exportEntries(member ?? null, options));
 }
@@ -70,7 +68,7 @@ export function addWalCommands(program: Command): void {
 function walCommand(parent: Command, name: string): Command {
   return withFolderOptions(parent.command(name)).option(
     '--dir <folder>',
-    'one data directory, wherever it is',
+    'read the data directory at this path',
   );
 }
 
@@ -107,12 +105,12 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
     [
       '  log',
       last.index === base.index
-        ? `no entries behind ${base.index}`
-        : `entries ${base.index + 1} to ${last.index}, the last of term ${last.term}`,
+        ? `no entries after ${base.index}`
+        : `entries ${base.index + 1} to ${last.index}, last term ${last.term}`,
     ],
     [
       '  members',
-      `voters ${ids(voters)}${outgoing.length > 0 ? ` (from ${ids(outgoing)})` : ''}, learners ${ids(learners)}, given up ${removed.length}; since entry ${membership.index}`,
+      `voters ${ids(voters)}${outgoing.length > 0 ? ` (from ${ids(outgoing)})` : ''}, learners ${ids(learners)}, removed ${removed.length}; since entry ${membership.index}`,
     ],
     ...snapshots
       .list()
@@ -122,11 +120,11 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
       ]),
     ...(votingBound === null
       ? []
-      : [['  repairing', 'peers must bring back what was lost, before it votes freely']]),
+      : [['  repairing', 'voting is restricted until lost entries are recovered from peers']]),
     ...(fenced === null ? [] : [['  fenced', fenced]]),
     ...findings.map(({ file, offset, what, cure }) => [
       '  damage',
-      `${what} (${place(file, offset)}); cure: ${cure}`,
+      `${what} (${place(file, offset)}); repair: ${cure}`,
     ]),
   ];
   return [title(target), table(rows)];
@@ -144,17 +142,17 @@ function verify(member: number | null, options: WalOptions): void {
 }
 
 const outcomes: Readonly<Record<Verification['findings'][number]['outcome'], string>> = {
-  secondCopy: 'the next start heals it from its second copy',
-  olderSnapshot: 'an older snapshot and the log take its place',
-  snapshotCovers: 'a snapshot stands for it: nothing is lost',
-  peers: 'the others bring it back, and until then this member does not campaign',
-  refuse: 'the member does not start',
-  none: 'nothing is lost',
+  secondCopy: 'will be repaired from the second copy at the next start',
+  olderSnapshot: 'an older snapshot and the log will be used instead',
+  snapshotCovers: 'covered by a snapshot, so no data is lost',
+  peers: 'will be recovered from peers; until then this member cannot start an election',
+  refuse: 'the member will not start',
+  none: 'no data is lost',
 };
 
 function verifyText(target: Target, { isWhole, findings, refusal }: Verification): readonly string[] {
   return [
-    `${title(target)}: ${isWhole ? 'whole' : 'damaged'}`,
+    `${title(target)}: ${isWhole ? 'intact' : 'damaged'}`,
     ...findings.map(
       ({ file, offset, what, outcome }) => `  ${place(file, offset)}: ${what}; ${outcomes[outcome]}`,
     ),
@@ -199,7 +197,7 @@ function* entriesOf(inspection: Inspection, { from, count }: ExportOptions): Gen
   }
 }
 
-/** Runs `act` on the directories that the command line names. */
+/** Runs `action` on the selected data directories. */
 function withTargets(
   member: number | null,
   options: WalOptions,
@@ -236,16 +234,16 @@ function directory(dir: string, member: number | null): Result<readonly Target[]
   return fail({
     exit: exitCodes.refused,
     code: 'noDirectory',
-    what: `${folder} is not there.`,
+    what: `${folder} does not exist.`,
     meaning: 'Nothing was read.',
-    todo: 'Name a data directory, such as FOLDER/members/1/data.',
+    todo: 'Specify a data directory, such as FOLDER/members/1/data.',
     facts: { folder },
   });
 }
 
 function title({ member, folder, live }: Target): string {
   const who = member === null ? folder : `member ${member}, ${folder}`;
-  return live ? `${who} (its instance is running: the end may look unfinished)` : who;
+  return live ? `${who} (instance running; the log tail may be incomplete)` : who;
 }
 
 function place(file: string, offset: number | null): string {
@@ -267,14 +265,14 @@ function whichOne(): CliFailure {
   return {
     exit: exitCodes.usage,
     code: 'usage',
-    what: 'Several members are there, and one log can be exported at a time.',
+    what: 'Only one member\'s log can be exported at a time.',
     meaning: 'Entries of several logs in one stream could not be told apart; nothing was printed.',
-    todo: 'Name one: `muster wal export 1`.',
+    todo: 'Specify a member: `muster wal export 1`.',
     facts: {},
   };
 }
 
 function parseNumber(text: string): number {
   if (/^[1-9][0-9]{0,14}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('It is a whole number from 1.');
+  throw new InvalidArgumentError('Expected a positive integer.');
 }

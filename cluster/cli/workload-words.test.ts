@@ -9,13 +9,13 @@ const verdict: WorkloadVerdict = {
   linearizability: { verdict: 'ok', summary: '', counterExample: null },
 };
 
-it('calls nothing safe that nobody looked at', () => {
+it('does not report unverified writes as durable', () => {
   const first = (change: Partial<WorkloadVerdict>) => verdictText({ ...verdict, ...change }).split('\n')[0];
-  expect(first({})).toBe('900 writes were acknowledged; none is lost.');
+  expect(first({})).toBe('900 writes were acknowledged; none were lost.');
   expect(first({ unjudged: 900 })).toBe(
-    '900 writes were acknowledged; whether 900 of them are there is NOT KNOWN.',
+    '900 writes were acknowledged; 900 could NOT BE VERIFIED.',
   );
   expect(first({ unjudged: 100, lostCount: 2 })).toBe(
-    '900 writes were acknowledged; whether 100 of them are there is NOT KNOWN. Of the others 2 are LOST.',
+    '900 writes were acknowledged; 100 could NOT BE VERIFIED. Of the rest, 2 were LOST.',
   );
 });

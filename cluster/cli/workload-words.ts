@@ -1,4 +1,4 @@
-/** A workload in words: its seconds, its state and its verdict. */
+/** Formats a workload's per-second samples, status and verdict. */
 import type { WorkloadSecond, WorkloadVerdict, WorkloadView } from '../api/workload.ts';
 
 const lossesListed = 10;
@@ -7,7 +7,6 @@ const secondsListed = 10;
 const columns = (cells: readonly string[]): string =>
   cells.map((cell, at) => (at === 0 ? cell.padEnd(8) : cell.padStart(8))).join(' ');
 
-/** Above the lines of seconds. */
 export const secondsHeading = columns([
   ...['time', 'writes', 'p99 ms', 'reads', 'p99 ms'],
   ...['failed', 'unknown', 'gap ms', 'probe'],
@@ -26,7 +25,7 @@ export function secondLine(second: WorkloadSecond): string {
   ];
   const notes = [
     ...(expiredSessions > 0 ? [`  ${expiredSessions} sessions expired`] : []),
-    ...(skipped > 0 ? [`  ${skipped} not begun: the clients stood still`] : []),
+    ...(skipped > 0 ? [`  ${skipped} operations skipped: the clients stalled`] : []),
   ];
   return [columns(cells), ...notes].join('');
 }
@@ -34,12 +33,12 @@ export function secondLine(second: WorkloadSecond): string {
 export function statusText(view: WorkloadView): string {
   const { state, problem, request, totals, seconds, servers, historyFile } = view;
   if (request === null)
-    return 'No workload has run since this instance began. Start one: muster workload start';
+    return 'No workload has run on this instance. Start one: muster workload start';
   const { acknowledged, unknown, refused, failed = 0, reads } = totals;
   const { profile, clients, operationsPerSecond } = request;
   const title = state === 'off' ? 'Stopped' : `${state[0]?.toUpperCase()}${state.slice(1)}`;
   return [
-    `${title}: profile ${profile}, ${clients} clients, ${operationsPerSecond} operations a second.`,
+    `${title}: profile ${profile}, ${clients} clients, ${operationsPerSecond} operations per second.`,
     ...(problem === null ? [] : [`  ${problem}`]),
     `${acknowledged} writes acknowledged, ${unknown} of unknown outcome, ${failed} failed, ${refused - failed} expected conflicts; ${reads} reads.`,
     '',
@@ -51,7 +50,7 @@ export function statusText(view: WorkloadView): string {
   ].join('\n');
 }
 
-/** Whether a promise was broken. Losses that are allowed are losses. */
+/** Writes discarded by a recovery or restore also count as violations. */
 export function isBroken(verdict: WorkloadVerdict): boolean {
   const { lostCount, phantom, duplicate, broken, linearizability } = verdict;
   return lostCount + phantom + duplicate + broken.length > 0 || linearizability.verdict === 'illegal';
@@ -60,24 +59,24 @@ export function isBroken(verdict: WorkloadVerdict): boolean {
 export function verdictText(verdict: WorkloadVerdict): string {
   const { unknown, resurrected, lost, lostCount, linearizability } = verdict;
   const { phantom, duplicate, broken, unread } = verdict;
-  const order = { ok: 'yes', illegal: 'NO', unknown: 'not known' }[linearizability.verdict];
+  const order = { ok: 'yes', illegal: 'NO', unknown: 'unknown' }[linearizability.verdict];
   return [
     durabilityText(verdict),
     ...lost.slice(0, lossesListed).map(({ path, serial, zxid }) => `  ${path} (${serial}, zxid ${zxid})`),
     ...(lostCount > lossesListed ? [`  and ${lostCount - lossesListed} more`] : []),
-    `${unknown} had no answer; ${resurrected} of them are there.`,
-    ...(phantom > 0 ? [`${phantom} values are there that NO ACCEPTED WRITE LEFT.`] : []),
-    ...(duplicate > 0 ? [`${duplicate} writes were done TWICE.`] : []),
+    `${unknown} had an unknown outcome; ${resurrected} of those were applied.`,
+    ...(phantom > 0 ? [`${phantom} PHANTOM values match no accepted write.`] : []),
+    ...(duplicate > 0 ? [`${duplicate} writes were applied TWICE.`] : []),
     `Linearizable: ${order}. ${linearizability.summary}`,
-    ...broken.map((sentence) => `Broken: ${sentence}`),
-    ...unread.map((member) => `Not read: ${member}`),
+    ...broken.map((sentence) => `Violation: ${sentence}`),
+    ...unread.map((member) => `Could not read: ${member}`),
   ].join('\n');
 }
 
 function durabilityText({ acknowledged, lostCount, lostByCut, unjudged }: WorkloadVerdict): string {
-  const allowed = lostByCut > 0 ? `, ${lostByCut} of them given up by a recovery or a restore` : '';
-  const lost = lostCount === 0 ? 'none is lost' : `${lostCount} are LOST${allowed}`;
+  const allowed = lostByCut > 0 ? `, ${lostByCut} of them discarded by a recovery or restore` : '';
+  const lost = lostCount === 0 ? 'none were lost' : `${lostCount} were LOST${allowed}`;
   if (unjudged === 0) return `${acknowledged} writes were acknowledged; ${lost}.`;
-  const rest = unjudged < acknowledged ? ` Of the others ${lost}.` : '';
-  return `${acknowledged} writes were acknowledged; whether ${unjudged} of them are there is NOT KNOWN.${rest}`;
+  const rest = unjudged < acknowledged ? ` Of the rest, ${lost}.` : '';
+  return `${acknowledged} writes were acknowledged; ${unjudged} could NOT BE VERIFIED.${rest}`;
 }

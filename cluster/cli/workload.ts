@@ -1,4 +1,4 @@
-/** `workload start stop status refresh`: clients that measure the service, and what came of their promises. */
+/** `workload start|stop|status|refresh`: clients that measure availability and check consistency. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Command, Option } from 'commander';
 import {
@@ -37,7 +37,7 @@ export function addWorkloadCommands(program: Command): void {
     .description('stop the clients and check for lost, duplicated or reordered writes')
     .addHelpText(
       'after',
-      `\nExit code 1 when a promise was broken, or nobody can tell whether writes are lost.\n\nExample:\n  $ muster workload stop`,
+      `\nExit code 1 if a guarantee was violated or writes could not be verified.\n\nExample:\n  $ muster workload stop`,
     )
     .action((options: ReachOptions) => withInstance(options, (reached) => stop(reached, options)));
   withReachOptions(workload.command('status'))
@@ -52,17 +52,17 @@ export function addWorkloadCommands(program: Command): void {
 
 function addStart(workload: Command): void {
   const usual = workloadRequest.parse({});
-  const profile = new Option('--profile <name>', 'whose world it is').choices(workloadProfile.options);
+  const profile = new Option('--profile <name>', 'access pattern to simulate').choices(workloadProfile.options);
   withReachOptions(workload.command('start'))
     .description('start clients that read and write at a set rate')
     .addOption(profile.default(usual.profile))
     .option('--clients <count>', 'sessions', count, usual.clients)
-    .option('--rate <count>', 'operations a second, answered or not', count, usual.operationsPerSecond)
-    .option('--deadline <ms>', 'for each operation', parseMilliseconds, usual.deadlineMs)
-    .option('--session-timeout <ms>', 'of each session', parseMilliseconds, usual.sessionTimeoutMs)
-    .option('--seed <seed>', 'decides what is written; drawn when left out')
-    .option('--stale-servers', 'clients keep the list of servers they begin with, until `workload refresh`')
-    .option('--follow', 'print a line each second until Ctrl-C; the workload goes on')
+    .option('--rate <count>', 'operations per second, regardless of responses', count, usual.operationsPerSecond)
+    .option('--deadline <ms>', 'operation timeout', parseMilliseconds, usual.deadlineMs)
+    .option('--session-timeout <ms>', 'session timeout', parseMilliseconds, usual.sessionTimeoutMs)
+    .option('--seed <seed>', 'seed for the operations (default: random)')
+    .option('--stale-servers', 'keep the initial server list until `workload refresh`')
+    .option('--follow', 'print a line per second; Ctrl-C leaves the workload running')
     .addHelpText('after', '\nExample:\n  $ muster workload start --profile mixed --rate 100 --follow')
     .action((options: StartOptions) => withInstance(options, (reached) => start(reached, options)));
 }
@@ -80,12 +80,12 @@ async function start(reached: Reached, options: StartOptions): Done {
   };
   const started = await reached.ask('workload.start', request);
   if (!started.ok) return started;
-  const human = `${clients} clients work, ${rate} operations a second. \`muster workload stop\` ends and judges them.`;
+  const human = `Started ${clients} clients at ${rate} operations per second. Run \`muster workload stop\` to check the results.`;
   printResult(formatOf(options), { human, json: { request } });
   return options.follow === true ? follow(reached, options) : ok(null);
 }
 
-/** A line for each second, until a signal comes or the workload ends. */
+/** Prints one line per second until a signal arrives or the workload stops. */
 async function follow({ ask }: Reached, options: ReachOptions): Done {
   const signals = stopSignals();
   let isOver = false;
@@ -125,6 +125,6 @@ async function status({ ask }: Reached, options: ReachOptions): Done {
 async function refresh({ ask }: Reached, options: ReachOptions): Done {
   const told = await ask('workload.refresh', {});
   if (!told.ok) return told;
-  printResult(formatOf(options), { human: 'The clients know the present members.', json: {} });
+  printResult(formatOf(options), { human: 'Updated the clients\' server list.', json: {} });
   return ok(null);
 }

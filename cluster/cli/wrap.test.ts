@@ -9,7 +9,7 @@ const text = [
   '  muster recover --survivor 2 --confirm c64dd2508266',
 ].join('\n');
 
-it('breaks lines between words where the terminal ends, and goes on below their text', () => {
+it('wraps at the terminal width with hanging indents and keeps commands intact', () => {
   expect(fitTerminal(text, { columns: 30 }).split('\n')).toEqual([
     'Recovered from member 2, and',
     'all is well.',
@@ -22,7 +22,7 @@ it('breaks lines between words where the terminal ends, and goes on below their 
   ]);
 });
 
-it('leaves whole what goes into a file or to a terminal without a size, and rows without room beside their first column', () => {
+it('does not wrap without a known width, or indent after a wide first column', () => {
   expect(fitTerminal(text, {})).toBe(text);
   expect(fitTerminal(text, { columns: 0 })).toBe(text);
   expect(fitTerminal('a-very-long-name  some more', { columns: 20 })).toBe('a-very-long-name\nsome more');

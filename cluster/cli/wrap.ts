@@ -1,28 +1,22 @@
-/** Text in lines that fit. */
+/** Wraps text to the terminal width. */
 
 const widthMax = 100;
-/** Where nobody says how wide it is. */
 const usualWidth = 80;
 
-/** What a stream says of itself; a file says nothing. */
 export interface Sized {
   readonly columns?: number;
 }
 
-/** Undefined where nobody knows: a file, or a terminal without a size, such as a serial line, which says 0. */
+/** Undefined for a file, a pipe or a terminal that reports 0 columns, such as a serial line. */
 export function columnsOf({ columns }: Sized): number | undefined {
   return columns === 0 ? undefined : columns;
 }
 
-/** Columns that texts on standard output may take. */
 export function textWidth(): number {
   return Math.min(widthMax, columnsOf(process.stdout) ?? usualWidth);
 }
 
-/**
- * Every line broken between words where the terminal ends, and continued below its own text. What goes into a file or
- * a program is left whole, and so is a command that somebody may want to copy.
- */
+/** Wraps each line with a hanging indent. Redirected output and commands meant for copying are not wrapped. */
 export function fitTerminal(text: string, stream: Sized): string {
   const width = columnsOf(stream);
   if (width === undefined) return text;
@@ -34,7 +28,7 @@ export function fitTerminal(text: string, stream: Sized): string {
 
 const command = /^ +muster /;
 
-/** Behind the mark of an item, or the first column. */
+/** Indentation, followed by a list marker or the first table column. */
 const mark = /^ *(?:(?:\*|\d+\.) |\S+(?: \S+)? {2,})?/;
 
 function hangOf(line: string, width: number): number {
@@ -44,14 +38,14 @@ function hangOf(line: string, width: number): number {
 
 interface Wrapping {
   readonly width: number;
-  /** Columns by which all but the first line of a paragraph are moved in. */
+  /** Indentation of continuation lines. */
   readonly hang?: number;
 }
 
-/** Lines of one paragraph go on after each other; items of a list, and what is moved in, begin anew. */
+/** A line break within a paragraph. List items and indented lines start a new one. */
 const withinParagraph = /(?<=\S)\n(?=[^\s*-])/g;
 
-/** Breaks at spaces; a longer word stands alone. */
+/** Reflows paragraphs. Words longer than the width are not split. */
 export function wrap(text: string, { width, hang = 0 }: Wrapping): string {
   return text
     .trimEnd()

@@ -1,4 +1,4 @@
-/** `create set rm`: changing znodes. */
+/** `create`, `set` and `rm`: modifies znodes. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { EncodedBytes } from '../api/bytes.ts';
 import type { ZnodeCreateMode } from '../api/znode.ts';
@@ -16,8 +16,7 @@ interface VersionOptions extends ReachOptions {
   readonly version: number;
 }
 
-const versionHelp = 'demand this data version; -1 matches any';
-/** Standard input's file descriptor. */
+const versionHelp = 'expected data version; -1 matches any';
 const standardInput = 0;
 
 export function addWriteCommands(program: Command): void {
@@ -27,24 +26,24 @@ export function addWriteCommands(program: Command): void {
     .argument('[data]', 'value as text (default: empty)')
     .option(
       '-e, --ephemeral',
-      "ephemeral: belongs to the console's session, so it lasts until `muster up` ends",
+      "owned by the console's session; deleted when `muster up` exits",
     )
-    .option('-s, --sequential', 'sequential: a number is appended to the path')
-    .option('-c, --container', 'container: deleted some time after its last child')
-    .option('-t, --ttl <ms>', 'deleted when it has no children and did not change for so long', parseTtl)
-    .option('--file <file>', 'take the value from a file, - for standard input')
+    .option('-s, --sequential', 'append a sequence number to the path')
+    .option('-c, --container', 'delete automatically after its last child is deleted')
+    .option('-t, --ttl <ms>', 'delete after this time without changes or children', parseTtl)
+    .option('--file <file>', 'read the value from a file, or - for standard input')
     .addHelpText('after', '\nExample:\n  $ muster create -s /jobs/job- "first one"')
     .action(create);
   withReachOptions(program.command('set'))
     .description("replace a znode's value")
     .argument('<path>', 'absolute path')
     .argument('[data]', 'value as text')
-    .option('--file <file>', 'take the value from a file, - for standard input')
+    .option('--file <file>', 'read the value from a file, or - for standard input')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
     .action(set);
   withReachOptions(program.command('rm'))
-    .description('delete a znode that has no children')
+    .description('delete a znode, or a subtree with --recursive')
     .argument('<path>', 'absolute path')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addHelpText('after', '\nExample:\n  $ muster rm -v 3 /config')
@@ -108,16 +107,16 @@ async function remove(path: string, options: VersionOptions): Promise<void> {
   await withInstance(options, async ({ ask }) => {
     const answer = await ask('znode.delete', { path, version: options.version });
     if (!answer.ok) return answer;
-    printResult(formatOf(options), { human: `${path} is deleted.`, isUserData: true, json: { path } });
+    printResult(formatOf(options), { human: `Deleted ${path}.`, isUserData: true, json: { path } });
     return ok(null);
   });
 }
 
-const noData = usageFailure('There is no value to set.', 'Give it as text, or with --file.');
+const noData = usageFailure('No value was specified.', 'Pass it as an argument or with --file.');
 
 function dataOf(text: string | undefined, { file }: DataOptions): Result<EncodedBytes, CliFailure> {
   if (text !== undefined && file !== undefined) {
-    return fail(usageFailure('The value is given twice.', 'Give it as text or with --file, not both.'));
+    return fail(usageFailure('The value was specified twice.', 'Use either an argument or --file.'));
   }
   if (file === undefined) return ok(encode(Buffer.from(text ?? '')));
   try {
@@ -125,7 +124,7 @@ function dataOf(text: string | undefined, { file }: DataOptions): Result<Encoded
   } catch (failure) {
     const problem = failure instanceof Error ? failure.message : String(failure);
     return fail(
-      usageFailure(`The value cannot be read: ${problem}.`, 'Check the name and size of the file.'),
+      usageFailure(`Cannot read the value: ${problem}.`, 'Check the name and size of the file.'),
     );
   }
 }
@@ -135,11 +134,11 @@ function encode(bytes: Buffer): EncodedBytes {
 }
 
 const twoKinds = usageFailure(
-  'The znode cannot be of all these kinds.',
-  'Give one of --ephemeral, --container and --ttl; --sequential goes with all but containers.',
+  'Conflicting znode types.',
+  'Use only one of --ephemeral, --container and --ttl. A container cannot be sequential.',
 );
 
-/** Null when the options exclude each other. */
+/** Returns null if the options conflict. */
 function modeOf(options: CreateOptions): ZnodeCreateMode | null {
   const { ephemeral = false, container = false, ttl = null } = options;
   const isSequential = options.sequential === true;
@@ -153,11 +152,11 @@ function modeOf(options: CreateOptions): ZnodeCreateMode | null {
 function parseTtl(text: string): number {
   const ttlMs = parseMilliseconds(text);
   if (ttlMs >= 1 && ttlMs < 2 ** 40) return ttlMs;
-  throw new InvalidArgumentError('A TTL is between 1 ms and 34 years.');
+  throw new InvalidArgumentError('Expected a TTL between 1 ms and 34 years.');
 }
 
 function parseVersion(text: string): number {
   const version = Number(text);
   if (/^-?[0-9]{1,10}$/.test(text) && version >= -1) return version;
-  throw new InvalidArgumentError('A version is a number from 0, or -1 for any.');
+  throw new InvalidArgumentError('Expected a non-negative integer, or -1 for any version.');
 }

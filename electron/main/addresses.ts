@@ -1,17 +1,14 @@
-/** Which addresses the window may show. */
+/** Decides which URLs may load in the window or open in the system browser. */
 
-/** True for an address of the console server itself: same scheme, host and port. */
 export function isConsoleAddress(address: string, consoleAddress: string): boolean {
   return originOf(address) !== null && originOf(address) === originOf(consoleAddress);
 }
 
-/** A console that the window may show. */
 export interface ShownConsole {
   readonly url: string;
   readonly dataFolder: string;
 }
 
-/** The one that this address belongs to; null: it leads elsewhere. */
 export function consoleAt(address: string, consoles: readonly ShownConsole[]): ShownConsole | null {
   return consoles.find(({ url }) => isConsoleAddress(address, url)) ?? null;
 }
@@ -19,7 +16,7 @@ export function consoleAt(address: string, consoles: readonly ShownConsole[]): S
 function originOf(address: string): string | null {
   if (!URL.canParse(address)) return null;
   const { origin } = new URL(address);
-  // Addresses such as data: and about: have the origin "null", which equals nothing.
+  // Opaque origins (data:, about:) serialize as "null" and must not match each other.
   return origin === 'null' ? null : origin;
 }
 

@@ -52,7 +52,8 @@ async function runCommand(args: readonly string[]): Promise<void> {
   selectProfile('cli');
   app.dock?.hide();
   if (process.platform === 'win32') runtime.stdin = windowsStdin();
-  // Electron answers a signal by quitting with code 0, which would report an interrupted command as done.
+  // Electron handles a signal by quitting with code 0, which would report an interrupted command as
+  // successful.
   app.on('before-quit', () => app.exit(130));
   await app.whenReady();
   await runCli(args);
@@ -119,7 +120,7 @@ function exitOnError(failure: unknown): void {
   });
 }
 
-// Electron's default is a dialog, which nobody would see for a command.
+// Electron's default error dialog is unsuitable for a CLI command.
 if (launch.kind === 'cli') {
   const onUncaught = (failure: unknown) => areFailuresContained() || exitOnError(failure);
   process.on('uncaughtException', onUncaught).on('unhandledRejection', onUncaught);

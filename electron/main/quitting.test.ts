@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { createQuit } from './quitting.ts';
 
-/** A quit whose steps are noted down. */
 function noted(close: () => Promise<void>) {
   const steps: string[] = [];
   const quit = createQuit({
@@ -22,20 +21,20 @@ it('exits once the members have stopped', async () => {
   expect(steps).toEqual(['close', 'exit 0']);
 });
 
-it('closes once, however often it is asked', async () => {
+it('closes only once when called repeatedly', async () => {
   const { quit, steps } = noted(() => Promise.resolve());
   await Promise.all([quit(), quit()]);
   await quit();
   expect(steps).toEqual(['close', 'exit 0']);
 });
 
-it('kills what has not stopped by the deadline', async () => {
+it('kills the members after the deadline', async () => {
   const { quit, steps } = noted(() => new Promise(() => undefined));
   await quit();
   expect(steps).toEqual(['close', 'kill', 'exit 1']);
 });
 
-it('kills what failed to stop', async () => {
+it('kills the members if closing fails', async () => {
   const { quit, steps } = noted(() => Promise.reject(new Error('stuck')));
   await quit();
   expect(steps).toEqual(['close', 'kill', 'exit 1']);

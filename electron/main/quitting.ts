@@ -1,16 +1,15 @@
-/** Leaving in order: the members stop first, within a deadline; past it they are killed. */
+/** Graceful shutdown: stops the members, and kills them if that fails or times out. */
 
 export interface QuitSteps {
   /** Stops the members and the console. */
   close(): Promise<void>;
-  /** Ends what is left at once. */
+  /** Kills any remaining members. */
   kill(): void;
-  /** Ends this process. */
   exit(code: number): void;
   readonly deadlineMs: number;
 }
 
-/** Returns the quit: the first call begins it, later ones wait for the same end. */
+/** The returned function is idempotent: later calls wait for the same shutdown. */
 export function createQuit(steps: QuitSteps): () => Promise<void> {
   let quitting: Promise<void> | null = null;
   return () => {

@@ -49,14 +49,14 @@ function ask(changes: Partial<Asked>): {
   return { answer: listen({ ...asked, ...changes }), shown, opened };
 }
 
-describe('a request of the page', () => {
-  it('is carried out for the console', async () => {
+describe('an IPC request', () => {
+  it('is handled when a console sends it', async () => {
     const { answer, shown } = ask({});
     expect(await answer).toEqual({ ok: true, value: null });
     expect(shown).toEqual([{ title: 'Member 1', body: 'crashed' }]);
   });
 
-  it('is about the ensemble whose console asks: that of a drill has its own', async () => {
+  it('uses the data folder of the sending console', async () => {
     const input = { member: null };
     const { answer, opened } = ask({ senderAddress: drillAddress, name: 'openDataFolder', input });
     await answer;
@@ -68,16 +68,16 @@ describe('a request of the page', () => {
     ['another host', { senderAddress: 'http://127.0.0.1.evil.example:4000/' }],
     ['a file', { senderAddress: 'file:///etc/passwd' }],
     ['a page without an origin', { senderAddress: 'data:text/html,x' }],
-    ['a frame that is gone', { senderAddress: null }],
-    ['a frame inside the page', { fromMainFrame: false }],
-  ])('is refused from %s', async (_, changes) => {
+    ['a destroyed frame', { senderAddress: null }],
+    ['a subframe', { fromMainFrame: false }],
+  ])('is rejected from %s', async (_, changes) => {
     const { answer, shown } = ask(changes);
-    expect(await answer).toEqual({ ok: false, error: 'This page may not ask anything.' });
+    expect(await answer).toEqual({ ok: false, error: 'This page is not allowed to send desktop requests.' });
     expect(shown).toEqual([]);
   });
 
-  it.each([['quit'], ['__proto__'], ['toString'], [7], [null]])('is refused when named %j', async (name) => {
-    expect(await ask({ name }).answer).toEqual({ ok: false, error: 'There is no such request.' });
+  it.each([['quit'], ['__proto__'], ['toString'], [7], [null]])('is rejected with the name %j', async (name) => {
+    expect(await ask({ name }).answer).toEqual({ ok: false, error: 'Unknown desktop request.' });
   });
 
   it.each([
@@ -86,15 +86,15 @@ describe('a request of the page', () => {
     [{ title: '', body: 'x' }],
     [{ title: 'x', body: 'x'.repeat(501) }],
     [{ title: 'x', body: 'x', icon: '/etc/passwd' }],
-  ])('is refused with the input %j', async (input) => {
+  ])('is rejected with the input %j', async (input) => {
     const { answer, shown } = ask({ input });
     expect(await answer).toMatchObject({ ok: false });
     expect(shown).toEqual([]);
   });
 });
 
-describe('an address', () => {
-  it('is the console by scheme, host and port', () => {
+describe('isConsoleAddress', () => {
+  it('compares scheme, host and port', () => {
     expect(isConsoleAddress('http://127.0.0.1:4000/log#x', consoleAddress)).toBe(true);
     expect(isConsoleAddress('https://127.0.0.1:4000/', consoleAddress)).toBe(false);
     expect(isConsoleAddress('not an address', consoleAddress)).toBe(false);

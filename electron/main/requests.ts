@@ -1,10 +1,9 @@
-/** Answers the page's requests: who asks is checked first, then what is asked. */
+/** Handles IPC requests from the page. Validates the sender first, then the input. */
 import { z } from 'zod';
 import { fail, type Result } from '../../cluster/base/result.ts';
 import type { DesktopRequestName, DesktopRequests } from '../preload/contract.ts';
 import { consoleAt, type ShownConsole } from './addresses.ts';
 
-/** What carries the requests out. */
 export type DesktopServices = {
   readonly [Name in DesktopRequestName]: (
     input: DesktopRequests[Name]['in'],
@@ -12,9 +11,9 @@ export type DesktopServices = {
   ) => Promise<DesktopRequests[Name]['out']>;
 };
 
-/** An unchecked message, with what Electron knows of its sender. */
+/** An unvalidated IPC message and its sender. */
 export interface Asked {
-  /** Address of the frame that sent it; null when the frame is gone. */
+  /** Null if the sending frame was destroyed. */
   readonly senderAddress: string | null;
   readonly fromMainFrame: boolean;
   readonly name: unknown;
@@ -41,23 +40,22 @@ const inputs: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRequests
   }),
 };
 
-/** Makes the one listener of the channel. It never throws: a refusal is a failure in words. */
+/** The listener never throws; it returns errors as results. */
 export function createRequestListener(options: {
   readonly consoles: () => readonly ShownConsole[];
   readonly services: DesktopServices;
 }): (asked: Asked) => Promise<Result<unknown, string>> {
   return async (asked) => {
     const asker = askerOf(asked, options.consoles());
-    if (asker === null) return fail('This page may not ask anything.');
+    if (asker === null) return fail('This page is not allowed to send desktop requests.');
     const { name, input } = asked;
-    if (!isName(name)) return fail('There is no such request.');
+    if (!isName(name)) return fail('Unknown desktop request.');
     return answer(name, { input, asker, services: options.services }).catch((failure: unknown) =>
       fail(failure instanceof Error ? failure.message : String(failure)),
     );
   };
 }
 
-/** Null: whoever asks is none of the consoles. */
 function askerOf(
   { senderAddress, fromMainFrame }: Asked,
   consoles: readonly ShownConsole[],

@@ -1,4 +1,4 @@
-/** Carries out the page's requests with Electron's native dialogs, notifications and keyring. */
+/** Implements the page's requests with Electron's native dialogs, notifications and keyring. */
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { app, type BrowserWindow, dialog, Notification, safeStorage, shell } from 'electron';

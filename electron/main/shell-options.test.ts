@@ -8,7 +8,7 @@ it('opens a window with the defaults', () => {
   expect(parse('')).toEqual({ kind: 'window', options: { consolePort: 0, open: true } });
 });
 
-it('takes the options of muster up among the switches of Chromium', () => {
+it('accepts `muster up` options mixed with Chromium switches', () => {
   const line =
     '--inspect=0 /app --members 5 --no-sandbox --data=/d --tls-port 2281 --elections manual --log-kept 7';
   expect(parse(line, true)).toMatchObject({

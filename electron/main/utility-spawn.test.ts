@@ -9,7 +9,7 @@ import type { ProcessExit } from '../../cluster/supervisor/spawn-port.ts';
 import { flushMarker } from '../../cluster/supervisor/spawn-port.ts';
 import { createUtilitySpawn, type ForkUtility } from './utility-spawn.ts';
 
-/** A real process in the shape of Electron's: only the names of the calls differ. */
+/** Adapts a Node child process to Electron's `UtilityProcess` interface. */
 const fork: ForkUtility = ({ modulePath, args }) => {
   const child = forkProcess(modulePath, args, { stdio: ['ignore', 'pipe', 'pipe', 'ipc'], execArgv: [] });
   return {
@@ -45,7 +45,7 @@ async function start(script: string) {
 }
 
 describe('a member in a utility process', () => {
-  it('exchanges messages and leaves its output in the file', async () => {
+  it('exchanges messages and writes its output to the file', async () => {
     const { child, messages, exits, output } = await start(`
       console.log('out', process.argv.slice(2).join(' '));
       console.error('err');
@@ -90,7 +90,7 @@ describe('a member in a utility process', () => {
     await expect.poll(() => readFileSync(outputFile, 'utf8')).toBe('FatalError in heap\nlate');
   });
 
-  it('tells a kill of its own from an end by itself', async () => {
+  it('distinguishes being killed from exiting', async () => {
     const killed = await start('setInterval(() => undefined, 1000);');
     expect(killed.child.signal('SIGKILL')).toBe(true);
     await expect.poll(() => killed.exits).toEqual([{ code: null, signal: 'SIGKILL' }]);
@@ -98,7 +98,7 @@ describe('a member in a utility process', () => {
     await expect.poll(() => failed.exits).toEqual([{ code: 3, signal: null }]);
   });
 
-  it('delivers nothing to a process that has ended', async () => {
+  it('ignores messages and signals after the exit', async () => {
     const { child, exits } = await start('process.exit(0);');
     await expect.poll(() => exits).toHaveLength(1);
     child.send({ kind: 'proceed' });

@@ -1,7 +1,4 @@
-/**
- * The spawn port over Electron's `utilityProcess`. The desktop needs no `ELECTRON_RUN_AS_NODE`, whose
- * fuse is off in the packaged application.
- */
+/** Implements `SpawnPort` with `utilityProcess`, because the packaged app disables `ELECTRON_RUN_AS_NODE`. */
 import { appendFileSync } from 'node:fs';
 import { attachMessageKeys, restoreMessages } from '../../cluster/base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../../cluster/base/result.ts';
@@ -15,10 +12,9 @@ import type {
 } from '../../cluster/supervisor/spawn-port.ts';
 import { flushMarker } from '../../cluster/supervisor/spawn-port.ts';
 
-/** Longest wait for the operating system to give a process. */
 const spawnTimeoutMs = 10_000;
 
-/** What is used of Electron's `UtilityProcess`. */
+/** The required subset of Electron's `UtilityProcess`. */
 export interface UtilityChild {
   readonly pid: number | undefined;
   readonly stdout: NodeJS.ReadableStream | null;
@@ -50,7 +46,7 @@ function spawn(
   );
   return new Promise((settle) => {
     const deadline = setTimeout(() => {
-      settle(fail(`no process within ${spawnTimeoutMs / 1_000} s`));
+      settle(fail(`the process did not start within ${spawnTimeoutMs / 1_000} s`));
       child.kill();
     }, spawnTimeoutMs);
     let spawned = false;
@@ -63,7 +59,7 @@ function spawn(
       clearTimeout(deadline);
       life.ended = true;
       if (spawned) listener.exited(exitOf(life, code));
-      else settle(fail(`the process ended before it started, with code ${code}`));
+      else settle(fail(`the process exited during startup with code ${code}`));
     });
   });
 }
@@ -75,7 +71,7 @@ interface Life {
 }
 
 function spawnedProcess(life: Life): SpawnedProcess {
-  // Electron forgets the pid when the process ends.
+  // Electron clears the pid when the process exits.
   const pid = life.child.pid ?? 0;
   return {
     pid,
@@ -90,7 +86,7 @@ function spawnedProcess(life: Life): SpawnedProcess {
   };
 }
 
-/** Electron gives a code only, and after a signal a code that means nothing; our own signal is known. */
+/** Electron reports no signal, and its exit code is meaningless after one, so we track our own SIGKILL. */
 function exitOf({ killed }: Life, code: number): ProcessExit {
   return killed ? { code: null, signal: 'SIGKILL' } : { code, signal: null };
 }

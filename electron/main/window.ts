@@ -1,4 +1,4 @@
-/** The one window: the console in Chromium's sandbox, unable to go or open anything else. */
+/** Creates the sandboxed console window and restricts its navigation and permissions. */
 import { BrowserWindow, nativeTheme, type Session, screen, type WebContents } from 'electron';
 import { isExternalLink } from './addresses.ts';
 import { fitBounds, readWindowState, withoutFrameOffset, writeWindowState } from './window-state.ts';
@@ -11,12 +11,12 @@ export interface WindowOptions {
   readonly stateFile: string;
 }
 
-/** The console's own background, so that nothing flashes before its first paint. */
+/** Matches the console background to avoid a flash before the first paint. */
 const background = { light: '#ffffff', dark: '#0b0f14' } as const;
 
 const saveDelayMs = 500;
 
-/** Opens the window; it shows itself once it has something to show. */
+/** The window stays hidden until its first paint. */
 export function openWindow(options: WindowOptions): BrowserWindow {
   const { mayShow, preloadFile, stateFile } = options;
   const { bounds, isMaximized } = readWindowState(stateFile);
@@ -66,7 +66,6 @@ function saveBoundsOnChange(window: BrowserWindow, file: string): void {
   window.on('closed', () => save?.());
 }
 
-/** Brings the window forward, as a second start of the application asks for. */
 export function focusWindow(window: BrowserWindow): void {
   if (window.isDestroyed()) return;
   if (window.isMinimized()) window.restore();
@@ -96,7 +95,7 @@ function confine(contents: WebContents, { mayShow, openLink }: WindowOptions): v
   });
 }
 
-/** The console may put text on the clipboard when it is asked to; nothing else is granted to anyone. */
+/** Denies every permission except clipboard writes by a console. */
 function denyPermissions(session: Session, mayShow: WindowOptions['mayShow']): void {
   const mayUse = (permission: string, address: string): boolean =>
     permission === 'clipboard-sanitized-write' && mayShow(address);

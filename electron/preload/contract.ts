@@ -24,7 +24,7 @@ export interface DesktopRequests {
 }
 export type DesktopRequestName = keyof DesktopRequests;
 
-/** What menus and native dialogs depend on. */
+/** Page state that affects menus and native dialogs. */
 export interface PageState {
   readonly language: 'en' | 'zh';
   readonly theme: 'system' | 'light' | 'dark';
@@ -36,7 +36,7 @@ export interface PathRequest {
   readonly defaultPath: string;
 }
 
-/** Menu items that the page carries out: a help overlay, or a route such as `#/znodes`. */
+/** Menu items handled by the page: a help overlay, or a route such as `#/znodes`. */
 export type MenuCommand = 'tour' | 'shortcuts' | `#/${string}`;
 
 /** `window.musterDesktop`; undefined in a browser. */

@@ -1,4 +1,4 @@
-/** Runs before the page, in its sandbox: hands it one function per request of the contract. */
+/** Sandboxed preload script that exposes `DesktopBridge` to the page. */
 import { contextBridge, ipcRenderer } from 'electron';
 import {
   bridgeName,

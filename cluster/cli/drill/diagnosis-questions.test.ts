@@ -8,22 +8,22 @@ async function asked(...typed: readonly string[]) {
   return { answered: await askDiagnosis(terminal), questions: printed.length };
 }
 
-describe('the questions of a diagnosis', () => {
+describe('the diagnosis prompt', () => {
   it.each([
     ['2', 'diskSlow', ['2', 'diskSlow']],
     [' 1, 3 ', 'partition', ['1,3', 'partition']],
     ['1 3', 'Partition', ['1,3', 'Partition']],
     ['None', 'overload', ['none', 'overload']],
-  ])('take %j and %j', async (members, cause, args) => {
+  ])('accepts %j and %j', async (members, cause, args) => {
     expect(await asked(members, cause)).toEqual({ answered: { args }, questions: 2 });
   });
 
-  it('leave a command typed instead of an answer to whoever obeys', async () => {
+  it('returns a command that was typed instead of an answer', async () => {
     expect(await asked('start 1')).toEqual({ answered: { instead: 'start 1' }, questions: 1 });
     expect(await asked('1', 'start 1')).toEqual({ answered: { instead: 'start 1' }, questions: 2 });
   });
 
-  it('are dropped by an empty line, and when nobody types any more', async () => {
+  it('is cancelled by an empty line or the end of input', async () => {
     expect(await asked('')).toEqual({ answered: { instead: '' }, questions: 1 });
     expect(await asked('1')).toEqual({ answered: { instead: '' }, questions: 2 });
   });

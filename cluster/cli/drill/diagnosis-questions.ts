@@ -1,19 +1,22 @@
-/** The two questions behind `diagnose` alone: whom it lies with, and what is behind it. */
+/** Prompts for the affected members and the root cause when `diagnose` has no arguments. */
 import { incidentCause } from '../../api/drills.ts';
 import type { LiveTerminal } from './live-terminal.ts';
 import { causesText } from './operator.ts';
 
-/** Arguments for `drill diagnose`, or the line that was typed instead of an answer: there is no time to lose. */
+/**
+ * Arguments for `drill diagnose`, or other input to run as a command, so that the prompt never delays a
+ * recovery.
+ */
 export type Answered = { readonly args: readonly [string, string] } | { readonly instead: string };
 
 const membersPattern = /^(none|\d+([\s,]+\d+)*)$/i;
 const causes = new Set(incidentCause.options.map((cause) => cause.toLowerCase()));
 
 export async function askDiagnosis(terminal: Pick<LiveTerminal, 'ask' | 'print'>): Promise<Answered> {
-  terminal.print('Which members does it lie with? Such as 2, or 1,3; or none, for the clients.');
+  terminal.print('Affected members? For example 2 or 1,3; none if the clients are the cause.');
   const members = (await terminal.ask())?.trim() ?? '';
   if (!membersPattern.test(members)) return { instead: members };
-  terminal.print(`What is behind it?\n${causesText()}`);
+  terminal.print(`Root cause?\n${causesText()}`);
   const cause = (await terminal.ask())?.trim() ?? '';
   if (!causes.has(cause.toLowerCase())) return { instead: cause };
   return { args: [members.toLowerCase().replaceAll(/[\s,]+/g, ','), cause] };

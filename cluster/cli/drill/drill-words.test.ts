@@ -11,7 +11,7 @@ import { statusText } from './status-text.ts';
 import { readTyped } from './typed-line.ts';
 import { ageText, clockText } from './words.ts';
 
-describe('what is typed at the prompt of a drill', () => {
+describe('the drill prompt', () => {
   it.each([
     ['', { kind: 'nothing' }],
     ['help', { kind: 'help' }],
@@ -23,13 +23,13 @@ describe('what is typed at the prompt of a drill', () => {
     ['briefing', { kind: 'command', args: ['drill', 'status'] }],
     ['set /a "two words" \'\'', { kind: 'command', args: ['set', '/a', 'two words', ''] }],
     ['drill run D02', { kind: 'refused', why: expect.any(String) }],
-  ])('is read: %s', (line, typed) => {
+  ])('parses "%s"', (line, typed) => {
     expect(readTyped(line)).toEqual(typed);
   });
 });
 
 describe('the briefing of a running drill', () => {
-  it('says when it is over', () => {
+  it('states how long the success conditions must hold', () => {
     const request = { run: 'r1', seed: '1', operator: 'person', autopilot: false, holdMs: null };
     const plan = planRun({ ...request, drill: sampleDrill });
     if (!plan.ok) throw new Error(plan.error);
@@ -37,14 +37,14 @@ describe('the briefing of a running drill', () => {
     const facts = factsOf(run, { startedWallMs: 0, overAtMs: 0, actions: [], seconds: [] });
     const view = runView(run, { facts, nowMs: 0 });
     expect(statusText(view)).toContain(
-      'It is over when everything is as it should be and has stayed so for 30 s.',
+      'The drill ends when the success conditions have held for 30 s.',
     );
-    expect(statusText({ ...view, holdLeftMs: 4_200 })).toContain('it has to stay so for 5 s more.');
+    expect(statusText({ ...view, holdLeftMs: 4_200 })).toContain('must hold for another 5 s.');
   });
 });
 
-describe('text for a terminal', () => {
-  it('breaks between words, and goes on below its beginning', () => {
+describe('terminal formatting', () => {
+  it('wraps between words with a hanging indent', () => {
     expect(wrap('00:01  one two three four', { width: 15, hang: 7 })).toBe(
       '00:01  one two\n       three\n       four',
     );
@@ -54,7 +54,7 @@ describe('text for a terminal', () => {
     );
   });
 
-  it('tells times', () => {
+  it('formats elapsed times and ages', () => {
     expect([clockText(83_900), clockText(3_600_000)]).toEqual(['01:23', '60:00']);
     const day = 86_400_000;
     expect([null, 0.5, 1, 3].map((days) => ageText(days === null ? null : 0, (days ?? 0) * day))).toEqual([
@@ -65,12 +65,12 @@ describe('text for a terminal', () => {
     ]);
   });
 
-  it('tells events in words, also those without words of their own', () => {
+  it('formats events, with a fallback for kinds without a message', () => {
     const event = (kind: TimelineEvent['kind'], facts: TimelineEvent['facts'] = {}): TimelineEvent => ({
       ...{ sequence: 1, atMs: 0, level: 'info', member: 2 },
       ...{ kind, facts },
     });
-    expect(eventText(event('leaderElected', { term: 4 }))).toBe('member 2 leads, in term 4');
+    expect(eventText(event('leaderElected', { term: 4 }))).toBe('member 2 elected leader in term 4');
     expect(eventText(event('snapshotInstalled', { index: 7, from: null }))).toBe(
       'snapshot installed: member 2 (index 7)',
     );

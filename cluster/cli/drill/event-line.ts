@@ -1,9 +1,9 @@
-/** An event of the timeline as one line of text, for somebody who watches. */
+/** Formats a timeline event as one line of drill output. */
 import type { TimelineEvent } from '../../api/timeline.ts';
 
 type Facts = TimelineEvent['facts'];
 
-/** What happens most often in a drill, told as a person would. Null: another event says it. */
+/** Messages for common events. Null suppresses an event that duplicates another. */
 const sentences: Readonly<
   Partial<Record<TimelineEvent['kind'], (member: number | null, facts: Facts) => string | null>>
 > = {
@@ -11,29 +11,29 @@ const sentences: Readonly<
   memberStopped: (member) => `member ${member} stopped`,
   memberKilled: (member) => `member ${member} was killed`,
   memberCrashed: (member, { pid }) =>
-    pid === null ? `member ${member} could not be started` : `member ${member} ended by itself`,
-  electionStarted: (member) => `member ${member} asks for votes`,
+    pid === null ? `member ${member} could not be started` : `member ${member} crashed`,
+  electionStarted: (member) => `member ${member} started an election`,
   memberBecameLeader: () => null,
-  leaderLost: () => 'nobody leads any more',
-  leaderElected: (member, { term }) => `member ${member} leads, in term ${term}`,
+  leaderLost: () => 'leader lost',
+  leaderElected: (member, { term }) => `member ${member} elected leader in term ${term}`,
   membershipChanged: () => null,
-  changeBegun: (member, { change }) => `${change} member ${member}: begun`,
+  changeBegun: (member, { change }) => `${change} member ${member}: started`,
   changeFinished: (member, { change }) => `${change} member ${member}: done`,
   troubleFound: (_, { reason }) => String(reason),
-  diskRecovered: (member) => `the disk of member ${member} works again`,
+  diskRecovered: (member) => `the disk of member ${member} recovered`,
   healthChanged: (_, { level, working, total }) =>
-    working === null ? 'writes wait for a leader' : `health is ${level}: ${working} of ${total} voters work`,
+    working === null ? 'writes are waiting for a leader' : `health is ${level}: ${working} of ${total} voters available`,
 };
 
 const factsLengthMax = 80;
 
-/** Null: nothing that is worth a line. */
+/** Returns null for a suppressed event. */
 export function eventText({ kind, member, facts }: TimelineEvent): string | null {
   const sentence = sentences[kind];
   return sentence === undefined ? plainText({ kind, member, facts }) : sentence(member, facts);
 }
 
-/** `snapshot installed: member 3 (index 4711)`. */
+/** For example, `snapshot installed: member 3 (index 4711)`. */
 function plainText({ kind, member, facts }: Pick<TimelineEvent, 'kind' | 'member' | 'facts'>): string {
   const words = kind.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   const what = member === null ? words : `${words}: member ${member}`;

@@ -1,4 +1,4 @@
-/** A drill as the command line names it: by its id, or by its file. */
+/** Resolves a drill argument, which is an id or a file. */
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { DrillProblem } from '../../drill/read/problem.ts';
 import { problemText } from '../../drill/read/problem.ts';
@@ -6,7 +6,7 @@ import type { ListedDrill } from '../../ops/drills/catalogue.ts';
 import { drillCatalogue } from '../instance-context.ts';
 import { type CliFailure, exitCodes, printError } from '../outcome.ts';
 
-/** What has a dot or a slash is a file. */
+/** A name that contains a dot or a slash is a file. */
 export function findDrill(name: string): Result<ListedDrill, CliFailure> {
   const catalogue = drillCatalogue();
   if (/[./\\]/.test(name)) {
@@ -14,7 +14,7 @@ export function findDrill(name: string): Result<ListedDrill, CliFailure> {
     return named.ok ? named : fail(brokenFiles(named.error));
   }
   const { drills, broken } = catalogue.read();
-  // Whoever copied a drill and changed the copy would get the other one without a word.
+  // Report duplicate ids, or an edited copy of a drill would be silently shadowed by the original.
   for (const problem of broken) if (problem.path === 'id') printError(problemText(problem));
   const listed = drills.find(({ drill }) => drill.id.toLowerCase() === name.toLowerCase());
   if (listed !== undefined) return ok(listed);
@@ -22,21 +22,20 @@ export function findDrill(name: string): Result<ListedDrill, CliFailure> {
   return fail({
     exit: exitCodes.refused,
     code: 'noDrill',
-    what: `There is no drill ${name}.`,
-    meaning: `Those that there are: ${known.join(', ') || 'none'}.`,
-    todo: 'See `muster drill list`, or name a file.',
+    what: `Unknown drill ${name}.`,
+    meaning: `Available drills: ${known.join(', ') || 'none'}.`,
+    todo: 'See `muster drill list`, or specify a file.',
     facts: { name },
   });
 }
 
-/** A drill file that is none, with everything that is wrong with it. */
 export function brokenFiles(problems: readonly DrillProblem[]): CliFailure {
   return {
     exit: exitCodes.refused,
     code: 'noDrill',
     what: problems.map(problemText).join('\n'),
-    meaning: `${problems.length === 1 ? 'One thing is' : `${problems.length} things are`} wrong, so this is no drill yet; nothing was started.`,
-    todo: 'Correct the lines above. `muster drill schema` helps editors, cluster/drill/README.md says what there is.',
+    meaning: `Validation found ${problems.length} ${problems.length === 1 ? 'error' : 'errors'}.`,
+    todo: 'Correct the lines above. See cluster/drill/README.md or `muster drill schema` for the format.',
     facts: { problems: problems.length },
   };
 }

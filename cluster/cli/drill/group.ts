@@ -1,4 +1,4 @@
-/** `drill list|show|validate|schema|run|report|history`, and what an operator says to the drill that is running. */
+/** Registers the `drill` command and its subcommands. */
 import type { Command } from 'commander';
 import { sweepDrills } from '../instance-context.ts';
 import { addHistoryCommands } from './history.ts';
@@ -9,7 +9,7 @@ import type { RunLine } from './run-line.ts';
 
 export function addDrillCommands(program: Command, runLine: RunLine): void {
   const drill = program.command('drill').description('practise recovery in scored drills');
-  // Whichever comes next after a program was killed tidies up after it.
+  // Clean up after drill processes that were killed.
   drill.hook('preAction', sweepDrills);
   addLookCommands(drill);
   addRunCommand(drill, runLine);

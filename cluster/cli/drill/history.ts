@@ -1,4 +1,4 @@
-/** `drill history|report`: runs that are over. */
+/** `drill history|report`: shows finished runs. */
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
@@ -19,27 +19,27 @@ interface ReportOptions {
   readonly open?: boolean;
 }
 
-/** Runs that are listed; the others are there by name. */
+/** Older runs are omitted from the table but remain accessible by name. */
 const listedMax = 50;
 
 export function addHistoryCommands(drill: Command): void {
   drill
     .command('history')
     .description('list finished runs, newest first')
-    .argument('[drill]', 'only of this drill')
+    .argument('[drill]', 'list only runs of this drill')
     .option('--json', 'print one JSON object instead of text')
     .addHelpText('after', '\nExample:\n  $ muster drill history D05')
     .action(history);
   drill
     .command('report')
-    .description('locate or open the report of a run')
-    .argument('[run]', 'as `drill history` names it (default: the last one)')
-    .option('--format <format>', 'html, md or json: print it instead of saying where it is', parseFormat)
+    .description('show the result, score and report file of a run')
+    .argument('[run]', 'run name from `drill history` (default: the latest)')
+    .option('--format <format>', 'print the full report as html, md or json', parseFormat)
     .addOption(
-      new Option('--language <language>', 'of the page and the text').choices(['en', 'zh']).default('en'),
+      new Option('--language <language>', 'report language').choices(['en', 'zh']).default('en'),
     )
-    .option('--open', 'open it in the browser')
-    .addHelpText('after', '\nExample:\n  $ muster drill report --open')
+    .option('--open', 'open the report in the browser')
+    .addHelpText('after', '\nThe path goes to standard output, the result and score to standard error.\n\nExample:\n  $ muster drill report --open')
     .action(report);
 }
 
@@ -53,7 +53,7 @@ function history(drill: string | undefined, options: FormatOptions): void {
 function historyText(runs: readonly PastRun[], drill: string | undefined): string {
   if (runs.length === 0 && drill !== undefined)
     return `No runs of ${drill} are recorded. See \`muster drill list\`.`;
-  if (runs.length === 0) return 'No drill was run yet. Begin with `muster drill run D01`.';
+  if (runs.length === 0) return 'No drills have been run. Start with `muster drill run D01`.';
   const rows = runs.map(({ run, startedAtMs, operator, autopilot, result, total, recoverMs, lost }) => [
     run,
     dateText(startedAtMs),
@@ -79,8 +79,8 @@ async function report(
       {
         exit: exitCodes.refused,
         code: 'noReport',
-        what: run === undefined ? 'No drill was run yet.' : `There is no report of a run ${run}.`,
-        meaning: 'Reports are kept for the newest runs.',
+        what: run === undefined ? 'No drills have been run.' : `No report found for run ${run}.`,
+        meaning: 'Only reports of recent runs are kept.',
         todo: 'See `muster drill history`.',
         facts: { run: run ?? null },
       },
@@ -94,5 +94,5 @@ async function report(
 
 function parseFormat(text: string): ReportFormat {
   if (text === 'html' || text === 'md' || text === 'json') return text;
-  throw new InvalidArgumentError('It is html, md or json.');
+  throw new InvalidArgumentError('Expected html, md or json.');
 }

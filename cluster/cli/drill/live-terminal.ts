@@ -1,7 +1,4 @@
-/**
- * A terminal at which somebody types while things happen: what is printed appears above the line being typed, which
- * stays as it is. Over a pipe it is lines in, lines out.
- */
+/** A prompt that prints output above the line being edited. Falls back to plain line I/O on a pipe. */
 import { createInterface, type Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import type { ReadStream, WriteStream } from 'node:tty';
@@ -15,7 +12,6 @@ export interface LiveTerminalOptions {
 export class LiveTerminal {
   readonly #output: Writable | WriteStream;
   readonly #lines: Interface;
-  /** Somebody types, and sees it. */
   readonly isLive: boolean;
   #prompt = '';
   #asking = false;
@@ -28,7 +24,7 @@ export class LiveTerminal {
     this.isLive = 'isTTY' in input && input.isTTY && 'isTTY' in output && output.isTTY;
     this.#lines = createInterface({ input, output, terminal: this.isLive, historySize: 200 });
     this.#lines.on('line', (line) => this.#take(line));
-    // A terminal that was closed answers with errors; its end is told as well.
+    // A closed terminal emits errors; the `close` event handles it.
     this.#lines.on('error', () => undefined);
     this.#lines.on('close', () => {
       this.#ended = true;
@@ -36,7 +32,7 @@ export class LiveTerminal {
     });
   }
 
-  /** Called for a Ctrl-C; without a terminal it comes as a signal. */
+  /** On a TTY, readline intercepts Ctrl-C, so the process receives no SIGINT. */
   onInterrupt(listener: () => void): void {
     this.#lines.on('SIGINT', listener);
   }
@@ -48,12 +44,11 @@ export class LiveTerminal {
     }
     const { rows } = this.#lines.getCursorPos();
     const up = rows === 0 ? '' : `\x1b[${rows}A`;
-    // readline draws its line again from as many rows above as the cursor was below its beginning.
+    // readline moves up by `rows` before it redraws the input, so add that many blank lines.
     this.#output.write(`${up}\r\x1b[J${escapeControls(text)}\n${'\n'.repeat(rows)}`);
     this.#lines.prompt(true);
   }
 
-  /** What stands before the line being typed; a change shows at once. */
   setPrompt(prompt: string): void {
     if (prompt === this.#prompt) return;
     this.#prompt = prompt;
@@ -61,7 +56,7 @@ export class LiveTerminal {
     if (this.isLive && this.#asking) this.#lines.prompt(true);
   }
 
-  /** The next line; null: there are no more. */
+  /** Returns null at the end of input. */
   async ask(): Promise<string | null> {
     const waiting = this.#typed.shift();
     if (waiting !== undefined) return waiting;
@@ -78,7 +73,7 @@ export class LiveTerminal {
     }
   }
 
-  /** Gives the line being asked for up: whoever waits for it gets null. */
+  /** Resolves a pending `readLine` with null. */
   release(): void {
     if (this.#asking && this.isLive) this.#output.write('\r\x1b[J');
     this.#taker?.(null);
@@ -90,7 +85,7 @@ export class LiveTerminal {
 
   #take(line: string): void {
     const taker = this.#taker;
-    // The next line can be there before anybody asks for it.
+    // Clear it now: more lines can arrive before the reader resumes.
     this.#taker = null;
     if (taker === null) this.#typed.push(line);
     else taker(line);

@@ -1,4 +1,4 @@
-/** `drill list|show|validate|schema`: what there is to practise, and whether a file is a drill. */
+/** `drill list|show|validate|schema`: browses the catalogue and validates drill files. */
 import type { Command } from 'commander';
 import type { DrillBriefing } from '../../api/drill-commands.ts';
 import { type DrillSummary, textIn } from '../../api/drills.ts';
@@ -29,8 +29,8 @@ export function addLookCommands(drill: Command): void {
   drill
     .command('show')
     .description('show the briefing and sources of a drill')
-    .argument('<drill>', 'its id, or a file')
-    .option('--spoilers', 'also what goes wrong, the answer and the ways out')
+    .argument('<drill>', 'drill id or file')
+    .option('--spoilers', 'also show the faults, root cause and solutions')
     .option(...json)
     .addHelpText('after', '\nExample:\n  $ muster drill show D05')
     .action(show);
@@ -72,8 +72,8 @@ function listText(summaries: readonly DrillSummary[]): string {
     ...summaries.flatMap(({ id, unavailable }) =>
       unavailable === undefined ? [] : [`${id}: ${textIn(unavailable, 'en')}`],
     ),
-    'active: the system recovers by itself, you watch and keep your hands still; passive: you bring it back.',
-    'Begin with `muster drill run D01`.',
+    'Modes: active (the ensemble recovers by itself; only observe), passive (you recover it).',
+    'Start with `muster drill run D01`.',
   ].join('\n');
 }
 
@@ -95,12 +95,12 @@ function briefingText({ summary, briefing, question, members, hints, spoilers }:
     '',
     paragraph(textIn(briefing, 'en')),
     '',
-    paragraph(`You are asked: ${textIn(question, 'en')}${hints === 0 ? '' : ` There are ${hints} hints.`}`),
-    ...(summary.grounding.length === 0 ? [] : ['', 'It happened for real:']),
+    paragraph(`Question: ${textIn(question, 'en')}${hints === 0 ? '' : ` Hints available: ${hints}.`}`),
+    ...(summary.grounding.length === 0 ? [] : ['', 'Based on real incidents:']),
     ...summary.grounding.map((line) => wrap(`- ${textIn(line, 'en')}`, { width, hang: 2 })),
     ...(spoilers === null ? [] : ['', ...spoilerLines(spoilers)]),
     '',
-    `Begin with \`muster drill run ${summary.origin === 'built-in' ? summary.id : quoteArgument(summary.origin)}\`.`,
+    `Start with \`muster drill run ${summary.origin === 'built-in' ? summary.id : quoteArgument(summary.origin)}\`.`,
   ].join('\n');
 }
 
@@ -109,14 +109,14 @@ function spoilerLines(spoilers: NonNullable<DrillBriefing['spoilers']>): readonl
   const width = textWidth();
   const lines = (texts: readonly string[]) => texts.map((text) => wrap(`- ${text}`, { width, hang: 2 }));
   return [
-    'What goes wrong:',
+    'Injected faults:',
     ...lines(method.map((text) => textIn(text, 'en'))),
-    `The answer: ${answer.cause}${answer.members.length === 0 ? '' : ` at ${answer.members.join(', ')}`}`,
-    'Ways out:',
+    `Root cause: ${answer.cause}${answer.members.length === 0 ? '' : ` at ${answer.members.join(', ')}`}`,
+    'Accepted solutions:',
     ...lines(accepted.map((text) => textIn(text, 'en'))),
     ...(unsafe.length === 0
       ? []
-      : ['What must not be done:', ...lines(unsafe.map((text) => textIn(text, 'en')))]),
+      : ['Unsafe actions:', ...lines(unsafe.map((text) => textIn(text, 'en')))]),
   ];
 }
 
@@ -128,7 +128,7 @@ function validate(files: readonly string[], options: FormatOptions): void {
   if (problems.length > 0) endWith(brokenFiles(problems), formatOf(options));
   else
     printResult(formatOf(options), {
-      human: files.length === 1 ? `${files[0]} is a drill.` : `${files.length} files are drills.`,
+      human: files.length === 1 ? `${files[0]} is valid.` : `All ${files.length} files are valid.`,
       json: { files },
     });
 }

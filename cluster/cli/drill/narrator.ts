@@ -1,4 +1,4 @@
-/** Tells a run as it happens: phases, what the timeline shows, how clients fare, and what the operator does. */
+/** Prints a drill's live progress: phases, timeline events, client availability and operator actions. */
 import { type DrillPhase, type DrillProgress, textIn } from '../../api/drills.ts';
 import { Scope } from '../../base/scope.ts';
 import type { BegunRun } from '../../ops/drills/drill-service.ts';
@@ -6,18 +6,17 @@ import { textWidth, wrap } from '../wrap.ts';
 import { eventText } from './event-line.ts';
 import { clockText } from './words.ts';
 
-/** What comes of it is told when it is over. */
 const phaseText: Readonly<Record<Exclude<DrillPhase, 'finished'>, string>> = {
-  preparing: 'The ensemble is prepared.',
-  steady: 'It has to work as it should first.',
-  running: 'Everything works. Something goes wrong any moment now, if it has not already.',
-  holding: 'The ensemble works as it should. It has to stay so.',
-  debriefing: 'It is over. The clients stop, and what is still broken is put right …',
+  preparing: 'Preparing the ensemble.',
+  steady: 'Verifying the steady state.',
+  running: 'Steady state verified. A fault may occur at any time.',
+  holding: 'The success conditions are met and must now hold.',
+  debriefing: 'The drill has ended. Stopping the clients and healing remaining faults…',
 };
 
 export interface NarratorOptions {
   readonly print: (line: string) => void;
-  /** Who acts at this terminal sees what comes of it anyway. */
+  /** False for an interactive operator, who already sees each command's output. */
   readonly tellsActions: boolean;
 }
 
@@ -45,7 +44,7 @@ export class Narrator {
     this.#scope.add(begun.run.onChange(() => this.#look(begun.run.view())));
   }
 
-  /** The clock, and how clients fare: `01:23 good 48/s 3 ms`. */
+  /** Elapsed time, probe result, throughput and median write latency: `01:23 good 48/s 3 ms`. */
   get status(): string {
     const second = this.#begun.run.lastSecond;
     if (this.#runningSinceMs === null) return 'preparing';
@@ -64,18 +63,18 @@ export class Narrator {
     if (view.phase !== 'running' && view.phase !== 'holding') return;
     const service = this.#begun.run.lastSecond?.probe ?? null;
     if (service !== this.#service && service !== null)
-      this.#tell(service === 'good' ? 'clients are served' : 'clients are not served');
+      this.#tell(service === 'good' ? 'service available' : 'service unavailable');
     this.#service = service;
     if (view.symptoms !== null && !this.#complained) {
       this.#complained = true;
-      this.#tell(`users say: ${textIn(view.symptoms, 'en')}`);
+      this.#tell(`users report: ${textIn(view.symptoms, 'en')}`);
     }
     if (this.#options.tellsActions) this.#tellActions(view);
   }
 
   #tellActions(view: DrillProgress): void {
     for (const action of view.actions.slice(this.#told)) {
-      const refused = action.outcome === 'refused' ? `, refused: ${action.problem ?? ''}` : '';
+      const refused = action.outcome === 'refused' ? `, rejected: ${action.problem ?? ''}` : '';
       this.#tell(`operator: ${textIn(action.text, 'en')}${refused}`);
     }
     this.#told = view.actions.length;
@@ -86,7 +85,7 @@ export class Narrator {
     this.#phase = phase;
     if (phase === 'running') this.#runningSinceMs ??= performance.now();
     if (phase === 'finished') return;
-    if (phase === 'running' && before === 'holding') this.#tell('It did not stay so.');
+    if (phase === 'running' && before === 'holding') this.#tell('The success conditions are no longer met.');
     else this.#tell(phaseText[phase]);
   }
 

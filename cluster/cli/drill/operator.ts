@@ -1,4 +1,4 @@
-/** `drill status|declare|diagnose|hint|abort`: what the operator of a running drill says to it, from any terminal. */
+/** `drill status|declare|diagnose|hint|abort`: controls the running drill from any terminal. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { causesByLayer, type IncidentCause, incidentCause, textIn } from '../../api/drills.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -35,14 +35,14 @@ export function addOperatorCommands(drill: Command): void {
       withDrill(options, async ({ ask }) => {
         const declared = await ask('drill.declare', {});
         if (!declared.ok) return declared;
-        printResult(formatOf(options), { human: 'Declared.', json: {} });
+        printResult(formatOf(options), { human: 'Incident declared.', json: {} });
         return ok(null);
       }),
     );
   withReachOptions(drill.command('diagnose'))
     .description('submit the root cause and the affected members')
-    .argument('<members>', 'the members it lies with, such as 2 or 1,3; none: with the clients', parseMembers)
-    .argument('<cause>', 'what is behind it', parseCause)
+    .argument('<members>', 'affected members, such as 2 or 1,3; "none" for a client problem', parseMembers)
+    .argument('<cause>', 'root cause, such as diskSlow', parseCause)
     .addHelpText('after', `\nCauses:\n${causesText()}\n\nExample:\n  $ muster drill diagnose 2 diskSlow`)
     .action((members: number[], cause: IncidentCause, options: ReachOptions) =>
       withDrill(options, async ({ ask }) => {
@@ -50,10 +50,10 @@ export function addOperatorCommands(drill: Command): void {
         if (!judged.ok) return judged;
         const { right, partly } = judged.value;
         const human = right
-          ? 'Right: that is it.'
+          ? 'Correct diagnosis.'
           : partly
-            ? 'The cause is right. Which members it lies with is not, or no longer: look again.'
-            : 'That is not it. Look again; a wrong answer costs a little.';
+            ? 'The root cause is correct, but those are not the currently affected members.'
+            : 'Incorrect diagnosis. Each wrong answer lowers the score.';
         printResult(formatOf(options), { human, json: { right, partly } });
         return ok(null);
       }),
@@ -67,7 +67,7 @@ export function addOperatorCommands(drill: Command): void {
         if (!taken.ok) return taken;
         const { hint, left } = taken.value;
         printResult(formatOf(options), {
-          human: `${textIn(hint, 'en')} (${left} more)`,
+          human: `${textIn(hint, 'en')} (${left} remaining)`,
           json: { hint, left },
         });
         return ok(null);
@@ -80,13 +80,13 @@ export function addOperatorCommands(drill: Command): void {
       withDrill(options, async ({ ask }) => {
         const aborted = await ask('drill.abort', {});
         if (!aborted.ok) return aborted;
-        printResult(formatOf(options), { human: 'Called off.', json: {} });
+        printResult(formatOf(options), { human: 'Drill aborted.', json: {} });
         return ok(null);
       }),
     );
 }
 
-/** Every cause, a line for each layer. */
+/** Lists the root causes, one line per layer. */
 export function causesText(): string {
   return Object.entries(causesByLayer)
     .map(([layer, causes]) =>
@@ -98,7 +98,7 @@ export function causesText(): string {
 const noDrill = {
   exit: exitCodes.refused,
   code: 'noDrill',
-  what: 'No drill is running there.',
+  what: 'No drill is running on this ensemble.',
   meaning: 'The ensemble that was reached is an ordinary one.',
   todo: 'Start one with `muster drill run ID`.',
   facts: {},
@@ -111,5 +111,5 @@ function parseMembers(text: string): number[] {
 function parseCause(text: string): IncidentCause {
   const cause = incidentCause.options.find((one) => one.toLowerCase() === text.toLowerCase());
   if (cause !== undefined) return cause;
-  throw new InvalidArgumentError(`It is one of these:\n${causesText()}`);
+  throw new InvalidArgumentError(`Expected one of:\n${causesText()}`);
 }

@@ -1,4 +1,4 @@
-/** How the commands typed at a drill's prompt are carried out. */
+/** Lets the drill prompt run CLI commands without a circular import. */
 
-/** Runs one command line of `muster` in this process, and prints what comes of it. */
+/** Runs one `muster` command in this process and prints its result. */
 export type RunLine = (args: readonly string[]) => Promise<void>;

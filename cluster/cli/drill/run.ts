@@ -1,4 +1,4 @@
-/** `drill run`: begins drills, with a person at the prompt or a script, one after the other. */
+/** `drill run`: runs drills in sequence, interactively or with a scripted operator. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { drillOperator, textIn } from '../../api/drills.ts';
@@ -45,27 +45,27 @@ export function addRunCommand(drill: Command, runLine: RunLine): void {
   drill
     .command('run')
     .description('run one or more drills, each in a temporary ensemble')
-    .argument('<drills...>', 'their ids, or files')
+    .argument('<drills...>', 'drill ids or files')
     .option(
-      '--operator <who>',
-      'person, none, or a script: reference, wrong, wrong:NAME',
+      '--operator <operator>',
+      'person (interactive), none, or a script: reference, wrong, wrong:NAME',
       parseOperator,
       'person',
     )
-    .option('--autopilot', "with the drill's autopilot policies on")
-    .option('--seed <seed>', 'decides who is struck, and when (default: drawn)')
+    .option('--autopilot', "enable the drill's autopilot policies")
+    .option('--seed <seed>', 'seed for fault targets and timing (default: random)')
     .option(
       '--hold <time>',
-      'how long success has to last, such as 5s (default: as the drill says)',
+      'how long the success conditions must hold, such as 5s (default: set by the drill)',
       parseDuration,
     )
     .option('--keep', "keep the ensemble's data folder")
-    .option('--json', 'print one JSON object when everything is over')
+    .option('--json', 'print one JSON object after the last run')
     .addHelpText(
       'after',
       [
         '',
-        'Your own ensemble is not touched. The exit code is 1 unless every run passed.',
+        'Your own ensemble is not affected. The exit code is 1 unless every run passes.',
         '',
         'Examples:',
         '  $ muster drill run D05',
@@ -111,10 +111,10 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
   if (reports.some(({ result }) => result !== 'passed')) process.exitCode = exitCodes.refused;
   const together = campaignTotal(found, reports);
   if (format === 'json') printLine(JSON.stringify({ ok: true, together, runs: reports.map(summary) }));
-  else if (together !== null) printLine(`\nAll together: ${together} of 100.`);
+  else if (together !== null) printLine(`\nOverall score: ${together} of 100.`);
 }
 
-/** Harder drills weigh more; what was not finished counts 0. Null: no person took part. */
+/** Weighted by drill level; unfinished drills score 0. Null for a single drill or scripted runs. */
 function campaignTotal(drills: readonly ListedDrill[], reports: readonly DrillReport[]): number | null {
   if (drills.length < 2 || reports.every(({ operator }) => operator !== 'person')) return null;
   const weights = drills.map(({ drill }) => ({ drill: drill.id, weight: drill.level }));
@@ -129,11 +129,11 @@ interface RunContext extends Context {
 async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<DrillReport, CliFailure>> {
   const { options, service, signals, runLine } = context;
   const isPerson = options.operator === 'person';
-  // There the report is all that is printed.
+  // With --json, standard output is reserved for the result.
   const output = options.json === true ? process.stderr : process.stdout;
   const terminal = isPerson ? new LiveTerminal({ input: runtime.stdin(), output }) : null;
   terminal?.onInterrupt(() => signals.interrupt());
-  // From then on the terminal sends a Ctrl-C as a signal again.
+  // Closing the prompt makes the next Ctrl-C arrive as a signal.
   let isStopped = false;
   void signals.requested.then(() => {
     isStopped = true;
@@ -165,8 +165,8 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
 const stoppedEarly: CliFailure = {
   exit: exitCodes.refused,
   code: 'stopped',
-  what: 'The drill was called off before it began.',
-  meaning: 'Nothing of it is left.',
+  what: 'The drill was aborted before it started.',
+  meaning: 'Its temporary files were removed.',
   todo: 'Run it again when you are ready.',
   facts: {},
 };
@@ -174,13 +174,13 @@ const stoppedEarly: CliFailure = {
 const notBegun: CliFailure = {
   exit: exitCodes.refused,
   code: 'notBegun',
-  what: 'The drill was not begun.',
-  meaning: 'Nobody pressed Enter alone, so nothing was started.',
-  todo: 'Run it again when you are ready, or let a script act: `--operator reference`.',
+  what: 'The drill was not started.',
+  meaning: 'An interactive drill starts when you press Enter.',
+  todo: 'Run it again, or use `--operator reference` for a scripted run.',
   facts: {},
 };
 
-/** Says what it is about, and waits for somebody to begin. */
+/** Prints the briefing and waits for Enter. */
 async function isWanted({ drill }: ListedDrill, terminal: LiveTerminal): Promise<boolean> {
   const paragraph = (text: string) => wrap(text, { width: textWidth() });
   terminal.print(
@@ -189,24 +189,24 @@ async function isWanted({ drill }: ListedDrill, terminal: LiveTerminal): Promise
       '',
       paragraph(textIn(drill.briefing, 'en')),
       '',
-      paragraph(`You are asked: ${textIn(drill.diagnosis.question, 'en')}`),
+      paragraph(`Question: ${textIn(drill.diagnosis.question, 'en')}`),
       '',
       paragraph(
-        'At the prompt, every command of muster means the ensemble of this drill. Type help for a list.',
+        'Commands at the prompt apply to the drill\'s ensemble. Type help for a list.',
       ),
     ].join('\n'),
   );
-  terminal.setPrompt('Press Enter to begin, or type abort. ');
+  terminal.setPrompt('Press Enter to start, or type abort. ');
   for (let line = await terminal.ask(); line !== null; line = await terminal.ask()) {
     const word = line.trim();
     if (word === '') return true;
     if (['abort', 'exit', 'quit', 'q', 'no'].includes(word)) return false;
-    terminal.print('There is nothing to command yet.');
+    terminal.print('The drill has not started yet.');
   }
   return false;
 }
 
-/** Tells what a script, or nobody, does about it. */
+/** Prints the progress of a non-interactive run. */
 async function watch(begun: BegunRun, { json, operator }: RunOptions): Promise<DrillReport> {
   if (json === true) return begun.report;
   printLine(`${begun.run.name}, operator ${operator}, data ${begun.instance.supervisor.dataFolder}`);
@@ -220,7 +220,7 @@ async function watch(begun: BegunRun, { json, operator }: RunOptions): Promise<D
 
 function resultText(report: DrillReport): string {
   if (report.result === 'aborted') {
-    const why = report.problems.slice(0, 1).map((problem) => `Not judged. ${textIn(problem, 'en')}`);
+    const why = report.problems.slice(0, 1).map((problem) => `Not scored. ${textIn(problem, 'en')}`);
     const undone = undoneLines(report).map((line) => `- ${textIn(line, 'en')}`);
     return [...why, ...(undone.length === 0 ? [] : [`${reportWords.en.undone}:`, ...undone])].join('\n');
   }
@@ -250,5 +250,5 @@ function failureOf(error: ApiError): CliFailure {
 function parseOperator(text: string): string {
   const parsed = drillOperator.safeParse(text);
   if (parsed.success) return parsed.data;
-  throw new InvalidArgumentError('It is person, none, reference, wrong or wrong:NAME.');
+  throw new InvalidArgumentError('Expected person, none, reference, wrong or wrong:NAME.');
 }

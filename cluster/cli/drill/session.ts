@@ -1,4 +1,4 @@
-/** A person at a drill: the story above, a prompt below at which everything of `muster` works. */
+/** An interactive drill session: live progress above a prompt that runs `muster` commands. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { BegunRun } from '../../ops/drills/drill-service.ts';
 import { askDiagnosis } from './diagnosis-questions.ts';
@@ -21,7 +21,6 @@ Act, as in an emergency:
   recover               when a majority is gone for good
 Every other command of muster works as well; COMMAND --help explains it.`;
 
-/** Settles with the report when the run is over. */
 export async function attend(
   begun: BegunRun,
   { terminal, runLine }: { readonly terminal: LiveTerminal; readonly runLine: RunLine },
@@ -30,9 +29,9 @@ export async function attend(
   const narrator = new Narrator(begun, { print: (line) => terminal.print(line), tellsActions: false });
   const timer = setInterval(() => terminal.setPrompt(`${narrator.status} > `), 250);
   const ended = report.finally(() => terminal.release());
-  // A defect is thrown where the report is awaited.
+  // Avoids an unhandled rejection; the error is thrown where `ended` is awaited.
   ended.catch(() => undefined);
-  // The commands typed here mean this ensemble, and need no installation-specific prefix.
+  // Commands at the prompt target this ensemble and need no installation-specific prefix.
   const overrides = { MUSTER_DATA: instance.supervisor.dataFolder, MUSTER_COMMAND: 'muster' };
   const before = Object.keys(overrides).map((name) => [name, process.env[name]] as const);
   Object.assign(process.env, overrides);
@@ -41,7 +40,7 @@ export async function attend(
     await Promise.race([run.ready, ended]);
     for (let line = await terminal.ask(); line !== null; line = await terminal.ask())
       await obey(line, { terminal, runLine });
-    // Ctrl-D at a terminal means to leave; a pipe that has ended has said all it wanted.
+    // Ctrl-D on a terminal aborts the drill. After piped input ends, the drill continues.
     if (terminal.isLive && !run.isOver) run.abort('The operator left.');
     return await ended;
   } finally {
@@ -71,7 +70,7 @@ async function obey(
     case 'question': {
       const answered = await askDiagnosis(terminal);
       if ('instead' in answered) {
-        if (answered.instead !== '') terminal.print('That is no answer, so there is no diagnosis yet.');
+        if (answered.instead !== '') terminal.print('Not a valid answer; no diagnosis was submitted.');
         return obey(answered.instead, { terminal, runLine });
       }
       await runLine(['drill', 'diagnose', ...answered.args]);
@@ -81,6 +80,6 @@ async function obey(
       await runLine(typed.args);
       break;
   }
-  // What a command could not do is no reason for this program to fail.
+  // A failed command must not determine the exit code of the drill.
   process.exitCode = undefined;
 }

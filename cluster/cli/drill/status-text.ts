@@ -1,4 +1,4 @@
-/** A drill that is running, as its operator may see it. */
+/** Formats the status of a running drill for its operator. */
 import { type DrillProgress, textIn } from '../../api/drills.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { clockText } from './words.ts';
@@ -11,18 +11,18 @@ export function statusText(run: DrillProgress): string {
     `${run.drill}  ${textIn(run.title, 'en')}   (${run.phase}${elapsedMs === null ? '' : `, ${clockText(elapsedMs)} of ${clockText(limitMs)}`})`,
     '',
     paragraph(textIn(run.briefing, 'en')),
-    ...(run.symptoms === null ? [] : ['', paragraph(`What users say: ${textIn(run.symptoms, 'en')}`)]),
+    ...(run.symptoms === null ? [] : ['', paragraph(`Users report: ${textIn(run.symptoms, 'en')}`)]),
     '',
-    paragraph(`You are asked: ${textIn(run.question, 'en')}`),
+    paragraph(`Question: ${textIn(run.question, 'en')}`),
     ...hints.taken.map((hint) => paragraph(`Hint: ${textIn(hint, 'en')}`)),
-    ...(run.diagnoses.some(({ right }) => right) ? ['You have answered that: right.'] : []),
+    ...(run.diagnoses.some(({ right }) => right) ? ['Your diagnosis was correct.'] : []),
     ...run.actions.map(
       ({ atMs, text, outcome }) =>
-        `${clockText(atMs)}  you: ${textIn(text, 'en')}${outcome === 'done' ? '' : ' (refused)'}`,
+        `${clockText(atMs)}  you: ${textIn(text, 'en')}${outcome === 'done' ? '' : ' (rejected)'}`,
     ),
     holdLeftMs === null
-      ? `It is over when everything is as it should be and has stayed so for ${secondsText(holdMs)}.`
-      : `The ensemble works as it should; it has to stay so for ${secondsText(holdLeftMs)} more.`,
+      ? `The drill ends when the success conditions have held for ${secondsText(holdMs)}.`
+      : `The success conditions are met and must hold for another ${secondsText(holdLeftMs)}.`,
   ].join('\n');
 }
 

@@ -1,9 +1,9 @@
-/** What somebody types at the prompt of a drill: words to the drill, or a command of `muster`. */
+/** Parses input at the drill prompt: a drill shortcut or a `muster` command. */
 
 export type TypedLine =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'help' }
-  /** `diagnose` alone: ask. */
+  /** `diagnose` without arguments, which prompts for them. */
   | { readonly kind: 'question' }
   | { readonly kind: 'refused'; readonly why: string }
   | { readonly kind: 'command'; readonly args: readonly string[] };
@@ -22,7 +22,7 @@ export function readTyped(line: string): TypedLine {
   if (/["']/.test(line.replace(/"[^"]*"|'[^']*'/g, '')))
     return {
       kind: 'refused',
-      why: 'A quote is not closed. Put the whole value in the other kind of quotes.',
+      why: 'Unclosed quote. To include a quote, enclose the value in the other kind of quotes.',
     };
   const words = wordsOf(line);
   const [first, ...rest] = words[0] === 'muster' ? words.slice(1) : words;
@@ -33,7 +33,7 @@ export function readTyped(line: string): TypedLine {
   if (said === 'diagnose' && rest.length === 0) return { kind: 'question' };
   if (said !== undefined) return { kind: 'command', args: ['drill', said, ...rest] };
   if (first === 'up' || (first === 'drill' && rest[0] === 'run'))
-    return { kind: 'refused', why: 'One thing at a time: finish this drill first, or type abort.' };
+    return { kind: 'refused', why: 'Finish this drill first, or type abort.' };
   return { kind: 'command', args: [first, ...rest] };
 }
 

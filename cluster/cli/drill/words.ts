@@ -1,4 +1,4 @@
-/** Times, scores and ages in words, for a terminal. */
+/** Formats drill times and scores for the terminal. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import { spanText } from '../../base/span-text.ts';
@@ -6,19 +6,17 @@ import { figuresOf } from '../../drill/report/head.ts';
 import { reportWords } from '../../drill/report/words.ts';
 import { wrap } from '../wrap.ts';
 
-/** `01:23`. */
+/** Formats as mm:ss. */
 export function clockText(ms: number): string {
   const seconds = Math.max(0, Math.floor(ms / 1_000));
   const two = (value: number) => String(value).padStart(2, '0');
   return `${two(Math.floor(seconds / 60))}:${two(seconds % 60)}`;
 }
 
-/** A dash: it never came so far. */
 export function spanOrDash(ms: number | null): string {
   return ms === null ? '-' : String(spanText(ms));
 }
 
-/** `today`, `3 days ago`; null: never. */
 export function ageText(atMs: number | null, nowMs: number): string {
   if (atMs === null) return 'never';
   const days = Math.floor((nowMs - atMs) / 86_400_000);
@@ -33,7 +31,6 @@ const parts: Readonly<Record<DrillReport['score']['parts'][number]['part'], stri
   economy: 'economy',
 };
 
-/** The score with the reason for every point. */
 export function scoreText(report: DrillReport, width: number): string {
   const { result, score, problems } = report;
   const lines = [`${score.total} of 100: ${result}.`, ''];
@@ -47,12 +44,12 @@ export function scoreText(report: DrillReport, width: number): string {
     }
   }
   if (score.unsafePoints > 0)
-    lines.push('', `${'unsafe acts'.padEnd(13)}${String(-score.unsafePoints).padStart(3)}`);
-  if (score.cappedBy !== null) lines.push('', wrap(`At most 40: ${textIn(score.cappedBy, 'en')}`, { width }));
+    lines.push('', `${'unsafe actions'.padEnd(14)}${String(-score.unsafePoints).padStart(4)}`);
+  if (score.cappedBy !== null) lines.push('', wrap(`Score capped at 40: ${textIn(score.cappedBy, 'en')}`, { width }));
   if (problems.length > 0)
     lines.push(
       '',
-      'Why it did not pass:',
+      'Reasons for failure:',
       ...problems.map((problem) => wrap(`- ${textIn(problem, 'en')}`, { width, hang: 2 })),
     );
   return lines.join('\n');
