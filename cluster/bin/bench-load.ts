@@ -7,17 +7,17 @@ if (process.send === undefined) {
   process.exit(2);
 }
 
-process.on('message', (plan: LoadPlan) => void answer(plan));
+process.on('message', (plan: LoadPlan) => void runPlan(plan));
 process.on('disconnect', () => process.exit(0));
 
-async function answer(plan: LoadPlan): Promise<void> {
+async function runPlan(plan: LoadPlan): Promise<void> {
   try {
-    tell({ kind: 'done', result: await runLoad(plan) });
+    send({ kind: 'done', result: await runLoad(plan) });
   } catch (failure) {
-    tell({ kind: 'failed', what: failure instanceof Error ? failure.message : String(failure) });
+    send({ kind: 'failed', what: failure instanceof Error ? failure.message : String(failure) });
   }
 }
 
-function tell(message: LoadAnswer): void {
+function send(message: LoadAnswer): void {
   process.send?.(message);
 }

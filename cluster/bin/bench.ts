@@ -26,7 +26,7 @@ interface Arguments {
   readonly runs?: number;
   readonly only?: readonly Measure[];
   readonly quick?: true;
-  readonly share?: number;
+  readonly scale?: number;
   readonly client: 'builtin' | 'c';
   readonly apache: boolean;
   readonly profile?: true;
@@ -35,13 +35,13 @@ interface Arguments {
 }
 
 const interruptedCode = 130;
-const usualRuns = 5;
+const defaultRuns = 5;
 /** A quick run takes about two minutes on two idle cores. */
-const quickShare = 0.2;
+const quickScale = 0.2;
 
 const command = new Command('bench')
   .description('Benchmark three members and, if it is installed, Apache ZooKeeper.')
-  .option('--runs <count>', `runs per benchmark (default: ${usualRuns}, or 1 with --quick)`, parseRuns)
+  .option('--runs <count>', `runs per benchmark (default: ${defaultRuns}, or 1 with --quick)`, parseRuns)
   .option(
     '--only <names>',
     `benchmarks to run: ${measureNames.join(', ')} (default: ${usualMeasures.map(({ name }) => name).join(', ')})`,
@@ -53,7 +53,7 @@ const command = new Command('bench')
       .default('builtin'),
   )
   .option('--quick', 'run once with 20% of the default load')
-  .option('--share <factor>', 'scale the default load, for example by 0.01', parseShare)
+  .option('--share <factor>', 'scale the default load, for example by 0.01', parseScale)
   .option('--no-apache', 'skip Apache ZooKeeper')
   .option('--profile', "profile the Muster leader under each load")
   .option('--json', 'print one JSON object instead of the table')
@@ -66,46 +66,46 @@ const command = new Command('bench')
 
 await main(command.opts<Arguments>());
 
-async function main(given: Arguments): Promise<void> {
+async function main(options: Arguments): Promise<void> {
   const signals = stopSignals();
   const generatorModule = fileURLToPath(new URL('./bench-load.js', import.meta.url));
   const measures =
-    given.only ?? usualMeasures.filter(({ name }) => given.client !== 'c' || cClientLoads.includes(name));
-  const contest = new Contest({
-    engines: enginesOf(given),
+    options.only ?? usualMeasures.filter(({ name }) => options.client !== 'c' || cClientLoads.includes(name));
+  const benchmark = new Contest({
+    engines: selectEngines(options),
     measures,
-    runs: given.runs ?? (given.quick === true ? 1 : usualRuns),
-    share: given.share ?? (given.quick === true ? quickShare : 1),
-    generator: given.client === 'c' ? cGeneratorFor(measures) : startGenerator(generatorModule),
-    profile: given.profile === true,
-    progress,
+    runs: options.runs ?? (options.quick === true ? 1 : defaultRuns),
+    share: options.scale ?? (options.quick === true ? quickScale : 1),
+    generator: options.client === 'c' ? cGeneratorFor(measures) : startGenerator(generatorModule),
+    profile: options.profile === true,
+    progress: showProgress,
   });
-  const running = contest.run();
+  const running = benchmark.run();
   try {
     const result = await Promise.race([running, signals.requested.then(() => null)]);
-    progress('');
+    showProgress('');
     if (result === null) {
       // Closing the ensembles makes the interrupted run fail; that error is expected.
       running.catch(() => undefined);
       process.exitCode = interruptedCode;
       return;
     }
-    await contest.close();
-    const loaded = result.runs.some(({ usage }) => usage !== undefined);
-    publish(given, {
+    await benchmark.close();
+    const hasLoadRuns = result.runs.some(({ usage }) => usage !== undefined);
+    printResults(options, {
       ...result,
       instant:
-        loaded && given.client === 'builtin' ? await instantRate(startGenerator(generatorModule)) : null,
+        hasLoadRuns && options.client === 'builtin' ? await instantRate(startGenerator(generatorModule)) : null,
     });
   } finally {
-    await contest.close();
+    await benchmark.close();
     signals.release();
     // The clients of an interrupted run would keep retrying until their requests time out.
     if (process.exitCode === interruptedCode) process.exit();
   }
 }
 
-function publish(
+function printResults(
   { json, report }: Arguments,
   { runs, profiles, repeated, instant }: ContestResult & { readonly instant: number | null },
 ): void {
@@ -124,15 +124,15 @@ function cGeneratorFor(measures: readonly Measure[]): LoadGenerator {
   return generator.ok ? generator.value : command.error(generator.error);
 }
 
-function enginesOf({ apache }: Arguments): readonly Engine[] {
+function selectEngines({ apache }: Arguments): readonly Engine[] {
   const muster = musterEngine({ memberModule: fileURLToPath(new URL('./member.js', import.meta.url)) });
-  const found = findApache();
-  if (apache && !found.ok) process.stderr.write(`Skipping Apache ZooKeeper: ${found.error}.\n`);
-  return apache && found.ok ? [muster, zookeeperEngine] : [muster];
+  const installation = findApache();
+  if (apache && !installation.ok) process.stderr.write(`Skipping Apache ZooKeeper: ${installation.error}.\n`);
+  return apache && installation.ok ? [muster, zookeeperEngine] : [muster];
 }
 
 /** Overwrites the current terminal line. */
-function progress(text: string): void {
+function showProgress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
 }
 
@@ -142,9 +142,9 @@ function parseRuns(text: string): number {
   throw new InvalidArgumentError('Expected an integer from 1 to 1000.');
 }
 
-function parseShare(text: string): number {
-  const share = Number(text);
-  if (share > 0 && share <= 100) return share;
+function parseScale(text: string): number {
+  const scale = Number(text);
+  if (scale > 0 && scale <= 100) return scale;
   throw new InvalidArgumentError('Expected a number above 0 and at most 100.');
 }
 

@@ -30,11 +30,11 @@ process.exitCode = await main(
     .description(
       'Inject random faults into a real ensemble under load, heal them and check the invariants.',
     )
-    .option('--minutes <count>', 'duration of fault injection', positive, 10)
+    .option('--minutes <count>', 'duration of fault injection', parsePositive, 10)
     .option('--seed <seed>', 'seed for the faults and the workload (default: random)')
-    .option('--members <count>', 'ensemble size: 3, 5 or 7', members, 5)
-    .option('--every-ms <count>', 'mean time between faults', positive, 700)
-    .option('--only <kinds>', `faults to inject: ${faultKinds.join(', ')}`, kinds)
+    .option('--members <count>', 'ensemble size: 3, 5 or 7', parseMemberCount, 5)
+    .option('--every-ms <count>', 'mean time between faults', parsePositive, 700)
+    .option('--only <kinds>', `faults to inject: ${faultKinds.join(', ')}`, parseKinds)
     .addOption(
       new Option('--profile <name>', 'workload profile')
         .choices(workloadProfile.options)
@@ -49,18 +49,18 @@ process.exitCode = await main(
     .opts<Arguments>(),
 );
 
-async function main(given: Arguments): Promise<number> {
-  const seed = given.seed ?? String(randomInt(2 ** 32));
+async function main(options: Arguments): Promise<number> {
+  const seed = options.seed ?? String(randomInt(2 ** 32));
   const folder = mkdtempSync(join(tmpdir(), 'muster-chaos-'));
   process.stderr.write(`seed ${seed}, files in ${folder}\n`);
   const signals = stopSignals();
   const report = await runChaos({
     seed,
-    members: given.members,
-    durationMs: given.minutes * 60_000,
-    everyMs: given.everyMs,
-    kinds: given.only ?? faultKinds,
-    profile: given.profile,
+    members: options.members,
+    durationMs: options.minutes * 60_000,
+    everyMs: options.everyMs,
+    kinds: options.only ?? faultKinds,
+    profile: options.profile,
     calledOff: signals.requested,
     // A paused member would outlive this process.
     started: (supervisor) => signals.onForce(() => killAll(supervisor)),
@@ -69,8 +69,8 @@ async function main(given: Arguments): Promise<number> {
     tell: (line) => process.stderr.write(`${line}\n`),
   });
   signals.release();
-  console.log(given.json === undefined ? reportTable(report) : JSON.stringify(report, null, 2));
-  if (isGood(report)) {
+  console.log(options.json === undefined ? reportTable(report) : JSON.stringify(report, null, 2));
+  if (hasPassed(report)) {
     rmSync(folder, { recursive: true, force: true });
     return 0;
   }
@@ -78,12 +78,12 @@ async function main(given: Arguments): Promise<number> {
   process.stderr.write(
     `An invariant was violated. Files are kept in ${folder}\n` +
       `Check the history: npm run -s muster -- check ${historyFile} --model znode\n` +
-      `Repeat the faults: npm run chaos -- --minutes ${given.minutes} --members ${given.members} --seed ${seed}\n`,
+      `Repeat the faults: npm run chaos -- --minutes ${options.minutes} --members ${options.members} --seed ${seed}\n`,
   );
   return 1;
 }
 
-function isGood({ findings }: ChaosReport): boolean {
+function hasPassed({ findings }: ChaosReport): boolean {
   return findings.every(({ wrong }) => wrong === null);
 }
 
@@ -93,20 +93,20 @@ function killAll(supervisor: Supervisor): void {
     if ('pid' in state) process.kill(state.pid, 'SIGKILL');
 }
 
-function kinds(text: string): readonly FaultKind[] {
-  const named = text.split(',').map((name) => faultKinds.find((kind) => kind === name));
-  const known = named.filter((kind) => kind !== undefined);
-  if (known.length < named.length) throw new InvalidArgumentError('Unknown fault kind.');
+function parseKinds(text: string): readonly FaultKind[] {
+  const parsed = text.split(',').map((name) => faultKinds.find((kind) => kind === name));
+  const known = parsed.filter((kind) => kind !== undefined);
+  if (known.length < parsed.length) throw new InvalidArgumentError('Unknown fault kind.');
   return known;
 }
 
-function positive(text: string): number {
+function parsePositive(text: string): number {
   const value = Number(text);
   if (!(value > 0)) throw new InvalidArgumentError('Expected a number above 0.');
   return value;
 }
 
-function members(text: string): number {
+function parseMemberCount(text: string): number {
   if (['3', '5', '7'].includes(text)) return Number(text);
   throw new InvalidArgumentError('Expected 3, 5 or 7.');
 }

@@ -34,16 +34,16 @@ const idleReportPeriodMs = 840;
 /** Limit for transferring leadership and closing. Acknowledged writes are already on disk. */
 const stopTimeoutMs = 1_500;
 /** Limit for sending a fatal error to the supervisor. */
-const lastWordsTimeoutMs = 200;
+const fatalMessageTimeoutMs = 200;
 /** Minimum interval between progress messages while a snapshot loads. */
 const loadingPeriodMs = 200;
 
 type MessageOf<Kind extends SupervisorMessage['kind']> = Extract<SupervisorMessage, { readonly kind: Kind }>;
-type Setting = MessageOf<'setPeers' | 'setFaults' | 'setSettings'>;
+type ConfigurationUpdate = MessageOf<'setPeers' | 'setFaults' | 'setSettings'>;
 
 class MemberProgram {
   readonly #parent: Parent<MemberMessage>;
-  readonly #questions: Questions;
+  readonly #supervisorRequests: Questions;
   #trace: Trace | null = null;
   #configuration: MemberConfiguration | null = null;
   #context: FaultContext | null = null;
@@ -51,16 +51,16 @@ class MemberProgram {
   #proceed: (() => void) | null = null;
   #reportSlot = 0;
   #isLeader = false;
-  #reportSoon = false;
+  #isReportScheduled = false;
   #probing: Promise<Probed> | null = null;
-  #toldLoadingMs = 0;
-  #ending = false;
+  #lastProgressMs = 0;
+  #isExiting = false;
 
   constructor() {
     const parent = connectParent<SupervisorMessage, MemberMessage>({
       parse: parseSupervisorMessage,
       message: (message) => this.#handle(message),
-      notUnderstood: (problem) => void this.refuse(misused(problem)),
+      notUnderstood: (problem) => void this.exitWithError(misused(problem)),
       gone: () => void this.#stop('the supervisor disconnected'),
     });
     if (parent === null) {
@@ -68,15 +68,15 @@ class MemberProgram {
       process.exit(memberExitCodes.misused);
     }
     this.#parent = parent;
-    this.#questions = new Questions(parent);
+    this.#supervisorRequests = new Questions(parent);
   }
 
   /** Reports a fatal error and exits. */
-  async refuse({ exitCode, reason }: Refusal): Promise<void> {
-    if (this.#ending) return;
-    this.#ending = true;
+  async exitWithError({ exitCode, reason }: Refusal): Promise<void> {
+    if (this.#isExiting) return;
+    this.#isExiting = true;
     this.#trace?.emit('error', 'refused', { ...reason, exitCode });
-    setTimeout(() => process.exit(exitCode), lastWordsTimeoutMs);
+    setTimeout(() => process.exit(exitCode), fatalMessageTimeoutMs);
     await this.#parent.sendLast({ kind: 'fatal', reason });
     process.exit(exitCode);
   }
@@ -86,7 +86,7 @@ class MemberProgram {
     const stack = failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);
     process.stderr.write(`${stack}\n`);
     this.#trace?.emit('error', 'defect', { stack });
-    void this.refuse(defect(failure));
+    void this.exitWithError(defect(failure));
   }
 
   #handle(message: SupervisorMessage): void {
@@ -102,12 +102,12 @@ class MemberProgram {
         this.#readLog(message);
         break;
       case 'look':
-        void this.#look(message);
+        void this.#inspect(message);
         break;
       case 'setPeers':
       case 'setFaults':
       case 'setSettings':
-        this.#set(message);
+        this.#applyUpdate(message);
         void this.#parent.send({ kind: 'done', request: message.request });
         break;
       case 'probe':
@@ -117,7 +117,7 @@ class MemberProgram {
         this.#operate(message);
         break;
       case 'reconfigured':
-        this.#questions.answered(message.question, message.outcome);
+        this.#supervisorRequests.answered(message.question, message.outcome);
         break;
       case 'stop':
         if (message.removed) this.#running?.tellRemoved();
@@ -133,14 +133,14 @@ class MemberProgram {
     mkdirSync(dirname(configuration.logFile), { recursive: true });
     this.#trace = watchTrace(createFileTrace({ file: configuration.logFile, level: 'info' }), {
       event: (event) => void this.#parent.send({ kind: 'event', event }),
-      stateChanged: (then) => this.#reportAtOnce(then),
+      stateChanged: (afterReport) => this.#scheduleReport(afterReport),
     });
     const { clientPort, dataFolder } = configuration;
     this.#trace.emit('info', 'started', { pid: process.pid, clientPort, dataFolder });
     const directory = openDirectory(configuration);
-    if (!directory.ok) return this.refuse(directory.error);
-    if (configuration.directory.kind !== 'open') await this.#created(directory.value.incarnation);
-    if (this.#ending) return;
+    if (!directory.ok) return this.exitWithError(directory.error);
+    if (configuration.directory.kind !== 'open') await this.#registerIncarnation(directory.value.incarnation);
+    if (this.#isExiting) return;
     const { disk, incarnation } = directory.value;
     const self = memberId(configuration.member);
     this.#context = new FaultContext(this.#configuration.faults, { self, disk });
@@ -148,12 +148,12 @@ class MemberProgram {
       incarnation,
       context: this.#context,
       trace: this.#trace,
-      onFatal: (refusal) => void this.refuse(refusal),
-      onLoading: (progress) => this.#loading(progress),
+      onFatal: (refusal) => void this.exitWithError(refusal),
+      onLoading: (progress) => this.#reportLoadProgress(progress),
       onTick: (isIdle) => this.#reportIfDue(isIdle),
-      reconfigure: this.#questions.ask,
+      reconfigure: this.#supervisorRequests.ask,
     });
-    if (!running.ok) return this.refuse(running.error);
+    if (!running.ok) return this.exitWithError(running.error);
     this.#running = running.value;
     const { peers, removed, settings } = this.#configuration;
     running.value.setPeers(peers, removed);
@@ -163,9 +163,9 @@ class MemberProgram {
   }
 
   /** Reports a new data directory and waits until the supervisor has persisted its incarnation. */
-  async #created(incarnation: number): Promise<void> {
-    const proceed = new Promise<void>((settle) => {
-      this.#proceed = settle;
+  async #registerIncarnation(incarnation: number): Promise<void> {
+    const proceed = new Promise<void>((resolve) => {
+      this.#proceed = resolve;
     });
     await this.#parent.send({ kind: 'created', incarnation });
     await proceed;
@@ -177,13 +177,13 @@ class MemberProgram {
     void this.#parent.send({ kind: 'logPage', request: range.request, page });
   }
 
-  async #look({ request, question }: MessageOf<'look'>): Promise<void> {
+  async #inspect({ request, question }: MessageOf<'look'>): Promise<void> {
     const finding = await this.#running?.look(question);
     if (finding !== undefined) await this.#parent.send({ kind: 'looked', request, finding });
   }
 
   /** Updates that arrive during startup are stored and applied once the member runs. */
-  #set(message: Setting): void {
+  #applyUpdate(message: ConfigurationUpdate): void {
     const running = this.#running;
     switch (message.kind) {
       case 'setPeers':
@@ -211,9 +211,9 @@ class MemberProgram {
   async #probe(request: number): Promise<void> {
     if (this.#context === null) return;
     this.#probing ??= probePorts(this.#context.ports);
-    const found = await this.#probing;
+    const results = await this.#probing;
     this.#probing = null;
-    await this.#parent.send({ kind: 'probed', request, ...found });
+    await this.#parent.send({ kind: 'probed', request, ...results });
   }
 
   #operate({ request, operation }: MessageOf<'operate'>): void {
@@ -222,23 +222,23 @@ class MemberProgram {
   }
 
   /** Each progress message resets the supervisor's startup timeout. */
-  #loading({ doneBytes, totalBytes }: LoadProgress): void {
+  #reportLoadProgress({ doneBytes, totalBytes }: LoadProgress): void {
     const nowMs = performance.now();
-    if (nowMs - this.#toldLoadingMs < loadingPeriodMs) return;
-    this.#toldLoadingMs = nowMs;
+    if (nowMs - this.#lastProgressMs < loadingPeriodMs) return;
+    this.#lastProgressMs = nowMs;
     void this.#parent.send({ kind: 'starting', done: doneBytes, total: totalBytes });
   }
 
   /** Called in the middle of a state change, so the report waits for the end of this event loop turn. */
-  #reportAtOnce(then: () => void): void {
-    if (!this.#reportSoon) {
-      this.#reportSoon = true;
+  #scheduleReport(afterReport: () => void): void {
+    if (!this.#isReportScheduled) {
+      this.#isReportScheduled = true;
       setImmediate(() => {
-        this.#reportSoon = false;
+        this.#isReportScheduled = false;
         this.#report();
       });
     }
-    setImmediate(then);
+    setImmediate(afterReport);
   }
 
   /** Periods are aligned to the wall clock, so that the supervisor receives all members' reports together. */
@@ -251,16 +251,16 @@ class MemberProgram {
   }
 
   #report(isIdle = false): void {
-    if (this.#running === null || this.#ending) return;
+    if (this.#running === null || this.#isExiting) return;
     const report = this.#running.report();
     this.#isLeader = report.role === 'leader';
     void this.#parent.send({ kind: 'report', report, isIdle });
   }
 
-  async #stop(why: string): Promise<void> {
-    if (this.#ending) return;
-    this.#ending = true;
-    this.#trace?.emit('info', 'stopping', { why });
+  async #stop(reason: string): Promise<void> {
+    if (this.#isExiting) return;
+    this.#isExiting = true;
+    this.#trace?.emit('info', 'stopping', { why: reason });
     setTimeout(() => process.exit(memberExitCodes.stopped), stopTimeoutMs);
     await this.#running?.stop();
     this.#trace?.emit('info', 'stopped');

@@ -8,14 +8,14 @@ import { type JobMessage, type JobRequest, parseJobRequest, stopRequest } from '
 import { carryOutJob, misunderstood } from '../ops/jobs/worker/jobs.ts';
 import { connectParent } from '../supervisor/parent.ts';
 
-let isCalledOff = false;
+let isCancelled = false;
 const parent = connectParent<JobRequest, JobMessage>({
   parse: parseJobRequest,
   message: (request) => {
-    if (request.name === stopRequest.name) isCalledOff = true;
-    else void work(request);
+    if (request.name === stopRequest.name) isCancelled = true;
+    else void handleRequest(request);
   },
-  notUnderstood: (problem) => void end({ kind: 'failed', error: misunderstood(problem) }),
+  notUnderstood: (problem) => void exitWith({ kind: 'failed', error: misunderstood(problem) }),
   gone: () => process.exit(memberExitCodes.stopped),
 });
 if (parent === null) {
@@ -26,17 +26,17 @@ if (parent === null) {
 process.on('SIGINT', () => undefined);
 process.on('SIGHUP', () => undefined);
 
-async function work(request: JobRequest): Promise<void> {
-  const answer = await carryOutJob(request, async (progress) => {
+async function handleRequest(request: JobRequest): Promise<void> {
+  const result = await carryOutJob(request, async (progress) => {
     await parent?.send({ kind: 'progress', ...progress });
     // Yield so that a cancellation or a disconnect can be handled.
-    await new Promise<void>((settle) => setImmediate(settle));
-    return !isCalledOff;
+    await new Promise<void>((resolve) => setImmediate(resolve));
+    return !isCancelled;
   });
-  await end(answer.ok ? { kind: 'done', output: answer.value } : { kind: 'failed', error: answer.error });
+  await exitWith(result.ok ? { kind: 'done', output: result.value } : { kind: 'failed', error: result.error });
 }
 
-async function end(message: JobMessage): Promise<void> {
+async function exitWith(message: JobMessage): Promise<void> {
   await parent?.sendLast(message);
   process.exit(memberExitCodes.stopped);
 }

@@ -30,22 +30,22 @@ interface Arguments {
   readonly record?: string;
 }
 
-if (isMainThread) process.exitCode = await main(parse());
-else serve();
+if (isMainThread) process.exitCode = await main(parseArguments());
+else runWorker();
 
-function parse(): Arguments {
+function parseArguments(): Arguments {
   return new Command('sim')
     .description('Simulate an ensemble in virtual time with seeded faults.')
-    .option('--seeds <count>', 'number of consecutive seeds to run', wholeNumber, 50)
-    .option('--from <first>', 'first seed', wholeNumber, 1)
+    .option('--seeds <count>', 'number of consecutive seeds to run', parsePositiveInteger, 50)
+    .option('--from <first>', 'first seed', parsePositiveInteger, 1)
     .option('--seed <seed>', 'run only this seed')
-    .option('--ticks <count>', 'duration of fault injection, in virtual ticks of 10 ms', wholeNumber, 3_000)
-    .option('--without <kinds>', 'fault kinds to exclude, such as crash,pause', faultList)
-    .option('--clients <count>', 'maximum number of clients', wholeNumber)
+    .option('--ticks <count>', 'duration of fault injection, in virtual ticks of 10 ms', parsePositiveInteger, 3_000)
+    .option('--without <kinds>', 'fault kinds to exclude, such as crash,pause', parseFaultList)
+    .option('--clients <count>', 'maximum number of clients', parsePositiveInteger)
     .option('--trace [file]', 'with --seed, write the trace to a file or standard output')
     .option('--json', 'print one JSON object per run')
-    .option('--jobs <count>', 'number of parallel runs', wholeNumber, availableParallelism())
-    .option('--shrink <seconds>', 'time limit for shrinking a failure; 0 disables it', seconds, 20)
+    .option('--jobs <count>', 'number of parallel runs', parsePositiveInteger, availableParallelism())
+    .option('--shrink <seconds>', 'time limit for shrinking a failure; 0 disables it', parseSeconds, 20)
     .option('--record <file>', 'append failing seeds in the format of .ci/seeds.txt')
     .addHelpText(
       'after',
@@ -55,35 +55,35 @@ function parse(): Arguments {
     .opts<Arguments>();
 }
 
-async function main(given: Arguments): Promise<number> {
+async function main(options: Arguments): Promise<number> {
   const startedMs = performance.now();
   const summary = new Summary();
-  const finished = (outcome: RunOutcome) => tell(outcome, given, summary);
-  const requests = requestsOf(given);
-  if (given.seed !== undefined || given.jobs === 1) {
-    for (const request of requests) await finished(await traced(request, given));
-  } else await runAll(requests, { program: new URL(import.meta.url), jobs: given.jobs, finished });
-  if (given.json === undefined) console.log(summary.text((performance.now() - startedMs) / 1_000));
+  const finished = (outcome: RunOutcome) => reportOutcome(outcome, options, summary);
+  const requests = createRequests(options);
+  if (options.seed !== undefined || options.jobs === 1) {
+    for (const request of requests) await finished(await runWithTrace(request, options));
+  } else await runAll(requests, { program: new URL(import.meta.url), jobs: options.jobs, finished });
+  if (options.json === undefined) console.log(summary.text((performance.now() - startedMs) / 1_000));
   return summary.good ? 0 : 1;
 }
 
-function serve(): void {
+function runWorker(): void {
   parentPort?.on('message', (task: WorkerTask) => {
     if (task.kind === 'end') parentPort?.close();
     else void tryRun(task.request, null).then((outcome) => parentPort?.postMessage(outcome));
   });
 }
 
-function requestsOf(given: Arguments): readonly RunRequest[] {
+function createRequests(options: Arguments): readonly RunRequest[] {
   const seeds =
-    given.seed === undefined
-      ? Array.from({ length: given.seeds }, (_, at) => String(given.from + at))
-      : [given.seed];
-  const { without = [], clients } = given;
-  return seeds.map((seed) => ({ ...wholeRun(seed, given.ticks), without, clientsMax: clients ?? null }));
+    options.seed === undefined
+      ? Array.from({ length: options.seeds }, (_, index) => String(options.from + index))
+      : [options.seed];
+  const { without = [], clients } = options;
+  return seeds.map((seed) => ({ ...wholeRun(seed, options.ticks), without, clientsMax: clients ?? null }));
 }
 
-async function traced(request: RunRequest, { seed, trace }: Arguments): Promise<RunOutcome> {
+async function runWithTrace(request: RunRequest, { seed, trace }: Arguments): Promise<RunOutcome> {
   if (seed === undefined || trace === undefined) return await tryRun(request, null);
   if (trace === true) return await tryRun(request, (line) => console.log(line));
   const lines: string[] = [];
@@ -92,29 +92,29 @@ async function traced(request: RunRequest, { seed, trace }: Arguments): Promise<
   return outcome;
 }
 
-async function tell(outcome: RunOutcome, given: Arguments, summary: Summary): Promise<void> {
+async function reportOutcome(outcome: RunOutcome, options: Arguments, summary: Summary): Promise<void> {
   if (outcome.kind === 'passed') {
     summary.passed(outcome.report);
     console.log(
-      given.json === undefined
+      options.json === undefined
         ? describeReport(outcome.report)
         : JSON.stringify({ ok: true, ...outcome.report }),
     );
     return;
   }
   summary.failed(outcome.failure);
-  const smallest = await smallestOf(outcome.failure, given.shrink);
+  const smallest = await shrinkFailure(outcome.failure, options.shrink);
   const { request, checker, message, virtualMs, faults } = outcome.failure;
-  if (given.json !== undefined) {
+  if (options.json !== undefined) {
     const { seed, ticks } = request;
-    const told = { ok: false, seed, ticks, checker, message, virtualMs, faults, smallest: smallest.request };
-    console.log(JSON.stringify(told));
+    const json = { ok: false, seed, ticks, checker, message, virtualMs, faults, smallest: smallest.request };
+    console.log(JSON.stringify(json));
   } else console.error(describeFailure(outcome.failure, smallest, await writeTrace(smallest)));
-  if (given.record !== undefined)
-    appendFileSync(given.record, `${request.seed} ${request.ticks} ${checker}\n`);
+  if (options.record !== undefined)
+    appendFileSync(options.record, `${request.seed} ${request.ticks} ${checker}\n`);
 }
 
-async function smallestOf(failure: RunFailure, budgetSeconds: number): Promise<RunFailure> {
+async function shrinkFailure(failure: RunFailure, budgetSeconds: number): Promise<RunFailure> {
   if (budgetSeconds === 0 || failure.checker === hang) return failure;
   const endMs = performance.now() + budgetSeconds * 1_000;
   return await shrink(failure, {
@@ -133,20 +133,20 @@ async function writeTrace({ request, checker }: RunFailure): Promise<string> {
   return file;
 }
 
-function wholeNumber(text: string): number {
+function parsePositiveInteger(text: string): number {
   const value = Number(text);
   if (!Number.isInteger(value) || value < 1)
     throw new InvalidArgumentError('Expected a positive integer.');
   return value;
 }
 
-function seconds(text: string): number {
+function parseSeconds(text: string): number {
   const value = Number(text);
   if (!(value >= 0)) throw new InvalidArgumentError('Expected 0 or more seconds.');
   return value;
 }
 
-function faultList(text: string): readonly FaultKind[] {
+function parseFaultList(text: string): readonly FaultKind[] {
   const kinds = parseFaultKinds(text);
   if (kinds === null) throw new InvalidArgumentError('Unknown fault kind.');
   return kinds;

@@ -6,11 +6,11 @@ import { beginWorkload, type Workload } from '../ops/workload/worker/workload.ts
 import { connectParent, type Parent } from '../supervisor/parent.ts';
 
 /** Time for a load to delete its znodes on shutdown. Any that remain are left behind. */
-const endTimeoutMs = 10_000;
+const stopTimeoutMs = 10_000;
 
-type OrderOf<Kind extends ClientsOrder['kind']> = Extract<ClientsOrder, { readonly kind: Kind }>;
+type MessageOf<Kind extends ClientsOrder['kind']> = Extract<ClientsOrder, { readonly kind: Kind }>;
 
-class ClientsProgram {
+class WorkloadProgram {
   readonly #parent: Parent<ClientsWord>;
   #workload: Workload | null = null;
   #load: Load | null = null;
@@ -18,7 +18,7 @@ class ClientsProgram {
   constructor() {
     const parent = connectParent<ClientsOrder, ClientsWord>({
       parse: parseClientsOrder,
-      message: (order) => this.#handle(order),
+      message: (message) => this.#handle(message),
       notUnderstood: (problem) => void this.fail(`invalid message from the supervisor: ${problem}`),
       gone: () => process.exit(0),
     });
@@ -36,37 +36,37 @@ class ClientsProgram {
     process.exit(1);
   }
 
-  #handle(order: ClientsOrder): void {
-    switch (order.kind) {
+  #handle(message: ClientsOrder): void {
+    switch (message.kind) {
       case 'begin':
-        void this.#begin(order);
+        void this.#start(message);
         break;
       case 'beginLoad':
-        this.#load = beginLoad(order.load, order.servers);
+        this.#load = beginLoad(message.load, message.servers);
         void this.#parent.send({ kind: 'begun' });
         break;
       case 'setServers':
-        this.#workload?.setServers(order.servers);
-        this.#load?.setServers(order.servers);
+        this.#workload?.setServers(message.servers);
+        this.#load?.setServers(message.servers);
         break;
       case 'judge':
-        void this.#judge(order);
+        void this.#verify(message);
         break;
       case 'end':
-        void this.#end();
+        void this.#stop();
         break;
       default:
-        unreachable(order);
+        unreachable(message);
     }
   }
 
-  async #end(): Promise<void> {
-    setTimeout(() => process.exit(0), endTimeoutMs);
+  async #stop(): Promise<void> {
+    setTimeout(() => process.exit(0), stopTimeoutMs);
     await Promise.all([this.#load?.stop(), this.#workload?.abandon()]);
     process.exit(0);
   }
 
-  async #begin({ request, servers, historyFile }: OrderOf<'begin'>): Promise<void> {
+  async #start({ request, servers, historyFile }: MessageOf<'begin'>): Promise<void> {
     this.#workload = await beginWorkload({
       ...{ request, servers, historyFile },
       onSecond: (second, totals) => void this.#parent.send({ kind: 'second', second, totals }),
@@ -74,7 +74,7 @@ class ClientsProgram {
     await this.#parent.send({ kind: 'begun' });
   }
 
-  async #judge({ members, ...cuts }: OrderOf<'judge'>): Promise<void> {
+  async #verify({ members, ...cuts }: MessageOf<'judge'>): Promise<void> {
     if (this.#workload === null) return;
     const verdict = await this.#workload.judge(members, cuts);
     this.#workload = null;
@@ -85,7 +85,7 @@ class ClientsProgram {
 // Ctrl-C reaches the whole process group; the supervisor coordinates the shutdown.
 process.on('SIGINT', () => undefined);
 process.on('SIGHUP', () => undefined);
-const program = new ClientsProgram();
+const program = new WorkloadProgram();
 const crash = (failure: unknown) =>
   void program.fail(failure instanceof Error ? (failure.stack ?? failure.message) : String(failure));
 process.on('uncaughtException', crash);

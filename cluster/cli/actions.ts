@@ -5,9 +5,9 @@ import { unreachable } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import { parseMember } from './members.ts';
 import { exitCodes, failureLines, formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
-interface ActionOptions extends ReachOptions {
+interface ActionOptions extends InstanceOptions {
   readonly dryRun?: boolean;
 }
 
@@ -34,7 +34,7 @@ export function addActionCommands(program: Command): void {
 }
 
 function actionCommand(program: Command, name: string): Command {
-  return withReachOptions(program.command(name)).option(
+  return withInstanceOptions(program.command(name)).option(
     '--dry-run',
     'preview the action; exit code 1 if it would be rejected',
   );
@@ -42,15 +42,15 @@ function actionCommand(program: Command, name: string): Command {
 
 function run(action: ActionRequest, options: ActionOptions): Promise<void> {
   const format = formatOf(options);
-  return withInstance(options, async ({ ask }) => {
+  return withInstance(options, async ({ send }) => {
     if (options.dryRun === true) {
-      const plan = await ask('action.plan', { action });
+      const plan = await send('action.plan', { action });
       if (!plan.ok) return plan;
       printResult(format, { human: planText(plan.value), json: { dryRun: true, plan: plan.value } });
       if (plan.value.refusals.length > 0) process.exitCode = exitCodes.refused;
       return ok(null);
     }
-    const outcome = await ask('action.run', { action });
+    const outcome = await send('action.run', { action });
     if (!outcome.ok) return outcome;
     printResult(format, { human: outcomeText(outcome.value), json: { outcome: outcome.value } });
     return ok(null);

@@ -3,13 +3,13 @@ import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
 import { type ArchiveListing, listingOf } from '../api/archive.ts';
 import { fail, ok } from '../base/result.ts';
-import { parseDuration, parseWhole } from './option-values.ts';
+import { parseDuration, integerParser } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';
 import { sizeText } from './tree-words.ts';
 
-interface PruneOptions extends ReachOptions {
+interface PruneOptions extends InstanceOptions {
   readonly olderThan?: number;
   readonly keep: number;
   readonly dryRun?: true;
@@ -20,45 +20,45 @@ export function addArchiveCommands(program: Command): void {
   const archive = program
     .command('archive')
     .description('show or prune the data directories of replaced and removed members');
-  withReachOptions(archive.command('list'))
+  withInstanceOptions(archive.command('list'))
     .description('show the archived directories and their sizes')
     .addHelpText('after', '\nExample:\n  $ muster archive list')
     .action(list);
-  withReachOptions(archive.command('prune'))
+  withInstanceOptions(archive.command('prune'))
     .description('delete archived directories; only previews without --confirm')
     .option('--older-than <duration>', 'only entries older than this, such as 7d', parseDuration)
-    .option('--keep <count>', 'number of newest entries to keep', parseWhole({ min: 0 }), 0)
+    .option('--keep <count>', 'number of newest entries to keep', integerParser({ min: 0 }), 0)
     .option('--dry-run', 'only preview, even with --confirm')
     .option('--confirm <plan>', 'apply the plan with this id')
     .addHelpText('after', '\nExample:\n  $ muster archive prune --older-than 7d --keep 1')
     .action(prune);
 }
 
-function list(options: ReachOptions): Promise<void> {
-  return withInstance(options, async ({ ask }) => {
-    const listed = await ask('archive.list', {});
-    if (!listed.ok) return listed;
-    const human = listed.value.entries.length === 0 ? 'The archive is empty.' : listingText(listed.value);
-    printResult(formatOf(options), { human, json: listed.value });
+function list(options: InstanceOptions): Promise<void> {
+  return withInstance(options, async ({ send }) => {
+    const listing = await send('archive.list', {});
+    if (!listing.ok) return listing;
+    const human = listing.value.entries.length === 0 ? 'The archive is empty.' : listingText(listing.value);
+    printResult(formatOf(options), { human, json: listing.value });
     return ok(null);
   });
 }
 
 function prune(options: PruneOptions): Promise<void> {
-  return withInstance(options, async ({ ask }) => {
-    const listed = await ask('archive.list', {});
-    if (!listed.ok) return listed;
+  return withInstance(options, async ({ send }) => {
+    const listing = await send('archive.list', {});
+    if (!listing.ok) return listing;
     const cutoffMs = Date.now() - (options.olderThan ?? 0);
     const selected = listingOf(
-      listed.value.entries.filter(
-        ({ archivedAtMs }, at, all) => archivedAtMs <= cutoffMs && at < all.length - options.keep,
+      listing.value.entries.filter(
+        ({ archivedAtMs }, index, all) => archivedAtMs <= cutoffMs && index < all.length - options.keep,
       ),
     );
     const id = createHash('sha256').update(JSON.stringify(selected)).digest('hex').slice(0, 12);
     const dryRun = options.dryRun === true || options.confirm === undefined;
     if (!dryRun) {
       if (options.confirm !== id) return fail(planChanged);
-      const pruned = await ask('archive.prune', { names: selected.entries.map(({ name }) => name) });
+      const pruned = await send('archive.prune', { names: selected.entries.map(({ name }) => name) });
       if (!pruned.ok) return pruned;
     }
     const outcome = dryRun

@@ -4,10 +4,10 @@ import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../ap
 import { ok } from '../base/result.ts';
 import { spanText } from '../base/span-text.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';
 
-const about = {
+const policyDescriptions = {
   restartCrashed: 'restart a crashed member, unless it crashes repeatedly',
   replaceLost: 'replace a member with a missing or unusable data directory (requires quorum)',
   leaveSickDisk: 'move leadership and clients away from a member with a slow disk',
@@ -21,7 +21,7 @@ const about = {
 
 const help = `
 Policies:
-${autopilotPolicy.options.map((policy) => `  ${policy.padEnd(17)} ${about[policy]}`).join('\n')}
+${autopilotPolicy.options.map((policy) => `  ${policy.padEnd(17)} ${policyDescriptions[policy]}`).join('\n')}
 
 Without a policy, all of them. They are off at first: then nothing is repaired unless you do it.
 It never does what could cost the quorum or data; \`muster autopilot status\` says what it needs a person for.
@@ -36,19 +36,19 @@ export function addAutopilotCommand(program: Command): void {
     .description('control automatic recovery')
     .addHelpText('after', help);
   for (const name of ['on', 'off'] as const) {
-    withReachOptions(autopilot.command(name))
+    withInstanceOptions(autopilot.command(name))
       .description(`turn policies ${name}`)
       .argument('[policy...]', 'policy names (default: all)', parsePolicies)
       .addHelpText('after', help)
-      .action((policies: readonly AutopilotPolicy[] | undefined, options: ReachOptions) =>
-        set({ policies: policies ?? [], on: name === 'on' }, options),
+      .action((policies: readonly AutopilotPolicy[] | undefined, options: InstanceOptions) =>
+        setPolicies({ policies: policies ?? [], on: name === 'on' }, options),
       );
   }
-  withReachOptions(autopilot.command('status'))
+  withInstanceOptions(autopilot.command('status'))
     .description('show policies, recent actions and problems that need an operator')
-    .action((options: ReachOptions) =>
-      withInstance(options, async ({ ask }) => {
-        const view = await ask('ensemble.read', {});
+    .action((options: InstanceOptions) =>
+      withInstance(options, async ({ send }) => {
+        const view = await send('ensemble.read', {});
         if (!view.ok) return view;
         print(view.value.autopilot, options);
         return ok(null);
@@ -56,42 +56,42 @@ export function addAutopilotCommand(program: Command): void {
     );
 }
 
-function set(
+function setPolicies(
   { policies, on }: { readonly policies: readonly AutopilotPolicy[]; readonly on: boolean },
-  options: ReachOptions,
+  options: InstanceOptions,
 ): Promise<void> {
-  return withInstance(options, async ({ ask }) => {
+  return withInstance(options, async ({ send }) => {
     const [first = null, ...others] = policies;
-    let view = await ask('autopilot.set', { policy: first, on });
-    for (const policy of others) if (view.ok) view = await ask('autopilot.set', { policy, on });
+    let view = await send('autopilot.set', { policy: first, on });
+    for (const policy of others) if (view.ok) view = await send('autopilot.set', { policy, on });
     if (!view.ok) return view;
     print(view.value, options);
     return ok(null);
   });
 }
 
-function print(autopilot: AutopilotView, options: ReachOptions): void {
-  printResult(formatOf(options), { human: describe(autopilot, Date.now()), json: { autopilot } });
+function print(autopilot: AutopilotView, options: InstanceOptions): void {
+  printResult(formatOf(options), { human: statusText(autopilot, Date.now()), json: { autopilot } });
 }
 
-function describe({ policies, needsPerson }: AutopilotView, nowMs: number): string {
+function statusText({ policies, needsPerson }: AutopilotView, nowMs: number): string {
   const rows = policies.map(({ policy, on, last }) => [
     policy,
     on ? 'on' : 'off',
     last === null ? '-' : `${spanText(nowMs - last.atMs)} ago: ${last.what}, because ${last.why}`,
   ]);
-  const needs = needsPerson.flatMap(({ what, todo, page }) => [
+  const escalations = needsPerson.flatMap(({ what, todo, page }) => [
     '',
     `Operator needed: ${what}`,
     `  do     ${todo}`,
     `  runbook  muster doctor ${page}`,
   ]);
-  return [table([['policy', '', 'last action'], ...rows]), ...needs].join('\n');
+  return [table([['policy', '', 'last action'], ...rows]), ...escalations].join('\n');
 }
 
-function parsePolicies(text: string, before: readonly AutopilotPolicy[] | undefined): AutopilotPolicy[] {
+function parsePolicies(text: string, previous: readonly AutopilotPolicy[] | undefined): AutopilotPolicy[] {
   const parsed = autopilotPolicy.safeParse(text);
   if (!parsed.success)
     throw new InvalidArgumentError(`The policies are ${autopilotPolicy.options.join(', ')}.`);
-  return [...(before ?? []), parsed.data];
+  return [...(previous ?? []), parsed.data];
 }

@@ -6,22 +6,22 @@ import type { ServerImport, TreeSource } from '../api/backups.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { parseId } from '../base/ids.ts';
 import { fail, ok } from '../base/result.ts';
-import { parseDuration, parseWhole, parseZxid } from './option-values.ts';
+import { parseDuration, integerParser, parseZxid } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { backupTable, backupText, differenceText, scheduleText } from './tree-words.ts';
 
-interface CompareOptions extends ReachOptions {
+interface CompareOptions extends InstanceOptions {
   readonly path: string;
 }
 
-interface ScheduleOptions extends ReachOptions {
+interface ScheduleOptions extends InstanceOptions {
   /** Milliseconds; 0 disables the schedule. */
   readonly every?: number;
   readonly keep?: number;
 }
 
-interface ImportOptions extends ReachOptions {
+interface ImportOptions extends InstanceOptions {
   readonly logs?: string;
   readonly upTo?: string;
 }
@@ -29,16 +29,16 @@ interface ImportOptions extends ReachOptions {
 /** Returns the `backup` command so that more subcommands can be added. */
 export function addBackupCommands(program: Command): Command {
   const backup = program.command('backup').description('take, verify and restore backups');
-  withReachOptions(backup.command('take'))
+  withInstanceOptions(backup.command('take'))
     .description('take and verify a backup that includes all acknowledged writes')
     .option('--to <file>', 'also write a copy to this file', (file) => resolve(file))
     .addHelpText('after', takeHelp)
     .action(take);
-  withReachOptions(backup.command('list'))
+  withInstanceOptions(backup.command('list'))
     .description('list backups and their point-in-time restore ranges')
     .addHelpText('after', '\nExample:\n  $ muster backup list')
     .action(list);
-  withReachOptions(backup.command('verify'))
+  withInstanceOptions(backup.command('verify'))
     .description('verify a backup by restoring it into a temporary store')
     .argument('[backup]', 'backup name or file (default: all backups)')
     .addHelpText(
@@ -46,14 +46,14 @@ export function addBackupCommands(program: Command): Command {
       '\nExit code 1 if a backup fails verification.\n\nExample:\n  $ muster backup verify',
     )
     .action(verify);
-  withReachOptions(backup.command('compare'))
+  withInstanceOptions(backup.command('compare'))
     .description('show the differences between two trees')
     .argument('<from>', 'backup name, file, zxid (0x…) or "now"')
     .argument('[to]', 'tree to compare with, in the same format', 'now')
     .option('--path <path>', 'compare only this subtree', '/')
     .addHelpText('after', '\nExample:\n  $ muster backup compare 0x1000002a --path /config')
     .action(compare);
-  withReachOptions(backup.command('delete'))
+  withInstanceOptions(backup.command('delete'))
     .description('delete a backup')
     .argument('<backup>', 'backup name')
     .addHelpText(
@@ -61,15 +61,15 @@ export function addBackupCommands(program: Command): Command {
       '\nPoint-in-time restore between this backup and the next depends on it.\n\nExample:\n  $ muster backup delete NAME',
     )
     .action(remove);
-  withReachOptions(backup.command('schedule'))
+  withInstanceOptions(backup.command('schedule'))
     .description('set the backup schedule; without options, show it')
-    .option('--every <time>', 'interval such as 90s, 10m or 6h, or "off"', parseEvery)
-    .option('--keep <count>', 'number of scheduled backups to keep', parseWhole({ min: 1, max: 10_000 }))
+    .option('--every <time>', 'interval such as 90s, 10m or 6h, or "off"', parseInterval)
+    .option('--keep <count>', 'number of scheduled backups to keep', integerParser({ min: 1, max: 10_000 }))
     .addHelpText('after', '\nExample:\n  $ muster backup schedule --every 10m --keep 48')
     .action(schedule);
-  withReachOptions(backup.command('import'))
+  withInstanceOptions(backup.command('import'))
     .description('create a backup from an Apache ZooKeeper data directory')
-    .argument('<place>', 'dataDir, its version-2 folder or a snapshot file', (place) => resolve(place))
+    .argument('<place>', 'dataDir, its version-2 folder or a snapshot file', (location) => resolve(location))
     .option('--logs <folder>', 'dataLogDir, if it differs from dataDir', (folder) => resolve(folder))
     .option('--up-to <zxid>', 'last transaction to include', parseZxid)
     .addHelpText('after', importHelp)
@@ -92,46 +92,46 @@ Then: \`muster backup restore NAME\`.
 Example:
   $ muster backup import /var/lib/zookeeper`;
 
-async function take(options: ReachOptions & { readonly to?: string }): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const taken = await ask('backup.take', { to: options.to ?? null });
-    if (!taken.ok) return taken;
-    printResult(formatOf(options), { human: backupText(taken.value), json: { backup: taken.value } });
+async function take(options: InstanceOptions & { readonly to?: string }): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const backup = await send('backup.take', { to: options.to ?? null });
+    if (!backup.ok) return backup;
+    printResult(formatOf(options), { human: backupText(backup.value), json: { backup: backup.value } });
     return ok(null);
   });
 }
 
-async function list(options: ReachOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const listed = await ask('backup.list', {});
-    if (!listed.ok) return listed;
-    printResult(formatOf(options), { human: backupTable(listed.value), json: listed.value });
+async function list(options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const listing = await send('backup.list', {});
+    if (!listing.ok) return listing;
+    printResult(formatOf(options), { human: backupTable(listing.value), json: listing.value });
     return ok(null);
   });
 }
 
-const wordsOfParts = 'verified, but too large for a full restore; restore subtrees with --path';
+const subtreesOnlyText = 'verified, but too large for a full restore; restore subtrees with --path';
 
-async function verify(place: string | undefined, options: ReachOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const listed = place === undefined ? await ask('backup.list', {}) : null;
-    if (listed?.ok === false) return listed;
-    const places = listed?.value.backups.map(({ name }) => name) ?? [placeOf(place ?? '')];
-    const unreadable = listed?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
+async function verify(location: string | undefined, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const listing = location === undefined ? await send('backup.list', {}) : null;
+    if (listing?.ok === false) return listing;
+    const locations = listing?.value.backups.map(({ name }) => name) ?? [resolveBackup(location ?? '')];
+    const unreadable = listing?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
     const checked: {
       readonly backup: string;
       readonly problem: DisplayText | null;
       readonly partsOnly?: boolean;
     }[] = [...unreadable];
-    for (const backup of places) {
-      const answer = await ask('backup.verify', { backup });
-      if (!answer.ok) return answer;
-      const { problem, partsOnly } = answer.value;
+    for (const backup of locations) {
+      const response = await send('backup.verify', { backup });
+      if (!response.ok) return response;
+      const { problem, partsOnly } = response.value;
       checked.push({ backup, problem, partsOnly });
     }
     const lines = checked.map(({ backup, problem, partsOnly }) => {
-      const whole = partsOnly === true ? wordsOfParts : 'verified';
-      return `${backup}: ${problem ?? whole}`;
+      const successText = partsOnly === true ? subtreesOnlyText : 'verified';
+      return `${backup}: ${problem ?? successText}`;
     });
     printResult(formatOf(options), { human: lines.join('\n') || 'There are no backups.', json: { checked } });
     if (checked.some(({ problem }) => problem !== null)) process.exitCode = exitCodes.refused;
@@ -140,21 +140,21 @@ async function verify(place: string | undefined, options: ReachOptions): Promise
 }
 
 async function compare(from: string, to: string, options: CompareOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const answer = await ask('backup.compare', {
-      from: sourceOf(from),
-      to: sourceOf(to),
+  await withInstance(options, async ({ send }) => {
+    const response = await send('backup.compare', {
+      from: parseTreeSource(from),
+      to: parseTreeSource(to),
       path: options.path,
     });
-    if (!answer.ok) return answer;
-    printResult(formatOf(options), { human: differenceText(answer.value), json: answer.value });
+    if (!response.ok) return response;
+    printResult(formatOf(options), { human: differenceText(response.value), json: response.value });
     return ok(null);
   });
 }
 
-async function remove(backup: string, options: ReachOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const removed = await ask('backup.delete', { backup });
+async function remove(backup: string, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const removed = await send('backup.delete', { backup });
     if (!removed.ok) return removed;
     printResult(formatOf(options), { human: `Deleted ${backup}.`, json: { backup } });
     return ok(null);
@@ -162,32 +162,32 @@ async function remove(backup: string, options: ReachOptions): Promise<void> {
 }
 
 async function schedule(options: ScheduleOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const present = await ask('backup.schedule', { schedule: null });
-    if (!present.ok) return present;
-    const { everyMs, kept } = present.value;
-    const wish = {
+  await withInstance(options, async ({ send }) => {
+    const current = await send('backup.schedule', { schedule: null });
+    if (!current.ok) return current;
+    const { everyMs, kept } = current.value;
+    const update = {
       everyMs: options.every === 0 ? null : (options.every ?? everyMs),
       kept: options.keep ?? kept,
     };
-    const isWish = options.every !== undefined || options.keep !== undefined;
-    const answer = isWish ? await ask('backup.schedule', { schedule: wish }) : present;
-    if (!answer.ok) return answer;
-    printResult(formatOf(options), { human: scheduleText(answer.value), json: { schedule: answer.value } });
+    const hasUpdate = options.every !== undefined || options.keep !== undefined;
+    const response = hasUpdate ? await send('backup.schedule', { schedule: update }) : current;
+    if (!response.ok) return response;
+    printResult(formatOf(options), { human: scheduleText(response.value), json: { schedule: response.value } });
     return ok(null);
   });
 }
 
-async function importServer(place: string, options: ImportOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const found = await ask('backup.import', {
-      place,
+async function importServer(location: string, options: ImportOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const imported = await send('backup.import', {
+      place: location,
       logs: options.logs ?? null,
       upTo: options.upTo ?? null,
     });
-    if (!found.ok) return found;
-    printResult(formatOf(options), { human: importText(found.value), json: found.value });
-    return found.value.digest === 'differs' ? fail(digestDiffers(found.value)) : ok(null);
+    if (!imported.ok) return imported;
+    printResult(formatOf(options), { human: importText(imported.value), json: imported.value });
+    return imported.value.digest === 'differs' ? fail(digestMismatch(imported.value)) : ok(null);
   });
 }
 
@@ -202,7 +202,7 @@ function importText({ backup, snapshot, transactions, digest, passedOver }: Serv
   ].join('\n');
 }
 
-function digestDiffers({ backup }: ServerImport): CliFailure {
+function digestMismatch({ backup }: ServerImport): CliFailure {
   return {
     exit: exitCodes.refused,
     code: 'digestDiffers',
@@ -214,17 +214,17 @@ function digestDiffers({ backup }: ServerImport): CliFailure {
 }
 
 /** An existing file takes precedence over a backup with the same name. */
-export function placeOf(text: string): string {
+export function resolveBackup(text: string): string {
   return existsSync(text) || /[\\/]/.test(text) ? resolve(text) : text;
 }
 
-function sourceOf(text: string): TreeSource {
+function parseTreeSource(text: string): TreeSource {
   if (text === 'now') return { backup: null, upTo: null };
   return /^0x/i.test(text) || (parseId(text) !== null && !existsSync(text))
     ? { backup: null, upTo: parseZxid(text) }
-    : { backup: placeOf(text), upTo: null };
+    : { backup: resolveBackup(text), upTo: null };
 }
 
-function parseEvery(text: string): number {
+function parseInterval(text: string): number {
   return text === 'off' ? 0 : parseDuration(text);
 }

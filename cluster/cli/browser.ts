@@ -4,18 +4,18 @@ import { delimiter, join } from 'node:path';
 import open from 'open';
 
 /** An opener that is still running after this time counts as successful. */
-const failsWithinMs = 1_500;
+const launchTimeoutMs = 1_500;
 
 /** Returns false if no browser could be launched. */
 export async function openInBrowser(address: string): Promise<boolean> {
   if (!mayHaveBrowser()) return false;
   try {
     const opener = await open(address);
-    return await new Promise((settle) => {
-      const timer = setTimeout(() => settle(true), failsWithinMs);
+    return await new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(true), launchTimeoutMs);
       const finish = (opened: boolean): void => {
         clearTimeout(timer);
-        settle(opened);
+        resolve(opened);
       };
       opener.once('error', () => finish(false));
       opener.once('exit', (code) => finish(code === 0));

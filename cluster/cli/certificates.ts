@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { createClientCertificate, prepareTls } from '../supervisor/certificates/tls-folder.ts';
 import { type FolderOptions, readOffline, withFolderOptions } from './offline-folder.ts';
-import { endWith, exitCodes, formatOf, printResult } from './outcome.ts';
+import { reportFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 
 export function addCertificatesCommand(program: Command): void {
   const command = program
@@ -22,13 +22,13 @@ export function addCertificatesCommand(program: Command): void {
         '  $ muster up --tls-port 2281',
       ].join('\n'),
     )
-    .action(makeCertificates);
+    .action(createCertificates);
 }
 
-async function makeCertificates(names: readonly string[], options: FolderOptions): Promise<void> {
+async function createCertificates(names: readonly string[], options: FolderOptions): Promise<void> {
   const folder = readOffline(options);
   if (!folder.ok) {
-    endWith(folder.error, formatOf(options));
+    reportFailure(folder.error, formatOf(options));
     return;
   }
   const { path, release } = folder.value;
@@ -43,13 +43,13 @@ async function makeCertificates(names: readonly string[], options: FolderOptions
     ];
     printResult(formatOf(options), { human: lines.join('\n'), json: { authority, server, clients } });
   } catch (failure) {
-    endWith(notMade(failure), formatOf(options));
+    reportFailure(creationFailure(failure), formatOf(options));
   } finally {
     release();
   }
 }
 
-function notMade(failure: unknown) {
+function creationFailure(failure: unknown) {
   const reason = failure instanceof Error ? failure.message : String(failure);
   return {
     exit: exitCodes.refused,
@@ -61,7 +61,7 @@ function notMade(failure: unknown) {
   };
 }
 
-function parseName(text: string, before: readonly string[] = []): readonly string[] {
-  if (/^[A-Za-z0-9][A-Za-z0-9 ._-]{0,62}$/.test(text)) return [...before, text];
+function parseName(text: string, previous: readonly string[] = []): readonly string[] {
+  if (/^[A-Za-z0-9][A-Za-z0-9 ._-]{0,62}$/.test(text)) return [...previous, text];
   throw new InvalidArgumentError('Expected up to 63 letters, digits, dots, dashes, underscores or spaces.');
 }

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { needsRestart, type ShownSettings } from '../api/settings.ts';
 import { ok } from '../base/result.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { settingFlags } from './setting-flags.ts';
 import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './settings.ts';
 import { table } from './table.ts';
@@ -12,47 +12,47 @@ export function addSettingsCommand(program: Command): void {
   const command = program
     .command('settings')
     .description('show or change the settings of the running ensemble');
-  withSettingsOptions(withReachOptions(command))
+  withSettingsOptions(withInstanceOptions(command))
     .addHelpText('after', '\nExample:\n  $ muster settings --max-client-cnxns 60 --quotas off')
     .action(changeSettings);
 }
 
-function changeSettings(options: ReachOptions & SettingsOptions): Promise<void> {
-  return withInstance(options, async ({ ask }) => {
-    const wish = settingsUpdate(options);
-    const isWished = Object.values(wish).some(
+function changeSettings(options: InstanceOptions & SettingsOptions): Promise<void> {
+  return withInstance(options, async ({ send }) => {
+    const update = settingsUpdate(options);
+    const hasUpdate = Object.values(update).some(
       (value) => typeof value !== 'object' || value === null || Object.keys(value).length > 0,
     );
-    const changed = isWished ? await ask('settings.change', wish) : ok(null);
+    const changed = hasUpdate ? await send('settings.change', update) : ok(null);
     if (!changed.ok) return changed;
-    const view = await ask('ensemble.read', {});
+    const view = await send('ensemble.read', {});
     if (!view.ok) return view;
     const { settings } = view.value;
-    printResult(formatOf(options), { human: table(rowsOf(settings)), json: { settings } });
+    printResult(formatOf(options), { human: table(settingRows(settings)), json: { settings } });
     return ok(null);
   });
 }
 
-function rowsOf({ snapshots, clients, identities, ...plain }: ShownSettings): readonly (readonly string[])[] {
+function settingRows({ snapshots, clients, identities, ...general }: ShownSettings): readonly (readonly string[])[] {
   const rows = (prefix: string, { group, flags }: { readonly group: object; readonly flags: object }) => {
     const flagOf = new Map<string, string>(Object.entries(flags));
     return Object.entries(group).map(([name, value]) => [
       prefix + name,
-      textOf(value),
+      formatValue(value),
       flagOf.get(name) ?? '-',
       needsRestart(prefix + name) ? "after a member restart" : 'immediately',
     ]);
   };
   return [
     ['setting', 'value', 'option', 'takes effect'],
-    ...rows('', { group: plain, flags: settingFlags }),
+    ...rows('', { group: general, flags: settingFlags }),
     ...rows('snapshots.', { group: snapshots, flags: settingFlags.snapshots }),
     ...rows('clients.', { group: clients, flags: settingFlags.clients }),
     ...rows('identities.', { group: identities, flags: settingFlags.identities }),
   ];
 }
 
-function textOf(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === null) return 'off';
   return Array.isArray(value) ? (value.length === 0 ? 'none' : value.join(',')) : String(value);
 }

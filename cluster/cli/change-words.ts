@@ -3,7 +3,7 @@ import type { ChangeKind, ChangePlan, ChangeStep, EnsembleChange, PlannedStep } 
 import { unreachable } from '../base/assert.ts';
 import { failureLines } from './outcome.ts';
 
-const gerunds: Readonly<Record<ChangeKind, string>> = {
+const titleVerbs: Readonly<Record<ChangeKind, string>> = {
   add: 'Adding',
   promote: 'Promoting',
   remove: 'Removing',
@@ -11,13 +11,13 @@ const gerunds: Readonly<Record<ChangeKind, string>> = {
 };
 
 export function changeTitle({ kind, member }: Pick<EnsembleChange, 'kind' | 'member'>): string {
-  return `${gerunds[kind]} member ${member}`;
+  return `${titleVerbs[kind]} member ${member}`;
 }
 
 export function planText(plan: ChangePlan): string {
-  const steps = plan.steps.map((planned, at) => {
+  const steps = plan.steps.map((planned, index) => {
     const done = planned.done ? ' (done or not needed)' : '';
-    return `  ${at + 1}. ${plannedSentence(planned)}${done}`;
+    return `  ${index + 1}. ${plannedStepText(planned)}${done}`;
   });
   const lines = [`${changeTitle(plan)} would take these steps:`, ...steps, ''];
   if (plan.refusals.length === 0)
@@ -29,14 +29,14 @@ export function planText(plan: ChangePlan): string {
   ].join('\n');
 }
 
-function plannedSentence({ step, facts }: PlannedStep): string {
+function plannedStepText({ step, facts }: PlannedStep): string {
   const fact = (name: string): string => String(facts[name] ?? '');
   switch (step) {
     case 'handOver':
       return `transfer leadership if member ${fact('member')} is the leader`;
     case 'removeSeat': {
-      const left = facts['votersLeft'] === undefined ? '' : `; remaining voters: ${fact('votersLeft')}`;
-      return `remove incarnation ${fact('incarnation')} from the membership (requires quorum)${left}`;
+      const remaining = facts['votersLeft'] === undefined ? '' : `; remaining voters: ${fact('votersLeft')}`;
+      return `remove incarnation ${fact('incarnation')} from the membership (requires quorum)${remaining}`;
     }
     case 'stopProcess':
       return `stop the process of member ${fact('member')}`;
@@ -57,7 +57,7 @@ function plannedSentence({ step, facts }: PlannedStep): string {
   }
 }
 
-const underWay: Readonly<Record<ChangeStep, string>> = {
+const stepLabels: Readonly<Record<ChangeStep, string>> = {
   handOver: 'transferring leadership',
   removeSeat: 'removing it from the membership',
   stopProcess: 'stopping its process',
@@ -70,7 +70,7 @@ const underWay: Readonly<Record<ChangeStep, string>> = {
 };
 
 export function stepText(step: ChangeStep): string {
-  return underWay[step];
+  return stepLabels[step];
 }
 
 export function progressText({ done, total }: NonNullable<EnsembleChange['progress']>): string {
@@ -78,15 +78,15 @@ export function progressText({ done, total }: NonNullable<EnsembleChange['progre
 }
 
 /** Empty if the link works. Omits the outage duration so that the line is printed only once. */
-export function cutText({ member, cut }: Pick<EnsembleChange, 'member' | 'cut'>): string {
+export function linkDownText({ member, cut }: Pick<EnsembleChange, 'member' | 'cut'>): string {
   if (cut === null) return '';
   return `: the link between leader ${cut.leader} and member ${member} is down; repair it to continue`;
 }
 
-export function doneText({ kind, member, archive }: EnsembleChange, standing: string | null): string {
+export function doneText({ kind, member, archive }: EnsembleChange, membershipStatus: string | null): string {
   switch (kind) {
     case 'add':
-      return standing === 'voter'
+      return membershipStatus === 'voter'
         ? `Member ${member} was added as a voter.`
         : `Member ${member} was added as a non-voting learner. To promote it: muster member promote ${member}`;
     case 'promote':
@@ -94,13 +94,13 @@ export function doneText({ kind, member, archive }: EnsembleChange, standing: st
     case 'remove':
       return `Member ${member} was removed. Its data directory, if any, was moved to ${archive} in the data folder.`;
     case 'replace':
-      return `Member ${member} was replaced and is a ${standing ?? 'member'} again. Its old data directory, if any, was moved to ${archive} in the data folder.`;
+      return `Member ${member} was replaced and is a ${membershipStatus ?? 'member'} again. Its old data directory, if any, was moved to ${archive} in the data folder.`;
     default:
       return unreachable(kind);
   }
 }
 
 export function unfinishedText(change: EnsembleChange): string {
-  const why = change.error === null ? 'the supervisor was stopped or killed.' : change.error.what;
-  return `${changeTitle(change)} stopped while ${underWay[change.step]}: ${why} Run \`muster member continue\` or \`muster member abort\`.`;
+  const reason = change.error === null ? 'the supervisor was stopped or killed.' : change.error.what;
+  return `${changeTitle(change)} stopped while ${stepLabels[change.step]}: ${reason} Run \`muster member continue\` or \`muster member abort\`.`;
 }

@@ -16,16 +16,16 @@ import {
   printLine,
   printResult,
 } from './outcome.ts';
-import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
-const lookMs = 150;
+const pollIntervalMs = 150;
 const waitMaxMs = 60 * 60_000;
 
-interface ChangeOptions extends ReachOptions {
+interface ChangeOptions extends InstanceOptions {
   readonly dryRun?: boolean;
 }
 
-type Answer = Promise<Result<null, CliFailure>>;
+type CommandResult = Promise<Result<null, CliFailure>>;
 
 export function addChangeCommands(program: Command): void {
   const member = program
@@ -38,18 +38,18 @@ export function addChangeCommands(program: Command): void {
     .action((options: ChangeOptions & { readonly promote?: boolean }) =>
       run({ kind: 'add', promote: options.promote === true }, options),
     );
-  const named = [
-    { kind: 'promote', about: 'promote a learner to voter once it has caught up' },
-    { kind: 'remove', about: 'remove a member; its data directory is archived, not deleted' },
+  const subcommands = [
+    { kind: 'promote', description: 'promote a learner to voter once it has caught up' },
+    { kind: 'remove', description: 'remove a member; its data directory is archived, not deleted' },
     {
       kind: 'replace',
-      about:
+      description:
         're-add a lost, corrupt, diverged or removed member with a new data directory',
     },
   ] as const;
-  for (const { kind, about } of named) {
+  for (const { kind, description } of subcommands) {
     changeCommand(member, kind)
-      .description(about)
+      .description(description)
       .argument('<member>', 'member id', parseMember)
       .addHelpText('after', `\nExample:\n  $ muster member ${kind} 2 --dry-run`)
       .action((id: number, options: ChangeOptions) => run({ kind, member: id }, options));
@@ -59,7 +59,7 @@ export function addChangeCommands(program: Command): void {
     .action((options: ChangeOptions) => run(null, options));
   changeCommand(member, 'abandon')
     .description('abort a membership change at its current step')
-    .action(abandon);
+    .action(abort);
 }
 
 const changesHelp = `
@@ -70,7 +70,7 @@ Example:
   $ muster member replace 2`;
 
 function changeCommand(parent: Command, name: string): Command {
-  return withReachOptions(parent.command(name)).option(
+  return withInstanceOptions(parent.command(name)).option(
     '--dry-run',
     'preview the change; exit code 1 if it would be rejected',
   );
@@ -79,18 +79,18 @@ function changeCommand(parent: Command, name: string): Command {
 /** Previews or applies a change. Null resumes the unfinished change. */
 function run(change: ChangeRequest | null, options: ChangeOptions): Promise<void> {
   const format = formatOf(options);
-  return withInstance(options, async (reached) => {
-    const plan = await reached.ask('change.plan', { change });
+  return withInstance(options, async (client) => {
+    const plan = await client.send('change.plan', { change });
     if (!plan.ok) return plan;
     if (options.dryRun === true) return showPlan(plan.value, format);
-    const begun =
+    const started =
       change === null
-        ? await reached.ask('change.continue', {})
-        : await reached.ask('change.begin', { change });
-    if (!begun.ok) return begun;
-    if (format === 'human') printLine(`${changeTitle(begun.value)}:`);
+        ? await client.send('change.continue', {})
+        : await client.send('change.begin', { change });
+    if (!started.ok) return started;
+    if (format === 'human') printLine(`${changeTitle(started.value)}:`);
     const steps = plan.value.steps.filter(({ done }) => !done).map(({ step }) => step);
-    return follow(reached, { begun: begun.value, progress: new ChangeProgress(steps, format) });
+    return followProgress(client, { started: started.value, progress: new ChangeProgress(steps, format) });
   });
 }
 
@@ -101,46 +101,46 @@ function showPlan(plan: ChangePlan, format: Format): Result<null, CliFailure> {
 }
 
 /** Prints progress until the change ends. The supervisor enforces a separate deadline for each step. */
-async function follow(
-  { ask }: Reached,
-  { begun, progress }: { readonly begun: EnsembleChange; readonly progress: ChangeProgress },
-): Answer {
-  for (const startedMs = performance.now(); performance.now() - startedMs < waitMaxMs; await delay(lookMs)) {
-    const read = await ask('ensemble.read', {});
-    if (!read.ok) return fail(lostSight(begun, read.error));
-    const { change } = read.value;
-    if (change?.id !== begun.id) return fail(lostSight(begun, null));
+async function followProgress(
+  { send }: InstanceClient,
+  { started, progress }: { readonly started: EnsembleChange; readonly progress: ChangeProgress },
+): CommandResult {
+  for (const startedMs = performance.now(); performance.now() - startedMs < waitMaxMs; await delay(pollIntervalMs)) {
+    const view = await send('ensemble.read', {});
+    if (!view.ok) return fail(progressUnavailable(started, view.error));
+    const { change } = view.value;
+    if (change?.id !== started.id) return fail(progressUnavailable(started, null));
     progress.show(change);
     if (change.state === 'done') {
-      const standing = standingOf(read.value, change.member);
+      const standing = membershipStatusOf(view.value, change.member);
       printResult(progress.format, { human: doneText(change, standing), json: { change, standing } });
       return ok(null);
     }
     if (change.state !== 'running') return fail(failureOf(change));
   }
-  return fail(lostSight(begun, null));
+  return fail(progressUnavailable(started, null));
 }
 
-function abandon(options: ChangeOptions): Promise<void> {
+function abort(options: ChangeOptions): Promise<void> {
   const format = formatOf(options);
-  return withInstance(options, async ({ ask }) => {
+  return withInstance(options, async ({ send }) => {
     if (options.dryRun === true) {
-      const plan = await ask('change.plan', { change: null });
+      const plan = await send('change.plan', { change: null });
       if (!plan.ok) return plan;
-      const open = plan.value.steps.filter(({ done }) => !done).map(({ step }) => step);
-      const human = `${changeTitle(plan.value)} would be aborted. Steps skipped: ${open.join(', ') || 'none'}. Nothing was changed.`;
+      const pendingSteps = plan.value.steps.filter(({ done }) => !done).map(({ step }) => step);
+      const human = `${changeTitle(plan.value)} would be aborted. Steps skipped: ${pendingSteps.join(', ') || 'none'}. Nothing was changed.`;
       printResult(format, { human, json: { dryRun: true, plan: plan.value } });
       return ok(null);
     }
-    const abandoned = await ask('change.abandon', {});
-    if (!abandoned.ok) return abandoned;
-    const human = `${changeTitle(abandoned.value)} was aborted. Completed steps are not rolled back; see \`muster status\`.`;
-    printResult(format, { human, json: { change: abandoned.value } });
+    const aborted = await send('change.abandon', {});
+    if (!aborted.ok) return aborted;
+    const human = `${changeTitle(aborted.value)} was aborted. Completed steps are not rolled back; see \`muster status\`.`;
+    printResult(format, { human, json: { change: aborted.value } });
     return ok(null);
   });
 }
 
-function standingOf({ members }: EnsembleView, member: number): string | null {
+function membershipStatusOf({ members }: EnsembleView, member: number): string | null {
   return members.find(({ id }) => id === member)?.standing ?? null;
 }
 
@@ -158,7 +158,7 @@ function failureOf({ kind, member, error, step }: EnsembleChange): CliFailure {
   };
 }
 
-function lostSight({ kind, member }: EnsembleChange, cause: CliFailure | null): CliFailure {
+function progressUnavailable({ kind, member }: EnsembleChange, cause: CliFailure | null): CliFailure {
   return {
     exit: cause?.exit ?? exitCodes.cannotServe,
     code: cause?.code ?? 'deadline',

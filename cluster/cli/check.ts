@@ -19,8 +19,8 @@ import type { ModelName } from '../check/models/model.ts';
 import { modelsByName } from '../check/models/named.ts';
 import { transactionOrder } from '../check/transaction-order.ts';
 import { readTextFile } from '../node/text-file.ts';
-import { parseDuration, parseWhole } from './option-values.ts';
-import { type CliFailure, endWith, type FormatOptions, formatOf, printLine } from './outcome.ts';
+import { parseDuration, integerParser } from './option-values.ts';
+import { type CliFailure, reportFailure, type FormatOptions, formatOf, printLine } from './outcome.ts';
 
 /** These differ from the exit codes of the other commands. */
 export const checkExitCodes = { ok: 0, illegal: 1, unknown: 2, badInput: 3 } as const;
@@ -28,7 +28,7 @@ export const checkExitCodes = { ok: 0, illegal: 1, unknown: 2, badInput: 3 } as 
 /** Reading stopped at a limit of size, time or memory; the verdict is UNKNOWN. */
 class LimitReached extends Error {}
 
-const operationsListed = 12;
+const maxListedOperations = 12;
 
 interface CheckOptions extends FormatOptions {
   readonly model: ModelName;
@@ -81,7 +81,7 @@ export function addCheckCommand(program: Command): void {
     .option(
       '--max-size <MiB>',
       'maximum history size; checking needs about 8 times as much memory',
-      parseWhole({ min: 1, max: 400 }),
+      integerParser({ min: 1, max: 400 }),
       100,
     )
     .option('--initial <json>', 'initial value of every object', parseValue, null)
@@ -92,26 +92,26 @@ export function addCheckCommand(program: Command): void {
 }
 
 function check(file: string, options: CheckOptions): void {
-  const judged = judgeFile(file, options);
-  if (!judged.ok) {
-    endWith(judged.error, formatOf(options));
+  const checked = checkFile(file, options);
+  if (!checked.ok) {
+    reportFailure(checked.error, formatOf(options));
     return;
   }
-  const judgement = judged.value;
-  if (options.html !== undefined && judgement.failure !== null) {
-    const written = writePicture(options.html, drawFailure(judgement.failure, basename(file)));
+  const result = checked.value;
+  if (options.html !== undefined && result.failure !== null) {
+    const written = writeDiagram(options.html, drawFailure(result.failure, basename(file)));
     if (!written.ok) {
-      endWith(written.error, formatOf(options));
+      reportFailure(written.error, formatOf(options));
       return;
     }
   }
-  const html = judgement.failure === null ? null : (options.html ?? null);
-  if (formatOf(options) === 'json') printLine(JSON.stringify(asJson(judgement, html)));
-  else printLine(asText(judgement, html));
-  process.exitCode = checkExitCodes[judgement.verdict];
+  const html = result.failure === null ? null : (options.html ?? null);
+  if (formatOf(options) === 'json') printLine(JSON.stringify(asJson(result, html)));
+  else printLine(asText(result, html));
+  process.exitCode = checkExitCodes[result.verdict];
 }
 
-function judgeFile(file: string, options: CheckOptions): Result<Judgement, CliFailure> {
+function checkFile(file: string, options: CheckOptions): Result<Judgement, CliFailure> {
   const { model, initial } = options;
   let startedMs = performance.now();
   try {
@@ -121,7 +121,7 @@ function judgeFile(file: string, options: CheckOptions): Result<Judgement, CliFa
     startedMs = performance.now();
     const events = readEvents(text.value, file, options);
     if (!events.ok) return events;
-    const judged = judgeHistory(events.value, {
+    const checked = judgeHistory(events.value, {
       model,
       initial,
       startedMs,
@@ -129,7 +129,7 @@ function judgeFile(file: string, options: CheckOptions): Result<Judgement, CliFa
       budgetMs: options.budget * 1_000,
       ...(model === 'znode' ? { placeOf: transactionOrder(events.value) } : {}),
     });
-    return judged.ok ? judged : fail(malformed(`${judged.error.place}: ${judged.error.message}`));
+    return checked.ok ? checked : fail(malformed(`${checked.error.place}: ${checked.error.message}`));
   } catch (failure) {
     if (!(failure instanceof LimitReached)) throw failure;
     const counts = { operations: 0, unknownOutcomes: 0, failed: 0, keys: 0, cost: 0 };
@@ -170,16 +170,16 @@ function readText(file: string, bytesMax: number): Result<string, CliFailure> {
     return ok(readTextFile(file === '-' ? 0 : file, bytesMax));
   } catch (failure) {
     if (failure instanceof InputTooLarge) throw new LimitReached(`${failure.message}. Raise --max-size`);
-    return fail(unreadable(`${file} cannot be read: ${messageOf(failure)}.`));
+    return fail(fileFailure(`${file} cannot be read: ${messageOf(failure)}.`));
   }
 }
 
-function writePicture(file: string, html: string): Result<null, CliFailure> {
+function writeDiagram(file: string, html: string): Result<null, CliFailure> {
   try {
     writeFileSync(file, html);
     return ok(null);
   } catch (failure) {
-    return fail(unreadable(`${file} cannot be written: ${messageOf(failure)}.`));
+    return fail(fileFailure(`${file} cannot be written: ${messageOf(failure)}.`));
   }
 }
 
@@ -197,7 +197,7 @@ function malformed(what: string): CliFailure {
   };
 }
 
-function unreadable(what: string): CliFailure {
+function fileFailure(what: string): CliFailure {
   return {
     exit: checkExitCodes.badInput,
     code: 'file',
@@ -208,26 +208,26 @@ function unreadable(what: string): CliFailure {
   };
 }
 
-const wordOf: Readonly<Record<Verdict, string>> = { ok: 'OK', illegal: 'ILLEGAL', unknown: 'UNKNOWN' };
+const verdictLabels: Readonly<Record<Verdict, string>> = { ok: 'OK', illegal: 'ILLEGAL', unknown: 'UNKNOWN' };
 
-function asJson(judgement: Judgement, html: string | null): Readonly<Record<string, unknown>> {
-  const { verdict, failure, ...rest } = judgement;
-  return { ok: verdict === 'ok', verdict: wordOf[verdict], ...rest, failure, html };
+function asJson(result: Judgement, html: string | null): Readonly<Record<string, unknown>> {
+  const { verdict, failure, ...rest } = result;
+  return { ok: verdict === 'ok', verdict: verdictLabels[verdict], ...rest, failure, html };
 }
 
-function asText(judgement: Judgement, html: string | null): string {
-  const { verdict, summary, failure, unknownOutcomes, failed, tookMs } = judgement;
-  const lines = [`${wordOf[verdict]}: ${summary}`];
+function asText(result: Judgement, html: string | null): string {
+  const { verdict, summary, failure, unknownOutcomes, failed, tookMs } = result;
+  const lines = [`${verdictLabels[verdict]}: ${summary}`];
   // A history that was not read has no counts.
-  if (judgement.operations + failed > 0)
+  if (result.operations + failed > 0)
     lines.push(
       `  ${unknownOutcomes} with unknown outcome; ${failed} failed and excluded; ${(tookMs / 1_000).toFixed(2)} s.`,
     );
   if (failure !== null) {
     lines.push('', `Operations near the violation (${failure.window.length}):`);
-    for (const shown of failure.window.slice(-operationsListed))
+    for (const operation of failure.window.slice(-maxListedOperations))
       lines.push(
-        `  ${shown.isCulprit ? '→' : ' '} process ${shown.process}: ${shown.text}  (${shown.place})`,
+        `  ${operation.isCulprit ? '→' : ' '} process ${operation.process}: ${operation.text}  (${operation.place})`,
       );
   }
   if (html !== null) lines.push('', `Diagram: ${html}`);

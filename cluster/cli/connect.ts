@@ -18,7 +18,7 @@ import { containFailures } from './contain-failures.ts';
 import { connectionStore, instanceContext } from './instance-context.ts';
 import {
   type CliFailure,
-  endWith,
+  reportFailure,
   exitCodeOf,
   type FormatOptions,
   formatOf,
@@ -43,7 +43,7 @@ interface ConnectOptions extends FormatOptions {
 }
 
 /** Options that are saved with a connection. */
-const written = ['name', 'environment', 'digest', 'sasl', 'tls', 'ca', 'certificate', 'key'] as const;
+const savedOptions = ['name', 'environment', 'digest', 'sasl', 'tls', 'ca', 'certificate', 'key'] as const;
 
 export function addConnectCommand(program: Command): void {
   program
@@ -77,24 +77,24 @@ export function addConnectCommand(program: Command): void {
 async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
   const store = connectionStore();
   if (servers === undefined) return list(store.all(), options);
-  const known = store.all().find((one) => one.name === servers);
-  const isNew = known === undefined || written.some((name) => options[name] !== undefined);
+  const known = store.all().find((candidate) => candidate.name === servers);
+  const isNew = known === undefined || savedOptions.some((name) => options[name] !== undefined);
   const wish = isNew
     ? wishOf(known?.servers ?? servers, { name: known?.name ?? servers, ...options })
     : ok(known);
-  if (!wish.ok) return endWith(wish.error, formatOf(options));
+  if (!wish.ok) return reportFailure(wish.error, formatOf(options));
   const same = store.all().find(({ name }) => name === wish.value.name);
   const { connections } = instanceContext();
   const saved =
     known ?? (await connections.seenFrom(null).save({ id: same?.id ?? null, connection: wish.value }));
-  if ('ok' in saved && !saved.ok) return endWith(failureOf(saved.error), formatOf(options));
+  if ('ok' in saved && !saved.ok) return reportFailure(failureOf(saved.error), formatOf(options));
   const connection = 'ok' in saved ? saved.value : saved;
-  const password = connection.login === null ? null : await passwordOf(connection.login.user);
+  const password = connection.login === null ? null : await readPassword(connection.login.user);
   const signals = stopSignals();
   const opened = await connections.open({ id: connection.id, password, anew: false });
   if (!opened.ok) {
     signals.release();
-    return endWith(failureOf(opened.error), formatOf(options));
+    return reportFailure(failureOf(opened.error), formatOf(options));
   }
   containFailures();
   await announce(connection, opened.value.address, options);
@@ -161,23 +161,23 @@ async function announce(
 }
 
 /** Prompts without echo. There is no password option, because arguments are visible in the process list. */
-function passwordOf(user: string): Promise<string> {
-  const { MUSTER_PASSWORD: given } = process.env;
-  if (given !== undefined) return Promise.resolve(given);
+function readPassword(user: string): Promise<string> {
+  const { MUSTER_PASSWORD: password } = process.env;
+  if (password !== undefined) return Promise.resolve(password);
   process.stderr.write(`Password for ${escapeControls(user)}: `);
-  const unseen = new Writable({ write: (_text, _encoding, done) => done() });
+  const mutedOutput = new Writable({ write: (_text, _encoding, done) => done() });
   const terminal = createInterface({
     input: runtime.stdin(),
-    output: unseen,
+    output: mutedOutput,
     terminal: runtime.stdin().isTTY,
   });
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     terminal.once('line', (line) => {
-      settle(line);
+      resolve(line);
       terminal.close();
       process.stderr.write('\n');
     });
-    terminal.once('close', () => settle(''));
+    terminal.once('close', () => resolve(''));
   });
 }
 

@@ -4,7 +4,7 @@ import { type DirectoryAct, directoryAct } from '../api/faults.ts';
 import { ok } from '../base/result.ts';
 import { parseMember } from './members.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 const help = `
   archive           move it aside, into the archive
@@ -20,17 +20,17 @@ Example:
   $ muster directory archive 3`;
 
 export function addDirectoryCommand(program: Command): void {
-  withReachOptions(program.command('directory'))
+  withInstanceOptions(program.command('directory'))
     .description('modify the data directory of a stopped member (drills only)')
     .addArgument(new Argument('<act>', 'operation to perform').choices(directoryAct.shape.act.options))
     .argument('<member>', 'member id', parseMember)
     .option('--from <member>', 'source member for copyFrom', parseMember)
     .addHelpText('after', help)
-    .action((act: DirectoryAct['act'], member: number, options: ReachOptions & { readonly from?: number }) =>
-      withInstance(options, async ({ ask }) => {
-        const done = await ask('directory.act', { member, act, from: options.from ?? null });
-        if (!done.ok) return done;
-        printResult(formatOf(options), { human: String(done.value.what), json: done.value });
+    .action((action: DirectoryAct['act'], member: number, options: InstanceOptions & { readonly from?: number }) =>
+      withInstance(options, async ({ send }) => {
+        const result = await send('directory.act', { member, act: action, from: options.from ?? null });
+        if (!result.ok) return result;
+        printResult(formatOf(options), { human: String(result.value.what), json: result.value });
         return ok(null);
       }),
     );

@@ -7,11 +7,11 @@ import { reasonSentence } from '../api/health-words.ts';
 import { pageNames, pageOf, suffersFrom } from '../api/runbook.ts';
 import { ok } from '../base/result.ts';
 import { spanText } from '../base/span-text.ts';
-import { endWith, exitCodes, formatOf, printResult, usageFailure } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
-import { isPage, pageInLines, readPage, titleOf } from './runbook-pages.ts';
+import { reportFailure, exitCodes, formatOf, printResult, usageFailure } from './outcome.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
+import { isPage, wrapPage, readPage, titleOf } from './runbook-pages.ts';
 import { healthSentence } from './status.ts';
-import { fittingTable, table } from './table.ts';
+import { fitTable, table } from './table.ts';
 
 const help = `
 Without a page: findings, worst first. Exit code 1 when something is wrong, 0 when all is well.
@@ -23,34 +23,34 @@ Examples:
   $ muster doctor pages`;
 
 export function addDoctorCommand(program: Command): void {
-  withReachOptions(program.command('doctor'))
+  withInstanceOptions(program.command('doctor'))
     .description('diagnose problems, or show a runbook page')
     .argument('[page]', 'runbook page name, or "pages" to list them')
     .addHelpText('after', help)
-    .action((page: string | undefined, options: ReachOptions) =>
-      page === undefined ? examine(options) : explain(page, options),
+    .action((page: string | undefined, options: InstanceOptions) =>
+      page === undefined ? printFindings(options) : printPage(page, options),
     );
 }
 
-function examine(options: ReachOptions): Promise<void> {
-  return withInstance(options, async ({ ask }) => {
-    const answer = await ask('ensemble.read', {});
-    if (!answer.ok) return answer;
-    const ensemble = answer.value;
+function printFindings(options: InstanceOptions): Promise<void> {
+  return withInstance(options, async ({ send }) => {
+    const response = await send('ensemble.read', {});
+    if (!response.ok) return response;
+    const ensemble = response.value;
     const { level, reasons } = ensemble.health;
     const { needsPerson } = ensemble.autopilot;
-    const isWrong = level !== 'healthy' || reasons.some((finding) => suffersFrom(finding) !== 'nothing');
-    const findings = reasons.map((finding) => findingFacts(finding, ensemble));
+    const hasProblems = level !== 'healthy' || reasons.some((finding) => suffersFrom(finding) !== 'nothing');
+    const findings = reasons.map((finding) => findingJson(finding, ensemble));
     printResult(formatOf(options), {
       human: report(ensemble, Date.now()),
-      json: { healthy: !isWrong, level, findings, needsPerson, measured: ensemble.members.map(measured) },
+      json: { healthy: !hasProblems, level, findings, needsPerson, measured: ensemble.members.map(memberMetrics) },
     });
-    if (isWrong) process.exitCode = exitCodes.refused;
+    if (hasProblems) process.exitCode = exitCodes.refused;
     return ok(null);
   });
 }
 
-function explain(page: string, options: ReachOptions): void {
+function printPage(page: string, options: InstanceOptions): void {
   const format = formatOf(options);
   if (page === 'pages') {
     const pages = pageNames.map((name) => ({ page: name, title: titleOf(readPage(name)) }));
@@ -61,14 +61,14 @@ function explain(page: string, options: ReachOptions): void {
     return;
   }
   if (!isPage(page)) {
-    endWith(usageFailure(`The runbook has no page "${page}".`, `Available pages: ${pageNames.join(', ')}.`), format);
+    reportFailure(usageFailure(`The runbook has no page "${page}".`, `Available pages: ${pageNames.join(', ')}.`), format);
     return;
   }
   const text = readPage(page);
-  printResult(format, { human: pageInLines(text), json: { page, text } });
+  printResult(format, { human: wrapPage(text), json: { page, text } });
 }
 
-function findingFacts(finding: Finding, ensemble: EnsembleView) {
+function findingJson(finding: Finding, ensemble: EnsembleView) {
   const { kind, sinceMs, ...evidence } = finding;
   return {
     kind,
@@ -85,7 +85,7 @@ function findingFacts(finding: Finding, ensemble: EnsembleView) {
 function report(ensemble: EnsembleView, nowMs: number): string {
   const { health, autopilot } = ensemble;
   const findings = health.reasons.flatMap((finding) => [...findingLines(finding, { ensemble, nowMs }), '']);
-  const needs = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
+  const escalations = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
     `Autopilot needs an operator: ${what}`,
     `  do     ${todo}`,
     `  runbook  muster doctor ${page}`,
@@ -106,8 +106,8 @@ function report(ensemble: EnsembleView, nowMs: number): string {
     healthSentence(health),
     '',
     ...findings,
-    ...needs,
-    fittingTable([heading, ...ensemble.members.map((member) => measuredRow(member))], ['waiting', 'clock']),
+    ...escalations,
+    fitTable([heading, ...ensemble.members.map((member) => metricsRow(member))], ['waiting', 'clock']),
   ].join('\n');
 }
 
@@ -120,7 +120,7 @@ function findingLines(
   return [
     `${String(text).charAt(0).toUpperCase()}${String(text).slice(1)}`,
     `  since  ${since}`,
-    ...details(finding, ensemble).map((line, at) => `  ${at === 0 ? 'details' : '       '}  ${line}`),
+    ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
     `  action   ${firstAid(finding, ensemble.health)}`,
     `  runbook  muster doctor ${pageOf(finding)}`,
   ];
@@ -128,10 +128,10 @@ function findingLines(
 
 function details(finding: Finding, { members }: EnsembleView): readonly string[] {
   const [id] = membersOf(finding);
-  const member = members.find((one) => one.id === id);
+  const member = members.find((candidate) => candidate.id === id);
   if ('words' in finding) {
-    const words = finding.words === null ? [] : [`last output: ${finding.words}`];
-    return member === undefined ? words : [...words, `log file: ${member.logFile}`];
+    const lastOutput = finding.words === null ? [] : [`last output: ${finding.words}`];
+    return member === undefined ? lastOutput : [...lastOutput, `log file: ${member.logFile}`];
   }
   switch (finding.kind) {
     case 'overload':
@@ -148,9 +148,9 @@ function details(finding: Finding, { members }: EnsembleView): readonly string[]
 }
 
 /** `report` is null if the member is not up or has not reported. `hears` lists peers seen in the last 2 s. */
-function measured({ id, process, report: known, reportedAtMs }: MemberView) {
-  if (process.kind !== 'up' || known === null || reportedAtMs === null) return { member: id, report: null };
-  const { role, applied, commit, fsyncP99Ms, unanswered, latencyP99Ms, links, wallMs } = known;
+function memberMetrics({ id, process, report: latest, reportedAtMs }: MemberView) {
+  if (process.kind !== 'up' || latest === null || reportedAtMs === null) return { member: id, report: null };
+  const { role, applied, commit, fsyncP99Ms, unanswered, latencyP99Ms, links, wallMs } = latest;
   const hears = links
     .filter(({ heardMsAgo }) => heardMsAgo !== null && heardMsAgo < 2_000)
     .map((link) => link.id);
@@ -170,20 +170,20 @@ function measured({ id, process, report: known, reportedAtMs }: MemberView) {
   };
 }
 
-function measuredRow(member: MemberView): readonly string[] {
-  const { report: known } = measured(member);
-  if (known === null) return [String(member.id), member.process.kind];
+function metricsRow(member: MemberView): readonly string[] {
+  const { report: latest } = memberMetrics(member);
+  if (latest === null) return [String(member.id), member.process.kind];
   const duration = (ms: number | null): string =>
     ms === null ? '-' : `${ms < 10 ? ms.toFixed(1) : Math.round(ms)} ms`;
   return [
     String(member.id),
-    known.role,
-    String(known.applied),
-    String(known.behind),
-    duration(known.fsyncP99Ms),
-    duration(known.clockOffsetMs),
-    String(known.waiting),
-    duration(known.latencyP99Ms),
-    known.hears.join(',') || '-',
+    latest.role,
+    String(latest.applied),
+    String(latest.behind),
+    duration(latest.fsyncP99Ms),
+    duration(latest.clockOffsetMs),
+    String(latest.waiting),
+    duration(latest.latencyP99Ms),
+    latest.hears.join(',') || '-',
   ];
 }

@@ -8,8 +8,8 @@ export function entryLines(entries: readonly LogEntryView[], total: number): rea
   const lines = entries
     .slice(0, entryLinesMax)
     .map(({ index, term, operation, path, membership, sizeBytes }) => {
-      const about = path ?? (membership === null ? '' : `voters ${membership.voters.join(',')}`);
-      return `${index}  term ${term}  ${operation}${about === '' ? '' : ` ${about}`}  (${sizeBytes} bytes)`;
+      const detail = path ?? (membership === null ? '' : `voters ${membership.voters.join(',')}`);
+      return `${index}  term ${term}  ${operation}${detail === '' ? '' : ` ${detail}`}  (${sizeBytes} bytes)`;
     });
   return total > lines.length ? [...lines, `… and ${total - lines.length} more`] : lines;
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
 import { parseDuration } from './option-values.ts';
 
-function problemOf(act: () => unknown): string {
+function errorMessageOf(action: () => unknown): string {
   try {
-    act();
+    action();
     return 'none';
   } catch (failure) {
     return failure instanceof Error ? failure.message : String(failure);
@@ -23,20 +23,20 @@ describe('fault arguments', () => {
   });
 
   it('lists the valid choices in errors', () => {
-    expect(problemOf(() => parseFault('explode', []))).toMatch(
+    expect(errorMessageOf(() => parseFault('explode', []))).toMatch(
       /^There is no fault "explode"\. There are: kill, /,
     );
-    expect(problemOf(() => parseFault('kill', ['hard=yes']))).toBe(
+    expect(errorMessageOf(() => parseFault('kill', ['hard=yes']))).toBe(
       'Invalid setting "hard=yes" for kill. Settings: none.',
     );
-    expect(problemOf(() => parseFault('writeErrors', ['how=slowly']))).toMatch(
+    expect(errorMessageOf(() => parseFault('writeErrors', ['how=slowly']))).toMatch(
       /^Wrong value for writeErrors: how: .*\. It knows: how=full\|failing freeBytes=0\.$/,
     );
   });
 
   it('rejects negative and empty numbers', () => {
-    expect(problemOf(() => parseFault('slowDisk', ['delayMs=-5']))).toMatch(/delayMs: .*(>=|small)/);
-    expect(problemOf(() => parseFault('slowDisk', ['delayMs=']))).toMatch(/delayMs: .*number/);
+    expect(errorMessageOf(() => parseFault('slowDisk', ['delayMs=-5']))).toMatch(/delayMs: .*(>=|small)/);
+    expect(errorMessageOf(() => parseFault('slowDisk', ['delayMs=']))).toMatch(/delayMs: .*number/);
   });
 
   it('describes the settings of every fault kind', () => {
@@ -49,6 +49,6 @@ describe('parseDuration', () => {
   it('requires a unit', () => {
     expect(['500ms', '30s', '2m', '1h'].map(parseDuration)).toEqual([500, 30_000, 120_000, 3_600_000]);
     expect(['10min', '10 min', '1d'].map(parseDuration)).toEqual([600_000, 600_000, 86_400_000]);
-    expect(problemOf(() => parseDuration('30'))).toContain('30s');
+    expect(errorMessageOf(() => parseDuration('30'))).toContain('30s');
   });
 });

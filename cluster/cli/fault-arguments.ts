@@ -9,34 +9,34 @@ export const faultKinds: readonly FaultKind[] = fault.options.map(({ shape }) =>
 
 /** Throws an `InvalidArgumentError` that lists the valid choices. */
 export function parseFault(name: string, settings: readonly string[]): Fault {
-  const kind = faultKinds.find((one) => one === name);
+  const kind = faultKinds.find((candidate) => candidate === name);
   if (kind === undefined) {
     throw new InvalidArgumentError(`Unknown fault "${name}". Available faults: ${faultKinds.join(', ')}.`);
   }
-  const known = settingsOf(kind);
-  const possible = `Settings: ${describeSettings(kind) ?? 'none'}.`;
-  const given = settings.map((setting) => {
+  const schemas = settingsOf(kind);
+  const choices = `Settings: ${describeSettings(kind) ?? 'none'}.`;
+  const entries = settings.map((setting) => {
     const [key = '', ...value] = setting.split('=');
-    const schema = known.get(key);
+    const schema = schemas.get(key);
     if (schema === undefined || value.length === 0) {
-      throw new InvalidArgumentError(`Invalid setting "${setting}" for ${kind}. ${possible}`);
+      throw new InvalidArgumentError(`Invalid setting "${setting}" for ${kind}. ${choices}`);
     }
     const text = value.join('=');
     const durationMs = key.endsWith('Ms') ? parseDurationMs(text) : null;
     return [key, durationMs ?? readSetting(schema, text)] as const;
   });
-  const parsed = fault.safeParse({ kind, ...Object.fromEntries(given) });
+  const parsed = fault.safeParse({ kind, ...Object.fromEntries(entries) });
   if (parsed.success) return parsed.data;
   const problem = describeProblem(parsed.error);
-  throw new InvalidArgumentError(`Invalid value for ${kind}: ${problem}. ${possible}`);
+  throw new InvalidArgumentError(`Invalid value for ${kind}: ${problem}. ${choices}`);
 }
 
 /** Lists each setting with its default first: `how=full|failing freeBytes=0`. Null if there are none. */
 export function describeSettings(kind: FaultKind): string | null {
   const settings = [...settingsOf(kind)].map(([name, schema]) => {
-    const { default: usual, ...rest } = z.toJSONSchema(schema, { io: 'input' });
-    const others = (rest.enum ?? []).filter((value) => value !== usual);
-    return `${name}=${[usual ?? 'none', ...others].map(String).join('|')}`;
+    const { default: defaultValue, ...rest } = z.toJSONSchema(schema, { io: 'input' });
+    const others = (rest.enum ?? []).filter((value) => value !== defaultValue);
+    return `${name}=${[defaultValue ?? 'none', ...others].map(String).join('|')}`;
   });
   return settings.length === 0 ? null : settings.join(' ');
 }
@@ -49,8 +49,8 @@ function settingsOf(kind: FaultKind): ReadonlyMap<string, z.ZodType> {
 /** Tries string, number and null (`none`). If all are invalid, returns the likeliest, for a useful error. */
 function readSetting(schema: z.ZodType, text: string): unknown {
   const isNumber = text.trim() !== '' && !Number.isNaN(Number(text));
-  const meant = isNumber ? Number(text) : text;
-  const readings = [text, meant, ...(text === 'none' ? [null] : [])];
-  const taken = readings.find((reading) => schema.safeParse(reading).success);
-  return taken === undefined ? meant : taken;
+  const likeliest = isNumber ? Number(text) : text;
+  const candidates = [text, likeliest, ...(text === 'none' ? [null] : [])];
+  const valid = candidates.find((candidate) => schema.safeParse(candidate).success);
+  return valid === undefined ? likeliest : valid;
 }

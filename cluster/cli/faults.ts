@@ -15,34 +15,34 @@ import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
 import { parseMember } from './members.ts';
 import { parseDuration } from './option-values.ts';
 import { exitCodes, formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';
 
 export function addFaultCommands(program: Command): void {
   const command = program.command('fault').description('inject, list and heal faults');
   addList(command);
   addInject(command);
-  withReachOptions(command.command('heal'))
+  withInstanceOptions(command.command('heal'))
     .description('heal one fault; without an id, heal all and verify the ensemble')
     .argument('[id]', 'fault id from `muster fault list`')
     .addHelpText('after', '\nExit code 1 if healing or a check fails.\n\nExample:\n  $ muster fault heal f2')
-    .action((id: string | undefined, options: ReachOptions) => heal(id ?? null, options));
-  withReachOptions(program.command('heal'))
+    .action((id: string | undefined, options: InstanceOptions) => heal(id ?? null, options));
+  withInstanceOptions(program.command('heal'))
     .description('heal all injected faults and verify the ensemble')
     .addHelpText('after', '\nExample:\n  $ muster heal')
-    .action((options: ReachOptions) => heal(null, options));
+    .action((options: InstanceOptions) => heal(null, options));
   addRepair(program);
 }
 
 function addList(command: Command): void {
-  withReachOptions(command.command('list'))
+  withInstanceOptions(command.command('list'))
     .description('list the faults injected since the instance started')
     .option('--kinds', 'list the available fault kinds and their settings')
     .addHelpText('after', '\nExample:\n  $ muster fault list --kinds')
-    .action(async (options: ReachOptions & { readonly kinds?: true }) => {
+    .action(async (options: InstanceOptions & { readonly kinds?: true }) => {
       if (options.kinds) return listKinds(options);
-      await withInstance(options, async ({ ask }) => {
-        const faults = await ask('fault.list', {});
+      await withInstance(options, async ({ send }) => {
+        const faults = await send('fault.list', {});
         if (!faults.ok) return faults;
         const human = faults.value.length === 0 ? 'No faults have been injected.' : table(rowsOf(faults.value));
         printResult(formatOf(options), { human, json: { faults: faults.value } });
@@ -51,7 +51,7 @@ function addList(command: Command): void {
     });
 }
 
-function listKinds(options: ReachOptions): void {
+function listKinds(options: InstanceOptions): void {
   const kinds = faultKinds.map((kind) => ({
     kind,
     ...faultCatalogue[kind],
@@ -79,14 +79,14 @@ function rowsOf(faults: readonly FaultRecord[]): readonly (readonly string[])[] 
   ];
 }
 
-interface InjectOptions extends ReachOptions {
+interface InjectOptions extends InstanceOptions {
   readonly for?: number;
   readonly probability?: number;
   readonly seed?: string;
 }
 
 function addInject(command: Command): void {
-  withReachOptions(command.command('inject'))
+  withInstanceOptions(command.command('inject'))
     .description('inject a fault')
     .argument('<kind>', 'fault kind from `muster fault list --kinds`')
     .argument(
@@ -96,18 +96,18 @@ function addInject(command: Command): void {
     )
     .argument('[settings...]', 'fault settings as name=value')
     .option('--for <duration>', 'heal automatically after this time, such as 30s', parseDuration)
-    .option('--probability <chance>', 'probability per target, 0 to 1 (default: 1)', parseChance)
+    .option('--probability <chance>', 'probability per target, 0 to 1 (default: 1)', parseProbability)
     .option('--seed <seed>', 'seed for random choices (default: random)')
     .addHelpText('after', '\nExample:\n  $ muster fault inject delayLinks leader delayMs=200 --for 30s')
     .action(async (kind: string, target: string, settings: readonly string[], options: InjectOptions) => {
       const fault = parseFault(kind, settings);
       const { for: durationMs = null, probability = 1, seed = null } = options;
-      await withInstance(options, async ({ ask }) => {
-        const struck = await ask('fault.inject', { fault, target, durationMs, probability, seed });
-        if (!struck.ok) return struck;
+      await withInstance(options, async ({ send }) => {
+        const injected = await send('fault.inject', { fault, target, durationMs, probability, seed });
+        if (!injected.ok) return injected;
         printResult(formatOf(options), {
-          human: injectedText(struck.value),
-          json: { fault: struck.value },
+          human: injectedText(injected.value),
+          json: { fault: injected.value },
         });
         return ok(null);
       });
@@ -120,22 +120,22 @@ function parseTarget(text: string): string {
   throw new InvalidArgumentError(`Invalid target: ${describeProblem(parsed.error)}.`);
 }
 
-function parseChance(text: string): number {
+function parseProbability(text: string): number {
   const parsed = faultRequest.shape.probability.safeParse(text.trim() === '' ? null : Number(text));
   if (parsed.success) return parsed.data;
   throw new InvalidArgumentError('Expected a number from 0 to 1.');
 }
 
 function injectedText({ id, request, members, state, done, undo }: FaultRecord): string {
-  const struck = members.length === 0 ? 'nobody' : `member ${members.join(', ')}`;
+  const targets = members.length === 0 ? 'nobody' : `member ${members.join(', ')}`;
   const lines = done.map(({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${what}`);
   const end = state === 'healed' ? 'The fault has already ended.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
-  return [`${id}: injected ${request.fault.kind} into ${struck}.`, ...lines, end].join('\n');
+  return [`${id}: injected ${request.fault.kind} into ${targets}.`, ...lines, end].join('\n');
 }
 
-function heal(id: string | null, options: ReachOptions): Promise<void> {
-  return withInstance(options, async ({ ask }) => {
-    const healed = await ask('fault.heal', { id });
+function heal(id: string | null, options: InstanceOptions): Promise<void> {
+  return withInstance(options, async ({ send }) => {
+    const healed = await send('fault.heal', { id });
     if (!healed.ok) return healed;
     printResult(formatOf(options), { human: healedText(healed.value), json: { report: healed.value } });
     const { stuck, probes } = healed.value;
@@ -145,7 +145,7 @@ function heal(id: string | null, options: ReachOptions): Promise<void> {
 }
 
 /** Lists members that could not be checked because they are down for a reason other than a fault. */
-function notRunning(probes: HealReport['probes']): readonly string[] {
+function skippedCheckLines(probes: HealReport['probes']): readonly string[] {
   return probes.flatMap(({ what, ok: isOk, found }) =>
     isOk && (found === 'stopped' || found === 'crashed')
       ? [`Not checked: ${what} is ${found}, but not because of an injected fault.`]
@@ -154,37 +154,37 @@ function notRunning(probes: HealReport['probes']): readonly string[] {
 }
 
 function healedText({ healed, stuck, probes }: HealReport): string {
-  const wrong = probes.filter((probe) => !probe.ok);
-  const proof =
+  const failed = probes.filter((probe) => !probe.ok);
+  const checkLines =
     probes.length === 0
       ? []
-      : wrong.length === 0
+      : failed.length === 0
         ? [
             `All ${probes.length} checks of processes, stores, links, disks and clocks passed.`,
-            ...notRunning(probes),
+            ...skippedCheckLines(probes),
           ]
-        : ['Failed checks:', ...wrong.map(({ what, found }) => `  ${what}: ${found}`)];
+        : ['Failed checks:', ...failed.map(({ what, found }) => `  ${what}: ${found}`)];
   return [
     ...(healed.length > 0 ? [`Healed: ${healed.join(', ')}.`] : []),
     ...(healed.length === 0 && stuck.length === 0 ? ['No faults to heal.'] : []),
     ...stuck.map(({ id, reason }) => `${id} cannot be healed yet: ${reason}`),
-    ...proof,
+    ...checkLines,
   ].join('\n');
 }
 
 function addRepair(program: Command): void {
-  const things = siteRepair.shape.what.options;
-  withReachOptions(program.command('repair'))
+  const components = siteRepair.shape.what.options;
+  withInstanceOptions(program.command('repair'))
     .description('repair a component, such as a disk, without naming the fault')
-    .addArgument(new Argument('<what>', things.join(', ')).choices(things))
+    .addArgument(new Argument('<what>', components.join(', ')).choices(components))
     .argument('[member]', 'member id (default: all members)', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster repair links 2')
-    .action(async (what: SiteRepair['what'], member: number | undefined, options: ReachOptions) => {
-      await withInstance(options, async ({ ask }) => {
-        const repaired = await ask('site.repair', { what, member: member ?? null });
+    .action(async (what: SiteRepair['what'], member: number | undefined, options: InstanceOptions) => {
+      await withInstance(options, async ({ send }) => {
+        const repaired = await send('site.repair', { what, member: member ?? null });
         if (!repaired.ok) return repaired;
         const { mended } = repaired.value;
-        const human = mended.length === 0 ? nothingMended(what) : `Repaired: ${mended.join(', ')}.`;
+        const human = mended.length === 0 ? nothingRepairedText(what) : `Repaired: ${mended.join(', ')}.`;
         printResult(formatOf(options), { human, json: { mended } });
         return ok(null);
       });
@@ -192,7 +192,7 @@ function addRepair(program: Command): void {
 }
 
 /** Advice for problems that no injected fault caused. */
-const byHand: Readonly<Record<SiteRepair['what'], string>> = {
+const manualAdvice: Readonly<Record<SiteRepair['what'], string>> = {
   links: 'check for a firewall between the members or an overloaded host',
   clientLinks: 'check the network between the clients and the members',
   disk: 'free space or check for I/O errors; for missing or corrupt files, run `muster heal` (injected faults) or `muster member replace N`',
@@ -202,6 +202,6 @@ const byHand: Readonly<Record<SiteRepair['what'], string>> = {
   strays: 'stop the process that is using an archived data directory',
 };
 
-function nothingMended(what: SiteRepair['what']): string {
-  return `Nothing to repair automatically. If the problem persists, ${byHand[what]}.`;
+function nothingRepairedText(what: SiteRepair['what']): string {
+  return `Nothing to repair automatically. If the problem persists, ${manualAdvice[what]}.`;
 }

@@ -13,17 +13,17 @@ import { printDefect } from './contain-failures.ts';
 import { runtime } from './runtime.ts';
 
 export function instanceContext(): InstanceContext & { readonly connections: ConnectionService } {
-  const place = {
-    assetsFolder: besideThisProgram('../renderer'),
+  const common = {
+    assetsFolder: bundledPath('../renderer'),
     instancesFolder: instancesFolder(hostContext()),
     preferencesFile: preferencesFile(hostContext()),
     onDefect: printDefect,
   };
   return {
-    ...place,
+    ...common,
     spawn: runtime.spawn,
-    memberModule: besideThisProgram('../node/member.js'),
-    connections: new ConnectionService({ ...place, store: connectionStore() }),
+    memberModule: bundledPath('../node/member.js'),
+    connections: new ConnectionService({ ...common, store: connectionStore() }),
   };
 }
 
@@ -33,7 +33,7 @@ export function connectionStore(): ConnectionStore {
 
 export function drillCatalogue(): Catalogue {
   const { own } = drillFolders(hostContext());
-  return new Catalogue({ builtIn: besideThisProgram('../node/catalogue'), own });
+  return new Catalogue({ builtIn: bundledPath('../node/catalogue'), own });
 }
 
 export function drillHistory(): DrillHistory {
@@ -53,16 +53,16 @@ export function drillService(common: InstanceContext): DrillService {
 
 /** Removes the leftovers of killed drill processes and reports them on standard error. */
 export async function sweepDrills(): Promise<void> {
-  const swept = await sweepRuns(drillFolders(hostContext()).runs);
-  if (swept.length === 0) return;
+  const removed = await sweepRuns(drillFolders(hostContext()).runs);
+  if (removed.length === 0) return;
   const what =
-    swept.length === 1
+    removed.length === 1
       ? 'an interrupted drill'
-      : `${swept.length} interrupted drills`;
-  process.stderr.write(`Cleaned up ${what}: ${swept.join(', ')}.\n`);
+      : `${removed.length} interrupted drills`;
+  process.stderr.write(`Cleaned up ${what}: ${removed.join(', ')}.\n`);
 }
 
 /** This code is bundled into both `dist/node` and `dist/electron`, so paths go through `dist`. */
-function besideThisProgram(path: string): string {
+function bundledPath(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
 }

@@ -6,22 +6,22 @@ import { logPageEntriesMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { parseMember } from './members.ts';
 import { type CliFailure, formatOf, printResult } from './outcome.ts';
-import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { hexSession, parseSession } from './session-id.ts';
 import { table } from './table.ts';
 
-interface LogOptions extends ReachOptions {
+interface LogOptions extends InstanceOptions {
   readonly from?: number;
   readonly count: number;
   readonly path?: string;
-  readonly below?: true;
+  readonly recursive?: true;
   readonly session?: string;
   readonly term?: number;
-  readonly refused?: true;
+  readonly rejected?: true;
 }
 
 export function addLogCommand(program: Command): void {
-  withReachOptions(program.command('log'))
+  withInstanceOptions(program.command('log'))
     .description('print or search the Raft log of a member')
     .argument('<member>', 'member id', parseMember)
     .option('--from <index>', 'first index (default: show the newest entries)', parseNumber)
@@ -36,15 +36,15 @@ export function addLogCommand(program: Command): void {
       '\nExamples:\n  $ muster log 1 --from 1 --count 5\n  $ muster log 1 --path /config --below',
     )
     .action(async (member: number, options: LogOptions) => {
-      await withInstance(options, async ({ ask }) => {
+      await withInstance(options, async ({ send }) => {
         const filter = filterOf(options);
         const page =
           filter === null
-            ? await ask('log.read', { member, from: options.from ?? null, count: options.count })
-            : await search(ask, { member, filter, from: options.from ?? null, count: options.count });
+            ? await send('log.read', { member, from: options.from ?? null, count: options.count })
+            : await search(send, { member, filter, from: options.from ?? null, count: options.count });
         if (!page.ok) return page;
         printResult(formatOf(options), {
-          human: describe(page.value),
+          human: pageText(page.value),
           isUserData: true,
           json: { ...page.value },
         });
@@ -54,16 +54,16 @@ export function addLogCommand(program: Command): void {
 }
 
 /** Returns null if no filter option is set. */
-function filterOf({ path, below, session, term, refused }: LogOptions): Filter | null {
-  const isAsked = [path, session, term, refused].some((wish) => wish !== undefined);
-  if (!isAsked && below === undefined) return null;
+function filterOf({ path, recursive, session, term, rejected }: LogOptions): Filter | null {
+  const hasFilter = [path, session, term, rejected].some((option) => option !== undefined);
+  if (!hasFilter && recursive === undefined) return null;
   return {
-    path: path ?? (below === true ? '/' : null),
-    below: below === true,
+    path: path ?? (recursive === true ? '/' : null),
+    below: recursive === true,
     session: session ?? null,
     term: term ?? null,
     operations: [],
-    refused: refused === true,
+    refused: rejected === true,
   };
 }
 
@@ -74,20 +74,20 @@ type Filter = CommandInput<'log.search'>['filter'];
  * member.
  */
 async function search(
-  ask: Reached['ask'],
-  wish: {
+  send: InstanceClient['send'],
+  query: {
     readonly member: number;
     readonly filter: Filter;
     readonly from: number | null;
     readonly count: number;
   },
 ): Promise<Result<LogPage, CliFailure>> {
-  const { member, filter, count } = wish;
-  const direction = wish.from === null ? 'older' : 'newer';
+  const { member, filter, count } = query;
+  const direction = query.from === null ? 'older' : 'newer';
   const entries: LogEntryView[] = [];
-  for (let from = wish.from; ; ) {
-    const left = Math.min(logFoundMax, count - entries.length);
-    const found = await ask('log.search', { member, filter, from, direction, count: left, data: false });
+  for (let from = query.from; ; ) {
+    const remaining = Math.min(logFoundMax, count - entries.length);
+    const found = await send('log.search', { member, filter, from, direction, count: remaining, data: false });
     if (!found.ok) return found;
     entries.push(...found.value.entries);
     from = found.value.next;
@@ -97,7 +97,7 @@ async function search(
   }
 }
 
-function describe(page: LogPage): string {
+function pageText(page: LogPage): string {
   const rows = page.entries.flatMap((entry) => [entryRow(entry, page), ...partRows(entry)]);
   return [
     table([

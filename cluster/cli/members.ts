@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import type { CommandName } from '../api/commands.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
-import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 type MemberCommand = Extract<CommandName, `member.${string}`>;
 type Target = number | 'leader';
@@ -11,29 +11,29 @@ type Target = number | 'leader';
 const operations: readonly {
   readonly name: string;
   readonly command: MemberCommand;
-  readonly about: string;
+  readonly description: string;
   readonly done: string;
 }[] = [
-  { name: 'start', command: 'member.start', about: 'start a stopped or crashed member', done: 'started' },
-  { name: 'stop', command: 'member.stop', about: 'stop a member gracefully', done: 'stopped' },
-  { name: 'kill', command: 'member.kill', about: 'kill a member with SIGKILL', done: 'killed' },
-  { name: 'restart', command: 'member.restart', about: 'restart a member', done: 'restarted' },
-  { name: 'pause', command: 'member.pause', about: 'pause a member with SIGSTOP', done: 'paused' },
-  { name: 'resume', command: 'member.resume', about: 'resume a paused member', done: 'resumed' },
+  { name: 'start', command: 'member.start', description: 'start a stopped or crashed member', done: 'started' },
+  { name: 'stop', command: 'member.stop', description: 'stop a member gracefully', done: 'stopped' },
+  { name: 'kill', command: 'member.kill', description: 'kill a member with SIGKILL', done: 'killed' },
+  { name: 'restart', command: 'member.restart', description: 'restart a member', done: 'restarted' },
+  { name: 'pause', command: 'member.pause', description: 'pause a member with SIGSTOP', done: 'paused' },
+  { name: 'resume', command: 'member.resume', description: 'resume a paused member', done: 'resumed' },
 ];
 
 export function addMemberCommands(program: Command): void {
-  for (const { name, command, about, done } of operations) {
-    withReachOptions(program.command(name))
-      .description(about)
+  for (const { name, command, description, done } of operations) {
+    withInstanceOptions(program.command(name))
+      .description(description)
       .argument('<member>', 'member id, as shown by `muster status`, or "leader"', parseTarget)
       .addHelpText('after', `\nExample:\n  $ muster ${name} 2`)
-      .action(async (target: Target, options: ReachOptions) => {
-        await withInstance(options, async ({ ask }) => {
-          const resolved = target === 'leader' ? await currentLeader(ask) : ok(target);
+      .action(async (target: Target, options: InstanceOptions) => {
+        await withInstance(options, async ({ send }) => {
+          const resolved = target === 'leader' ? await currentLeader(send) : ok(target);
           if (!resolved.ok) return resolved;
           const member = resolved.value;
-          const outcome = await ask(command, { member });
+          const outcome = await send(command, { member });
           if (!outcome.ok) return outcome;
           printResult(formatOf(options), { human: `Member ${member} ${done}.`, json: { member, done } });
           return ok(null);
@@ -42,8 +42,8 @@ export function addMemberCommands(program: Command): void {
   }
 }
 
-async function currentLeader(ask: Reached['ask']): Promise<Result<number, CliFailure>> {
-  const view = await ask('ensemble.read', {});
+async function currentLeader(send: InstanceClient['send']): Promise<Result<number, CliFailure>> {
+  const view = await send('ensemble.read', {});
   if (!view.ok) return view;
   if (view.value.leader !== null) return ok(view.value.leader);
   return fail({
@@ -61,22 +61,22 @@ function parseTarget(text: string): Target {
 }
 
 export function addPartitionCommand(program: Command): void {
-  withReachOptions(program.command('partition'))
+  withInstanceOptions(program.command('partition'))
     .description('cut every link between groups of members')
     .argument('<groups>', 'comma-separated member ids, with / between groups', parseGroups)
     .addHelpText(
       'after',
       '\nEach unlisted member is isolated.\n\nExample:\n  $ muster partition 1,2/3',
     )
-    .action(async (groups: number[][], options: ReachOptions) => {
-      await withInstance(options, async ({ ask }) => {
-        const outcome = await ask('partition', { groups });
+    .action(async (groups: number[][], options: InstanceOptions) => {
+      await withInstance(options, async ({ send }) => {
+        const outcome = await send('partition', { groups });
         if (!outcome.ok) return outcome;
-        const view = await ask('ensemble.read', {});
+        const view = await send('ensemble.read', {});
         if (!view.ok) return view;
-        const named = new Set(groups.flat());
-        const alone = view.value.members.flatMap(({ id }) => (named.has(id) ? [] : [[id]]));
-        const parts = [...groups, ...alone];
+        const listed = new Set(groups.flat());
+        const isolated = view.value.members.flatMap(({ id }) => (listed.has(id) ? [] : [[id]]));
+        const parts = [...groups, ...isolated];
         const human = `Partitioned: ${parts.map((group) => group.join(',')).join(' | ')}. Undo with \`muster heal\`.`;
         printResult(formatOf(options), { human, json: { groups: parts } });
         return ok(null);

@@ -9,31 +9,31 @@ import { createProgram } from './program.ts';
 const program = createProgram(async () => undefined);
 
 /** Returns null for a valid command line. */
-function problemOf(line: string): string | null {
+function validateCommand(line: string): string | null {
   let command: Command = program;
   const words = line.split(/\s+/).slice(1);
   while (command.commands.length > 0 && words.length > 0 && !words[0]?.startsWith('-')) {
     const name = words.shift() ?? '';
-    const next = command.commands.find((one) => one.name() === name || one.aliases().includes(name));
+    const next = command.commands.find((candidate) => candidate.name() === name || candidate.aliases().includes(name));
     if (next === undefined) return `unknown command ${name}`;
     command = next;
   }
-  let given = 0;
+  let argumentCount = 0;
   while (words.length > 0) {
     const word = words.shift() ?? '';
-    if (!word.startsWith('--')) given += 1;
+    if (!word.startsWith('--')) argumentCount += 1;
     else if (word !== '--help') {
       const option = command.options.find(({ long }) => long === word);
       if (option === undefined) return `unknown option ${word}`;
       if (option.required) words.shift();
     }
   }
-  const known = command.registeredArguments;
-  const isVariadic = known.some(({ variadic }) => variadic);
-  return given > known.length && !isVariadic ? `${given} arguments` : null;
+  const declared = command.registeredArguments;
+  const isVariadic = declared.some(({ variadic }) => variadic);
+  return argumentCount > declared.length && !isVariadic ? `${argumentCount} arguments` : null;
 }
 
-function linesIn(file: string): readonly string[] {
+function commandsIn(file: string): readonly string[] {
   // Replace template placeholders.
   const text = readFileSync(file, 'utf8').replace(/\$\{[^{}]*\}/g, 'X');
   return [...text.matchAll(/`(muster\s[^`\\]+)/g)].map(([, line = '']) => line);
@@ -46,9 +46,9 @@ it('mentions only existing commands and options', () => {
     const path = join(repositoryRoot, 'cluster', folder);
     return readdirSync(path, { recursive: true, encoding: 'utf8' }).map((file) => join(path, file));
   });
-  const advising = files.filter((file) => /\.(md|ts|yaml)$/.test(file) && !file.endsWith('.test.ts'));
-  const lines = [...new Set(advising.flatMap(linesIn))];
+  const sourceFiles = files.filter((file) => /\.(md|ts|yaml)$/.test(file) && !file.endsWith('.test.ts'));
+  const lines = [...new Set(sourceFiles.flatMap(commandsIn))];
   expect(lines.length).toBeGreaterThan(100);
-  const wrong = lines.map((line) => [line, problemOf(line)]).filter(([, problem]) => problem !== null);
-  expect(wrong).toEqual([]);
+  const invalid = lines.map((line) => [line, validateCommand(line)]).filter(([, problem]) => problem !== null);
+  expect(invalid).toEqual([]);
 });

@@ -32,7 +32,7 @@ export function lockOffline(options: FolderOptions): Result<OfflineFolder, CliFa
   // `openDataFolder` would create a missing folder.
   if (!existsSync(join(path, 'ensemble.json'))) return fail(noEnsemble(path));
   const opened = openDataFolder(path);
-  if (!opened.ok) return fail(notOpened(opened.error));
+  if (!opened.ok) return fail(openFailure(opened.error));
   const { record, lock } = opened.value;
   if (record !== null) return ok({ path, record, release: () => lock.release() });
   lock.release();
@@ -48,7 +48,7 @@ export function readOffline(
   if (locked.error.exit !== exitCodes.alreadyRunning) return locked;
   const path = folderOf(options);
   const record = readRecord(path);
-  if (!record.ok) return fail(notOpened(record.error));
+  if (!record.ok) return fail(openFailure(record.error));
   if (record.value === null) return fail(noEnsemble(path));
   return ok({ path, record: record.value, live: true, release: () => undefined });
 }
@@ -68,7 +68,7 @@ function noEnsemble(path: string): CliFailure {
   };
 }
 
-function notOpened(error: StartError): CliFailure {
+function openFailure(error: StartError): CliFailure {
   if (error.code !== 'folderInUse') return { exit: exitCodes.refused, ...error };
   return {
     ...error,

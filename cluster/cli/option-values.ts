@@ -10,7 +10,7 @@ export function parseOnOff(text: string): OnOff {
   throw new InvalidArgumentError('Expected "on" or "off".');
 }
 
-export function parseWhole({
+export function integerParser({
   min,
   max = 999_999_999,
 }: {

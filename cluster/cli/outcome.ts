@@ -52,16 +52,16 @@ export function printResult(
   if (format === 'json') printLine(JSON.stringify({ ok: true, ...result.json }));
   else if (result.human !== '') {
     const text = fitTerminal(result.human, process.stdout);
-    printLine(result.isUserData ? text : withOwnCommand(text));
+    printLine(result.isUserData ? text : withInstalledCommand(text));
   }
 }
 
 /** Prints a failure to standard error, and as JSON to standard output if requested. Sets the exit code. */
-export function endWith(failure: CliFailure, format: Format): void {
+export function reportFailure(failure: CliFailure, format: Format): void {
   const { exit, ...error } = failure;
   if (format === 'json') printLine(JSON.stringify({ ok: false, error }));
   const text = `muster: ${failureLines(error).join('\n')}`;
-  printError(withOwnCommand(fitTerminal(text, process.stderr)));
+  printError(withInstalledCommand(fitTerminal(text, process.stderr)));
   process.exitCode = exit;
 }
 
@@ -77,7 +77,7 @@ export function failureLines({
 }
 
 /** Rewrites the `muster …` commands in a message so that they can be pasted into the user's shell. */
-export function withOwnCommand(text: string): string {
+export function withInstalledCommand(text: string): string {
   return withCommand(text, musterCommand());
 }
 

@@ -17,10 +17,10 @@ import type { RunLine } from './drill/run-line.ts';
 import { addFaultCommands } from './faults.ts';
 import { addLogCommand } from './log.ts';
 import { addMemberCommands, addPartitionCommand } from './members.ts';
-import { withOwnCommand } from './outcome.ts';
+import { withInstalledCommand } from './outcome.ts';
 import { addReadCommands } from './read-znodes.ts';
 import { addRecoverCommand } from './recover.ts';
-import { addRefoundCommand } from './refound.ts';
+import { addRebuildCommand } from './refound.ts';
 import { addRestoreCommands } from './restore.ts';
 import { addSessionCommands } from './sessions.ts';
 import { addStatusCommand } from './status.ts';
@@ -51,7 +51,7 @@ export function createProgram(run: RunLine): Command {
     // `runCli` prints usage errors in the same format as other errors.
     .configureOutput({
       outputError: () => undefined,
-      writeOut: (text) => process.stdout.write(withOwnCommand(text)),
+      writeOut: (text) => process.stdout.write(withInstalledCommand(text)),
     })
     .exitOverride();
   program.commandsGroup('Ensemble:');
@@ -79,7 +79,7 @@ export function createProgram(run: RunLine): Command {
   program.commandsGroup('Backup and recovery:');
   addRestoreCommands(program, addBackupCommands(program));
   addRecoverCommand(program);
-  addRefoundCommand(program);
+  addRebuildCommand(program);
   addArchiveCommands(program);
   program.commandsGroup('Logs and histories:');
   addLogCommand(program);

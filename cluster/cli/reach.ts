@@ -15,7 +15,7 @@ import {
 import { hostContext, instancesFolder, namedDataFolder } from '../server/state-folder.ts';
 import {
   type CliFailure,
-  endWith,
+  reportFailure,
   exitCodeOf,
   exitCodes,
   type FormatOptions,
@@ -26,19 +26,19 @@ import {
 /** Generous for a loopback connection, because the machine may be heavily loaded. */
 const connectTimeoutMs = 10_000;
 
-export interface ReachOptions extends FormatOptions {
+export interface InstanceOptions extends FormatOptions {
   readonly data?: string;
 }
 
-export function withReachOptions(command: Command): Command {
+export function withInstanceOptions(command: Command): Command {
   return command
     .option('--data <folder>', 'data folder of the instance, if several are running')
     .option('--json', 'print one JSON object instead of text');
 }
 
-export interface Reached {
+export interface InstanceClient {
   readonly instance: Instance;
-  ask<Name extends CommandName>(
+  send<Name extends CommandName>(
     name: Name,
     input: CommandInput<Name>,
   ): Promise<Result<CommandOutput<Name>, CliFailure>>;
@@ -48,57 +48,57 @@ export interface InstanceSelection {
   /** Prefer the instance of a running drill. */
   readonly ofDrill?: boolean;
   /** Runs instead of failing when no instance is running. */
-  readonly otherwise?: () => Promise<Result<null, CliFailure>>;
+  readonly fallback?: () => Promise<Result<null, CliFailure>>;
 }
 
 /** Connects, runs `action` and prints any failure. */
 export async function withInstance(
-  options: ReachOptions,
-  act: (reached: Reached) => Promise<Result<null, CliFailure>>,
-  { ofDrill = false, otherwise }: InstanceSelection = {},
+  options: InstanceOptions,
+  action: (client: InstanceClient) => Promise<Result<null, CliFailure>>,
+  { ofDrill = false, fallback }: InstanceSelection = {},
 ): Promise<void> {
-  const connected = await reach(options, { ofDrill });
+  const connected = await connect(options, { ofDrill });
   if (!connected.ok) {
-    const isNone = connected.error.exit === exitCodes.noInstance && otherwise !== undefined;
-    const outcome = isNone ? await otherwise() : connected;
-    if (!outcome.ok) endWith(outcome.error, formatOf(options));
+    const useFallback = connected.error.exit === exitCodes.noInstance && fallback !== undefined;
+    const outcome = useFallback ? await fallback() : connected;
+    if (!outcome.ok) reportFailure(outcome.error, formatOf(options));
     return;
   }
   const { client, instance } = connected.value;
-  const outcome = await act({ instance, ask: (name, input) => ask(client, { name, input }) });
+  const outcome = await action({ instance, send: (name, input) => sendCommand(client, { name, input }) });
   client.close();
-  if (!outcome.ok) endWith(outcome.error, formatOf(options));
+  if (!outcome.ok) reportFailure(outcome.error, formatOf(options));
 }
 
-async function reach(
-  options: ReachOptions,
+async function connect(
+  options: InstanceOptions,
   { ofDrill }: { readonly ofDrill: boolean },
 ): Promise<Result<{ readonly client: ConsoleClient; readonly instance: Instance }, CliFailure>> {
   const context = hostContext();
   const folder = instancesFolder(context);
   const dataFolder = options.data === undefined ? namedDataFolder(context) : resolve(options.data);
-  const chosen = chooseInstance(readInstances(folder), { dataFolder, ofDrill });
-  if (!chosen.ok) return fail(notChosen(chosen.error));
-  const instance = chosen.value;
+  const selected = chooseInstance(readInstances(folder), { dataFolder, ofDrill });
+  if (!selected.ok) return fail(selectionFailure(selected.error));
+  const instance = selected.value;
   const { url, token } = instance;
   const client = await connectConsole({ url, token, connectTimeoutMs });
   if (client.ok) return ok({ client: client.value, instance });
   if (client.error.kind === 'gone') withdrawInstance(folder, instance);
-  return fail(notAnswering(instance, client.error.why));
+  return fail(connectionFailure(instance, client.error.why));
 }
 
-async function ask<Name extends CommandName>(
+async function sendCommand<Name extends CommandName>(
   client: ConsoleClient,
   { name, input }: { readonly name: Name; readonly input: CommandInput<Name> },
 ): Promise<Result<CommandOutput<Name>, CliFailure>> {
   const checked = parseInput(name, input);
   if (!checked.ok)
     return fail(usageFailure(`Invalid input: ${checked.error}.`, 'Add --help for the usage.'));
-  const answer = await client.command(name, checked.value);
-  return answer.ok ? answer : fail({ exit: exitCodeOf(answer.error.code), ...answer.error });
+  const response = await client.command(name, checked.value);
+  return response.ok ? response : fail({ exit: exitCodeOf(response.error.code), ...response.error });
 }
 
-function notChosen(failure: ChooseFailure): CliFailure {
+function selectionFailure(failure: ChooseFailure): CliFailure {
   switch (failure.kind) {
     case 'none':
       return {
@@ -112,7 +112,7 @@ function notChosen(failure: ChooseFailure): CliFailure {
     case 'several':
       return {
         ...usageFailure(
-          `${failure.instances.length} instances are running: ${failure.instances.map((one) => one.dataFolder).join(', ')}.`,
+          `${failure.instances.length} instances are running: ${failure.instances.map((candidate) => candidate.dataFolder).join(', ')}.`,
           'Select one with --data FOLDER.',
         ),
         code: 'severalInstances',
@@ -123,11 +123,11 @@ function notChosen(failure: ChooseFailure): CliFailure {
   }
 }
 
-function notAnswering(instance: Instance, why: string): CliFailure {
+function connectionFailure(instance: Instance, reason: string): CliFailure {
   return {
     exit: exitCodes.noInstance,
     code: 'noInstance',
-    what: `The instance on ${instance.dataFolder} is not responding at ${instance.url}: ${why}.`,
+    what: `The instance on ${instance.dataFolder} is not responding at ${instance.url}: ${reason}.`,
     meaning: 'It may have crashed or hung.',
     todo: `Check whether process ${instance.pid} is running; if not, run \`muster up\`.`,
     facts: { pid: instance.pid, url: instance.url },

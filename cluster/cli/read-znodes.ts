@@ -4,19 +4,19 @@ import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
 import { childrenPageMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { type CliFailure, formatOf, printLine, printResult } from './outcome.ts';
-import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 /** Maximum length of the hex dump of a binary value. */
-const hexBytesShown = 256;
+const maxHexBytes = 256;
 
 export function addReadCommands(program: Command): void {
-  withReachOptions(program.command('ls'))
+  withInstanceOptions(program.command('ls'))
     .description('list the children of a znode, one per line')
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster ls /')
-    .action(async (path: string, options: ReachOptions) => {
-      await withInstance(options, async (reached) => {
-        const names = await allChildren(reached, path);
+    .action(async (path: string, options: InstanceOptions) => {
+      await withInstance(options, async (client) => {
+        const names = await allChildren(client, path);
         if (!names.ok) return names;
         printResult(formatOf(options), {
           human: names.value.join('\n'),
@@ -26,25 +26,25 @@ export function addReadCommands(program: Command): void {
         return ok(null);
       });
     });
-  withReachOptions(program.command('get'))
+  withInstanceOptions(program.command('get'))
     .description('print the data of a znode; raw bytes when redirected')
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster get /config > config.bin')
-    .action(async (path: string, options: ReachOptions) => {
-      await withInstance(options, async ({ ask }) => {
-        const value = await ask('znode.get', { path });
+    .action(async (path: string, options: InstanceOptions) => {
+      await withInstance(options, async ({ send }) => {
+        const value = await send('znode.get', { path });
         if (!value.ok) return value;
         printValue(value.value, options);
         return ok(null);
       });
     });
-  withReachOptions(program.command('stat'))
+  withInstanceOptions(program.command('stat'))
     .description("print a znode's Stat")
     .argument('<path>', 'absolute path')
     .addHelpText('after', '\nExample:\n  $ muster stat /config --json | jq .stat.version')
-    .action(async (path: string, options: ReachOptions) => {
-      await withInstance(options, async ({ ask }) => {
-        const found = await ask('znode.stat', { path });
+    .action(async (path: string, options: InstanceOptions) => {
+      await withInstance(options, async ({ send }) => {
+        const found = await send('znode.stat', { path });
         if (!found.ok) return found;
         printResult(formatOf(options), { human: statText(found.value.stat), json: found.value });
         return ok(null);
@@ -53,10 +53,10 @@ export function addReadCommands(program: Command): void {
 }
 
 /** Reads page by page, so the result is not atomic if the children change meanwhile. */
-async function allChildren({ ask }: Reached, path: string): Promise<Result<readonly string[], CliFailure>> {
+async function allChildren({ send }: InstanceClient, path: string): Promise<Result<readonly string[], CliFailure>> {
   const names: string[] = [];
   for (;;) {
-    const page = await ask('znode.children', {
+    const page = await send('znode.children', {
       path,
       offset: names.length,
       limit: childrenPageMax,
@@ -68,25 +68,25 @@ async function allChildren({ ask }: Reached, path: string): Promise<Result<reado
   }
 }
 
-function printValue(value: ZnodeValue, options: ReachOptions): void {
+function printValue(value: ZnodeValue, options: InstanceOptions): void {
   const bytes = Buffer.from(value.data.base64, 'base64');
   if (options.json === true) printResult('json', { human: '', json: { ...value } });
-  else if (process.stdout.isTTY && bytes.length > 0) printLine(readable(bytes));
+  else if (process.stdout.isTTY && bytes.length > 0) printLine(displayValue(bytes));
   else process.stdout.write(bytes);
 }
 
 /** Returns printable UTF-8 as text and anything else as a hex dump. */
-function readable(bytes: Buffer): string {
+function displayValue(bytes: Buffer): string {
   const text = bytes.toString('utf8');
   // The terminal would interpret control characters.
   const isText = Buffer.from(text).equals(bytes) && !/[\p{Cc}]/u.test(text.replace(/[\n\t]/g, ''));
   if (isText) return text;
   const rows =
     bytes
-      .subarray(0, hexBytesShown)
+      .subarray(0, maxHexBytes)
       .toString('hex')
       .match(/.{1,64}/g) ?? [];
-  const more = bytes.length > hexBytesShown ? [`… ${bytes.length - hexBytesShown} more`] : [];
+  const more = bytes.length > maxHexBytes ? [`… ${bytes.length - maxHexBytes} more`] : [];
   return [
     `${bytes.length} bytes of binary data; redirect the output to save them:`,
     ...rows,

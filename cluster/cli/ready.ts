@@ -3,7 +3,7 @@ import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { table } from './table.ts';
 import { tlsLines } from './tls-line.ts';
 
-export interface ReadyPlaces {
+export interface InstanceLocation {
   readonly address: string;
   readonly dataFolder: string;
 }
@@ -25,7 +25,7 @@ export function readyLine(view: EnsembleView, address: string): string {
   });
 }
 
-export function readyBlock(view: EnsembleView, { address, dataFolder }: ReadyPlaces): string {
+export function readyBlock(view: EnsembleView, { address, dataFolder }: InstanceLocation): string {
   const rows = view.members.map((member) => [
     String(member.id),
     String(pidOf(member) ?? '-'),

@@ -10,14 +10,14 @@ import { unreachable } from '../base/assert.ts';
 import { hex, term, zxidOf } from '../base/ids.ts';
 import { entryLines } from './entry-lines.ts';
 import { failureLines } from './outcome.ts';
-import { fittingTable } from './table.ts';
+import { fitTable } from './table.ts';
 
 export function surveyText({ members, recommended }: RecoverySurvey): readonly string[] {
   const rows = members.map((member) => [String(member.member), ...cells(member)]);
   return [
     'Data directories:',
     '',
-    fittingTable(
+    fitTable(
       [['member', 'directory', 'term', 'last entry', 'zxid', 'digest', 'znodes', 'snapshots'], ...rows],
       ['snapshots', 'digest'],
     ),
@@ -66,21 +66,21 @@ function logCells({
 }
 
 function notes({ member, directory }: SurveyedMember): readonly string[] {
-  const say = (text: string): string => `  member ${member}: ${text}`;
-  if (directory.kind === 'unreadable') return [say(`${directory.error.what} (${directory.error.file})`)];
+  const note = (text: string): string => `  member ${member}: ${text}`;
+  if (directory.kind === 'unreadable') return [note(`${directory.error.what} (${directory.error.file})`)];
   if (directory.kind !== 'readable') return [];
   const { damage, fenced, votingBound, problem } = directory;
   return [
     ...damage.map(({ what, file, offset }) =>
-      say(`${what} (${file}${offset === null ? '' : ` at byte ${offset}`})`),
+      note(`${what} (${file}${offset === null ? '' : ` at byte ${offset}`})`),
     ),
-    ...(votingBound === null ? [] : [say('lost data that it may have acknowledged')]),
-    ...(fenced === null ? [] : [say(`fenced itself: ${fenced}`)]),
-    ...(problem === null ? [] : [say(`cannot rebuild the store: ${problem}`)]),
+    ...(votingBound === null ? [] : [note('lost data that it may have acknowledged')]),
+    ...(fenced === null ? [] : [note(`fenced itself: ${fenced}`)]),
+    ...(problem === null ? [] : [note(`cannot rebuild the store: ${problem}`)]),
   ];
 }
 
-export interface Asked {
+export interface PlanTextOptions {
   /** Null if --survivor was omitted. */
   readonly survivor: number | null;
   /** Builds the suggested `muster recover` command. */
@@ -89,7 +89,7 @@ export interface Asked {
 
 export function planText(
   { plan, refusals, survey: { majority, recommended } }: RecoveryPreview,
-  { survivor, command }: Asked,
+  { survivor, command }: PlanTextOptions,
 ): readonly string[] {
   if (plan !== null)
     return [
@@ -146,10 +146,10 @@ function planLines(plan: RecoveryPlan): readonly string[] {
     ...(unseen.length === 0
       ? []
       : [
-          `  unknown    data of ${named(unseen)}: writes stored only on lost members are lost`,
+          `  unknown    data of ${memberList(unseen)}: writes stored only on lost members are lost`,
         ]),
     `  append     entry ${appended.index} of term ${appended.term}: member ${survivor} becomes the only voter, all sessions expire, zxids continue above ${hex(zxidOf(term(appended.term), 0))}`,
-    `  fence      ${givenUp.length === 0 ? 'no members' : named(givenUp)}: ${seatsGivenUp} incarnations can never rejoin`,
+    `  fence      ${givenUp.length === 0 ? 'no members' : memberList(givenUp)}: ${seatsGivenUp} incarnations can never rejoin`,
     ...plan.warnings.map((warning) => `  beware     ${warning}`),
     'Preconditions:',
     ...plan.preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
@@ -163,7 +163,7 @@ function committedText(committedAtLeast: number): string {
     : `committed at least up to ${committedAtLeast}`;
 }
 
-function named(members: readonly number[]): string {
+function memberList(members: readonly number[]): string {
   return members.map((member) => `member ${member}`).join(', ');
 }
 

@@ -13,8 +13,8 @@ import { memberFolders, saveRecord } from '../supervisor/data-folder.ts';
 import { forgetLife } from '../supervisor/life-record.ts';
 import { parseMember } from './members.ts';
 import { type FolderOptions, lockOffline, type OfflineFolder, withFolderOptions } from './offline-folder.ts';
-import { type CliFailure, endWith, exitCodes, formatOf, printResult, usageFailure } from './outcome.ts';
-import { type Reached, withInstance } from './reach.ts';
+import { type CliFailure, reportFailure, exitCodes, formatOf, printResult, usageFailure } from './outcome.ts';
+import { type InstanceClient, withInstance } from './reach.ts';
 import { nextCommands, planText, recoveredText, surveyText } from './recover-words.ts';
 
 interface RecoverOptions extends FolderOptions {
@@ -51,7 +51,7 @@ Example:
   $ muster recover --survivor 1 --confirm 3f9c0a12b7de`;
 
 /** Recovery runs through the instance if there is one, otherwise directly on the data folder. */
-interface Recoverer {
+interface RecoveryBackend {
   readonly isUp: boolean;
   preview(survivor: number | null): Promise<Result<RecoveryPreview, CliFailure>>;
   run(plan: string): Promise<Result<RecoveryOutcome, CliFailure>>;
@@ -60,17 +60,17 @@ interface Recoverer {
 
 async function recover(options: RecoverOptions): Promise<void> {
   if (options.confirm !== undefined && options.survivor === undefined) {
-    endWith(noSurvivor, formatOf(options));
+    reportFailure(noSurvivor, formatOf(options));
     return;
   }
-  await withInstance(options, (reached) => recoverWith(inInstance(reached), options), {
-    otherwise: async () => {
+  await withInstance(options, (client) => recoverWith(onlineBackend(client), options), {
+    fallback: async () => {
       const folder = lockOffline(options);
       if (!folder.ok) return folder;
       try {
-        const ended = await endOrphanJobs(folder.value.path);
-        if (!ended.ok) return fail({ exit: exitCodes.refused, ...ended.error });
-        return await recoverWith(onFolder(folder.value), options);
+        const stopped = await endOrphanJobs(folder.value.path);
+        if (!stopped.ok) return fail({ exit: exitCodes.refused, ...stopped.error });
+        return await recoverWith(offlineBackend(folder.value), options);
       } finally {
         folder.value.release();
       }
@@ -78,61 +78,61 @@ async function recover(options: RecoverOptions): Promise<void> {
   });
 }
 
-function inInstance({ ask }: Reached): Recoverer {
+function onlineBackend({ send }: InstanceClient): RecoveryBackend {
   return {
     isUp: true,
-    preview: (survivor) => ask('recovery.plan', { survivor }),
-    run: (plan) => ask('recovery.run', { plan }),
+    preview: (survivor) => send('recovery.plan', { survivor }),
+    run: (plan) => send('recovery.run', { plan }),
     elections: async () => {
-      const read = await ask('ensemble.read', {});
-      return read.ok ? read.value.settings.elections : 'automatic';
+      const view = await send('ensemble.read', {});
+      return view.ok ? view.value.settings.elections : 'automatic';
     },
   };
 }
 
-function onFolder({ path, record }: OfflineFolder): Recoverer {
+function offlineBackend({ path, record }: OfflineFolder): RecoveryBackend {
   return {
     isUp: false,
     preview: async (survivor) => ok(previewOf(survivor, surveyFolder(path, { record, isSupervised: false }))),
     run: async (plan) => {
       const nowMs = Date.now();
-      const done = await recoverFolder(path, { plan, record, nowMs });
-      if (!done.ok) return fail(failureOf(done.error));
+      const outcome = await recoverFolder(path, { plan, record, nowMs });
+      if (!outcome.ok) return fail(failureOf(outcome.error));
       // The plan accepted this directory even if it is an older copy, so reset the recorded boot count.
-      forgetLife(memberFolders(path, done.value.survivor).lifeFile);
-      const saved = saveRecord(path, afterForcedRecovery(record, { outcome: done.value, nowMs }));
-      return saved.ok ? done : fail({ exit: exitCodes.refused, ...saved.error });
+      forgetLife(memberFolders(path, outcome.value.survivor).lifeFile);
+      const saved = saveRecord(path, afterForcedRecovery(record, { outcome: outcome.value, nowMs }));
+      return saved.ok ? outcome : fail({ exit: exitCodes.refused, ...saved.error });
     },
     elections: async () => record.settings.elections,
   };
 }
 
-async function recoverWith(recoverer: Recoverer, options: RecoverOptions): Promise<Result<null, CliFailure>> {
-  const previewed = await recoverer.preview(options.survivor ?? null);
+async function recoverWith(backend: RecoveryBackend, options: RecoverOptions): Promise<Result<null, CliFailure>> {
+  const previewed = await backend.preview(options.survivor ?? null);
   if (!previewed.ok) return previewed;
   if (options.confirm === undefined || options.dryRun === true) {
-    show(previewed.value, options);
+    printPreview(previewed.value, options);
     return ok(null);
   }
   const { plan, refusals } = previewed.value;
   if (plan === null) return fail(failureOf(refusals[0] ?? planChanged(options.confirm)));
   if (plan.id !== options.confirm) return fail(failureOf(planChanged(options.confirm)));
-  const done = await recoverer.run(plan.id);
-  if (!done.ok) return done;
-  const { isUp } = recoverer;
-  const elections = await recoverer.elections();
-  const next = nextCommands(done.value, { dataOption: dataOption(options), elections, isUp });
-  const human = recoveredText(done.value, { next, isUp });
-  printResult(formatOf(options), { human, json: { recovered: done.value, next } });
+  const outcome = await backend.run(plan.id);
+  if (!outcome.ok) return outcome;
+  const { isUp } = backend;
+  const elections = await backend.elections();
+  const next = nextCommands(outcome.value, { dataOption: dataOption(options), elections, isUp });
+  const human = recoveredText(outcome.value, { next, isUp });
+  printResult(formatOf(options), { human, json: { recovered: outcome.value, next } });
   return ok(null);
 }
 
-function show(preview: RecoveryPreview, options: RecoverOptions): void {
+function printPreview(preview: RecoveryPreview, options: RecoverOptions): void {
   const { survey, plan, refusals } = preview;
   const command = (parts: string) => `muster recover${dataOption(options)} ${parts}`;
-  const asked = { survivor: options.survivor ?? null, command };
+  const textOptions = { survivor: options.survivor ?? null, command };
   printResult(formatOf(options), {
-    human: [...surveyText(survey), ...planText(preview, asked)].join('\n'),
+    human: [...surveyText(survey), ...planText(preview, textOptions)].join('\n'),
     json: { dryRun: true, ...survey, plan, refusals },
   });
   if (refusals.length > 0) process.exitCode = exitCodes.refused;

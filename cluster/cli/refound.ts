@@ -3,11 +3,11 @@ import type { Command } from 'commander';
 import type { RebuildSource, Refounding } from '../api/recovery.ts';
 import { hex } from '../base/ids.ts';
 import { ok } from '../base/result.ts';
-import { placeOf } from './backups.ts';
+import { resolveBackup } from './backups.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
-interface RefoundOptions extends ReachOptions {
+interface RebuildOptions extends InstanceOptions {
   readonly confirm?: string;
   readonly dryRun?: true;
   readonly keepEpoch?: true;
@@ -26,29 +26,29 @@ Example:
   $ muster refound NAME
   $ muster refound NAME --confirm 3f9c0a12b7de`;
 
-export function addRefoundCommand(program: Command): void {
-  withReachOptions(program.command('refound'))
+export function addRebuildCommand(program: Command): void {
+  withInstanceOptions(program.command('refound'))
     .description('rebuild the ensemble from a backup when all data directories are lost')
     .argument('<backup>', 'backup name or file')
     .option('--confirm <plan>', 'apply the plan with this id')
     .option('--dry-run', 'only preview, even with --confirm')
     .option('--keep-epoch', "drills only: reuse the backup's epoch to see how clients react")
     .addHelpText('after', help)
-    .action((backup: string, options: RefoundOptions) => {
-      const wish: RebuildSource = { backup: placeOf(backup), epoch: options.keepEpoch ? 'kept' : 'new' };
+    .action((backup: string, options: RebuildOptions) => {
+      const source: RebuildSource = { backup: resolveBackup(backup), epoch: options.keepEpoch ? 'kept' : 'new' };
       const plan = options.dryRun === true ? undefined : options.confirm;
-      return withInstance(options, async ({ ask }) => {
+      return withInstance(options, async ({ send }) => {
         if (plan === undefined) {
-          const planned = await ask('recovery.planRefounding', wish);
+          const planned = await send('recovery.planRefounding', source);
           if (!planned.ok) return planned;
           const human = planLines(planned.value).join('\n');
           printResult(formatOf(options), { human, json: { dryRun: true, plan: planned.value } });
           return ok(null);
         }
-        const done = await ask('recovery.refound', { ...wish, plan });
-        if (!done.ok) return done;
-        const human = doneLines(done.value).join('\n');
-        printResult(formatOf(options), { human, json: { refounded: done.value } });
+        const rebuilt = await send('recovery.refound', { ...source, plan });
+        if (!rebuilt.ok) return rebuilt;
+        const human = doneLines(rebuilt.value).join('\n');
+        printResult(formatOf(options), { human, json: { refounded: rebuilt.value } });
         return ok(null);
       });
     });

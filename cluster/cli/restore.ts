@@ -9,46 +9,46 @@ import {
   type RestoreRequest,
 } from '../api/backups.ts';
 import { fail, ok } from '../base/result.ts';
-import { placeOf } from './backups.ts';
+import { resolveBackup } from './backups.ts';
 import { parseZxid } from './option-values.ts';
 import { formatOf, printResult, usageFailure } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { differenceText, hexOf, sizeText } from './tree-words.ts';
 
-interface MergeOptions extends ReachOptions {
+interface MergeOptions extends InstanceOptions {
   readonly existing: ExistingRule;
   readonly dryRun?: true;
   readonly confirm?: string;
 }
 
-interface MomentOptions {
+interface PointInTimeOptions {
   readonly upTo?: string;
   readonly before?: string;
 }
 
-interface RestoreOptions extends MergeOptions, MomentOptions {
+interface RestoreOptions extends MergeOptions, PointInTimeOptions {
   readonly path: string;
 }
 
-interface ExportOptions extends ReachOptions, MomentOptions {
+interface ExportOptions extends InstanceOptions, PointInTimeOptions {
   readonly backup?: string;
 }
 
 export function addRestoreCommands(program: Command, backup: Command): void {
-  withMergeOptions(withMomentOptions(withReachOptions(backup.command('restore'))), 'replace')
+  withMergeOptions(withPointInTimeOptions(withInstanceOptions(backup.command('restore'))), 'replace')
     .description('restore the tree or a subtree from a backup or to a point in time')
     .argument('[backup]', "backup name or file; optional with --up-to or --before")
     .option('--path <path>', 'restore only this subtree, using ordinary writes', '/')
     .addHelpText('after', restoreHelp)
     .action(restore);
-  withMomentOptions(withReachOptions(program.command('export')))
+  withPointInTimeOptions(withInstanceOptions(program.command('export')))
     .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
     .argument('<file>', 'output file')
     .option('--backup <backup>', 'export from this backup instead of the live tree')
     .addHelpText('after', '\nExample:\n  $ muster export /config config.jsonl')
     .action(exportTree);
-  withMergeOptions(withReachOptions(program.command('import')), 'overwrite')
+  withMergeOptions(withInstanceOptions(program.command('import')), 'overwrite')
     .description('import an export file or zkui lines (/path=name=value)')
     .argument('<file>', 'input file')
     .argument('[path]', 'destination path (default: the original path)')
@@ -68,7 +68,7 @@ Example:
   $ muster backup restore NAME --dry-run
   $ muster backup restore NAME --confirm 3f9c0a12b7de-41`;
 
-function withMomentOptions(command: Command): Command {
+function withPointInTimeOptions(command: Command): Command {
   return command
     .option('--up-to <zxid>', 'use the state just after this transaction', parseZxid)
     .option('--before <zxid>', 'use the state just before this transaction', parseZxid);
@@ -89,8 +89,8 @@ function withMergeOptions(command: Command, existing: ExistingRule): Command {
 }
 
 async function restore(backup: string | undefined, options: RestoreOptions): Promise<void> {
-  const upTo = momentOf(options);
-  await withInstance(options, async ({ ask }) => {
+  const upTo = zxidLimitOf(options);
+  await withInstance(options, async ({ send }) => {
     if (backup === undefined && upTo === null)
       return fail(
         usageFailure(
@@ -99,47 +99,47 @@ async function restore(backup: string | undefined, options: RestoreOptions): Pro
         ),
       );
     const request: RestoreRequest = {
-      backup: backup === undefined ? null : placeOf(backup),
+      backup: backup === undefined ? null : resolveBackup(backup),
       upTo,
       path: options.path,
       existing: options.existing,
       confirm: options.confirm ?? null,
     };
-    const answer = await ask(options.dryRun === true ? 'backup.plan' : 'backup.restore', request);
-    if (answer.ok) show(answer.value, options);
-    return answer.ok ? ok(null) : answer;
+    const response = await send(options.dryRun === true ? 'backup.plan' : 'backup.restore', request);
+    if (response.ok) printRestore(response.value, options);
+    return response.ok ? ok(null) : response;
   });
 }
 
 async function importTree(file: string, path: string | undefined, options: MergeOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
+  await withInstance(options, async ({ send }) => {
     const { existing, confirm = null } = options;
     const request = { file: resolve(file), path: path ?? null, existing, confirm };
-    const answer = await ask(options.dryRun === true ? 'tree.plan' : 'tree.import', request);
-    if (answer.ok) show(answer.value, options);
-    return answer.ok ? ok(null) : answer;
+    const response = await send(options.dryRun === true ? 'tree.plan' : 'tree.import', request);
+    if (response.ok) printRestore(response.value, options);
+    return response.ok ? ok(null) : response;
   });
 }
 
 async function exportTree(path: string, file: string, options: ExportOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const backup = options.backup === undefined ? null : placeOf(options.backup);
+  await withInstance(options, async ({ send }) => {
+    const backup = options.backup === undefined ? null : resolveBackup(options.backup);
     const target = resolve(file);
-    const written = await ask('tree.export', {
-      from: { backup, upTo: momentOf(options) },
+    const written = await send('tree.export', {
+      from: { backup, upTo: zxidLimitOf(options) },
       path,
       file: target,
     });
     if (!written.ok) return written;
     const { znodes, skipped, sizeBytes, zxid } = written.value;
-    const left = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
-    const human = `${target}: ${znodes} znodes as of ${hexOf(zxid)}, ${sizeText(sizeBytes)}${left}.`;
+    const skippedText = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
+    const human = `${target}: ${znodes} znodes as of ${hexOf(zxid)}, ${sizeText(sizeBytes)}${skippedText}.`;
     printResult(formatOf(options), { human, json: { file: target, ...written.value } });
     return ok(null);
   });
 }
 
-function show(result: RestorePlan | RestoreOutcome, options: MergeOptions): void {
+function printRestore(result: RestorePlan | RestoreOutcome, options: MergeOptions): void {
   const differences = differenceText(result.difference);
   const json = { dryRun: options.dryRun === true, ...result };
   if (!('before' in result)) {
@@ -149,13 +149,13 @@ function show(result: RestorePlan | RestoreOutcome, options: MergeOptions): void
     printResult(formatOf(options), { human: `${differences}\n${next}`, json });
     return;
   }
-  const place =
+  const restoredLines =
     result.zxid === null ? [] : [`Restored the tree at zxid ${hexOf(result.zxid)}; all sessions expired.`];
-  printResult(formatOf(options), { human: [differences, ...place, ...wayBackText(result)].join('\n'), json });
+  printResult(formatOf(options), { human: [differences, ...restoredLines, ...undoLines(result)].join('\n'), json });
 }
 
 /** Clients can write between the safety backup and the restore. Only the log has those writes. */
-function wayBackText({ before, beforeZxid, zxid }: RestoreOutcome): readonly string[] {
+function undoLines({ before, beforeZxid, zxid }: RestoreOutcome): readonly string[] {
   if (before === null) return [];
   if (zxid === null || beforeZxid === null || BigInt(beforeZxid) + 1n === BigInt(zxid))
     return [`The previous state is in backup ${before}.`];
@@ -166,6 +166,6 @@ function wayBackText({ before, beforeZxid, zxid }: RestoreOutcome): readonly str
 }
 
 /** The inclusive zxid limit. It need not be the zxid of an existing transaction. */
-function momentOf({ upTo, before }: MomentOptions): string | null {
+function zxidLimitOf({ upTo, before }: PointInTimeOptions): string | null {
   return before === undefined ? (upTo ?? null) : (BigInt(before) - 1n).toString();
 }

@@ -2,7 +2,7 @@
 
 import { CommanderError } from 'commander';
 import { checkExitCodes } from './check.ts';
-import { type CliFailure, endWith, exitCodes, formatOf, usageFailure } from './outcome.ts';
+import { type CliFailure, reportFailure, exitCodes, formatOf, usageFailure } from './outcome.ts';
 import { createProgram } from './program.ts';
 
 /** A closed pipe (`muster … | head`) or terminal is not an error. */
@@ -22,7 +22,7 @@ export async function runCli(args: readonly string[]): Promise<void> {
     // Commander throws after printing help: exit code 0 if it was requested, nonzero after a usage error.
     if (failure.exitCode === 0) return;
     if (failure.code === 'commander.help') process.exitCode = exitCodes.usage;
-    else endWith(usageOf(failure, args), formatOf({ json: args.includes('--json') }));
+    else reportFailure(usageOf(failure, args), formatOf({ json: args.includes('--json') }));
   }
 }
 

@@ -17,11 +17,11 @@ export function readPage(name: PageName): string {
 }
 
 /** A line break within a paragraph or list item. */
-const goesOn = /(?<=\S)\n *(?=[^\s#*\d])/g;
+const softLineBreak = /(?<=\S)\n *(?=[^\s#*\d])/g;
 
-export function pageInLines(text: string): string {
+export function wrapPage(text: string): string {
   return text
-    .replace(goesOn, ' ')
+    .replace(softLineBreak, ' ')
     .split('\n')
     .map((line) => wrap(line, { width: textWidth(), hang: /^(?:\*|\d+\.) /.exec(line)?.[0].length ?? 0 }))
     .join('\n');

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { type HealthReason, healthReason } from '../api/health.ts';
 import { pageNames, pageOf } from '../api/runbook.ts';
-import { pageInLines } from './runbook-pages.ts';
+import { wrapPage } from './runbook-pages.ts';
 
 const folder = fileURLToPath(new URL('../runbook/', import.meta.url));
 const pages = new Map(
@@ -11,33 +11,33 @@ const pages = new Map(
 );
 
 /** The page of every finding kind. `diskTrouble` has two: full and failing. */
-const named = [
+const findingPages = [
   ...healthReason.options.map((option) => pageOf({ kind: option.shape.kind.value } as HealthReason)),
   pageOf({ kind: 'diskTrouble', member: 1, disk: 'failing' }),
 ];
 
 it('has a page for every finding', () => {
-  expect(named.filter((page) => !pages.has(page))).toEqual([]);
+  expect(findingPages.filter((page) => !pages.has(page))).toEqual([]);
 });
 
 it('has no unreachable pages or broken links', () => {
   // The autopilot links to these two pages, which have no finding.
-  const reached = new Set<string>([...named, 'lost-majority', 'no-backup']);
-  for (const page of reached) {
+  const reachable = new Set<string>([...findingPages, 'lost-majority', 'no-backup']);
+  for (const page of reachable) {
     for (const [, next = ''] of (pages.get(page) ?? '').matchAll(/`muster doctor ([\w-]+)`/g))
-      reached.add(next);
+      reachable.add(next);
   }
-  expect([...reached].sort()).toEqual([...pages.keys()].sort());
+  expect([...reachable].sort()).toEqual([...pages.keys()].sort());
   expect([...pages.keys()].sort()).toEqual([...pageNames]);
 });
 
 it('wraps pages between words and preserves paragraphs and lists', () => {
   const marks = /^(?:#+|\*|\d+\.) |^$/gm;
   for (const [name, text] of pages) {
-    const shown = pageInLines(text.trimEnd());
-    expect(Math.max(...shown.split('\n').map((line) => line.length)), name).toBeLessThanOrEqual(80);
-    expect(shown.split(/\s+/), name).toEqual(text.trimEnd().split(/\s+/));
-    expect(shown.match(marks), name).toEqual(text.trimEnd().match(marks));
+    const wrapped = wrapPage(text.trimEnd());
+    expect(Math.max(...wrapped.split('\n').map((line) => line.length)), name).toBeLessThanOrEqual(80);
+    expect(wrapped.split(/\s+/), name).toEqual(text.trimEnd().split(/\s+/));
+    expect(wrapped.match(marks), name).toEqual(text.trimEnd().match(marks));
   }
 });
 

@@ -10,11 +10,11 @@ const fileBytesMax = 1024 * 1024;
 export function parseSaslUsers(file: string): IdentitySettings['saslUsers'] {
   if (file === 'off') return [];
   const passwords = new Map<string, string>();
-  for (const [at, line] of read(file).split('\n').entries()) {
+  for (const [index, line] of read(file).split('\n').entries()) {
     if (/^\s*(#|;|\/\/|$)/.test(line)) continue;
     const [, paddedName = '', password = ''] = /^([^:]+):(.+)$/s.exec(line) ?? [];
     const name = paddedName.trim();
-    const invalid = (problem: string) => new InvalidArgumentError(`Line ${at + 1} of ${file} ${problem}.`);
+    const invalid = (problem: string) => new InvalidArgumentError(`Line ${index + 1} of ${file} ${problem}.`);
     if (name === '') throw invalid('is not name:password');
     if (passwords.has(name)) throw invalid('repeats a user name; remove one of the lines');
     if (password !== password.trim()) throw invalid('has spaces around the password; remove them');

@@ -10,73 +10,73 @@ import {
 import { ok } from '../base/result.ts';
 import { spanText } from '../base/span-text.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { hexSession, parseSession } from './session-id.ts';
 import { table } from './table.ts';
 
 export function addSessionCommands(program: Command): void {
   const command = program.command('session').description('list, inspect and expire client sessions');
-  withReachOptions(command.command('list'))
+  withInstanceOptions(command.command('list'))
     .description('list sessions with their clients, timeouts and ephemeral znodes')
     .addHelpText('after', '\nExample:\n  $ muster session list')
     .action(list);
-  withReachOptions(command.command('show'))
+  withInstanceOptions(command.command('show'))
     .description('show the ephemeral znodes and watches of a session')
     .argument('<session>', 'session id from `muster session list`', parseSession)
     .addHelpText('after', '\nExample:\n  $ muster session show 0x100000004')
     .action(show);
-  withReachOptions(command.command('expire'))
+  withInstanceOptions(command.command('expire'))
     .description('expire a session and delete its ephemeral znodes')
     .argument('<session>', 'session id from `muster session list`', parseSession)
     .addHelpText('after', '\nExample:\n  $ muster session expire 0x100000004')
     .action(expire);
-  withReachOptions(program.command('watches'))
+  withInstanceOptions(program.command('watches'))
     .description('list watched paths and their sessions')
     .argument('[text]', 'only paths that contain this text', '')
     .addHelpText('after', '\nExample:\n  $ muster watches /locks')
     .action(listWatches);
 }
 
-async function list(options: ReachOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const found = await ask('session.list', { after: null, count: sessionsListedMax });
-    if (!found.ok) return found;
-    printResult(formatOf(options), { human: describeList(found.value), json: { ...found.value } });
+async function list(options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const response = await send('session.list', { after: null, count: sessionsListedMax });
+    if (!response.ok) return response;
+    printResult(formatOf(options), { human: describeList(response.value), json: { ...response.value } });
     return ok(null);
   });
 }
 
-async function show(session: string, options: ReachOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const found = await ask('session.show', { session });
-    if (!found.ok) return found;
+async function show(session: string, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const response = await send('session.show', { session });
+    if (!response.ok) return response;
     printResult(formatOf(options), {
-      human: describeOne(session, found.value),
+      human: describeSession(session, response.value),
       isUserData: true,
-      json: { ...found.value },
+      json: { ...response.value },
     });
     return ok(null);
   });
 }
 
-async function expire(session: string, options: ReachOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const expired = await ask('session.expire', { session });
+async function expire(session: string, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const expired = await send('session.expire', { session });
     if (!expired.ok) return expired;
-    const human = `Expired session ${hexSession(session)} and deleted ${counted(expired.value.ephemerals, 'ephemeral znode')}.`;
+    const human = `Expired session ${hexSession(session)} and deleted ${pluralize(expired.value.ephemerals, 'ephemeral znode')}.`;
     printResult(formatOf(options), { human, json: { session, ...expired.value } });
     return ok(null);
   });
 }
 
-async function listWatches(text: string, options: ReachOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const found = await ask('watch.list', { text, member: null, count: 200 });
-    if (!found.ok) return found;
+async function listWatches(text: string, options: InstanceOptions): Promise<void> {
+  await withInstance(options, async ({ send }) => {
+    const response = await send('watch.list', { text, member: null, count: 200 });
+    if (!response.ok) return response;
     printResult(formatOf(options), {
-      human: describeWatches(found.value),
+      human: describeWatches(response.value),
       isUserData: true,
-      json: { ...found.value },
+      json: { ...response.value },
     });
     return ok(null);
   });
@@ -104,7 +104,7 @@ function rowOf({ id, client, member, timeoutMs, expiresInMs, ephemerals, isOwn }
   ];
 }
 
-function describeOne(id: string, { session, ephemerals, watches }: SessionDetail): string {
+function describeSession(id: string, { session, ephemerals, watches }: SessionDetail): string {
   if (session === null) return `Session ${hexSession(id)} does not exist or has expired.`;
   const more = session.ephemerals - ephemerals.length;
   return [
@@ -123,12 +123,12 @@ function section(title: string, lines: readonly string[]): readonly string[] {
 
 function describeWatches({ paths, more, silent }: WatchList): string {
   const rows = paths.flatMap(({ path, total, watchers }) =>
-    watchers.map(({ session, member, kinds }, at) => [
-      at === 0 ? path : '',
+    watchers.map(({ session, member, kinds }, index) => [
+      index === 0 ? path : '',
       hexSession(session),
       String(member),
       kinds.join(', '),
-      at === 0 && total > watchers.length ? `and ${total - watchers.length} more` : '',
+      index === 0 && total > watchers.length ? `and ${total - watchers.length} more` : '',
     ]),
   );
   return [
@@ -140,4 +140,4 @@ function describeWatches({ paths, more, silent }: WatchList): string {
   ].join('\n');
 }
 
-const counted = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
+const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

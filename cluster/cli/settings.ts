@@ -8,7 +8,7 @@ import {
   identitySettingsUpdate,
   withClientOptions,
 } from './client-options.ts';
-import { type OnOff, parseOnOff, parseWhole, withoutUndefined } from './option-values.ts';
+import { type OnOff, parseOnOff, integerParser, withoutUndefined } from './option-values.ts';
 
 export interface SettingsOptions extends ClientOptions {
   readonly elections?: 'automatic' | 'manual';
@@ -34,14 +34,14 @@ export function withSettingsOptions(command: Command): Command {
       'transfer leadership if the leader\'s fsync p99 stays above this',
       parseMillisecondsOrOff,
     )
-    .option('--snapshot-every <entries>', 'entries between snapshots, at least 100', parseWhole({ min: 100 }))
+    .option('--snapshot-every <entries>', 'entries between snapshots, at least 100', integerParser({ min: 100 }))
     .option(
       '--snapshot-bytes <bytes>',
       'log bytes that also trigger a snapshot, at least 1048576',
-      parseWhole({ min: 1_048_576 }),
+      integerParser({ min: 1_048_576 }),
     )
-    .option('--snapshots-kept <count>', 'snapshots to retain, 1 to 100', parseWhole({ min: 1, max: 100 }))
-    .option('--log-kept <entries>', 'log entries to retain before a snapshot', parseWhole({ min: 0 }));
+    .option('--snapshots-kept <count>', 'snapshots to retain, 1 to 100', integerParser({ min: 1, max: 100 }))
+    .option('--log-kept <entries>', 'log entries to retain before a snapshot', integerParser({ min: 0 }));
   return withClientOptions(command);
 }
 

@@ -9,22 +9,22 @@ import { ok } from '../base/result.ts';
 import type { Instance } from '../server/instance-file.ts';
 import { changeTitle, progressText, stepText, unfinishedText } from './change-words.ts';
 import { formatOf, printResult } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
-import { fittingTable } from './table.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
+import { fitTable } from './table.ts';
 import { tlsLines } from './tls-line.ts';
 
 export function addStatusCommand(program: Command): void {
-  withReachOptions(program.command('status'))
+  withInstanceOptions(program.command('status'))
     .description('show the members, their roles and the health of the ensemble')
     .addHelpText('after', '\nExample:\n  $ muster status --json | jq .ensemble.leader')
-    .action(async (options: ReachOptions) => {
-      await withInstance(options, async ({ instance, ask }) => {
-        const ensemble = await ask('ensemble.read', {});
+    .action(async (options: InstanceOptions) => {
+      await withInstance(options, async ({ instance, send }) => {
+        const ensemble = await send('ensemble.read', {});
         if (!ensemble.ok) return ensemble;
         const { pid, dataFolder, startedAtMs } = instance;
         const console = consoleAddress(instance);
         printResult(formatOf(options), {
-          human: describe(instance, { ensemble: ensemble.value, nowMs: Date.now() }),
+          human: statusText(instance, { ensemble: ensemble.value, nowMs: Date.now() }),
           json: {
             instance: { pid, dataFolder, connect: ensemble.value.connect, console, startedAtMs },
             ensemble: ensemble.value,
@@ -39,7 +39,7 @@ export function consoleAddress({ url, token }: Pick<Instance, 'url' | 'token'>):
   return `${url}#token=${token}`;
 }
 
-function describe(
+function statusText(
   instance: Instance,
   { ensemble, nowMs }: { readonly ensemble: EnsembleView; readonly nowMs: number },
 ): string {
@@ -48,7 +48,7 @@ function describe(
     ...ensemble.health.reasons.map((reason) => `  ${reasonSentence(reason)}`),
     ...ensemble.autopilot.needsPerson.map(({ what }) => `Autopilot needs an operator: ${what}`),
     '',
-    fittingTable(
+    fitTable(
       [
         [
           'member',
@@ -110,7 +110,7 @@ function changeLines(change: EnsembleChange | null): readonly string[] {
 function memberRow(member: MemberView, nowMs: number): string[] {
   const { report, process: state } = member;
   const isUp = state.kind === 'up' || state.kind === 'paused';
-  const known = isUp ? report : null;
+  const current = isUp ? report : null;
   return [
     String(member.id),
     member.standing,
@@ -118,11 +118,11 @@ function memberRow(member: MemberView, nowMs: number): string[] {
     'pid' in state ? String(state.pid) : '-',
     String(member.clientPort),
     String(member.adminPort),
-    known?.role ?? '-',
-    String(known?.term ?? '-'),
-    String(known?.commit ?? '-'),
-    String(known?.applied ?? '-'),
-    known === null || member.reportedAtMs === null
+    current?.role ?? '-',
+    String(current?.term ?? '-'),
+    String(current?.commit ?? '-'),
+    String(current?.applied ?? '-'),
+    current === null || member.reportedAtMs === null
       ? '-'
       : `${Math.max(0, nowMs - member.reportedAtMs)} ms ago`,
   ];

@@ -12,7 +12,7 @@ export interface StopSignals {
 }
 
 /** Under npm, one Ctrl-C arrives twice: from the terminal and forwarded by npm. */
-const sameRequestMs = 500;
+const duplicateSignalMs = 500;
 
 /** The shell convention: 128 + SIGINT. */
 const interruptedCode = 130;
@@ -21,29 +21,29 @@ export function stopSignals(): StopSignals {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   let request: () => void = () => undefined;
   let force: () => void = () => undefined;
-  const requested = new Promise<void>((settle) => {
-    request = settle;
+  const requested = new Promise<void>((resolve) => {
+    request = resolve;
   });
   let requestedAtMs: number | null = null;
 
-  function received(): void {
+  function onSignal(): void {
     const nowMs = performance.now();
     requestedAtMs ??= nowMs;
     request();
-    if (nowMs - requestedAtMs < sameRequestMs) return;
+    if (nowMs - requestedAtMs < duplicateSignalMs) return;
     force();
     process.exit(interruptedCode);
   }
 
-  for (const signal of signals) process.on(signal, received);
+  for (const signal of signals) process.on(signal, onSignal);
   return {
     requested,
-    interrupt: received,
+    interrupt: onSignal,
     onForce(action) {
       force = action;
     },
     release() {
-      for (const signal of signals) process.off(signal, received);
+      for (const signal of signals) process.off(signal, onSignal);
     },
   };
 }

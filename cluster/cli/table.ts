@@ -20,11 +20,11 @@ export function table(cells: readonly (readonly DisplayText[])[]): string {
 }
 
 /** Drops `optionalColumns`, in order, until the table fits the terminal. */
-export function fittingTable(rows: readonly (readonly string[])[], dispensable: readonly string[]): string {
+export function fitTable(rows: readonly (readonly string[])[], optionalColumns: readonly string[]): string {
   const text = table(rows);
-  const [first, ...others] = dispensable;
+  const [first, ...others] = optionalColumns;
   const widest = Math.max(...text.split('\n').map((line) => line.length));
   if (first === undefined || widest <= (columnsOf(process.stdout) ?? Number.POSITIVE_INFINITY)) return text;
-  const at = rows[0]?.indexOf(first) ?? -1;
-  return fittingTable(at === -1 ? rows : rows.map((row) => row.filter((_, column) => column !== at)), others);
+  const index = rows[0]?.indexOf(first) ?? -1;
+  return fitTable(index === -1 ? rows : rows.map((row) => row.filter((_, column) => column !== index)), others);
 }

@@ -1,9 +1,9 @@
 /** Formats backups and tree differences. */
 import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../api/backups.ts';
-import { fittingTable } from './table.ts';
+import { fitTable } from './table.ts';
 
 /** JSON output lists more paths. */
-const pathsShown = 20;
+const maxListedPaths = 20;
 
 export function backupText({ name, znodes, zxid, sizeBytes }: BackupView): string {
   return `${name}: ${znodes} znodes up to ${hexOf(zxid)}, ${sizeText(sizeBytes)}, verified`;
@@ -18,18 +18,18 @@ export function backupTable({ backups, unreadable }: BackupList): string {
     String(backup.znodes),
     sizeText(backup.sizeBytes),
     backup.early ? 'early' : backup.why,
-    reachText(backup, backups),
+    restoreRangeText(backup, backups),
     verifiedText(backup),
   ]);
   const head = ['backup', 'up to', 'znodes', 'size', 'why', 'restorable from', 'verified'];
   return [
-    ...(rows.length === 0 ? [] : [fittingTable([head, ...rows], ['why', 'size', 'znodes'])]),
+    ...(rows.length === 0 ? [] : [fitTable([head, ...rows], ['why', 'size', 'znodes'])]),
     ...unreadable.map(({ name, problem }) => `${name}: ${problem}`),
   ].join('\n');
 }
 
 /** Start of the point-in-time range: a backup includes the log entries since the backup that it follows. */
-function reachText({ follows }: BackupView, backups: readonly BackupView[]): string {
+function restoreRangeText({ follows }: BackupView, backups: readonly BackupView[]): string {
   if (follows === null) return '-';
   if (follows.index === 0) return 'the beginning';
   const before = backups.find(({ index, term }) => index === follows.index && term === follows.term);
@@ -43,15 +43,15 @@ function verifiedText({ verified }: BackupView): string {
 
 export function differenceText({ listed, lostCounters, ...counts }: TreeDifference): string {
   const { added, changed, removed, unchanged, kept, skipped } = counts;
-  const words = [
+  const totals = [
     `${added} added, ${changed} changed, ${removed} removed, ${unchanged} unchanged`,
     ...(kept > 0 ? [`${kept} different but kept`] : []),
     ...(skipped > 0 ? [`${skipped} ephemeral and skipped`] : []),
   ];
-  const more = added + changed + removed + kept + skipped - Math.min(pathsShown, listed.length);
+  const more = added + changed + removed + kept + skipped - Math.min(maxListedPaths, listed.length);
   return [
-    `${words.join('; ')}.`,
-    ...listed.slice(0, pathsShown).map(({ path, what }) => `  ${what.padEnd(8)} ${path}`),
+    `${totals.join('; ')}.`,
+    ...listed.slice(0, maxListedPaths).map(({ path, what }) => `  ${what.padEnd(8)} ${path}`),
     ...(more > 0 ? [`  … and ${more} more`] : []),
     ...(lostCounters === undefined
       ? []

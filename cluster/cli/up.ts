@@ -12,12 +12,12 @@ import { containFailures } from './contain-failures.ts';
 import { drillService, instanceContext, sweepDrills } from './instance-context.ts';
 import {
   type CliFailure,
-  endWith,
+  reportFailure,
   exitCodes,
   type FormatOptions,
   formatOf,
   printLine,
-  withOwnCommand,
+  withInstalledCommand,
 } from './outcome.ts';
 import { readyBlock, readyLine } from './ready.ts';
 import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './settings.ts';
@@ -74,7 +74,7 @@ async function up(options: UpOptions): Promise<void> {
   const signals = stopSignals();
   const started = await startEnsemble(options);
   if (!started.ok) {
-    endWith(started.error, formatOf(options));
+    reportFailure(started.error, formatOf(options));
     signals.release();
     return;
   }
@@ -118,7 +118,7 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
     containFailures((failure) => started.value.supervisor.backgroundTasks.report(failure));
     return started;
   }
-  const running = readInstances(common.instancesFolder).find((one) => one.dataFolder === dataFolder) ?? null;
+  const running = readInstances(common.instancesFolder).find((candidate) => candidate.dataFolder === dataFolder) ?? null;
   return fail(startFailure(started.error, running));
 }
 
@@ -128,42 +128,42 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
  */
 export async function untilReady({ supervisor }: RunningInstance): Promise<void> {
   const startedMs = performance.now();
-  let ledMs: number | null = null;
+  let leaderSinceMs: number | null = null;
   for (; ; await nextLook(supervisor)) {
     const view = supervisor.view();
     const nowMs = performance.now();
-    if (isHopeless(view) || nowMs - startedMs > readyTimeoutMs) return;
-    const waits = waitsForOperator(view);
-    if (!leads(view) && !waits) continue;
-    ledMs ??= nowMs;
+    if (isQuorumImpossible(view) || nowMs - startedMs > readyTimeoutMs) return;
+    const awaitsElection = awaitsManualElection(view);
+    if (!hasServingLeader(view) && !awaitsElection) continue;
+    leaderSinceMs ??= nowMs;
     const running = view.members.filter(
       ({ process }) => process.kind === 'starting' || process.kind === 'up',
     );
-    const haveSpoken = running.every(({ report }) => report?.serving === true || (waits && report !== null));
-    if (haveSpoken || nowMs - ledMs > othersReportTimeoutMs) return;
+    const allReported = running.every(({ report }) => report?.serving === true || (awaitsElection && report !== null));
+    if (allReported || nowMs - leaderSinceMs > othersReportTimeoutMs) return;
   }
 }
 
 /** Whether too many voters crashed to form a quorum. Prefers the newest reported membership to the saved one. */
-function isHopeless({ members }: EnsembleView): boolean {
+function isQuorumImpossible({ members }: EnsembleView): boolean {
   const running = members.filter(({ process }) => process.kind === 'starting' || process.kind === 'up');
   if (running.some(({ report }) => report === null)) return false;
-  const [known] = running
+  const [newest] = running
     .flatMap(({ report }) => (report === null ? [] : [report]))
-    .sort((one, other) => other.membershipIndex - one.membershipIndex);
+    .sort((a, b) => b.membershipIndex - a.membershipIndex);
   const recorded = members.filter(({ standing }) => standing === 'voter');
-  const voters = (known?.membership.voters ?? recorded).map(({ id }) => id);
-  const refused = members.filter(({ id, process }) => voters.includes(id) && process.kind === 'crashed');
-  return voters.length > 0 && (voters.length - refused.length) * 2 <= voters.length;
+  const voters = (newest?.membership.voters ?? recorded).map(({ id }) => id);
+  const crashed = members.filter(({ id, process }) => voters.includes(id) && process.kind === 'crashed');
+  return voters.length > 0 && (voters.length - crashed.length) * 2 <= voters.length;
 }
 
 /** With manual elections, the ensemble is ready once all voters have reported. */
-function waitsForOperator({ settings, members }: EnsembleView): boolean {
+function awaitsManualElection({ settings, members }: EnsembleView): boolean {
   const voters = members.filter(({ standing }) => standing === 'voter');
   return settings.elections === 'manual' && voters.every(({ report }) => report !== null);
 }
 
-function leads({ leader, members }: EnsembleView): boolean {
+function hasServingLeader({ leader, members }: EnsembleView): boolean {
   return members.some(({ id, report }) => id === leader && report?.role === 'leader' && report.serving);
 }
 
@@ -174,7 +174,7 @@ export async function announce(instance: RunningInstance, options: UpOptions): P
     printLine(readyLine(view, address));
     return;
   }
-  printLine(withOwnCommand(readyBlock(view, { address, dataFolder: instance.supervisor.dataFolder })));
+  printLine(withInstalledCommand(readyBlock(view, { address, dataFolder: instance.supervisor.dataFolder })));
   if (!options.open) return;
   const opened = await openInBrowser(address);
   if (!opened) printLine(`Cannot launch a browser. Open this address manually: ${address}`);
@@ -182,12 +182,12 @@ export async function announce(instance: RunningInstance, options: UpOptions): P
 
 function startFailure(failure: InstanceFailure, running: Instance | null): CliFailure {
   if (failure.code !== 'folderInUse') return { exit: exitCodes.refused, ...failure };
-  const found = { ...failure, exit: exitCodes.alreadyRunning, code: 'alreadyRunning' };
-  if (running === null) return found;
+  const conflict = { ...failure, exit: exitCodes.alreadyRunning, code: 'alreadyRunning' };
+  if (running === null) return conflict;
   const { pid, connect } = running;
   const console = consoleAddress(running);
   return {
-    ...found,
+    ...conflict,
     todo: `Open ${console}, stop the instance with Ctrl-C or \`kill ${pid}\`, or choose another folder with --data.`,
     facts: { ...failure.facts, pid, connect, console },
   };

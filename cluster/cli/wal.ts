@@ -17,7 +17,7 @@ import { parseMember } from './members.ts';
 import { type FolderOptions, readOffline, withFolderOptions } from './offline-folder.ts';
 import {
   type CliFailure,
-  endWith,
+  reportFailure,
   exitCodes,
   failureLines,
   formatOf,
@@ -42,7 +42,7 @@ interface Target {
   readonly live: boolean;
 }
 
-const sliceEntries = 1_000;
+const batchSize = 1_000;
 
 export function addWalCommands(program: Command): void {
   const wal = program.command('wal').description('inspect data directories (read-only)');
@@ -74,17 +74,17 @@ function walCommand(parent: Command, name: string): Command {
 
 function inspect(member: number | null, options: WalOptions): void {
   withTargets(member, options, (targets) => {
-    const found = targets.map((target) => ({ target, inspected: inspectWal(createDisk(target.folder)) }));
+    const results = targets.map((target) => ({ target, inspected: inspectWal(createDisk(target.folder)) }));
     printResult(formatOf(options), {
-      human: found.map(({ target, inspected }) => inspectText(target, inspected).join('\n')).join('\n\n'),
+      human: results.map(({ target, inspected }) => inspectText(target, inspected).join('\n')).join('\n\n'),
       json: {
-        directories: found.map(({ target, inspected }) => ({
+        directories: results.map(({ target, inspected }) => ({
           ...target,
           ...(inspected.ok ? { holds: contentOf(inspected.value) } : { error: inspected.error }),
         })),
       },
     });
-    if (found.some(({ inspected }) => !inspected.ok)) process.exitCode = exitCodes.refused;
+    if (results.some(({ inspected }) => !inspected.ok)) process.exitCode = exitCodes.refused;
   });
 }
 
@@ -93,8 +93,8 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
   const { identity, base, last, lives, membership, snapshots, fenced, votingBound, findings } =
     inspected.value;
   const { term, votedFor } = contentOf(inspected.value);
-  const ids = (seats: (typeof membership.membership)['voters']) =>
-    seats.map(({ id }) => id).join(',') || 'none';
+  const ids = (members: (typeof membership.membership)['voters']) =>
+    members.map(({ id }) => id).join(',') || 'none';
   const { voters, outgoing, learners, removed } = membership.membership;
   const rows = [
     [
@@ -114,9 +114,9 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
     ],
     ...snapshots
       .list()
-      .map(({ index, term: at, sizeBytes, digest }) => [
+      .map(({ index, term: snapshotTerm, sizeBytes, digest }) => [
         '  snapshot',
-        `entry ${index} of term ${at}, ${sizeBytes} bytes, digest ${digest}`,
+        `entry ${index} of term ${snapshotTerm}, ${sizeBytes} bytes, digest ${digest}`,
       ]),
     ...(votingBound === null
       ? []
@@ -124,7 +124,7 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
     ...(fenced === null ? [] : [['  fenced', fenced]]),
     ...findings.map(({ file, offset, what, cure }) => [
       '  damage',
-      `${what} (${place(file, offset)}); repair: ${cure}`,
+      `${what} (${fileLocation(file, offset)}); repair: ${cure}`,
     ]),
   ];
   return [title(target), table(rows)];
@@ -132,12 +132,12 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
 
 function verify(member: number | null, options: WalOptions): void {
   withTargets(member, options, (targets) => {
-    const found = targets.map((target) => ({ target, verified: verifyWal(createDisk(target.folder)) }));
+    const results = targets.map((target) => ({ target, verified: verifyWal(createDisk(target.folder)) }));
     printResult(formatOf(options), {
-      human: found.map(({ target, verified }) => verifyText(target, verified).join('\n')).join('\n\n'),
-      json: { directories: found.map(({ target, verified }) => ({ ...target, ...verified })) },
+      human: results.map(({ target, verified }) => verifyText(target, verified).join('\n')).join('\n\n'),
+      json: { directories: results.map(({ target, verified }) => ({ ...target, ...verified })) },
     });
-    if (found.some(({ verified }) => !verified.isWhole)) process.exitCode = exitCodes.refused;
+    if (results.some(({ verified }) => !verified.isWhole)) process.exitCode = exitCodes.refused;
   });
 }
 
@@ -154,7 +154,7 @@ function verifyText(target: Target, { isWhole, findings, refusal }: Verification
   return [
     `${title(target)}: ${isWhole ? 'intact' : 'damaged'}`,
     ...findings.map(
-      ({ file, offset, what, outcome }) => `  ${place(file, offset)}: ${what}; ${outcomes[outcome]}`,
+      ({ file, offset, what, outcome }) => `  ${fileLocation(file, offset)}: ${what}; ${outcomes[outcome]}`,
     ),
     ...(refusal === null ? [] : [`  ${refusal.meaning}`, `  ${refusal.todo}`]),
   ];
@@ -164,12 +164,12 @@ function exportEntries(member: number | null, options: ExportOptions): void {
   withTargets(member, options, (targets) => {
     const [target] = targets;
     if (target === undefined || targets.length > 1) {
-      endWith(whichOne(), formatOf(options));
+      reportFailure(memberRequired(), formatOf(options));
       return;
     }
     const inspected = inspectWal(createDisk(target.folder));
     if (!inspected.ok) {
-      endWith(failureOf(inspected.error), formatOf(options));
+      reportFailure(failureOf(inspected.error), formatOf(options));
       return;
     }
     const entries = entriesOf(inspected.value, options);
@@ -183,7 +183,7 @@ function* entriesOf(inspection: Inspection, { from, count }: ExportOptions): Gen
   let next = logIndex(Math.max(from, inspection.base.index + 1));
   const end = count === undefined ? inspection.last.index : Math.min(inspection.last.index, next + count - 1);
   while (next <= end) {
-    const slice = inspection.entries(next, Math.min(sliceEntries, end - next + 1));
+    const slice = inspection.entries(next, Math.min(batchSize, end - next + 1));
     if (slice.length === 0) return;
     for (const entry of slice) {
       const start = starts.get(entry.term);
@@ -201,17 +201,17 @@ function* entriesOf(inspection: Inspection, { from, count }: ExportOptions): Gen
 function withTargets(
   member: number | null,
   options: WalOptions,
-  act: (targets: readonly Target[]) => void,
+  action: (targets: readonly Target[]) => void,
 ): void {
   const folder = options.dir === undefined ? readOffline(options) : null;
   if (folder?.ok === false) {
-    endWith(folder.error, formatOf(options));
+    reportFailure(folder.error, formatOf(options));
     return;
   }
   try {
     const targets = options.dir === undefined ? targetsIn(member, folder) : directory(options.dir, member);
-    if (targets.ok) act(targets.value);
-    else endWith(targets.error, formatOf(options));
+    if (targets.ok) action(targets.value);
+    else reportFailure(targets.error, formatOf(options));
   } finally {
     folder?.value.release();
   }
@@ -223,9 +223,9 @@ function targetsIn(
 ): Result<readonly Target[], CliFailure> {
   if (folder === null) return ok([]);
   const { path, record, live } = folder.value;
-  const named = record.members.filter(({ id }) => member === null || id === member);
-  if (named.length === 0) return fail({ exit: exitCodes.refused, ...unknownMember(member ?? 0) });
-  return ok(named.map(({ id }) => ({ member: id, folder: memberFolders(path, id).data, live })));
+  const selected = record.members.filter(({ id }) => member === null || id === member);
+  if (selected.length === 0) return fail({ exit: exitCodes.refused, ...unknownMember(member ?? 0) });
+  return ok(selected.map(({ id }) => ({ member: id, folder: memberFolders(path, id).data, live })));
 }
 
 function directory(dir: string, member: number | null): Result<readonly Target[], CliFailure> {
@@ -242,11 +242,11 @@ function directory(dir: string, member: number | null): Result<readonly Target[]
 }
 
 function title({ member, folder, live }: Target): string {
-  const who = member === null ? folder : `member ${member}, ${folder}`;
-  return live ? `${who} (instance running; the log tail may be incomplete)` : who;
+  const label = member === null ? folder : `member ${member}, ${folder}`;
+  return live ? `${label} (instance running; the log tail may be incomplete)` : label;
 }
 
-function place(file: string, offset: number | null): string {
+function fileLocation(file: string, offset: number | null): string {
   return offset === null ? file : `${file} at byte ${offset}`;
 }
 
@@ -254,14 +254,14 @@ function failureOf({ code, what, meaning, todo, file, offset }: WalError): CliFa
   return {
     exit: exitCodes.refused,
     code,
-    what: `${what} (${place(file, offset)}).`,
+    what: `${what} (${fileLocation(file, offset)}).`,
     meaning,
     todo,
     facts: { file, offset },
   };
 }
 
-function whichOne(): CliFailure {
+function memberRequired(): CliFailure {
   return {
     exit: exitCodes.usage,
     code: 'usage',

@@ -1,11 +1,11 @@
 /** Formats a workload's per-second samples, status and verdict. */
 import type { WorkloadSecond, WorkloadVerdict, WorkloadView } from '../api/workload.ts';
 
-const lossesListed = 10;
-const secondsListed = 10;
+const maxListedLosses = 10;
+const maxListedSeconds = 10;
 
 const columns = (cells: readonly string[]): string =>
-  cells.map((cell, at) => (at === 0 ? cell.padEnd(8) : cell.padStart(8))).join(' ');
+  cells.map((cell, index) => (index === 0 ? cell.padEnd(8) : cell.padStart(8))).join(' ');
 
 export const secondsHeading = columns([
   ...['time', 'writes', 'p99 ms', 'reads', 'p99 ms'],
@@ -43,7 +43,7 @@ export function statusText(view: WorkloadView): string {
     `${acknowledged} writes acknowledged, ${unknown} of unknown outcome, ${failed} failed, ${refused - failed} expected conflicts; ${reads} reads.`,
     '',
     secondsHeading,
-    ...seconds.slice(-secondsListed).map(secondLine),
+    ...seconds.slice(-maxListedSeconds).map(secondLine),
     '',
     `servers  ${servers ?? '-'}`,
     `history  ${historyFile}`,
@@ -51,7 +51,7 @@ export function statusText(view: WorkloadView): string {
 }
 
 /** Writes discarded by a recovery or restore also count as violations. */
-export function isBroken(verdict: WorkloadVerdict): boolean {
+export function hasViolation(verdict: WorkloadVerdict): boolean {
   const { lostCount, phantom, duplicate, broken, linearizability } = verdict;
   return lostCount + phantom + duplicate + broken.length > 0 || linearizability.verdict === 'illegal';
 }
@@ -59,23 +59,23 @@ export function isBroken(verdict: WorkloadVerdict): boolean {
 export function verdictText(verdict: WorkloadVerdict): string {
   const { unknown, resurrected, lost, lostCount, linearizability } = verdict;
   const { phantom, duplicate, broken, unread } = verdict;
-  const order = { ok: 'yes', illegal: 'NO', unknown: 'unknown' }[linearizability.verdict];
+  const linearizable = { ok: 'yes', illegal: 'NO', unknown: 'unknown' }[linearizability.verdict];
   return [
     durabilityText(verdict),
-    ...lost.slice(0, lossesListed).map(({ path, serial, zxid }) => `  ${path} (${serial}, zxid ${zxid})`),
-    ...(lostCount > lossesListed ? [`  and ${lostCount - lossesListed} more`] : []),
+    ...lost.slice(0, maxListedLosses).map(({ path, serial, zxid }) => `  ${path} (${serial}, zxid ${zxid})`),
+    ...(lostCount > maxListedLosses ? [`  and ${lostCount - maxListedLosses} more`] : []),
     `${unknown} had an unknown outcome; ${resurrected} of those were applied.`,
     ...(phantom > 0 ? [`${phantom} PHANTOM values match no accepted write.`] : []),
     ...(duplicate > 0 ? [`${duplicate} writes were applied TWICE.`] : []),
-    `Linearizable: ${order}. ${linearizability.summary}`,
+    `Linearizable: ${linearizable}. ${linearizability.summary}`,
     ...broken.map((sentence) => `Violation: ${sentence}`),
     ...unread.map((member) => `Could not read: ${member}`),
   ].join('\n');
 }
 
 function durabilityText({ acknowledged, lostCount, lostByCut, unjudged }: WorkloadVerdict): string {
-  const allowed = lostByCut > 0 ? `, ${lostByCut} of them discarded by a recovery or restore` : '';
-  const lost = lostCount === 0 ? 'none were lost' : `${lostCount} were LOST${allowed}`;
+  const discarded = lostByCut > 0 ? `, ${lostByCut} of them discarded by a recovery or restore` : '';
+  const lost = lostCount === 0 ? 'none were lost' : `${lostCount} were LOST${discarded}`;
   if (unjudged === 0) return `${acknowledged} writes were acknowledged; ${lost}.`;
   const rest = unjudged < acknowledged ? ` Of the rest, ${lost}.` : '';
   return `${acknowledged} writes were acknowledged; ${unjudged} could NOT BE VERIFIED.${rest}`;

@@ -8,13 +8,13 @@ import {
   workloadRequest,
 } from '../api/workload.ts';
 import { ok, type Result } from '../base/result.ts';
-import { parseMilliseconds, parseWhole } from './option-values.ts';
+import { parseMilliseconds, integerParser } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printLine, printResult } from './outcome.ts';
-import { type Reached, type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { stopSignals } from './stop-signals.ts';
-import { isBroken, secondLine, secondsHeading, statusText, verdictText } from './workload-words.ts';
+import { hasViolation, secondLine, secondsHeading, statusText, verdictText } from './workload-words.ts';
 
-interface StartOptions extends ReachOptions {
+interface StartOptions extends InstanceOptions {
   readonly profile: WorkloadProfile;
   readonly clients: number;
   readonly rate: number;
@@ -26,50 +26,50 @@ interface StartOptions extends ReachOptions {
 }
 
 const followPeriodMs = 500;
-const count = parseWhole({ min: 1 });
+const parseCount = integerParser({ min: 1 });
 
 export function addWorkloadCommands(program: Command): void {
   const workload = program
     .command('workload')
     .description('run clients that measure availability and check consistency');
   addStart(workload);
-  withReachOptions(workload.command('stop'))
+  withInstanceOptions(workload.command('stop'))
     .description('stop the clients and check for lost, duplicated or reordered writes')
     .addHelpText(
       'after',
       `\nExit code 1 if a guarantee was violated or writes could not be verified.\n\nExample:\n  $ muster workload stop`,
     )
-    .action((options: ReachOptions) => withInstance(options, (reached) => stop(reached, options)));
-  withReachOptions(workload.command('status'))
+    .action((options: InstanceOptions) => withInstance(options, (client) => stop(client, options)));
+  withInstanceOptions(workload.command('status'))
     .description('show client results per second')
     .addHelpText('after', '\nExample:\n  $ muster workload status')
-    .action((options: ReachOptions) => withInstance(options, (reached) => status(reached, options)));
-  withReachOptions(workload.command('refresh'))
+    .action((options: InstanceOptions) => withInstance(options, (client) => status(client, options)));
+  withInstanceOptions(workload.command('refresh'))
     .description('send the current membership to the clients')
     .addHelpText('after', '\nExample:\n  $ muster workload refresh')
-    .action((options: ReachOptions) => withInstance(options, (reached) => refresh(reached, options)));
+    .action((options: InstanceOptions) => withInstance(options, (client) => refresh(client, options)));
 }
 
 function addStart(workload: Command): void {
-  const usual = workloadRequest.parse({});
+  const defaults = workloadRequest.parse({});
   const profile = new Option('--profile <name>', 'access pattern to simulate').choices(workloadProfile.options);
-  withReachOptions(workload.command('start'))
+  withInstanceOptions(workload.command('start'))
     .description('start clients that read and write at a set rate')
-    .addOption(profile.default(usual.profile))
-    .option('--clients <count>', 'sessions', count, usual.clients)
-    .option('--rate <count>', 'operations per second, regardless of responses', count, usual.operationsPerSecond)
-    .option('--deadline <ms>', 'operation timeout', parseMilliseconds, usual.deadlineMs)
-    .option('--session-timeout <ms>', 'session timeout', parseMilliseconds, usual.sessionTimeoutMs)
+    .addOption(profile.default(defaults.profile))
+    .option('--clients <count>', 'sessions', parseCount, defaults.clients)
+    .option('--rate <count>', 'operations per second, regardless of responses', parseCount, defaults.operationsPerSecond)
+    .option('--deadline <ms>', 'operation timeout', parseMilliseconds, defaults.deadlineMs)
+    .option('--session-timeout <ms>', 'session timeout', parseMilliseconds, defaults.sessionTimeoutMs)
     .option('--seed <seed>', 'seed for the operations (default: random)')
     .option('--stale-servers', 'keep the initial server list until `workload refresh`')
     .option('--follow', 'print a line per second; Ctrl-C leaves the workload running')
     .addHelpText('after', '\nExample:\n  $ muster workload start --profile mixed --rate 100 --follow')
-    .action((options: StartOptions) => withInstance(options, (reached) => start(reached, options)));
+    .action((options: StartOptions) => withInstance(options, (client) => start(client, options)));
 }
 
-type Done = Promise<Result<null, CliFailure>>;
+type CommandResult = Promise<Result<null, CliFailure>>;
 
-async function start(reached: Reached, options: StartOptions): Done {
+async function start(client: InstanceClient, options: StartOptions): CommandResult {
   const { profile, clients, rate, seed } = options;
   const request: WorkloadRequest = {
     ...{ profile, clients, seed: seed ?? null },
@@ -78,53 +78,53 @@ async function start(reached: Reached, options: StartOptions): Done {
     sessionTimeoutMs: options.sessionTimeout,
     serverList: options.staleServers === true ? 'first' : 'members',
   };
-  const started = await reached.ask('workload.start', request);
+  const started = await client.send('workload.start', request);
   if (!started.ok) return started;
   const human = `Started ${clients} clients at ${rate} operations per second. Run \`muster workload stop\` to check the results.`;
   printResult(formatOf(options), { human, json: { request } });
-  return options.follow === true ? follow(reached, options) : ok(null);
+  return options.follow === true ? follow(client, options) : ok(null);
 }
 
 /** Prints one line per second until a signal arrives or the workload stops. */
-async function follow({ ask }: Reached, options: ReachOptions): Done {
+async function follow({ send }: InstanceClient, options: InstanceOptions): CommandResult {
   const signals = stopSignals();
-  let isOver = false;
+  let isStopped = false;
   void signals.requested.then(() => {
-    isOver = true;
+    isStopped = true;
   });
   if (formatOf(options) === 'human') printLine(secondsHeading);
-  for (let seenMs = 0; !isOver; await Promise.race([signals.requested, sleep(followPeriodMs)])) {
-    const view = await ask('workload.read', {});
+  for (let seenMs = 0; !isStopped; await Promise.race([signals.requested, sleep(followPeriodMs)])) {
+    const view = await send('workload.read', {});
     if (!view.ok) return view;
     for (const second of view.value.seconds.filter(({ atMs }) => atMs > seenMs)) {
       printLine(formatOf(options) === 'json' ? JSON.stringify(second) : secondLine(second));
       seenMs = second.atMs;
     }
-    isOver ||= view.value.state !== 'running';
+    isStopped ||= view.value.state !== 'running';
   }
   signals.release();
   return ok(null);
 }
 
-async function stop({ ask }: Reached, options: ReachOptions): Done {
-  const judged = await ask('workload.stop', { cuts: [] });
-  if (!judged.ok) return judged;
-  const verdict = judged.value;
+async function stop({ send }: InstanceClient, options: InstanceOptions): CommandResult {
+  const response = await send('workload.stop', { cuts: [] });
+  if (!response.ok) return response;
+  const verdict = response.value;
   printResult(formatOf(options), { human: verdictText(verdict), json: { verdict } });
-  if (isBroken(verdict) || verdict.unjudged > 0) process.exitCode = exitCodes.refused;
+  if (hasViolation(verdict) || verdict.unjudged > 0) process.exitCode = exitCodes.refused;
   return ok(null);
 }
 
-async function status({ ask }: Reached, options: ReachOptions): Done {
-  const view = await ask('workload.read', {});
+async function status({ send }: InstanceClient, options: InstanceOptions): CommandResult {
+  const view = await send('workload.read', {});
   if (!view.ok) return view;
   printResult(formatOf(options), { human: statusText(view.value), json: { workload: view.value } });
   return ok(null);
 }
 
-async function refresh({ ask }: Reached, options: ReachOptions): Done {
-  const told = await ask('workload.refresh', {});
-  if (!told.ok) return told;
+async function refresh({ send }: InstanceClient, options: InstanceOptions): CommandResult {
+  const response = await send('workload.refresh', {});
+  if (!response.ok) return response;
   printResult(formatOf(options), { human: 'Updated the clients\' server list.', json: {} });
   return ok(null);
 }

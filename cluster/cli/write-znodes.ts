@@ -5,14 +5,14 @@ import type { ZnodeCreateMode } from '../api/znode.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { readBytes } from '../node/text-file.ts';
 import { parseMilliseconds } from './option-values.ts';
-import { type CliFailure, endWith, formatOf, printResult, usageFailure } from './outcome.ts';
-import { type ReachOptions, withInstance, withReachOptions } from './reach.ts';
+import { type CliFailure, reportFailure, formatOf, printResult, usageFailure } from './outcome.ts';
+import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
-interface DataOptions extends ReachOptions {
+interface DataOptions extends InstanceOptions {
   readonly file?: string;
 }
 
-interface VersionOptions extends ReachOptions {
+interface VersionOptions extends InstanceOptions {
   readonly version: number;
 }
 
@@ -20,7 +20,7 @@ const versionHelp = 'expected data version; -1 matches any';
 const standardInput = 0;
 
 export function addWriteCommands(program: Command): void {
-  withReachOptions(program.command('create'))
+  withInstanceOptions(program.command('create'))
     .description('create a znode with the open ACL')
     .argument('<path>', 'absolute path; its parent must exist')
     .argument('[data]', 'value as text (default: empty)')
@@ -34,7 +34,7 @@ export function addWriteCommands(program: Command): void {
     .option('--file <file>', 'read the value from a file, or - for standard input')
     .addHelpText('after', '\nExample:\n  $ muster create -s /jobs/job- "first one"')
     .action(create);
-  withReachOptions(program.command('set'))
+  withInstanceOptions(program.command('set'))
     .description("replace a znode's value")
     .argument('<path>', 'absolute path')
     .argument('[data]', 'value as text')
@@ -42,7 +42,7 @@ export function addWriteCommands(program: Command): void {
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
     .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
     .action(set);
-  withReachOptions(program.command('rm'))
+  withInstanceOptions(program.command('rm'))
     .description('delete a znode, or a subtree with --recursive')
     .argument('<path>', 'absolute path')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
@@ -58,23 +58,23 @@ interface CreateOptions extends DataOptions {
 }
 
 async function create(path: string, text: string | undefined, options: CreateOptions): Promise<void> {
-  const data = dataOf(text, options);
+  const data = readData(text, options);
   if (!data.ok) {
-    endWith(data.error, formatOf(options));
+    reportFailure(data.error, formatOf(options));
     return;
   }
   const mode = modeOf(options);
   if (mode === null) {
-    endWith(twoKinds, formatOf(options));
+    reportFailure(conflictingTypes, formatOf(options));
     return;
   }
-  await withInstance(options, async ({ ask }) => {
-    const made = await ask('znode.create', { path, data: data.value, mode, acl: null });
-    if (!made.ok) return made;
+  await withInstance(options, async ({ send }) => {
+    const created = await send('znode.create', { path, data: data.value, mode, acl: null });
+    if (!created.ok) return created;
     printResult(formatOf(options), {
-      human: made.value.path,
+      human: created.value.path,
       isUserData: true,
-      json: { path: made.value.path, mode },
+      json: { path: created.value.path, mode },
     });
     return ok(null);
   });
@@ -85,28 +85,28 @@ async function set(
   text: string | undefined,
   options: DataOptions & VersionOptions,
 ): Promise<void> {
-  const data = text === undefined && options.file === undefined ? fail(noData) : dataOf(text, options);
+  const data = text === undefined && options.file === undefined ? fail(noData) : readData(text, options);
   if (!data.ok) {
-    endWith(data.error, formatOf(options));
+    reportFailure(data.error, formatOf(options));
     return;
   }
-  await withInstance(options, async ({ ask }) => {
-    const answer = await ask('znode.set', { path, data: data.value, version: options.version });
-    if (!answer.ok) return answer;
-    const { version } = answer.value.stat;
+  await withInstance(options, async ({ send }) => {
+    const response = await send('znode.set', { path, data: data.value, version: options.version });
+    if (!response.ok) return response;
+    const { version } = response.value.stat;
     printResult(formatOf(options), {
       human: `${path} has version ${version}.`,
       isUserData: true,
-      json: answer.value,
+      json: response.value,
     });
     return ok(null);
   });
 }
 
 async function remove(path: string, options: VersionOptions): Promise<void> {
-  await withInstance(options, async ({ ask }) => {
-    const answer = await ask('znode.delete', { path, version: options.version });
-    if (!answer.ok) return answer;
+  await withInstance(options, async ({ send }) => {
+    const response = await send('znode.delete', { path, version: options.version });
+    if (!response.ok) return response;
     printResult(formatOf(options), { human: `Deleted ${path}.`, isUserData: true, json: { path } });
     return ok(null);
   });
@@ -114,7 +114,7 @@ async function remove(path: string, options: VersionOptions): Promise<void> {
 
 const noData = usageFailure('No value was specified.', 'Pass it as an argument or with --file.');
 
-function dataOf(text: string | undefined, { file }: DataOptions): Result<EncodedBytes, CliFailure> {
+function readData(text: string | undefined, { file }: DataOptions): Result<EncodedBytes, CliFailure> {
   if (text !== undefined && file !== undefined) {
     return fail(usageFailure('The value was specified twice.', 'Use either an argument or --file.'));
   }
@@ -133,7 +133,7 @@ function encode(bytes: Buffer): EncodedBytes {
   return { base64: bytes.toString('base64'), length: bytes.length };
 }
 
-const twoKinds = usageFailure(
+const conflictingTypes = usageFailure(
   'Conflicting znode types.',
   'Use only one of --ephemeral, --container and --ttl. A container cannot be sequential.',
 );

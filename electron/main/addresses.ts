@@ -4,12 +4,12 @@ export function isConsoleAddress(address: string, consoleAddress: string): boole
   return originOf(address) !== null && originOf(address) === originOf(consoleAddress);
 }
 
-export interface ShownConsole {
+export interface AllowedConsole {
   readonly url: string;
   readonly dataFolder: string;
 }
 
-export function consoleAt(address: string, consoles: readonly ShownConsole[]): ShownConsole | null {
+export function consoleAt(address: string, consoles: readonly AllowedConsole[]): AllowedConsole | null {
   return consoles.find(({ url }) => isConsoleAddress(address, url)) ?? null;
 }
 

@@ -6,7 +6,7 @@ import type { CliFailure } from '../../cluster/cli/outcome.ts';
 import { dataFolderOf, startEnsemble, type UpOptions } from '../../cluster/cli/up.ts';
 import { readInstances } from '../../cluster/server/instance-file.ts';
 import { hostContext, instancesFolder } from '../../cluster/server/state-folder.ts';
-import type { ShownConsole } from './addresses.ts';
+import type { AllowedConsole } from './addresses.ts';
 
 export interface Host {
   readonly openUrl: string;
@@ -14,7 +14,7 @@ export interface Host {
   /** Null when another process runs the ensemble: closing the window leaves it running. */
   readonly instance: RunningInstance | null;
   /** The consoles that the window may show: all that run in this home, including those of drills. */
-  consoles(): readonly ShownConsole[];
+  consoles(): readonly AllowedConsole[];
   /** Whether quitting would abort a drill. */
   isDrillRunning(): boolean;
 }

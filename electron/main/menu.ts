@@ -64,9 +64,9 @@ export function menuTemplate({ platform, isPackaged, messages, run, sendToPage }
     {
       label: messages.view,
       submenu: [
-        ...screens.map((screen, at) => ({
+        ...screens.map((screen, index) => ({
           ...command(screen, `#/${screen}`),
-          ...(at < 9 ? { accelerator: `CmdOrCtrl+${at + 1}` } : {}),
+          ...(index < 9 ? { accelerator: `CmdOrCtrl+${index + 1}` } : {}),
         })),
         separator,
         ...roles('reload', 'toggleDevTools'),

@@ -54,7 +54,7 @@ export class PasswordStore {
 
   /** A password is valid only for the servers, login and TLS settings that it was saved with. */
   #targetOf(id: string): string | null {
-    const connection = this.#options.connections().find((one) => one.id === id);
+    const connection = this.#options.connections().find((candidate) => candidate.id === id);
     if (connection === undefined) return null;
     const { servers, login, tls } = connection;
     return createHash('sha256')

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createQuit } from './quitting.ts';
 
-function noted(close: () => Promise<void>) {
+function recordingQuit(close: () => Promise<void>) {
   const steps: string[] = [];
   const quit = createQuit({
     close: () => {
@@ -16,26 +16,26 @@ function noted(close: () => Promise<void>) {
 }
 
 it('exits once the members have stopped', async () => {
-  const { quit, steps } = noted(() => Promise.resolve());
+  const { quit, steps } = recordingQuit(() => Promise.resolve());
   await quit();
   expect(steps).toEqual(['close', 'exit 0']);
 });
 
 it('closes only once when called repeatedly', async () => {
-  const { quit, steps } = noted(() => Promise.resolve());
+  const { quit, steps } = recordingQuit(() => Promise.resolve());
   await Promise.all([quit(), quit()]);
   await quit();
   expect(steps).toEqual(['close', 'exit 0']);
 });
 
 it('kills the members after the deadline', async () => {
-  const { quit, steps } = noted(() => new Promise(() => undefined));
+  const { quit, steps } = recordingQuit(() => new Promise(() => undefined));
   await quit();
   expect(steps).toEqual(['close', 'kill', 'exit 1']);
 });
 
 it('kills the members if closing fails', async () => {
-  const { quit, steps } = noted(() => Promise.reject(new Error('stuck')));
+  const { quit, steps } = recordingQuit(() => Promise.reject(new Error('stuck')));
   await quit();
   expect(steps).toEqual(['close', 'kill', 'exit 1']);
 });

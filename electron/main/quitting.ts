@@ -20,15 +20,15 @@ export function createQuit(steps: QuitSteps): () => Promise<void> {
 
 async function quit({ close, kill, exit, deadlineMs }: QuitSteps): Promise<void> {
   let timer: NodeJS.Timeout | null = null;
-  const late = new Promise<'late'>((settle) => {
-    timer = setTimeout(() => settle('late'), deadlineMs);
+  const timeout = new Promise<'late'>((resolve) => {
+    timer = setTimeout(() => resolve('late'), deadlineMs);
   });
   const closed = close().then(
     () => 'closed' as const,
     () => 'failed' as const,
   );
-  const end = await Promise.race([closed, late]);
+  const outcome = await Promise.race([closed, timeout]);
   if (timer !== null) clearTimeout(timer);
-  if (end !== 'closed') kill();
-  exit(end === 'closed' ? 0 : 1);
+  if (outcome !== 'closed') kill();
+  exit(outcome === 'closed' ? 0 : 1);
 }

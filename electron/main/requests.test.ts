@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ok } from '../../cluster/base/result.ts';
 import type { DesktopRequests } from '../preload/contract.ts';
 import { isConsoleAddress, isExternalLink } from './addresses.ts';
-import { type Asked, createRequestListener } from './requests.ts';
+import { type IpcRequest, createRequestListener } from './requests.ts';
 
 type Notice = DesktopRequests['notify']['in'];
 const failing = () => Promise.reject(new Error('EACCES'));
@@ -14,7 +14,7 @@ const consoles = [
   { url: drillAddress, dataFolder: '/drill' },
 ];
 
-function ask(changes: Partial<Asked>): {
+function send(changes: Partial<IpcRequest>): {
   readonly answer: Promise<unknown>;
   readonly shown: readonly Notice[];
   readonly opened: readonly string[];
@@ -40,30 +40,30 @@ function ask(changes: Partial<Asked>): {
     },
   });
   const notice = { title: 'Member 1', body: 'crashed' };
-  const asked: Asked = {
+  const request: IpcRequest = {
     senderAddress: `${consoleAddress}#/log`,
     fromMainFrame: true,
     name: 'notify',
     input: notice,
   };
-  return { answer: listen({ ...asked, ...changes }), shown, opened };
+  return { answer: listen({ ...request, ...changes }), shown, opened };
 }
 
 describe('an IPC request', () => {
   it('is handled when a console sends it', async () => {
-    const { answer, shown } = ask({});
+    const { answer, shown } = send({});
     expect(await answer).toEqual({ ok: true, value: null });
     expect(shown).toEqual([{ title: 'Member 1', body: 'crashed' }]);
   });
 
   it('uses the data folder of the sending console', async () => {
     const input = { member: null };
-    const { answer, opened } = ask({ senderAddress: drillAddress, name: 'openDataFolder', input });
+    const { answer, opened } = send({ senderAddress: drillAddress, name: 'openDataFolder', input });
     await answer;
     expect(opened).toEqual(['/drill']);
   });
 
-  it.each<[string, Partial<Asked>]>([
+  it.each<[string, Partial<IpcRequest>]>([
     ['another port', { senderAddress: 'http://127.0.0.1:4001/' }],
     ['another host', { senderAddress: 'http://127.0.0.1.evil.example:4000/' }],
     ['a file', { senderAddress: 'file:///etc/passwd' }],
@@ -71,13 +71,13 @@ describe('an IPC request', () => {
     ['a destroyed frame', { senderAddress: null }],
     ['a subframe', { fromMainFrame: false }],
   ])('is rejected from %s', async (_, changes) => {
-    const { answer, shown } = ask(changes);
+    const { answer, shown } = send(changes);
     expect(await answer).toEqual({ ok: false, error: 'This page is not allowed to send desktop requests.' });
     expect(shown).toEqual([]);
   });
 
   it.each([['quit'], ['__proto__'], ['toString'], [7], [null]])('is rejected with the name %j', async (name) => {
-    expect(await ask({ name }).answer).toEqual({ ok: false, error: 'Unknown desktop request.' });
+    expect(await send({ name }).answer).toEqual({ ok: false, error: 'Unknown desktop request.' });
   });
 
   it.each([
@@ -87,7 +87,7 @@ describe('an IPC request', () => {
     [{ title: 'x', body: 'x'.repeat(501) }],
     [{ title: 'x', body: 'x', icon: '/etc/passwd' }],
   ])('is rejected with the input %j', async (input) => {
-    const { answer, shown } = ask({ input });
+    const { answer, shown } = send({ input });
     expect(await answer).toMatchObject({ ok: false });
     expect(shown).toEqual([]);
   });
@@ -103,7 +103,7 @@ describe('isConsoleAddress', () => {
 });
 
 it('returns the error of a service to the page', async () => {
-  expect(await ask({ name: 'savePdf', input: { name: 'a' } }).answer).toEqual({ ok: false, error: 'EACCES' });
+  expect(await send({ name: 'savePdf', input: { name: 'a' } }).answer).toEqual({ ok: false, error: 'EACCES' });
 });
 
 it('passes only web links without a token to the system browser', () => {

@@ -2,17 +2,17 @@
 import { z } from 'zod';
 import { fail, type Result } from '../../cluster/base/result.ts';
 import type { DesktopRequestName, DesktopRequests } from '../preload/contract.ts';
-import { consoleAt, type ShownConsole } from './addresses.ts';
+import { consoleAt, type AllowedConsole } from './addresses.ts';
 
 export type DesktopServices = {
   readonly [Name in DesktopRequestName]: (
     input: DesktopRequests[Name]['in'],
-    asker: ShownConsole,
+    sender: AllowedConsole,
   ) => Promise<DesktopRequests[Name]['out']>;
 };
 
 /** An unvalidated IPC message and its sender. */
-export interface Asked {
+export interface IpcRequest {
   /** Null if the sending frame was destroyed. */
   readonly senderAddress: string | null;
   readonly fromMainFrame: boolean;
@@ -20,7 +20,7 @@ export interface Asked {
   readonly input: unknown;
 }
 
-const inputs: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRequests[Name]['in']> } = {
+const inputSchemas: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRequests[Name]['in']> } = {
   openDataFolder: z.strictObject({ member: z.number().int().min(1).max(999).nullable() }),
   notify: z.strictObject({ title: z.string().min(1).max(100), body: z.string().max(500) }),
   setPageState: z.strictObject({
@@ -42,39 +42,39 @@ const inputs: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRequests
 
 /** The listener never throws; it returns errors as results. */
 export function createRequestListener(options: {
-  readonly consoles: () => readonly ShownConsole[];
+  readonly consoles: () => readonly AllowedConsole[];
   readonly services: DesktopServices;
-}): (asked: Asked) => Promise<Result<unknown, string>> {
-  return async (asked) => {
-    const asker = askerOf(asked, options.consoles());
-    if (asker === null) return fail('This page is not allowed to send desktop requests.');
-    const { name, input } = asked;
-    if (!isName(name)) return fail('Unknown desktop request.');
-    return answer(name, { input, asker, services: options.services }).catch((failure: unknown) =>
+}): (request: IpcRequest) => Promise<Result<unknown, string>> {
+  return async (request) => {
+    const sender = findSender(request, options.consoles());
+    if (sender === null) return fail('This page is not allowed to send desktop requests.');
+    const { name, input } = request;
+    if (!isRequestName(name)) return fail('Unknown desktop request.');
+    return dispatch(name, { input, sender, services: options.services }).catch((failure: unknown) =>
       fail(failure instanceof Error ? failure.message : String(failure)),
     );
   };
 }
 
-function askerOf(
-  { senderAddress, fromMainFrame }: Asked,
-  consoles: readonly ShownConsole[],
-): ShownConsole | null {
+function findSender(
+  { senderAddress, fromMainFrame }: IpcRequest,
+  consoles: readonly AllowedConsole[],
+): AllowedConsole | null {
   return fromMainFrame && senderAddress !== null ? consoleAt(senderAddress, consoles) : null;
 }
 
-function isName(name: unknown): name is DesktopRequestName {
-  return typeof name === 'string' && Object.hasOwn(inputs, name);
+function isRequestName(name: unknown): name is DesktopRequestName {
+  return typeof name === 'string' && Object.hasOwn(inputSchemas, name);
 }
 
-async function answer<Name extends DesktopRequestName>(
+async function dispatch<Name extends DesktopRequestName>(
   name: Name,
   {
     input,
-    asker,
+    sender,
     services,
-  }: { readonly input: unknown; readonly asker: ShownConsole; readonly services: DesktopServices },
+  }: { readonly input: unknown; readonly sender: AllowedConsole; readonly services: DesktopServices },
 ): Promise<DesktopRequests[Name]['out']> {
-  const parsed = inputs[name].safeParse(input);
-  return parsed.success ? services[name](parsed.data, asker) : fail(z.prettifyError(parsed.error));
+  const parsed = inputSchemas[name].safeParse(input);
+  return parsed.success ? services[name](parsed.data, sender) : fail(z.prettifyError(parsed.error));
 }

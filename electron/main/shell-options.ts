@@ -15,17 +15,17 @@ const runtimeSwitch =
 
 /** `isDefaultApp`: started as `electron APP …`, so the first positional argument is the app's path. */
 export function parseLaunch(argv: readonly string[], isDefaultApp: boolean): Launch {
-  const appAt = isDefaultApp
-    ? argv.findIndex((arg, at) => !arg.startsWith('-') && argv[at - 1] !== '-r')
+  const appIndex = isDefaultApp
+    ? argv.findIndex((arg, index) => !arg.startsWith('-') && argv[index - 1] !== '-r')
     : -1;
-  const given = argv.slice(appAt + 1);
-  const ownAt = given.findIndex((arg) => !runtimeSwitch.test(arg));
-  const first = given[ownAt];
+  const appArgs = argv.slice(appIndex + 1);
+  const firstArgIndex = appArgs.findIndex((arg) => !runtimeSwitch.test(arg));
+  const first = appArgs[firstArgIndex];
   // The `muster` launcher puts the user's arguments after `--`, where Chromium does not interpret them.
-  if (first === '--') return { kind: 'cli', args: given.slice(ownAt + 1) };
+  if (first === '--') return { kind: 'cli', args: appArgs.slice(firstArgIndex + 1) };
   if (first !== undefined && (!first.startsWith('-') || first === '--version'))
-    return { kind: 'cli', args: given.slice(ownAt) };
-  const args = given.filter((arg) => !runtimeSwitch.test(arg));
+    return { kind: 'cli', args: appArgs.slice(firstArgIndex) };
+  const args = appArgs.filter((arg) => !runtimeSwitch.test(arg));
   if (args.some((arg) => ['--no-open', '--help', '-h'].includes(arg)))
     return { kind: 'cli', args: ['up', ...args] };
   try {

@@ -39,60 +39,60 @@ function spawn(
   { request, listener }: { readonly request: SpawnRequest; readonly listener: ProcessListener },
 ): Promise<Result<SpawnedProcess, string>> {
   const child = fork(request);
-  keepOutput(child, request.outputFile);
-  const life: Life = { child, killed: false, ended: false };
+  captureOutput(child, request.outputFile);
+  const state: ProcessState = { child, killed: false, exited: false };
   child.on('message', (message) =>
     message === flushMarker ? child.postMessage(flushMarker) : listener.message(restoreMessages(message)),
   );
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     const deadline = setTimeout(() => {
-      settle(fail(`the process did not start within ${spawnTimeoutMs / 1_000} s`));
+      resolve(fail(`the process did not start within ${spawnTimeoutMs / 1_000} s`));
       child.kill();
     }, spawnTimeoutMs);
     let spawned = false;
     child.once('spawn', () => {
       clearTimeout(deadline);
       spawned = true;
-      settle(ok(spawnedProcess(life)));
+      resolve(ok(spawnedProcess(state)));
     });
     child.once('exit', (code) => {
       clearTimeout(deadline);
-      life.ended = true;
-      if (spawned) listener.exited(exitOf(life, code));
-      else settle(fail(`the process exited during startup with code ${code}`));
+      state.exited = true;
+      if (spawned) listener.exited(exitOf(state, code));
+      else resolve(fail(`the process exited during startup with code ${code}`));
     });
   });
 }
 
-interface Life {
+interface ProcessState {
   readonly child: UtilityChild;
   killed: boolean;
-  ended: boolean;
+  exited: boolean;
 }
 
-function spawnedProcess(life: Life): SpawnedProcess {
+function spawnedProcess(state: ProcessState): SpawnedProcess {
   // Electron clears the pid when the process exits.
-  const pid = life.child.pid ?? 0;
+  const pid = state.child.pid ?? 0;
   return {
     pid,
     send(message) {
-      if (!life.ended) life.child.postMessage(attachMessageKeys(message));
+      if (!state.exited) state.child.postMessage(attachMessageKeys(message));
     },
     signal(signal) {
-      if (life.ended || !deliverSignal(pid, signal)) return false;
-      if (signal === 'SIGKILL') life.killed = true;
+      if (state.exited || !deliverSignal(pid, signal)) return false;
+      if (signal === 'SIGKILL') state.killed = true;
       return true;
     },
   };
 }
 
 /** Electron reports no signal, and its exit code is meaningless after one, so we track our own SIGKILL. */
-function exitOf({ killed }: Life, code: number): ProcessExit {
+function exitOf({ killed }: ProcessState, code: number): ProcessExit {
   return killed ? { code: null, signal: 'SIGKILL' } : { code, signal: null };
 }
 
 /** Output is rare, so each chunk is appended on its own and no file stays open. */
-function keepOutput(child: UtilityChild, outputFile: string): void {
+function captureOutput(child: UtilityChild, outputFile: string): void {
   const append = (chunk: string | Buffer): void => {
     try {
       appendFileSync(outputFile, chunk, { mode: 0o600 });

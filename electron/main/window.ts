@@ -39,7 +39,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
       spellcheck: false,
     },
   });
-  confine(window.webContents, options);
+  restrictNavigation(window.webContents, options);
   denyPermissions(window.webContents.session, mayShow);
   saveBoundsOnChange(window, stateFile);
   window.once('ready-to-show', () => {
@@ -73,20 +73,20 @@ export function focusWindow(window: BrowserWindow): void {
   window.focus();
 }
 
-function confine(contents: WebContents, { mayShow, openLink }: WindowOptions): void {
+function restrictNavigation(contents: WebContents, { mayShow, openLink }: WindowOptions): void {
   const openOutside = (url: string): void => {
     if (!mayShow(url) && isExternalLink(url)) openLink(url);
   };
-  const stay = (event: { readonly url: string; preventDefault(): void }): void => {
+  const blockExternal = (event: { readonly url: string; preventDefault(): void }): void => {
     if (!mayShow(event.url)) event.preventDefault();
   };
   contents.on('will-navigate', (event) => {
-    stay(event);
+    blockExternal(event);
     openOutside(event.url);
   });
-  contents.on('will-redirect', stay);
+  contents.on('will-redirect', blockExternal);
   contents.on('will-frame-navigate', (event) => {
-    if (!event.isMainFrame) stay(event);
+    if (!event.isMainFrame) blockExternal(event);
   });
   contents.on('will-attach-webview', (event) => event.preventDefault());
   contents.setWindowOpenHandler(({ url }) => {
@@ -99,8 +99,8 @@ function confine(contents: WebContents, { mayShow, openLink }: WindowOptions): v
 function denyPermissions(session: Session, mayShow: WindowOptions['mayShow']): void {
   const mayUse = (permission: string, address: string): boolean =>
     permission === 'clipboard-sanitized-write' && mayShow(address);
-  session.setPermissionRequestHandler((contents, permission, answer) => {
-    answer(mayUse(permission, contents.getURL()));
+  session.setPermissionRequestHandler((contents, permission, callback) => {
+    callback(mayUse(permission, contents.getURL()));
   });
   session.setPermissionCheckHandler((_contents, permission, origin) => mayUse(permission, origin));
   session.setDevicePermissionHandler(() => false);

@@ -10,20 +10,20 @@ import {
   requestChannel,
 } from './contract.ts';
 
-function ask<Name extends DesktopRequestName>(
+function createInvoker<Name extends DesktopRequestName>(
   name: Name,
 ): (input: DesktopRequests[Name]['in']) => Promise<DesktopRequests[Name]['out']> {
   return (input) => ipcRenderer.invoke(requestChannel, name, input);
 }
 
 const bridge: DesktopBridge = {
-  openDataFolder: ask('openDataFolder'),
-  notify: ask('notify'),
-  setPageState: ask('setPageState'),
-  choosePath: ask('choosePath'),
-  savePdf: ask('savePdf'),
-  readPassword: ask('readPassword'),
-  savePassword: ask('savePassword'),
+  openDataFolder: createInvoker('openDataFolder'),
+  notify: createInvoker('notify'),
+  setPageState: createInvoker('setPageState'),
+  choosePath: createInvoker('choosePath'),
+  savePdf: createInvoker('savePdf'),
+  readPassword: createInvoker('readPassword'),
+  savePassword: createInvoker('savePassword'),
   onMenuCommand(listener) {
     const receive = (_event: unknown, command: MenuCommand) => listener(command);
     ipcRenderer.on(menuChannel, receive);

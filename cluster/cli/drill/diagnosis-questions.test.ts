@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { askDiagnosis } from './diagnosis-questions.ts';
+import { promptDiagnosis } from './diagnosis-questions.ts';
 
-async function asked(...typed: readonly string[]) {
-  const lines = [...typed];
+async function promptWith(...input: readonly string[]) {
+  const lines = [...input];
   const printed: string[] = [];
   const terminal = { ask: async () => lines.shift() ?? null, print: (text: string) => printed.push(text) };
-  return { answered: await askDiagnosis(terminal), questions: printed.length };
+  return { result: await promptDiagnosis(terminal), prompts: printed.length };
 }
 
 describe('the diagnosis prompt', () => {
@@ -15,16 +15,16 @@ describe('the diagnosis prompt', () => {
     ['1 3', 'Partition', ['1,3', 'Partition']],
     ['None', 'overload', ['none', 'overload']],
   ])('accepts %j and %j', async (members, cause, args) => {
-    expect(await asked(members, cause)).toEqual({ answered: { args }, questions: 2 });
+    expect(await promptWith(members, cause)).toEqual({ result: { args }, prompts: 2 });
   });
 
   it('returns a command that was typed instead of an answer', async () => {
-    expect(await asked('start 1')).toEqual({ answered: { instead: 'start 1' }, questions: 1 });
-    expect(await asked('1', 'start 1')).toEqual({ answered: { instead: 'start 1' }, questions: 2 });
+    expect(await promptWith('start 1')).toEqual({ result: { instead: 'start 1' }, prompts: 1 });
+    expect(await promptWith('1', 'start 1')).toEqual({ result: { instead: 'start 1' }, prompts: 2 });
   });
 
   it('is cancelled by an empty line or the end of input', async () => {
-    expect(await asked('')).toEqual({ answered: { instead: '' }, questions: 1 });
-    expect(await asked('1')).toEqual({ answered: { instead: '' }, questions: 2 });
+    expect(await promptWith('')).toEqual({ result: { instead: '' }, prompts: 1 });
+    expect(await promptWith('1')).toEqual({ result: { instead: '' }, prompts: 2 });
   });
 });

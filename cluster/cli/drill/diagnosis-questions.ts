@@ -7,17 +7,17 @@ import { causesText } from './operator.ts';
  * Arguments for `drill diagnose`, or other input to run as a command, so that the prompt never delays a
  * recovery.
  */
-export type Answered = { readonly args: readonly [string, string] } | { readonly instead: string };
+export type DiagnosisInput = { readonly args: readonly [string, string] } | { readonly instead: string };
 
 const membersPattern = /^(none|\d+([\s,]+\d+)*)$/i;
 const causes = new Set(incidentCause.options.map((cause) => cause.toLowerCase()));
 
-export async function askDiagnosis(terminal: Pick<LiveTerminal, 'ask' | 'print'>): Promise<Answered> {
+export async function promptDiagnosis(terminal: Pick<LiveTerminal, 'ask' | 'print'>): Promise<DiagnosisInput> {
   terminal.print('Affected members? For example 2 or 1,3; none if the clients are the cause.');
-  const members = (await terminal.ask())?.trim() ?? '';
+  const members = (await terminal.readLine())?.trim() ?? '';
   if (!membersPattern.test(members)) return { instead: members };
   terminal.print(`Root cause?\n${causesText()}`);
-  const cause = (await terminal.ask())?.trim() ?? '';
+  const cause = (await terminal.readLine())?.trim() ?? '';
   if (!causes.has(cause.toLowerCase())) return { instead: cause };
   return { args: [members.toLowerCase().replaceAll(/[\s,]+/g, ','), cause] };
 }

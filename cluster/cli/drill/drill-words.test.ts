@@ -8,7 +8,7 @@ import { sampleDrill } from '../../drill/testing/sample.ts';
 import { wrap } from '../wrap.ts';
 import { eventText } from './event-line.ts';
 import { statusText } from './status-text.ts';
-import { readTyped } from './typed-line.ts';
+import { parsePromptInput } from './typed-line.ts';
 import { ageText, clockText } from './words.ts';
 
 describe('the drill prompt', () => {
@@ -23,8 +23,8 @@ describe('the drill prompt', () => {
     ['briefing', { kind: 'command', args: ['drill', 'status'] }],
     ['set /a "two words" \'\'', { kind: 'command', args: ['set', '/a', 'two words', ''] }],
     ['drill run D02', { kind: 'refused', why: expect.any(String) }],
-  ])('parses "%s"', (line, typed) => {
-    expect(readTyped(line)).toEqual(typed);
+  ])('parses "%s"', (line, expected) => {
+    expect(parsePromptInput(line)).toEqual(expected);
   });
 });
 

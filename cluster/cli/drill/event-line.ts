@@ -4,7 +4,7 @@ import type { TimelineEvent } from '../../api/timeline.ts';
 type Facts = TimelineEvent['facts'];
 
 /** Messages for common events. Null suppresses an event that duplicates another. */
-const sentences: Readonly<
+const formatters: Readonly<
   Partial<Record<TimelineEvent['kind'], (member: number | null, facts: Facts) => string | null>>
 > = {
   memberStarted: (member) => `member ${member} started`,
@@ -29,15 +29,15 @@ const factsLengthMax = 80;
 
 /** Returns null for a suppressed event. */
 export function eventText({ kind, member, facts }: TimelineEvent): string | null {
-  const sentence = sentences[kind];
-  return sentence === undefined ? plainText({ kind, member, facts }) : sentence(member, facts);
+  const format = formatters[kind];
+  return format === undefined ? fallbackText({ kind, member, facts }) : format(member, facts);
 }
 
 /** For example, `snapshot installed: member 3 (index 4711)`. */
-function plainText({ kind, member, facts }: Pick<TimelineEvent, 'kind' | 'member' | 'facts'>): string {
-  const words = kind.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  const what = member === null ? words : `${words}: member ${member}`;
-  const known = Object.entries(facts).filter(([, value]) => value !== null && value !== '');
-  const about = known.map(([name, value]) => `${name} ${value}`).join(', ');
-  return about === '' || about.length > factsLengthMax ? what : `${what} (${about})`;
+function fallbackText({ kind, member, facts }: Pick<TimelineEvent, 'kind' | 'member' | 'facts'>): string {
+  const label = kind.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  const title = member === null ? label : `${label}: member ${member}`;
+  const present = Object.entries(facts).filter(([, value]) => value !== null && value !== '');
+  const details = present.map(([name, value]) => `${name} ${value}`).join(', ');
+  return details === '' || details.length > factsLengthMax ? title : `${title} (${details})`;
 }

@@ -10,26 +10,26 @@ import { type CliFailure, exitCodes, printError } from '../outcome.ts';
 export function findDrill(name: string): Result<ListedDrill, CliFailure> {
   const catalogue = drillCatalogue();
   if (/[./\\]/.test(name)) {
-    const named = catalogue.open(name);
-    return named.ok ? named : fail(brokenFiles(named.error));
+    const opened = catalogue.open(name);
+    return opened.ok ? opened : fail(invalidDrillFailure(opened.error));
   }
   const { drills, broken } = catalogue.read();
   // Report duplicate ids, or an edited copy of a drill would be silently shadowed by the original.
   for (const problem of broken) if (problem.path === 'id') printError(problemText(problem));
   const listed = drills.find(({ drill }) => drill.id.toLowerCase() === name.toLowerCase());
   if (listed !== undefined) return ok(listed);
-  const known = drills.map(({ drill }) => drill.id);
+  const ids = drills.map(({ drill }) => drill.id);
   return fail({
     exit: exitCodes.refused,
     code: 'noDrill',
     what: `Unknown drill ${name}.`,
-    meaning: `Available drills: ${known.join(', ') || 'none'}.`,
+    meaning: `Available drills: ${ids.join(', ') || 'none'}.`,
     todo: 'See `muster drill list`, or specify a file.',
     facts: { name },
   });
 }
 
-export function brokenFiles(problems: readonly DrillProblem[]): CliFailure {
+export function invalidDrillFailure(problems: readonly DrillProblem[]): CliFailure {
   return {
     exit: exitCodes.refused,
     code: 'noDrill',

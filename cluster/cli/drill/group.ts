@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { sweepDrills } from '../instance-context.ts';
 import { addHistoryCommands } from './history.ts';
-import { addLookCommands } from './look.ts';
+import { addCatalogueCommands } from './look.ts';
 import { addOperatorCommands } from './operator.ts';
 import { addRunCommand } from './run.ts';
 import type { RunLine } from './run-line.ts';
@@ -11,7 +11,7 @@ export function addDrillCommands(program: Command, runLine: RunLine): void {
   const drill = program.command('drill').description('practise recovery in scored drills');
   // Clean up after drill processes that were killed.
   drill.hook('preAction', sweepDrills);
-  addLookCommands(drill);
+  addCatalogueCommands(drill);
   addRunCommand(drill, runLine);
   addOperatorCommands(drill);
   addHistoryCommands(drill);

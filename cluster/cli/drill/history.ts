@@ -7,7 +7,7 @@ import { escapeControls } from '../../base/command-text.ts';
 import { dateText } from '../../drill/report/spans.ts';
 import { openInBrowser } from '../browser.ts';
 import { drillHistory } from '../instance-context.ts';
-import { endWith, exitCodes, type FormatOptions, formatOf, printLine, printResult } from '../outcome.ts';
+import { reportFailure, exitCodes, type FormatOptions, formatOf, printLine, printResult } from '../outcome.ts';
 import { table } from '../table.ts';
 import { spanOrDash } from './words.ts';
 
@@ -20,7 +20,7 @@ interface ReportOptions {
 }
 
 /** Older runs are omitted from the table but remain accessible by name. */
-const listedMax = 50;
+const maxListedRuns = 50;
 
 export function addHistoryCommands(drill: Command): void {
   drill
@@ -47,7 +47,7 @@ function history(drill: string | undefined, options: FormatOptions): void {
   const runs = drillHistory()
     .runs()
     .filter((run) => drill === undefined || run.drill.toLowerCase() === drill.toLowerCase());
-  printResult(formatOf(options), { human: historyText(runs.slice(0, listedMax), drill), json: { runs } });
+  printResult(formatOf(options), { human: historyText(runs.slice(0, maxListedRuns), drill), json: { runs } });
 }
 
 function historyText(runs: readonly PastRun[], drill: string | undefined): string {
@@ -67,15 +67,15 @@ function historyText(runs: readonly PastRun[], drill: string | undefined): strin
 }
 
 async function report(
-  asked: string | undefined,
+  requestedRun: string | undefined,
   { format, language, open = false }: ReportOptions,
 ): Promise<void> {
-  const past = drillHistory();
-  const run = asked ?? past.runs()[0]?.run;
+  const store = drillHistory();
+  const run = requestedRun ?? store.runs()[0]?.run;
   const name = `report.${language === 'en' || format === 'json' ? '' : `${language}.`}${format ?? 'html'}`;
-  const file = run === undefined ? null : past.fileOf(run, name);
+  const file = run === undefined ? null : store.fileOf(run, name);
   if (file === null) {
-    endWith(
+    reportFailure(
       {
         exit: exitCodes.refused,
         code: 'noReport',

@@ -11,83 +11,83 @@ export interface LiveTerminalOptions {
 
 export class LiveTerminal {
   readonly #output: Writable | WriteStream;
-  readonly #lines: Interface;
-  readonly isLive: boolean;
+  readonly #readline: Interface;
+  readonly isInteractive: boolean;
   #prompt = '';
-  #asking = false;
-  readonly #typed: string[] = [];
-  #taker: ((line: string | null) => void) | null = null;
+  #isReading = false;
+  readonly #bufferedLines: string[] = [];
+  #resolveLine: ((line: string | null) => void) | null = null;
   #ended = false;
 
   constructor({ input, output }: LiveTerminalOptions) {
     this.#output = output;
-    this.isLive = 'isTTY' in input && input.isTTY && 'isTTY' in output && output.isTTY;
-    this.#lines = createInterface({ input, output, terminal: this.isLive, historySize: 200 });
-    this.#lines.on('line', (line) => this.#take(line));
+    this.isInteractive = 'isTTY' in input && input.isTTY && 'isTTY' in output && output.isTTY;
+    this.#readline = createInterface({ input, output, terminal: this.isInteractive, historySize: 200 });
+    this.#readline.on('line', (line) => this.#onLine(line));
     // A closed terminal emits errors; the `close` event handles it.
-    this.#lines.on('error', () => undefined);
-    this.#lines.on('close', () => {
+    this.#readline.on('error', () => undefined);
+    this.#readline.on('close', () => {
       this.#ended = true;
-      this.#taker?.(null);
+      this.#resolveLine?.(null);
     });
   }
 
   /** On a TTY, readline intercepts Ctrl-C, so the process receives no SIGINT. */
   onInterrupt(listener: () => void): void {
-    this.#lines.on('SIGINT', listener);
+    this.#readline.on('SIGINT', listener);
   }
 
   print(text: string): void {
-    if (!this.isLive || !this.#asking) {
+    if (!this.isInteractive || !this.#isReading) {
       this.#output.write(`${escapeControls(text)}\n`);
       return;
     }
-    const { rows } = this.#lines.getCursorPos();
+    const { rows } = this.#readline.getCursorPos();
     const up = rows === 0 ? '' : `\x1b[${rows}A`;
     // readline moves up by `rows` before it redraws the input, so add that many blank lines.
     this.#output.write(`${up}\r\x1b[J${escapeControls(text)}\n${'\n'.repeat(rows)}`);
-    this.#lines.prompt(true);
+    this.#readline.prompt(true);
   }
 
   setPrompt(prompt: string): void {
     if (prompt === this.#prompt) return;
     this.#prompt = prompt;
-    this.#lines.setPrompt(prompt);
-    if (this.isLive && this.#asking) this.#lines.prompt(true);
+    this.#readline.setPrompt(prompt);
+    if (this.isInteractive && this.#isReading) this.#readline.prompt(true);
   }
 
   /** Returns null at the end of input. */
-  async ask(): Promise<string | null> {
-    const waiting = this.#typed.shift();
-    if (waiting !== undefined) return waiting;
+  async readLine(): Promise<string | null> {
+    const buffered = this.#bufferedLines.shift();
+    if (buffered !== undefined) return buffered;
     if (this.#ended) return null;
-    this.#asking = true;
-    if (this.isLive) this.#lines.prompt();
+    this.#isReading = true;
+    if (this.isInteractive) this.#readline.prompt();
     try {
-      return await new Promise<string | null>((settle) => {
-        this.#taker = settle;
+      return await new Promise<string | null>((resolve) => {
+        this.#resolveLine = resolve;
       });
     } finally {
-      this.#taker = null;
-      this.#asking = false;
+      this.#resolveLine = null;
+      this.#isReading = false;
     }
   }
 
   /** Resolves a pending `readLine` with null. */
-  release(): void {
-    if (this.#asking && this.isLive) this.#output.write('\r\x1b[J');
-    this.#taker?.(null);
+  cancelRead(): void {
+    if (this.#isReading && this.isInteractive) this.#output.write('\r\x1b[J');
+    this.#resolveLine?.(null);
   }
 
   close(): void {
-    this.#lines.close();
+    this.#readline.close();
   }
 
-  #take(line: string): void {
-    const taker = this.#taker;
+  #onLine(line: string): void {
+    const resolveLine = this.#resolveLine;
     // Clear it now: more lines can arrive before the reader resumes.
-    this.#taker = null;
-    if (taker === null) this.#typed.push(line);
-    else taker(line);
+    this.#resolveLine = null;
+    if (resolveLine === null) this.#bufferedLines.push(line);
+    else resolveLine(line);
   }
 }

@@ -8,17 +8,17 @@ import { briefingOf, summaryOf } from '../../ops/drills/briefing.ts';
 import { readDrillFile } from '../../ops/drills/catalogue.ts';
 import { quoteArgument } from '../../server/invocation.ts';
 import { drillCatalogue, drillHistory } from '../instance-context.ts';
-import { endWith, type FormatOptions, formatOf, printError, printLine, printResult } from '../outcome.ts';
+import { reportFailure, type FormatOptions, formatOf, printError, printLine, printResult } from '../outcome.ts';
 import { table } from '../table.ts';
 import { textWidth, wrap } from '../wrap.ts';
-import { brokenFiles, findDrill } from './find.ts';
+import { invalidDrillFailure, findDrill } from './find.ts';
 import { ageText } from './words.ts';
 
 interface ShowOptions extends FormatOptions {
   readonly spoilers?: boolean;
 }
 
-export function addLookCommands(drill: Command): void {
+export function addCatalogueCommands(drill: Command): void {
   const json = ['--json', 'print one JSON object instead of text'] as const;
   drill
     .command('list')
@@ -80,7 +80,7 @@ function listText(summaries: readonly DrillSummary[]): string {
 function show(name: string, { spoilers = false, ...options }: ShowOptions): void {
   const found = findDrill(name);
   if (!found.ok) {
-    endWith(found.error, formatOf(options));
+    reportFailure(found.error, formatOf(options));
     return;
   }
   const briefing = briefingOf(found.value, { runs: drillHistory().runs(), spoilers });
@@ -105,13 +105,13 @@ function briefingText({ summary, briefing, question, members, hints, spoilers }:
 }
 
 function spoilerLines(spoilers: NonNullable<DrillBriefing['spoilers']>): readonly string[] {
-  const { method, answer, accepted, unsafe } = spoilers;
+  const { method, answer: response, accepted, unsafe } = spoilers;
   const width = textWidth();
   const lines = (texts: readonly string[]) => texts.map((text) => wrap(`- ${text}`, { width, hang: 2 }));
   return [
     'Injected faults:',
     ...lines(method.map((text) => textIn(text, 'en'))),
-    `Root cause: ${answer.cause}${answer.members.length === 0 ? '' : ` at ${answer.members.join(', ')}`}`,
+    `Root cause: ${response.cause}${response.members.length === 0 ? '' : ` at ${response.members.join(', ')}`}`,
     'Accepted solutions:',
     ...lines(accepted.map((text) => textIn(text, 'en'))),
     ...(unsafe.length === 0
@@ -125,7 +125,7 @@ function validate(files: readonly string[], options: FormatOptions): void {
     const drill = readDrillFile(file);
     return drill.ok ? [] : drill.error;
   });
-  if (problems.length > 0) endWith(brokenFiles(problems), formatOf(options));
+  if (problems.length > 0) reportFailure(invalidDrillFailure(problems), formatOf(options));
   else
     printResult(formatOf(options), {
       human: files.length === 1 ? `${files[0]} is valid.` : `All ${files.length} files are valid.`,

@@ -14,39 +14,39 @@ const phaseText: Readonly<Record<Exclude<DrillPhase, 'finished'>, string>> = {
   debriefing: 'The drill has ended. Stopping the clients and healing remaining faults…',
 };
 
-export interface NarratorOptions {
+export interface ProgressPrinterOptions {
   readonly print: (line: string) => void;
   /** False for an interactive operator, who already sees each command's output. */
-  readonly tellsActions: boolean;
+  readonly printsActions: boolean;
 }
 
-export class Narrator {
-  readonly #begun: BegunRun;
-  readonly #options: NarratorOptions;
+export class ProgressPrinter {
+  readonly #started: BegunRun;
+  readonly #options: ProgressPrinterOptions;
   readonly #scope = new Scope();
   #phase: DrillPhase | null = null;
   #runningSinceMs: number | null = null;
-  #service: 'good' | 'bad' | null = null;
-  #complained = false;
-  #told = 0;
+  #lastProbe: 'good' | 'bad' | null = null;
+  #hasPrintedSymptoms = false;
+  #printedActions = 0;
 
-  constructor(begun: BegunRun, options: NarratorOptions) {
-    this.#begun = begun;
+  constructor(started: BegunRun, options: ProgressPrinterOptions) {
+    this.#started = started;
     this.#options = options;
-    const { supervisor } = begun.instance;
+    const { supervisor } = started.instance;
     this.#scope.add(
       supervisor.onEvent((event) => {
         const text = eventText(event);
-        const isOn = this.#phase === 'running' || this.#phase === 'holding';
-        if (isOn && text !== null) this.#tell(text);
+        const isActive = this.#phase === 'running' || this.#phase === 'holding';
+        if (isActive && text !== null) this.#print(text);
       }),
     );
-    this.#scope.add(begun.run.onChange(() => this.#look(begun.run.view())));
+    this.#scope.add(started.run.onChange(() => this.#update(started.run.view())));
   }
 
   /** Elapsed time, probe result, throughput and median write latency: `01:23 good 48/s 3 ms`. */
   get status(): string {
-    const second = this.#begun.run.lastSecond;
+    const second = this.#started.run.lastSecond;
     if (this.#runningSinceMs === null) return 'preparing';
     const rate = second === null ? '' : ` ${second.writes.ok + second.reads.ok}/s`;
     const latency =
@@ -58,38 +58,38 @@ export class Narrator {
     return this.#scope.close();
   }
 
-  #look(view: DrillProgress): void {
-    if (view.phase !== this.#phase) this.#enter(view.phase);
+  #update(view: DrillProgress): void {
+    if (view.phase !== this.#phase) this.#enterPhase(view.phase);
     if (view.phase !== 'running' && view.phase !== 'holding') return;
-    const service = this.#begun.run.lastSecond?.probe ?? null;
-    if (service !== this.#service && service !== null)
-      this.#tell(service === 'good' ? 'service available' : 'service unavailable');
-    this.#service = service;
-    if (view.symptoms !== null && !this.#complained) {
-      this.#complained = true;
-      this.#tell(`users report: ${textIn(view.symptoms, 'en')}`);
+    const probe = this.#started.run.lastSecond?.probe ?? null;
+    if (probe !== this.#lastProbe && probe !== null)
+      this.#print(probe === 'good' ? 'service available' : 'service unavailable');
+    this.#lastProbe = probe;
+    if (view.symptoms !== null && !this.#hasPrintedSymptoms) {
+      this.#hasPrintedSymptoms = true;
+      this.#print(`users report: ${textIn(view.symptoms, 'en')}`);
     }
-    if (this.#options.tellsActions) this.#tellActions(view);
+    if (this.#options.printsActions) this.#printActions(view);
   }
 
-  #tellActions(view: DrillProgress): void {
-    for (const action of view.actions.slice(this.#told)) {
-      const refused = action.outcome === 'refused' ? `, rejected: ${action.problem ?? ''}` : '';
-      this.#tell(`operator: ${textIn(action.text, 'en')}${refused}`);
+  #printActions(view: DrillProgress): void {
+    for (const action of view.actions.slice(this.#printedActions)) {
+      const rejection = action.outcome === 'refused' ? `, rejected: ${action.problem ?? ''}` : '';
+      this.#print(`operator: ${textIn(action.text, 'en')}${rejection}`);
     }
-    this.#told = view.actions.length;
+    this.#printedActions = view.actions.length;
   }
 
-  #enter(phase: DrillPhase): void {
-    const before = this.#phase;
+  #enterPhase(phase: DrillPhase): void {
+    const previous = this.#phase;
     this.#phase = phase;
     if (phase === 'running') this.#runningSinceMs ??= performance.now();
     if (phase === 'finished') return;
-    if (phase === 'running' && before === 'holding') this.#tell('The success conditions are no longer met.');
-    else this.#tell(phaseText[phase]);
+    if (phase === 'running' && previous === 'holding') this.#print('The success conditions are no longer met.');
+    else this.#print(phaseText[phase]);
   }
 
-  #tell(text: string): void {
+  #print(text: string): void {
     this.#options.print(wrap(`${this.#clock()}  ${text}`, { width: textWidth(), hang: 7 }));
   }
 

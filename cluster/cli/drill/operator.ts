@@ -4,51 +4,51 @@ import { causesByLayer, type IncidentCause, incidentCause, textIn } from '../../
 import { fail, ok, type Result } from '../../base/result.ts';
 import { parseMember } from '../members.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../outcome.ts';
-import { type Reached, type ReachOptions, withInstance, withReachOptions } from '../reach.ts';
+import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from '../reach.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { statusText } from './status-text.ts';
 
 function withDrill(
-  options: ReachOptions,
-  act: (reached: Reached) => Promise<Result<null, CliFailure>>,
+  options: InstanceOptions,
+  action: (client: InstanceClient) => Promise<Result<null, CliFailure>>,
 ): Promise<void> {
-  return withInstance(options, act, { ofDrill: true });
+  return withInstance(options, action, { ofDrill: true });
 }
 
 export function addOperatorCommands(drill: Command): void {
-  withReachOptions(drill.command('status'))
+  withInstanceOptions(drill.command('status'))
     .description('show the briefing, elapsed time and your actions')
     .addHelpText('after', '\nExample:\n  $ muster drill status')
-    .action((options: ReachOptions) =>
-      withDrill(options, async ({ ask }) => {
-        const run = await ask('drill.read', {});
+    .action((options: InstanceOptions) =>
+      withDrill(options, async ({ send }) => {
+        const run = await send('drill.read', {});
         if (!run.ok) return run;
         if (run.value === null) return fail(noDrill);
         printResult(formatOf(options), { human: statusText(run.value), json: { run: run.value } });
         return ok(null);
       }),
     );
-  withReachOptions(drill.command('declare'))
+  withInstanceOptions(drill.command('declare'))
     .description('declare an incident; records the time to detection')
     .addHelpText('after', '\nExample:\n  $ muster drill declare')
-    .action((options: ReachOptions) =>
-      withDrill(options, async ({ ask }) => {
-        const declared = await ask('drill.declare', {});
+    .action((options: InstanceOptions) =>
+      withDrill(options, async ({ send }) => {
+        const declared = await send('drill.declare', {});
         if (!declared.ok) return declared;
         printResult(formatOf(options), { human: 'Incident declared.', json: {} });
         return ok(null);
       }),
     );
-  withReachOptions(drill.command('diagnose'))
+  withInstanceOptions(drill.command('diagnose'))
     .description('submit the root cause and the affected members')
     .argument('<members>', 'affected members, such as 2 or 1,3; "none" for a client problem', parseMembers)
     .argument('<cause>', 'root cause, such as diskSlow', parseCause)
     .addHelpText('after', `\nCauses:\n${causesText()}\n\nExample:\n  $ muster drill diagnose 2 diskSlow`)
-    .action((members: number[], cause: IncidentCause, options: ReachOptions) =>
-      withDrill(options, async ({ ask }) => {
-        const judged = await ask('drill.diagnose', { members, cause });
-        if (!judged.ok) return judged;
-        const { right, partly } = judged.value;
+    .action((members: number[], cause: IncidentCause, options: InstanceOptions) =>
+      withDrill(options, async ({ send }) => {
+        const verdict = await send('drill.diagnose', { members, cause });
+        if (!verdict.ok) return verdict;
+        const { right, partly } = verdict.value;
         const human = right
           ? 'Correct diagnosis.'
           : partly
@@ -58,14 +58,14 @@ export function addOperatorCommands(drill: Command): void {
         return ok(null);
       }),
     );
-  withReachOptions(drill.command('hint'))
+  withInstanceOptions(drill.command('hint'))
     .description('show the next hint; costs one point')
     .addHelpText('after', '\nExample:\n  $ muster drill hint')
-    .action((options: ReachOptions) =>
-      withDrill(options, async ({ ask }) => {
-        const taken = await ask('drill.hint', {});
-        if (!taken.ok) return taken;
-        const { hint, left } = taken.value;
+    .action((options: InstanceOptions) =>
+      withDrill(options, async ({ send }) => {
+        const response = await send('drill.hint', {});
+        if (!response.ok) return response;
+        const { hint, left } = response.value;
         printResult(formatOf(options), {
           human: `${textIn(hint, 'en')} (${left} remaining)`,
           json: { hint, left },
@@ -73,12 +73,12 @@ export function addOperatorCommands(drill: Command): void {
         return ok(null);
       }),
     );
-  withReachOptions(drill.command('abort'))
+  withInstanceOptions(drill.command('abort'))
     .description('abort the running drill and remove its ensemble')
     .addHelpText('after', '\nExample:\n  $ muster drill abort')
-    .action((options: ReachOptions) =>
-      withDrill(options, async ({ ask }) => {
-        const aborted = await ask('drill.abort', {});
+    .action((options: InstanceOptions) =>
+      withDrill(options, async ({ send }) => {
+        const aborted = await send('drill.abort', {});
         if (!aborted.ok) return aborted;
         printResult(formatOf(options), { human: 'Drill aborted.', json: {} });
         return ok(null);
@@ -109,7 +109,7 @@ function parseMembers(text: string): number[] {
 }
 
 function parseCause(text: string): IncidentCause {
-  const cause = incidentCause.options.find((one) => one.toLowerCase() === text.toLowerCase());
+  const cause = incidentCause.options.find((candidate) => candidate.toLowerCase() === text.toLowerCase());
   if (cause !== undefined) return cause;
   throw new InvalidArgumentError(`Expected one of:\n${causesText()}`);
 }

@@ -16,7 +16,7 @@ import { drillHistory, drillService, instanceContext } from '../instance-context
 import { parseDuration } from '../option-values.ts';
 import {
   type CliFailure,
-  endWith,
+  reportFailure,
   exitCodeOf,
   exitCodes,
   type FormatOptions,
@@ -28,9 +28,9 @@ import { type StopSignals, stopSignals } from '../stop-signals.ts';
 import { textWidth, wrap } from '../wrap.ts';
 import { findDrill } from './find.ts';
 import { LiveTerminal } from './live-terminal.ts';
-import { Narrator } from './narrator.ts';
+import { ProgressPrinter } from './narrator.ts';
 import type { RunLine } from './run-line.ts';
-import { attend } from './session.ts';
+import { runInteractively } from './session.ts';
 import { scoreText } from './words.ts';
 
 interface RunOptions extends FormatOptions {
@@ -82,36 +82,36 @@ interface Context {
 
 async function runAll(names: readonly string[], context: Context): Promise<void> {
   const format = formatOf(context.options);
-  const found: ListedDrill[] = [];
+  const drills: ListedDrill[] = [];
   for (const name of names) {
     const drill = findDrill(name);
-    if (!drill.ok) return endWith(drill.error, format);
+    if (!drill.ok) return reportFailure(drill.error, format);
     const unsupported = platformRefusal(drill.value.drill);
-    if (unsupported !== null) return endWith(failureOf(unsupported), format);
-    found.push(drill.value);
+    if (unsupported !== null) return reportFailure(failureOf(unsupported), format);
+    drills.push(drill.value);
   }
   const signals = stopSignals();
   containFailures();
-  const common = instanceContext();
-  const service = drillService(common);
+  const sharedContext = instanceContext();
+  const service = drillService(sharedContext);
   void signals.requested.then(() => service.close());
   signals.onForce(() => service.kill());
   const reports: DrillReport[] = [];
   try {
-    for (const listed of found) {
+    for (const listed of drills) {
       const report = await runOne(listed, { ...context, service, signals });
-      if (!report.ok) return endWith(report.error, format);
+      if (!report.ok) return reportFailure(report.error, format);
       reports.push(report.value);
       if (report.value.result === 'aborted') break;
     }
   } finally {
-    await common.connections.close();
+    await sharedContext.connections.close();
     signals.release();
   }
   if (reports.some(({ result }) => result !== 'passed')) process.exitCode = exitCodes.refused;
-  const together = campaignTotal(found, reports);
-  if (format === 'json') printLine(JSON.stringify({ ok: true, together, runs: reports.map(summary) }));
-  else if (together !== null) printLine(`\nOverall score: ${together} of 100.`);
+  const overallScore = campaignTotal(drills, reports);
+  if (format === 'json') printLine(JSON.stringify({ ok: true, together: overallScore, runs: reports.map(summary) }));
+  else if (overallScore !== null) printLine(`\nOverall score: ${overallScore} of 100.`);
 }
 
 /** Weighted by drill level; unfinished drills score 0. Null for a single drill or scripted runs. */
@@ -128,10 +128,10 @@ interface RunContext extends Context {
 
 async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<DrillReport, CliFailure>> {
   const { options, service, signals, runLine } = context;
-  const isPerson = options.operator === 'person';
+  const isInteractive = options.operator === 'person';
   // With --json, standard output is reserved for the result.
   const output = options.json === true ? process.stderr : process.stdout;
-  const terminal = isPerson ? new LiveTerminal({ input: runtime.stdin(), output }) : null;
+  const terminal = isInteractive ? new LiveTerminal({ input: runtime.stdin(), output }) : null;
   terminal?.onInterrupt(() => signals.interrupt());
   // Closing the prompt makes the next Ctrl-C arrive as a signal.
   let isStopped = false;
@@ -139,8 +139,8 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
     isStopped = true;
     terminal?.close();
   });
-  if (terminal !== null && !(await isWanted(listed, terminal))) return fail(notBegun);
-  const begun = await service.begin({
+  if (terminal !== null && !(await confirmStart(listed, terminal))) return fail(notStarted);
+  const started = await service.begin({
     drill: listed.drill,
     operator: options.operator,
     autopilot: options.autopilot === true,
@@ -148,17 +148,17 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
     holdMs: options.hold ?? null,
     keep: options.keep === true,
   });
-  if (!begun.ok) {
+  if (!started.ok) {
     terminal?.close();
-    return fail(isStopped ? stoppedEarly : failureOf(begun.error));
+    return fail(isStopped ? stoppedEarly : failureOf(started.error));
   }
   const report = await (terminal === null
-    ? watch(begun.value, options)
-    : attend(begun.value, { terminal, runLine }));
+    ? runUnattended(started.value, options)
+    : runInteractively(started.value, { terminal, runLine }));
   terminal?.close();
   if (options.json !== true) printLine(`\n${resultText(report)}`);
   if (options.json !== true && options.keep === true)
-    printLine(`kept    ${begun.value.instance.supervisor.dataFolder}`);
+    printLine(`kept    ${started.value.instance.supervisor.dataFolder}`);
   return ok(report);
 }
 
@@ -171,7 +171,7 @@ const stoppedEarly: CliFailure = {
   facts: {},
 };
 
-const notBegun: CliFailure = {
+const notStarted: CliFailure = {
   exit: exitCodes.refused,
   code: 'notBegun',
   what: 'The drill was not started.',
@@ -181,7 +181,7 @@ const notBegun: CliFailure = {
 };
 
 /** Prints the briefing and waits for Enter. */
-async function isWanted({ drill }: ListedDrill, terminal: LiveTerminal): Promise<boolean> {
+async function confirmStart({ drill }: ListedDrill, terminal: LiveTerminal): Promise<boolean> {
   const paragraph = (text: string) => wrap(text, { width: textWidth() });
   terminal.print(
     [
@@ -197,7 +197,7 @@ async function isWanted({ drill }: ListedDrill, terminal: LiveTerminal): Promise
     ].join('\n'),
   );
   terminal.setPrompt('Press Enter to start, or type abort. ');
-  for (let line = await terminal.ask(); line !== null; line = await terminal.ask()) {
+  for (let line = await terminal.readLine(); line !== null; line = await terminal.readLine()) {
     const word = line.trim();
     if (word === '') return true;
     if (['abort', 'exit', 'quit', 'q', 'no'].includes(word)) return false;
@@ -207,22 +207,22 @@ async function isWanted({ drill }: ListedDrill, terminal: LiveTerminal): Promise
 }
 
 /** Prints the progress of a non-interactive run. */
-async function watch(begun: BegunRun, { json, operator }: RunOptions): Promise<DrillReport> {
-  if (json === true) return begun.report;
-  printLine(`${begun.run.name}, operator ${operator}, data ${begun.instance.supervisor.dataFolder}`);
-  const narrator = new Narrator(begun, { print: printLine, tellsActions: true });
+async function runUnattended(started: BegunRun, { json, operator }: RunOptions): Promise<DrillReport> {
+  if (json === true) return started.report;
+  printLine(`${started.run.name}, operator ${operator}, data ${started.instance.supervisor.dataFolder}`);
+  const printer = new ProgressPrinter(started, { print: printLine, printsActions: true });
   try {
-    return await begun.report;
+    return await started.report;
   } finally {
-    await narrator.stop();
+    await printer.stop();
   }
 }
 
 function resultText(report: DrillReport): string {
   if (report.result === 'aborted') {
-    const why = report.problems.slice(0, 1).map((problem) => `Not scored. ${textIn(problem, 'en')}`);
+    const reason = report.problems.slice(0, 1).map((problem) => `Not scored. ${textIn(problem, 'en')}`);
     const undone = undoneLines(report).map((line) => `- ${textIn(line, 'en')}`);
-    return [...why, ...(undone.length === 0 ? [] : [`${reportWords.en.undone}:`, ...undone])].join('\n');
+    return [...reason, ...(undone.length === 0 ? [] : [`${reportWords.en.undone}:`, ...undone])].join('\n');
   }
   return [
     scoreText(report, textWidth()),

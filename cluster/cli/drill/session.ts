@@ -1,11 +1,11 @@
 /** An interactive drill session: live progress above a prompt that runs `muster` commands. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { BegunRun } from '../../ops/drills/drill-service.ts';
-import { askDiagnosis } from './diagnosis-questions.ts';
+import { promptDiagnosis } from './diagnosis-questions.ts';
 import type { LiveTerminal } from './live-terminal.ts';
-import { Narrator } from './narrator.ts';
+import { ProgressPrinter } from './narrator.ts';
 import type { RunLine } from './run-line.ts';
-import { readTyped } from './typed-line.ts';
+import { parsePromptInput } from './typed-line.ts';
 
 const helpText = `Say to the drill:
   declare               there is an incident: the time until then counts
@@ -21,63 +21,63 @@ Act, as in an emergency:
   recover               when a majority is gone for good
 Every other command of muster works as well; COMMAND --help explains it.`;
 
-export async function attend(
-  begun: BegunRun,
+export async function runInteractively(
+  started: BegunRun,
   { terminal, runLine }: { readonly terminal: LiveTerminal; readonly runLine: RunLine },
 ): Promise<DrillReport> {
-  const { run, instance, report } = begun;
-  const narrator = new Narrator(begun, { print: (line) => terminal.print(line), tellsActions: false });
-  const timer = setInterval(() => terminal.setPrompt(`${narrator.status} > `), 250);
-  const ended = report.finally(() => terminal.release());
+  const { run, instance, report } = started;
+  const printer = new ProgressPrinter(started, { print: (line) => terminal.print(line), printsActions: false });
+  const timer = setInterval(() => terminal.setPrompt(`${printer.status} > `), 250);
+  const ended = report.finally(() => terminal.cancelRead());
   // Avoids an unhandled rejection; the error is thrown where `ended` is awaited.
   ended.catch(() => undefined);
   // Commands at the prompt target this ensemble and need no installation-specific prefix.
   const overrides = { MUSTER_DATA: instance.supervisor.dataFolder, MUSTER_COMMAND: 'muster' };
-  const before = Object.keys(overrides).map((name) => [name, process.env[name]] as const);
+  const savedEnvironment = Object.keys(overrides).map((name) => [name, process.env[name]] as const);
   Object.assign(process.env, overrides);
   try {
     // Commands that arrive over a pipe would otherwise run before the first election.
     await Promise.race([run.ready, ended]);
-    for (let line = await terminal.ask(); line !== null; line = await terminal.ask())
-      await obey(line, { terminal, runLine });
+    for (let line = await terminal.readLine(); line !== null; line = await terminal.readLine())
+      await executeInput(line, { terminal, runLine });
     // Ctrl-D on a terminal aborts the drill. After piped input ends, the drill continues.
-    if (terminal.isLive && !run.isOver) run.abort('The operator left.');
+    if (terminal.isInteractive && !run.isOver) run.abort('The operator left.');
     return await ended;
   } finally {
     clearInterval(timer);
-    for (const [name, value] of before) {
+    for (const [name, value] of savedEnvironment) {
       if (value === undefined) delete process.env[name];
       else process.env[name] = value;
     }
-    await narrator.stop();
+    await printer.stop();
   }
 }
 
-async function obey(
+async function executeInput(
   line: string,
   { terminal, runLine }: { readonly terminal: LiveTerminal; readonly runLine: RunLine },
 ): Promise<void> {
-  const typed = readTyped(line);
-  switch (typed.kind) {
+  const input = parsePromptInput(line);
+  switch (input.kind) {
     case 'nothing':
       return;
     case 'help':
       terminal.print(helpText);
       return;
     case 'refused':
-      terminal.print(typed.why);
+      terminal.print(input.why);
       return;
     case 'question': {
-      const answered = await askDiagnosis(terminal);
-      if ('instead' in answered) {
-        if (answered.instead !== '') terminal.print('Not a valid answer; no diagnosis was submitted.');
-        return obey(answered.instead, { terminal, runLine });
+      const diagnosis = await promptDiagnosis(terminal);
+      if ('instead' in diagnosis) {
+        if (diagnosis.instead !== '') terminal.print('Not a valid answer; no diagnosis was submitted.');
+        return executeInput(diagnosis.instead, { terminal, runLine });
       }
-      await runLine(['drill', 'diagnose', ...answered.args]);
+      await runLine(['drill', 'diagnose', ...diagnosis.args]);
       break;
     }
     case 'command':
-      await runLine(typed.args);
+      await runLine(input.args);
       break;
   }
   // A failed command must not determine the exit code of the drill.

@@ -1,6 +1,6 @@
 /** Parses input at the drill prompt: a drill shortcut or a `muster` command. */
 
-export type TypedLine =
+export type PromptInput =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'help' }
   /** `diagnose` without arguments, which prompts for them. */
@@ -8,7 +8,7 @@ export type TypedLine =
   | { readonly kind: 'refused'; readonly why: string }
   | { readonly kind: 'command'; readonly args: readonly string[] };
 
-const toTheDrill: ReadonlyMap<string, string> = new Map([
+const drillShortcuts: ReadonlyMap<string, string> = new Map([
   ['briefing', 'status'],
   ['declare', 'declare'],
   ['diagnose', 'diagnose'],
@@ -18,27 +18,27 @@ const toTheDrill: ReadonlyMap<string, string> = new Map([
   ['quit', 'abort'],
 ]);
 
-export function readTyped(line: string): TypedLine {
+export function parsePromptInput(line: string): PromptInput {
   if (/["']/.test(line.replace(/"[^"]*"|'[^']*'/g, '')))
     return {
       kind: 'refused',
       why: 'Unclosed quote. To include a quote, enclose the value in the other kind of quotes.',
     };
-  const words = wordsOf(line);
+  const words = splitArguments(line);
   const [first, ...rest] = words[0] === 'muster' ? words.slice(1) : words;
   if (first === undefined) return { kind: 'nothing' };
   if (first === 'help' || first === '?')
     return rest.length === 0 ? { kind: 'help' } : { kind: 'command', args: [...rest, '--help'] };
-  const said = toTheDrill.get(first);
-  if (said === 'diagnose' && rest.length === 0) return { kind: 'question' };
-  if (said !== undefined) return { kind: 'command', args: ['drill', said, ...rest] };
+  const subcommand = drillShortcuts.get(first);
+  if (subcommand === 'diagnose' && rest.length === 0) return { kind: 'question' };
+  if (subcommand !== undefined) return { kind: 'command', args: ['drill', subcommand, ...rest] };
   if (first === 'up' || (first === 'drill' && rest[0] === 'run'))
     return { kind: 'refused', why: 'Finish this drill first, or type abort.' };
   return { kind: 'command', args: [first, ...rest] };
 }
 
 /** Quotes are removed only around a whole word or the value of `name=value`, so that JSON stays intact. */
-function wordsOf(line: string): readonly string[] {
+function splitArguments(line: string): readonly string[] {
   return [...line.matchAll(/(?:[^\s"']+|"[^"]*"|'[^']*')+/g)].map(([word]) =>
     word.replace(/^([\w-]+=)?(["'])(.*)\2$/, '$1$3'),
   );
