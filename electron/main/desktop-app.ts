@@ -8,7 +8,7 @@ import { app, type BrowserWindow, dialog, ipcMain, Menu, nativeTheme, shell } fr
 import { ok } from '../../cluster/base/result.ts';
 import { musterVersion } from '../../cluster/base/version.ts';
 import { menuChannel, type PageState, requestChannel } from '../preload/contract.ts';
-import { consoleAt, type AllowedConsole } from './addresses.ts';
+import { type AllowedConsole, consoleAt } from './addresses.ts';
 import { installCommand } from './command-line.ts';
 import type { Host } from './host.ts';
 import { type MenuAction, menuTemplate } from './menu.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { app, dialog, utilityProcess } from 'electron';
 import { areFailuresContained } from '../../cluster/cli/contain-failures.ts';
-import { type CliFailure, reportFailure, exitCodes, formatOf, printLine } from '../../cluster/cli/outcome.ts';
+import { type CliFailure, exitCodes, formatOf, printLine, reportFailure } from '../../cluster/cli/outcome.ts';
 import { ignoreClosedOutput, runCli } from '../../cluster/cli/run-cli.ts';
 import { runtime } from '../../cluster/cli/runtime.ts';
 import { stopSignals } from '../../cluster/cli/stop-signals.ts';
@@ -36,7 +36,7 @@ async function exit(): Promise<void> {
 function exitWith(failure: CliFailure): Promise<void> {
   reportFailure(failure, formatOf({ json: process.argv.includes('--json') }));
   const hasTerminal = launch.kind !== 'window' || startedMarker !== undefined || process.stderr.isTTY;
-  if (!hasTerminal) dialog.showErrorBox(String(failure.what), `${failure.meaning}\n\n${failure.todo}`);
+  if (!hasTerminal) dialog.showErrorBox(String(failure.what), `${failure.meaning}\n\n${failure.todo}`.trim());
   return exit();
 }
 

@@ -1,122 +1,18 @@
-/** Text of menus and native dialogs. */
+/** Resolves the desktop catalogue to the plain strings that Electron's menus and dialogs need. */
+import { inChinese } from '../../cluster/base/i18n/chinese.ts';
+import { desktopMessages } from '../../cluster/base/i18n/messages/desktop.en.ts';
 
-const en = {
-  file: '&File',
-  edit: '&Edit',
-  view: '&View',
-  window: '&Window',
-  help: '&Help',
-  openDataFolder: 'Open Data Folder',
-  installCommand: 'Install the muster Command',
-  close: 'Close Window',
-  quit: 'Quit Muster',
-  services: 'Services',
-  hide: 'Hide Muster',
-  hideOthers: 'Hide Others',
-  unhide: 'Show All',
-  undo: 'Undo',
-  redo: 'Redo',
-  cut: 'Cut',
-  copy: 'Copy',
-  paste: 'Paste',
-  selectAll: 'Select All',
-  overview: 'Overview',
-  znodes: 'Znodes',
-  log: 'Log',
-  sessions: 'Sessions',
-  metrics: 'Metrics',
-  faults: 'Faults',
-  drills: 'Drills',
-  recovery: 'Recovery',
-  backups: 'Backups',
-  connect: 'Connect',
-  settings: 'Settings',
-  reload: 'Reload',
-  toggleDevTools: 'Developer Tools',
-  resetZoom: 'Actual Size',
-  zoomIn: 'Zoom In',
-  zoomOut: 'Zoom Out',
-  togglefullscreen: 'Full Screen',
-  minimize: 'Minimize',
-  tour: 'Take the Tour',
-  shortcuts: 'Keyboard Shortcuts',
-  licences: 'Third-Party Licences',
-  about: 'About Muster',
-  description: 'Ops console and recovery drills for ZooKeeper. Licensed under Apache-2.0.',
-  ok: 'OK',
-  cancel: 'Cancel',
-  confirmQuit: 'Quit Muster?',
-  unsavedEdits: 'Unsaved edits will be lost.',
-  drillRunning: 'The running drill will be aborted without a score.',
-  cannotLeave: 'Unsaved edits are too large to keep. Save or discard them before leaving this page.',
-  crashLoop:
-    'The console crashed repeatedly. The ensemble is still running. Choose View > Reload to try again.',
-  failed: 'The operation failed.',
-  saveFailed: 'The file could not be saved. Check the permissions and free space of the folder.',
-  commandInstalled: 'The muster command is installed. Add its folder to PATH if your shell does not find it.',
-  noKeyring:
-    'The password was not saved: no system keyring is available. Unlock or install one, or continue without saving the password.',
-};
+export type Messages = Readonly<Record<keyof typeof desktopMessages, string>>;
 
-export type Messages = Readonly<typeof en>;
+function resolveMessages(translate: typeof inChinese): Messages {
+  const keys = Object.keys(desktopMessages) as (keyof Messages)[];
+  return Object.fromEntries(keys.map((key) => [key, translate(desktopMessages[key])])) as Messages;
+}
 
-const zh: Messages = {
-  file: '文件(&F)',
-  edit: '编辑(&E)',
-  view: '视图(&V)',
-  window: '窗口(&W)',
-  help: '帮助(&H)',
-  openDataFolder: '打开数据文件夹',
-  installCommand: '安装 muster 命令',
-  close: '关闭窗口',
-  quit: '退出 Muster',
-  services: '服务',
-  hide: '隐藏 Muster',
-  hideOthers: '隐藏其他',
-  unhide: '全部显示',
-  undo: '撤销',
-  redo: '重做',
-  cut: '剪切',
-  copy: '复制',
-  paste: '粘贴',
-  selectAll: '全选',
-  overview: '概览',
-  znodes: 'Znode',
-  log: '日志',
-  sessions: '会话',
-  metrics: '指标',
-  faults: '故障',
-  drills: '演练',
-  recovery: '恢复',
-  backups: '备份',
-  connect: '连接',
-  settings: '设置',
-  reload: '重新加载',
-  toggleDevTools: '开发者工具',
-  resetZoom: '实际大小',
-  zoomIn: '放大',
-  zoomOut: '缩小',
-  togglefullscreen: '全屏',
-  minimize: '最小化',
-  tour: '功能导览',
-  shortcuts: '键盘快捷键',
-  licences: '第三方许可证',
-  about: '关于 Muster',
-  description: 'ZooKeeper 运维控制台与故障恢复演练。采用 Apache-2.0 许可证。',
-  ok: '确定',
-  cancel: '取消',
-  confirmQuit: '要退出 Muster 吗？',
-  unsavedEdits: '未保存的编辑将会丢失。',
-  drillRunning: '正在进行的演练将被中止，且不计分。',
-  cannotLeave: '未保存的编辑过大，无法暂存。请先保存或放弃，再离开此页面。',
-  crashLoop: '控制台多次崩溃，集群仍在运行。请选择“视图 > 重新加载”重试。',
-  failed: '操作失败。',
-  saveFailed: '无法保存文件。请检查该文件夹的权限和可用空间。',
-  commandInstalled: 'muster 命令已安装。如果 shell 找不到该命令，请将其所在文件夹加入 PATH。',
-  noKeyring: '密码未保存：没有可用的系统密钥环。请解锁或安装密钥环，或选择不保存密码。',
-};
+const english = resolveMessages(String);
+const chinese = resolveMessages(inChinese);
 
-/** For a language or a locale such as `zh-CN`. The fallback is English. */
+/** Accepts a language or a locale such as `zh-CN`. The fallback is English. */
 export function messagesFor(locale: string): Messages {
-  return locale.toLowerCase().startsWith('zh') ? zh : en;
+  return locale.toLowerCase().startsWith('zh') ? chinese : english;
 }

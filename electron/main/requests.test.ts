@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ok } from '../../cluster/base/result.ts';
 import type { DesktopRequests } from '../preload/contract.ts';
 import { isConsoleAddress, isExternalLink } from './addresses.ts';
-import { type IpcRequest, createRequestListener } from './requests.ts';
+import { createRequestListener, type IpcRequest } from './requests.ts';
 
 type Notice = DesktopRequests['notify']['in'];
 const failing = () => Promise.reject(new Error('EACCES'));
@@ -76,9 +76,12 @@ describe('an IPC request', () => {
     expect(shown).toEqual([]);
   });
 
-  it.each([['quit'], ['__proto__'], ['toString'], [7], [null]])('is rejected with the name %j', async (name) => {
-    expect(await send({ name }).answer).toEqual({ ok: false, error: 'Unknown desktop request.' });
-  });
+  it.each([['quit'], ['__proto__'], ['toString'], [7], [null]])(
+    'is rejected with the name %j',
+    async (name) => {
+      expect(await send({ name }).answer).toEqual({ ok: false, error: 'Unknown desktop request.' });
+    },
+  );
 
   it.each([
     [null],
@@ -103,7 +106,10 @@ describe('isConsoleAddress', () => {
 });
 
 it('returns the error of a service to the page', async () => {
-  expect(await send({ name: 'savePdf', input: { name: 'a' } }).answer).toEqual({ ok: false, error: 'EACCES' });
+  expect(await send({ name: 'savePdf', input: { name: 'a' } }).answer).toEqual({
+    ok: false,
+    error: 'EACCES',
+  });
 });
 
 it('passes only web links without a token to the system browser', () => {

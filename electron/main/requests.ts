@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { fail, type Result } from '../../cluster/base/result.ts';
 import type { DesktopRequestName, DesktopRequests } from '../preload/contract.ts';
-import { consoleAt, type AllowedConsole } from './addresses.ts';
+import { type AllowedConsole, consoleAt } from './addresses.ts';
 
 export type DesktopServices = {
   readonly [Name in DesktopRequestName]: (
