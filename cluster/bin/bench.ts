@@ -53,9 +53,9 @@ const command = new Command('bench')
       .default('builtin'),
   )
   .option('--quick', 'run once with 20% of the default load')
-  .option('--share <factor>', 'scale the default load, for example by 0.01', parseScale)
+  .option('--share, --scale <factor>', 'scale the default load, for example by 0.01', parseScale)
   .option('--no-apache', 'skip Apache ZooKeeper')
-  .option('--profile', "profile the Muster leader under each load")
+  .option('--profile', 'profile the Muster leader under each load')
   .option('--json', 'print one JSON object instead of the table')
   .option('--report <file.md>', 'write a Markdown report and a chart', parseReport)
   .addHelpText(
@@ -95,7 +95,9 @@ async function main(options: Arguments): Promise<void> {
     printResults(options, {
       ...result,
       instant:
-        hasLoadRuns && options.client === 'builtin' ? await instantRate(startGenerator(generatorModule)) : null,
+        hasLoadRuns && options.client === 'builtin'
+          ? await instantRate(startGenerator(generatorModule))
+          : null,
     });
   } finally {
     await benchmark.close();

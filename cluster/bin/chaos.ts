@@ -27,18 +27,14 @@ interface Arguments {
 
 process.exitCode = await main(
   new Command('chaos')
-    .description(
-      'Inject random faults into a real ensemble under load, heal them and check the invariants.',
-    )
+    .description('Inject random faults into a real ensemble under load, heal them and check the invariants.')
     .option('--minutes <count>', 'duration of fault injection', parsePositive, 10)
     .option('--seed <seed>', 'seed for the faults and the workload (default: random)')
     .option('--members <count>', 'ensemble size: 3, 5 or 7', parseMemberCount, 5)
     .option('--every-ms <count>', 'mean time between faults', parsePositive, 700)
     .option('--only <kinds>', `faults to inject: ${faultKinds.join(', ')}`, parseKinds)
     .addOption(
-      new Option('--profile <name>', 'workload profile')
-        .choices(workloadProfile.options)
-        .default('mixed'),
+      new Option('--profile <name>', 'workload profile').choices(workloadProfile.options).default('mixed'),
     )
     .option('--json', 'print the report as JSON')
     .addHelpText(

@@ -26,12 +26,15 @@ interface Arguments {
 
 process.exitCode = await main(
   new Command('drills')
-    .description(
-      'Run every drill with its scripted operators and check the results.',
-    )
+    .description('Run every drill with its scripted operators and check the results.')
     .option('--only <drills>', 'drills to run, such as D05,D13', parseDrillIds)
     .option('--kinds <kinds>', `kinds of run: ${jobKinds.join(', ')}`, parseKinds, jobKinds)
-    .option('--at-once <count>', 'number of parallel drills', integerParser({ min: 1, max: 50 }), 6)
+    .option(
+      '--at-once, --parallel <count>',
+      'number of parallel drills',
+      integerParser({ min: 1, max: 50 }),
+      6,
+    )
     .option('--repeat <count>', 'number of repetitions', integerParser({ min: 1, max: 100 }), 1)
     .option(
       '--hold <seconds>',
@@ -43,7 +46,13 @@ process.exitCode = await main(
     .opts<Arguments>(),
 );
 
-async function main({ only, kinds: selectedKinds, parallel: atOnce, repeat, hold }: Arguments): Promise<number> {
+async function main({
+  only,
+  kinds: selectedKinds,
+  parallel: atOnce,
+  repeat,
+  hold,
+}: Arguments): Promise<number> {
   await sweepDrills();
   const catalogue = drillCatalogue();
   const { drills, broken } = catalogue.read();
@@ -81,7 +90,8 @@ async function main({ only, kinds: selectedKinds, parallel: atOnce, repeat, hold
   });
   signals.release();
   const failedCount = results.filter(({ deviations }) => deviations.length > 0).length;
-  const hasPassed = failedCount === 0 && broken.length === 0 && results.length === jobs.length && jobs.length > 0;
+  const hasPassed =
+    failedCount === 0 && broken.length === 0 && results.length === jobs.length && jobs.length > 0;
   console.log(`\n${results.length} of ${jobs.length} runs finished, ${failedCount} with unexpected results.`);
   if (hasPassed) folder.remove();
   else {

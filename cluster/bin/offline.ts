@@ -33,7 +33,9 @@ async function handleRequest(request: JobRequest): Promise<void> {
     await new Promise<void>((resolve) => setImmediate(resolve));
     return !isCancelled;
   });
-  await exitWith(result.ok ? { kind: 'done', output: result.value } : { kind: 'failed', error: result.error });
+  await exitWith(
+    result.ok ? { kind: 'done', output: result.value } : { kind: 'failed', error: result.error },
+  );
 }
 
 async function exitWith(message: JobMessage): Promise<void> {

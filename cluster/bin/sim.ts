@@ -39,7 +39,12 @@ function parseArguments(): Arguments {
     .option('--seeds <count>', 'number of consecutive seeds to run', parsePositiveInteger, 50)
     .option('--from <first>', 'first seed', parsePositiveInteger, 1)
     .option('--seed <seed>', 'run only this seed')
-    .option('--ticks <count>', 'duration of fault injection, in virtual ticks of 10 ms', parsePositiveInteger, 3_000)
+    .option(
+      '--ticks <count>',
+      'duration of fault injection, in virtual ticks of 10 ms',
+      parsePositiveInteger,
+      3_000,
+    )
     .option('--without <kinds>', 'fault kinds to exclude, such as crash,pause', parseFaultList)
     .option('--clients <count>', 'maximum number of clients', parsePositiveInteger)
     .option('--trace [file]', 'with --seed, write the trace to a file or standard output')
@@ -56,6 +61,7 @@ function parseArguments(): Arguments {
 }
 
 async function main(options: Arguments): Promise<number> {
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', exitOnClosedPipe);
   const startedMs = performance.now();
   const summary = new Summary();
   const finished = (outcome: RunOutcome) => reportOutcome(outcome, options, summary);
@@ -65,6 +71,12 @@ async function main(options: Arguments): Promise<number> {
   } else await runAll(requests, { program: new URL(import.meta.url), jobs: options.jobs, finished });
   if (options.json === undefined) console.log(summary.text((performance.now() - startedMs) / 1_000));
   return summary.good ? 0 : 1;
+}
+
+/** Exits quietly when piped into `head`. The run is incomplete, so the code is 128 + SIGPIPE rather than 0. */
+function exitOnClosedPipe(failure: NodeJS.ErrnoException): void {
+  if (failure.code !== 'EPIPE') throw failure;
+  process.exit(141);
 }
 
 function runWorker(): void {
@@ -135,8 +147,7 @@ async function writeTrace({ request, checker }: RunFailure): Promise<string> {
 
 function parsePositiveInteger(text: string): number {
   const value = Number(text);
-  if (!Number.isInteger(value) || value < 1)
-    throw new InvalidArgumentError('Expected a positive integer.');
+  if (!Number.isInteger(value) || value < 1) throw new InvalidArgumentError('Expected a positive integer.');
   return value;
 }
 

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Command } from 'commander';
 import { type ArchiveListing, listingOf } from '../api/archive.ts';
 import { fail, ok } from '../base/result.ts';
-import { parseDuration, integerParser } from './option-values.ts';
+import { integerParser, parseDuration } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { table } from './table.ts';

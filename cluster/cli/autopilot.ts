@@ -23,8 +23,8 @@ const help = `
 Policies:
 ${autopilotPolicy.options.map((policy) => `  ${policy.padEnd(17)} ${policyDescriptions[policy]}`).join('\n')}
 
-Without a policy, all of them. They are off at first: then nothing is repaired unless you do it.
-It never does what could cost the quorum or data; \`muster autopilot status\` says what it needs a person for.
+All policies are off by default. The autopilot never risks quorum or data;
+\`muster autopilot status\` lists the problems that need an operator.
 
 Examples:
   $ muster autopilot on
@@ -83,7 +83,7 @@ function statusText({ policies, needsPerson }: AutopilotView, nowMs: number): st
   const escalations = needsPerson.flatMap(({ what, todo, page }) => [
     '',
     `Operator needed: ${what}`,
-    `  do     ${todo}`,
+    `  action   ${todo}`,
     `  runbook  muster doctor ${page}`,
   ]);
   return [table([['policy', '', 'last action'], ...rows]), ...escalations].join('\n');

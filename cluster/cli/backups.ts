@@ -6,7 +6,7 @@ import type { ServerImport, TreeSource } from '../api/backups.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { parseId } from '../base/ids.ts';
 import { fail, ok } from '../base/result.ts';
-import { parseDuration, integerParser, parseZxid } from './option-values.ts';
+import { integerParser, parseDuration, parseZxid } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { backupTable, backupText, differenceText, scheduleText } from './tree-words.ts';
@@ -58,7 +58,7 @@ export function addBackupCommands(program: Command): Command {
     .argument('<backup>', 'backup name')
     .addHelpText(
       'after',
-      '\nPoint-in-time restore between this backup and the next depends on it.\n\nExample:\n  $ muster backup delete NAME',
+      '\nThis also removes the point-in-time restore range between this backup and the next.\n\nExample:\n  $ muster backup delete NAME',
     )
     .action(remove);
   withInstanceOptions(backup.command('schedule'))
@@ -69,7 +69,7 @@ export function addBackupCommands(program: Command): Command {
     .action(schedule);
   withInstanceOptions(backup.command('import'))
     .description('create a backup from an Apache ZooKeeper data directory')
-    .argument('<place>', 'dataDir, its version-2 folder or a snapshot file', (location) => resolve(location))
+    .argument('<source>', 'dataDir, its version-2 folder or a snapshot file', (location) => resolve(location))
     .option('--logs <folder>', 'dataLogDir, if it differs from dataDir', (folder) => resolve(folder))
     .option('--up-to <zxid>', 'last transaction to include', parseZxid)
     .addHelpText('after', importHelp)
@@ -78,16 +78,16 @@ export function addBackupCommands(program: Command): Command {
 }
 
 const takeHelp = `
-It is in the folder "backups" of the data folder. \`gunzip\` turns it into a snapshot of ZooKeeper's own, and
-a real server starts on the file itself under the name snapshot.ZXID.gz.
+Backups are stored in backups/ in the data folder. A backup is a gzipped ZooKeeper snapshot:
+an Apache ZooKeeper server can start from it if it is renamed to snapshot.ZXID.gz.
 
 Example:
   $ muster backup take --to /mnt/usb/today.gz`;
 
 const importHelp = `
-Reads the newest snapshot that is whole, and the transaction logs behind it; the server may run meanwhile.
-A snapshot's file alone is enough when the server stood still while it wrote it; otherwise it is refused.
-Then: \`muster backup restore NAME\`.
+Reads the newest intact snapshot and the transaction logs after it. The server may be running.
+A snapshot without logs is accepted only if no writes occurred while it was taken.
+To load the result, run \`muster backup restore NAME\`.
 
 Example:
   $ muster backup import /var/lib/zookeeper`;
@@ -117,7 +117,8 @@ async function verify(location: string | undefined, options: InstanceOptions): P
     const listing = location === undefined ? await send('backup.list', {}) : null;
     if (listing?.ok === false) return listing;
     const locations = listing?.value.backups.map(({ name }) => name) ?? [resolveBackup(location ?? '')];
-    const unreadable = listing?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
+    const unreadable =
+      listing?.value.unreadable.map(({ name, problem }) => ({ backup: name, problem })) ?? [];
     const checked: {
       readonly backup: string;
       readonly problem: DisplayText | null;
@@ -173,7 +174,10 @@ async function schedule(options: ScheduleOptions): Promise<void> {
     const hasUpdate = options.every !== undefined || options.keep !== undefined;
     const response = hasUpdate ? await send('backup.schedule', { schedule: update }) : current;
     if (!response.ok) return response;
-    printResult(formatOf(options), { human: scheduleText(response.value), json: { schedule: response.value } });
+    printResult(formatOf(options), {
+      human: scheduleText(response.value),
+      json: { schedule: response.value },
+    });
     return ok(null);
   });
 }
@@ -206,7 +210,7 @@ function digestMismatch({ backup }: ServerImport): CliFailure {
   return {
     exit: exitCodes.refused,
     code: 'digestDiffers',
-    what: 'The digest of the imported tree differs from the one in the server\'s last transaction.',
+    what: "The digest of the imported tree differs from the one in the server's last transaction.",
     meaning: 'The snapshot or the transaction logs are incomplete or corrupt.',
     todo: 'Compare with an import from another server of that ensemble before using this backup.',
     facts: { backup: backup.name },

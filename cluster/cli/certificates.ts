@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { createClientCertificate, prepareTls } from '../supervisor/certificates/tls-folder.ts';
 import { type FolderOptions, readOffline, withFolderOptions } from './offline-folder.ts';
-import { reportFailure, exitCodes, formatOf, printResult } from './outcome.ts';
+import { exitCodes, formatOf, printResult, reportFailure } from './outcome.ts';
 
 export function addCertificatesCommand(program: Command): void {
   const command = program

@@ -23,7 +23,8 @@ export class ChangeProgress {
     if (this.format === 'json') return;
     const { step, state, progress } = change;
     const startedCount = state === 'done' ? this.#pendingSteps.length : this.#pendingSteps.indexOf(step) + 1;
-    for (const startedStep of this.#pendingSteps.splice(0, startedCount)) printLine(`  ${stepText(startedStep)}`);
+    for (const startedStep of this.#pendingSteps.splice(0, startedCount))
+      printLine(`  ${stepText(startedStep)}`);
     if (progress === null || state !== 'running') return;
     const text = `${progressText(progress)}${linkDownText(change)}`;
     const nowMs = performance.now();

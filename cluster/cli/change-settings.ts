@@ -33,14 +33,19 @@ function changeSettings(options: InstanceOptions & SettingsOptions): Promise<voi
   });
 }
 
-function settingRows({ snapshots, clients, identities, ...general }: ShownSettings): readonly (readonly string[])[] {
+function settingRows({
+  snapshots,
+  clients,
+  identities,
+  ...general
+}: ShownSettings): readonly (readonly string[])[] {
   const rows = (prefix: string, { group, flags }: { readonly group: object; readonly flags: object }) => {
     const flagOf = new Map<string, string>(Object.entries(flags));
     return Object.entries(group).map(([name, value]) => [
       prefix + name,
       formatValue(value),
       flagOf.get(name) ?? '-',
-      needsRestart(prefix + name) ? "after a member restart" : 'immediately',
+      needsRestart(prefix + name) ? 'after a member restart' : 'immediately',
     ]);
   };
   return [

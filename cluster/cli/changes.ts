@@ -9,12 +9,12 @@ import { changeTitle, doneText, planText } from './change-words.ts';
 import { parseMember } from './members.ts';
 import {
   type CliFailure,
-  exitCodeOf,
   exitCodes,
   type Format,
   formatOf,
   printLine,
   printResult,
+  toCliFailure,
 } from './outcome.ts';
 import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
@@ -43,8 +43,7 @@ export function addChangeCommands(program: Command): void {
     { kind: 'remove', description: 'remove a member; its data directory is archived, not deleted' },
     {
       kind: 'replace',
-      description:
-        're-add a lost, corrupt, diverged or removed member with a new data directory',
+      description: 're-add a lost, corrupt, diverged or removed member with a new data directory',
     },
   ] as const;
   for (const { kind, description } of subcommands) {
@@ -57,14 +56,15 @@ export function addChangeCommands(program: Command): void {
   changeCommand(member, 'continue')
     .description('resume a failed or interrupted membership change')
     .action((options: ChangeOptions) => run(null, options));
-  changeCommand(member, 'abandon')
+  changeCommand(member, 'abort')
+    .alias('abandon')
     .description('abort a membership change at its current step')
     .action(abort);
 }
 
 const changesHelp = `
-Every change is on record before anything is touched. If the instance is killed in the middle,
-start it again: \`muster status\` shows where the change stands, \`member continue\` goes on.
+Changes are saved before they start. If the instance is killed during a change, restart it,
+check \`muster status\` and run \`muster member continue\`.
 
 Example:
   $ muster member replace 2`;
@@ -105,7 +105,11 @@ async function followProgress(
   { send }: InstanceClient,
   { started, progress }: { readonly started: EnsembleChange; readonly progress: ChangeProgress },
 ): CommandResult {
-  for (const startedMs = performance.now(); performance.now() - startedMs < waitMaxMs; await delay(pollIntervalMs)) {
+  for (
+    const startedMs = performance.now();
+    performance.now() - startedMs < waitMaxMs;
+    await delay(pollIntervalMs)
+  ) {
     const view = await send('ensemble.read', {});
     if (!view.ok) return fail(progressUnavailable(started, view.error));
     const { change } = view.value;
@@ -146,7 +150,7 @@ function membershipStatusOf({ members }: EnsembleView, member: number): string |
 
 function failureOf({ kind, member, error, step }: EnsembleChange): CliFailure {
   if (error !== null) {
-    return { exit: exitCodeOf(error.code), ...error, facts: { ...error.facts, step } };
+    return { ...toCliFailure(error), facts: { ...error.facts, step } };
   }
   return {
     exit: exitCodes.refused,

@@ -1,8 +1,10 @@
 /** `check`: checks a recorded history for linearizability. Needs no running instance. */
+
 import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { errorText } from '../base/i18n/error.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { InputTooLarge } from '../base/text-format.ts';
 import { parseExactJson } from '../check/exact-numbers.ts';
@@ -19,8 +21,8 @@ import type { ModelName } from '../check/models/model.ts';
 import { modelsByName } from '../check/models/named.ts';
 import { transactionOrder } from '../check/transaction-order.ts';
 import { readTextFile } from '../node/text-file.ts';
-import { parseDuration, integerParser } from './option-values.ts';
-import { type CliFailure, reportFailure, type FormatOptions, formatOf, printLine } from './outcome.ts';
+import { integerParser, parseDuration } from './option-values.ts';
+import { type CliFailure, type FormatOptions, formatOf, printLine, reportFailure } from './outcome.ts';
 
 /** These differ from the exit codes of the other commands. */
 export const checkExitCodes = { ok: 0, illegal: 1, unknown: 2, badInput: 3 } as const;
@@ -39,12 +41,13 @@ interface CheckOptions extends FormatOptions {
 }
 
 const help = `
-The file holds one event a line, in the order of time, as JSON:
+The file has one JSON event per line, in chronological order:
   {"process":0,"type":"invoke","f":"write","value":1,"key":"x"}
   {"process":0,"type":"ok","f":"write","value":1,"key":"x"}
-"type" is invoke, ok (happened), fail (certainly did not happen) or info (unknown: may happen at any later time, or
-never). "key" is optional: each key is an object of its own. Read as well: a JSON list, Jepsen's history.edn and
-log, and its independent keys ("value":[key,value]). cluster/check/HISTORY.md defines format and models.
+"type" is invoke, ok (applied), fail (not applied) or info (unknown: may be applied at any later
+time, or never). "key" is optional; each key is an independent object.
+Also accepted: a JSON array, and Jepsen's history.edn and log, including independent keys
+("value":[key,value]). cluster/check/HISTORY.md defines the format and the models.
 
 Models:
   register  read, write, cas [old,new]
@@ -53,9 +56,9 @@ Models:
 
 Exit codes:
   0  OK: linearizable
-  1  ILLEGAL: no order of the operations explains the answers
-  2  UNKNOWN: no answer within the time or memory allowed
-  3  the file or the command line is wrong
+  1  ILLEGAL: not linearizable
+  2  UNKNOWN: a time, size or memory limit was reached
+  3  invalid file or command line
 
 Examples:
   $ muster check history.jsonl --model register
@@ -170,7 +173,7 @@ function readText(file: string, bytesMax: number): Result<string, CliFailure> {
     return ok(readTextFile(file === '-' ? 0 : file, bytesMax));
   } catch (failure) {
     if (failure instanceof InputTooLarge) throw new LimitReached(`${failure.message}. Raise --max-size`);
-    return fail(fileFailure(`${file} cannot be read: ${messageOf(failure)}.`));
+    return fail(fileFailure(`${file} cannot be read: ${errorText(failure)}.`));
   }
 }
 
@@ -179,12 +182,9 @@ function writeDiagram(file: string, html: string): Result<null, CliFailure> {
     writeFileSync(file, html);
     return ok(null);
   } catch (failure) {
-    return fail(fileFailure(`${file} cannot be written: ${messageOf(failure)}.`));
+    return fail(fileFailure(`${file} cannot be written: ${errorText(failure)}.`));
   }
 }
-
-const messageOf = (failure: unknown): string =>
-  failure instanceof Error ? failure.message : String(failure);
 
 function malformed(what: string): CliFailure {
   return {
@@ -202,7 +202,7 @@ function fileFailure(what: string): CliFailure {
     exit: checkExitCodes.badInput,
     code: 'file',
     what,
-    meaning: 'Nothing was judged.',
+    meaning: '',
     todo: 'Check the path and its permissions.',
     facts: {},
   };

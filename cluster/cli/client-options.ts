@@ -75,7 +75,11 @@ export function withClientOptions(command: Command): Command {
     .optionsGroup('Authentication (passwords are saved as digests):')
     .option('--super-digest <digest|off>', 'superuser: user:base64(sha1(user:password))', parseSuperDigest)
     .option('--super-subject <name|off>', 'superuser certificate subject, such as CN=ann', parseSuperSubject)
-    .option('--sasl-users <file|off>', 'DIGEST-MD5 users, as name:password lines; # for comments', parseSaslUsers)
+    .option(
+      '--sasl-users <file|off>',
+      'DIGEST-MD5 users, as name:password lines; # for comments',
+      parseSaslUsers,
+    )
     .option('--sasl-super-users <names|off>', 'SASL superusers, such as ann,bob', parseNames);
 }
 

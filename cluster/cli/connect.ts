@@ -1,7 +1,9 @@
 /** `connect`: serves a local console for a remote ZooKeeper cluster. */
+import { resolve as resolvePath } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
-import type { Command } from 'commander';
+import { isDeepStrictEqual } from 'node:util';
+import { type Command, Option } from 'commander';
 import {
   type ConnectionSettings,
   type ConnectionView,
@@ -9,21 +11,21 @@ import {
   type Environment,
   environment,
 } from '../api/connections.ts';
-import type { ApiError } from '../api/errors.ts';
 import { describeProblem } from '../api/problem.ts';
 import { escapeControls } from '../base/command-text.ts';
 import { fail, ok, type Result } from '../base/result.ts';
+import { connectionTarget } from '../remote/connection-target.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
 import { connectionStore, instanceContext } from './instance-context.ts';
 import {
   type CliFailure,
-  reportFailure,
-  exitCodeOf,
   type FormatOptions,
   formatOf,
   printLine,
   printResult,
+  reportFailure,
+  toCliFailure,
   usageFailure,
 } from './outcome.ts';
 import { runtime } from './runtime.ts';
@@ -32,7 +34,7 @@ import { table } from './table.ts';
 
 interface ConnectOptions extends FormatOptions {
   readonly name?: string;
-  readonly environment?: string;
+  readonly environment?: Environment;
   readonly digest?: string;
   readonly sasl?: string;
   readonly tls?: boolean;
@@ -42,8 +44,7 @@ interface ConnectOptions extends FormatOptions {
   readonly open: boolean;
 }
 
-/** Options that are saved with a connection. */
-const savedOptions = ['name', 'environment', 'digest', 'sasl', 'tls', 'ca', 'certificate', 'key'] as const;
+const defaultProtection = { development: 'off', staging: 'confirm', production: 'readOnly' } as const;
 
 export function addConnectCommand(program: Command): void {
   program
@@ -51,9 +52,13 @@ export function addConnectCommand(program: Command): void {
     .argument('[servers]', 'connection string or saved connection name; omit to list saved connections')
     .description('open the console for a remote ZooKeeper cluster; Ctrl-C disconnects')
     .option('--name <name>', 'name of the saved connection (default: its first server)')
-    .option('--environment <class>', 'development, staging or production (default: production)')
+    .addOption(
+      new Option('--environment <class>', 'environment; production for a new connection if omitted').choices(
+        environment.options,
+      ),
+    )
     .option('--digest <user>', 'authenticate with the digest scheme')
-    .option('--sasl <user>', 'authenticate with SASL DIGEST-MD5')
+    .addOption(new Option('--sasl <user>', 'authenticate with SASL DIGEST-MD5').conflicts('digest'))
     .option('--tls', 'connect with TLS')
     .option('--ca <file>', 'CA certificate for verifying the servers (PEM)')
     .option('--certificate <file>', 'client certificate (PEM)')
@@ -75,26 +80,18 @@ export function addConnectCommand(program: Command): void {
 }
 
 async function connect(servers: string | undefined, options: ConnectOptions): Promise<void> {
-  const store = connectionStore();
-  if (servers === undefined) return list(store.all(), options);
-  const known = store.all().find((candidate) => candidate.name === servers);
-  const isNew = known === undefined || savedOptions.some((name) => options[name] !== undefined);
-  const wish = isNew
-    ? wishOf(known?.servers ?? servers, { name: known?.name ?? servers, ...options })
-    : ok(known);
-  if (!wish.ok) return reportFailure(wish.error, formatOf(options));
-  const same = store.all().find(({ name }) => name === wish.value.name);
+  if (servers === undefined) return list(connectionStore().all(), options);
+  const saved = saveConnection(servers, options);
+  if (!saved.ok) return reportFailure(saved.error, formatOf(options));
+  const { connection, isChanged } = saved.value;
   const { connections } = instanceContext();
-  const saved =
-    known ?? (await connections.seenFrom(null).save({ id: same?.id ?? null, connection: wish.value }));
-  if ('ok' in saved && !saved.ok) return reportFailure(failureOf(saved.error), formatOf(options));
-  const connection = 'ok' in saved ? saved.value : saved;
   const password = connection.login === null ? null : await readPassword(connection.login.user);
   const signals = stopSignals();
-  const opened = await connections.open({ id: connection.id, password, anew: false });
+  // A console that is already open would keep the old settings, so a change reopens it.
+  const opened = await connections.open({ id: connection.id, password, anew: isChanged });
   if (!opened.ok) {
     signals.release();
-    return reportFailure(failureOf(opened.error), formatOf(options));
+    return reportFailure(toCliFailure(opened.error), formatOf(options));
   }
   containFailures();
   await announce(connection, opened.value.address, options);
@@ -104,35 +101,49 @@ async function connect(servers: string | undefined, options: ConnectOptions): Pr
   signals.release();
 }
 
-function wishOf(servers: string, options: ConnectOptions): Result<ConnectionSettings, CliFailure> {
-  const { name = servers, ca = null, certificate = null, key = null, digest, sasl } = options;
-  const chosen = environment.safeParse(options.environment ?? 'production');
-  if (!chosen.success)
-    return fail(
-      usageFailure('An environment is development, staging or production.', 'Choose one of these.'),
-    );
-  const usual = { development: 'off', staging: 'confirm', production: 'readOnly' } as const satisfies Record<
-    Environment,
-    ConnectionSettings['protection']
-  >;
-  const wantsTls = options.tls === true || ca !== null || certificate !== null;
-  const login =
-    digest !== undefined
-      ? { scheme: 'digest', user: digest }
-      : sasl !== undefined
-        ? { scheme: 'sasl', user: sasl }
-        : null;
-  const wish = connectionSettings.safeParse({
-    name: name.replace(/^\w+:\/\//, '').split(/[,/]/)[0],
-    servers,
-    environment: chosen.data,
-    protection: usual[chosen.data],
-    tls: wantsTls ? { caFile: ca, certificateFile: certificate, keyFile: key, verifiesHost: true } : null,
-    login,
-  });
-  return wish.success
-    ? ok(wish.data)
-    : fail(usageFailure(`${describeProblem(wish.error)}.`, 'See `muster connect --help`.'));
+/** A saved name updates that connection. A connection string adds one, or replaces the one with the same name. */
+function saveConnection(
+  target: string,
+  options: ConnectOptions,
+): Result<{ connection: ConnectionView; isChanged: boolean }, CliFailure> {
+  const store = connectionStore();
+  const findByName = (name: string) => store.all().find((connection) => connection.name === name);
+  const existing = findByName(target);
+  const parsed = connectionSettings.safeParse(applyOptions(existing ?? defaultSettings(target), options));
+  if (!parsed.success)
+    return fail(usageFailure(`${describeProblem(parsed.error)}.`, 'See `muster connect --help`.'));
+  const settings = parsed.data;
+  if (options.key !== undefined && !settings.tls?.certificateFile)
+    return fail(usageFailure('--key requires a client certificate.', 'Add --certificate FILE.'));
+  const previous = existing ?? findByName(settings.name);
+  if (previous !== undefined && isDeepStrictEqual(previous, { ...settings, id: previous.id }))
+    return ok({ connection: previous, isChanged: false });
+  // Validate the servers and TLS files first, so that a typo cannot overwrite working settings.
+  const validated = connectionTarget({ ...settings, login: null }, null);
+  const saved = validated.ok ? store.save(previous?.id ?? null, settings) : validated;
+  return saved.ok ? ok({ connection: saved.value, isChanged: true }) : fail(toCliFailure(saved.error));
+}
+
+function defaultSettings(servers: string): ConnectionSettings {
+  const [name = ''] = servers.replace(/^\w+:\/\//, '').split(/[,/]/);
+  return { name, servers, environment: 'production', protection: 'readOnly', tls: null, login: null };
+}
+
+function applyOptions(base: ConnectionSettings, options: ConnectOptions): ConnectionSettings {
+  const { name = base.name, environment = base.environment, ca, certificate, key, digest, sasl } = options;
+  const settings = { ...base, name, environment };
+  if (environment !== base.environment) settings.protection = defaultProtection[environment];
+  if (digest !== undefined) settings.login = { scheme: 'digest', user: digest };
+  if (sasl !== undefined) settings.login = { scheme: 'sasl', user: sasl };
+  if ((options.tls ?? ca ?? certificate ?? key) !== undefined) {
+    settings.tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true, ...base.tls };
+    // Absolute paths keep the saved connection usable from any working directory.
+    if (ca !== undefined) settings.tls.caFile = resolvePath(ca);
+    if (certificate !== undefined)
+      settings.tls = { ...settings.tls, certificateFile: resolvePath(certificate), keyFile: null };
+    if (key !== undefined) settings.tls.keyFile = resolvePath(key);
+  }
+  return settings;
 }
 
 function list(saved: readonly ConnectionView[], options: ConnectOptions): void {
@@ -179,8 +190,4 @@ function readPassword(user: string): Promise<string> {
     });
     terminal.once('close', () => resolve(''));
   });
-}
-
-function failureOf(error: ApiError): CliFailure {
-  return { exit: exitCodeOf(error.code), ...error };
 }

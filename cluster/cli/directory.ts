@@ -7,14 +7,15 @@ import { formatOf, printResult } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 const help = `
-  archive           move it aside, into the archive
-  delete            delete it
-  copyFrom          replace it by a copy of another member's (--from)
-  deleteNewestLog   delete the newest file of the log
-  truncateLog       cut the log where it is damaged
-  deleteSnapshots   delete every snapshot
+Operations:
+  archive           move the data directory to the archive
+  delete            delete the data directory
+  copyFrom          replace it with a copy of another member's (--from)
+  deleteNewestLog   delete the newest log segment
+  truncateLog       truncate the log at the corruption
+  deleteSnapshots   delete all snapshots
 
-Some of this loses data. The member must be stopped.
+These operations can lose data. The member must be stopped.
 
 Example:
   $ muster directory archive 3`;
@@ -22,16 +23,17 @@ Example:
 export function addDirectoryCommand(program: Command): void {
   withInstanceOptions(program.command('directory'))
     .description('modify the data directory of a stopped member (drills only)')
-    .addArgument(new Argument('<act>', 'operation to perform').choices(directoryAct.shape.act.options))
+    .addArgument(new Argument('<operation>', 'operation to perform').choices(directoryAct.shape.act.options))
     .argument('<member>', 'member id', parseMember)
     .option('--from <member>', 'source member for copyFrom', parseMember)
     .addHelpText('after', help)
-    .action((action: DirectoryAct['act'], member: number, options: InstanceOptions & { readonly from?: number }) =>
-      withInstance(options, async ({ send }) => {
-        const result = await send('directory.act', { member, act: action, from: options.from ?? null });
-        if (!result.ok) return result;
-        printResult(formatOf(options), { human: String(result.value.what), json: result.value });
-        return ok(null);
-      }),
+    .action(
+      (action: DirectoryAct['act'], member: number, options: InstanceOptions & { readonly from?: number }) =>
+        withInstance(options, async ({ send }) => {
+          const result = await send('directory.act', { member, act: action, from: options.from ?? null });
+          if (!result.ok) return result;
+          printResult(formatOf(options), { human: String(result.value.what), json: result.value });
+          return ok(null);
+        }),
     );
 }

@@ -7,15 +7,15 @@ import { reasonSentence } from '../api/health-words.ts';
 import { pageNames, pageOf, suffersFrom } from '../api/runbook.ts';
 import { ok } from '../base/result.ts';
 import { spanText } from '../base/span-text.ts';
-import { reportFailure, exitCodes, formatOf, printResult, usageFailure } from './outcome.ts';
+import { exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { isPage, wrapPage, readPage, titleOf } from './runbook-pages.ts';
+import { isPage, readPage, titleOf, wrapPage } from './runbook-pages.ts';
 import { healthSentence } from './status.ts';
 import { fitTable, table } from './table.ts';
 
 const help = `
-Without a page: findings, worst first. Exit code 1 when something is wrong, 0 when all is well.
-With a page: how such a trouble looks, why, what to check, what to do, what never to do.
+Without a page, lists findings by severity; the exit code is 1 if there is a problem.
+With a page, shows the symptoms, causes, checks and recovery steps.
 
 Examples:
   $ muster doctor
@@ -43,7 +43,13 @@ function printFindings(options: InstanceOptions): Promise<void> {
     const findings = reasons.map((finding) => findingJson(finding, ensemble));
     printResult(formatOf(options), {
       human: report(ensemble, Date.now()),
-      json: { healthy: !hasProblems, level, findings, needsPerson, measured: ensemble.members.map(memberMetrics) },
+      json: {
+        healthy: !hasProblems,
+        level,
+        findings,
+        needsPerson,
+        measured: ensemble.members.map(memberMetrics),
+      },
     });
     if (hasProblems) process.exitCode = exitCodes.refused;
     return ok(null);
@@ -61,7 +67,10 @@ function printPage(page: string, options: InstanceOptions): void {
     return;
   }
   if (!isPage(page)) {
-    reportFailure(usageFailure(`The runbook has no page "${page}".`, `Available pages: ${pageNames.join(', ')}.`), format);
+    reportFailure(
+      usageFailure(`The runbook has no page "${page}".`, `Available pages: ${pageNames.join(', ')}.`),
+      format,
+    );
     return;
   }
   const text = readPage(page);
@@ -87,7 +96,7 @@ function report(ensemble: EnsembleView, nowMs: number): string {
   const findings = health.reasons.flatMap((finding) => [...findingLines(finding, { ensemble, nowMs }), '']);
   const escalations = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
     `Autopilot needs an operator: ${what}`,
-    `  do     ${todo}`,
+    `  action   ${todo}`,
     `  runbook  muster doctor ${page}`,
     '',
   ]);
@@ -95,19 +104,19 @@ function report(ensemble: EnsembleView, nowMs: number): string {
     'member',
     'role',
     'applied',
-    'behind',
+    'lag',
     'fsync p99',
     'clock',
-    'waiting',
-    'slowest',
-    'hears',
+    'pending',
+    'latency p99',
+    'peers',
   ];
   return [
     healthSentence(health),
     '',
     ...findings,
     ...escalations,
-    fitTable([heading, ...ensemble.members.map((member) => metricsRow(member))], ['waiting', 'clock']),
+    fitTable([heading, ...ensemble.members.map((member) => metricsRow(member))], ['pending', 'clock']),
   ].join('\n');
 }
 
@@ -119,7 +128,7 @@ function findingLines(
   const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${spanText(nowMs - finding.sinceMs)}`;
   return [
     `${String(text).charAt(0).toUpperCase()}${String(text).slice(1)}`,
-    `  since  ${since}`,
+    `  since    ${since}`,
     ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
     `  action   ${firstAid(finding, ensemble.health)}`,
     `  runbook  muster doctor ${pageOf(finding)}`,

@@ -24,13 +24,13 @@ describe('fault arguments', () => {
 
   it('lists the valid choices in errors', () => {
     expect(errorMessageOf(() => parseFault('explode', []))).toMatch(
-      /^There is no fault "explode"\. There are: kill, /,
+      /^Unknown fault "explode"\. Available faults: kill, /,
     );
     expect(errorMessageOf(() => parseFault('kill', ['hard=yes']))).toBe(
       'Invalid setting "hard=yes" for kill. Settings: none.',
     );
     expect(errorMessageOf(() => parseFault('writeErrors', ['how=slowly']))).toMatch(
-      /^Wrong value for writeErrors: how: .*\. It knows: how=full\|failing freeBytes=0\.$/,
+      /^Invalid value for writeErrors: how: .*\. Settings: how=full\|failing freeBytes=0\.$/,
     );
   });
 

@@ -8,7 +8,6 @@ import {
   type SiteRepair,
   siteRepair,
 } from '../api/faults.ts';
-import { describeProblem } from '../api/problem.ts';
 import { ok } from '../base/result.ts';
 import { faultCatalogue } from '../fault/catalogue.ts';
 import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
@@ -44,7 +43,8 @@ function addList(command: Command): void {
       await withInstance(options, async ({ send }) => {
         const faults = await send('fault.list', {});
         if (!faults.ok) return faults;
-        const human = faults.value.length === 0 ? 'No faults have been injected.' : table(rowsOf(faults.value));
+        const human =
+          faults.value.length === 0 ? 'No faults have been injected.' : table(rowsOf(faults.value));
         printResult(formatOf(options), { human, json: { faults: faults.value } });
         return ok(null);
       });
@@ -117,7 +117,7 @@ function addInject(command: Command): void {
 function parseTarget(text: string): string {
   const parsed = faultTarget.safeParse(text);
   if (parsed.success) return parsed.data;
-  throw new InvalidArgumentError(`Invalid target: ${describeProblem(parsed.error)}.`);
+  throw new InvalidArgumentError('Expected member ids such as 1,3, or a selector such as leader.');
 }
 
 function parseProbability(text: string): number {
@@ -127,9 +127,10 @@ function parseProbability(text: string): number {
 }
 
 function injectedText({ id, request, members, state, done, undo }: FaultRecord): string {
-  const targets = members.length === 0 ? 'nobody' : `member ${members.join(', ')}`;
+  const targets = members.length === 0 ? 'no members' : `member ${members.join(', ')}`;
   const lines = done.map(({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${what}`);
-  const end = state === 'healed' ? 'The fault has already ended.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
+  const end =
+    state === 'healed' ? 'The fault has already ended.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
   return [`${id}: injected ${request.fault.kind} into ${targets}.`, ...lines, end].join('\n');
 }
 
@@ -176,7 +177,7 @@ function addRepair(program: Command): void {
   const components = siteRepair.shape.what.options;
   withInstanceOptions(program.command('repair'))
     .description('repair a component, such as a disk, without naming the fault')
-    .addArgument(new Argument('<what>', components.join(', ')).choices(components))
+    .addArgument(new Argument('<component>', components.join(', ')).choices(components))
     .argument('[member]', 'member id (default: all members)', parseMember)
     .addHelpText('after', '\nExample:\n  $ muster repair links 2')
     .action(async (what: SiteRepair['what'], member: number | undefined, options: InstanceOptions) => {
@@ -196,7 +197,7 @@ const manualAdvice: Readonly<Record<SiteRepair['what'], string>> = {
   links: 'check for a firewall between the members or an overloaded host',
   clientLinks: 'check the network between the clients and the members',
   disk: 'free space or check for I/O errors; for missing or corrupt files, run `muster heal` (injected faults) or `muster member replace N`',
-  clock: "correct the system clock",
+  clock: 'correct the system clock',
   configuration: 'restart the member to reload its configuration',
   load: 'stop the busiest clients, which `muster doctor` lists',
   strays: 'stop the process that is using an archived data directory',

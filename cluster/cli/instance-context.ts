@@ -55,10 +55,7 @@ export function drillService(common: InstanceContext): DrillService {
 export async function sweepDrills(): Promise<void> {
   const removed = await sweepRuns(drillFolders(hostContext()).runs);
   if (removed.length === 0) return;
-  const what =
-    removed.length === 1
-      ? 'an interrupted drill'
-      : `${removed.length} interrupted drills`;
+  const what = removed.length === 1 ? 'an interrupted drill' : `${removed.length} interrupted drills`;
   process.stderr.write(`Cleaned up ${what}: ${removed.join(', ')}.\n`);
 }
 

@@ -1,13 +1,15 @@
 /** `log`: prints or searches a member's decoded Raft log. */
-import { type Command, InvalidArgumentError } from 'commander';
+
+import type { Command } from 'commander';
 import type { CommandInput } from '../api/commands.ts';
 import { type LogEntryView, type LogPage, logFoundMax } from '../api/log.ts';
 import { logPageEntriesMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { parseMember } from './members.ts';
+import { parsePositiveInteger } from './option-values.ts';
 import { type CliFailure, formatOf, printResult } from './outcome.ts';
 import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { hexSession, parseSession } from './session-id.ts';
+import { hexId, parseSession } from './session-id.ts';
 import { table } from './table.ts';
 
 interface LogOptions extends InstanceOptions {
@@ -24,16 +26,16 @@ export function addLogCommand(program: Command): void {
   withInstanceOptions(program.command('log'))
     .description('print or search the Raft log of a member')
     .argument('<member>', 'member id', parseMember)
-    .option('--from <index>', 'first index (default: show the newest entries)', parseNumber)
-    .option('--count <count>', `number of entries, at most ${logPageEntriesMax}`, parseNumber, 20)
+    .option('--from <index>', 'first index (default: show the newest entries)', parsePositiveInteger)
+    .option('--count <count>', `number of entries, at most ${logPageEntriesMax}`, parsePositiveInteger, 20)
     .option('--path <path>', 'only entries for this znode')
-    .option('--below', 'include the descendants of --path')
+    .option('--below, --recursive', 'include the descendants of --path')
     .option('--session <id>', 'only entries from this session', parseSession)
-    .option('--term <term>', 'only entries of this term', parseNumber)
-    .option('--refused', 'only entries rejected when applied, if their result is still retained')
+    .option('--term <term>', 'only entries of this term', parsePositiveInteger)
+    .option('--refused, --rejected', 'only entries rejected when applied, if their result is still retained')
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster log 1 --from 1 --count 5\n  $ muster log 1 --path /config --below',
+      '\nExamples:\n  $ muster log 1 --from 1 --count 5\n  $ muster log 1 --path /config --recursive',
     )
     .action(async (member: number, options: LogOptions) => {
       await withInstance(options, async ({ send }) => {
@@ -87,7 +89,14 @@ async function search(
   const entries: LogEntryView[] = [];
   for (let from = query.from; ; ) {
     const remaining = Math.min(logFoundMax, count - entries.length);
-    const found = await send('log.search', { member, filter, from, direction, count: remaining, data: false });
+    const found = await send('log.search', {
+      member,
+      filter,
+      from,
+      direction,
+      count: remaining,
+      data: false,
+    });
     if (!found.ok) return found;
     entries.push(...found.value.entries);
     from = found.value.next;
@@ -113,12 +122,12 @@ function entryRow(entry: LogEntryView, page: LogPage): readonly string[] {
   return [
     String(entry.index),
     String(entry.term),
-    entry.zxid === null ? '-' : `0x${BigInt(entry.zxid).toString(16)}`,
+    entry.zxid === null ? '-' : hexId(entry.zxid),
     entry.timeMs === null ? '-' : new Date(entry.timeMs).toISOString().slice(11, 23),
     entry.index <= page.applied ? 'applied' : entry.index <= page.commit ? 'committed' : 'not committed',
     entry.operation,
     entry.path ?? '-',
-    entry.session === null ? '-' : hexSession(entry.session),
+    entry.session === null ? '-' : hexId(entry.session),
     String(entry.sizeBytes),
   ];
 }
@@ -133,9 +142,4 @@ function partRows({ parts }: LogEntryView): readonly (readonly string[])[] {
     ...first.map(({ operation, path }) => row(operation, path)),
     ...(more > 0 ? [row('…', `and ${more} more; see \`muster wal export\``)] : []),
   ];
-}
-
-function parseNumber(text: string): number {
-  if (/^[1-9][0-9]{0,15}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('Expected a positive integer.');
 }

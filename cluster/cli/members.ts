@@ -14,7 +14,12 @@ const operations: readonly {
   readonly description: string;
   readonly done: string;
 }[] = [
-  { name: 'start', command: 'member.start', description: 'start a stopped or crashed member', done: 'started' },
+  {
+    name: 'start',
+    command: 'member.start',
+    description: 'start a stopped or crashed member',
+    done: 'started',
+  },
   { name: 'stop', command: 'member.stop', description: 'stop a member gracefully', done: 'stopped' },
   { name: 'kill', command: 'member.kill', description: 'kill a member with SIGKILL', done: 'killed' },
   { name: 'restart', command: 'member.restart', description: 'restart a member', done: 'restarted' },
@@ -64,10 +69,7 @@ export function addPartitionCommand(program: Command): void {
   withInstanceOptions(program.command('partition'))
     .description('cut every link between groups of members')
     .argument('<groups>', 'comma-separated member ids, with / between groups', parseGroups)
-    .addHelpText(
-      'after',
-      '\nEach unlisted member is isolated.\n\nExample:\n  $ muster partition 1,2/3',
-    )
+    .addHelpText('after', '\nEach unlisted member is isolated.\n\nExample:\n  $ muster partition 1,2/3')
     .action(async (groups: number[][], options: InstanceOptions) => {
       await withInstance(options, async ({ send }) => {
         const outcome = await send('partition', { groups });

@@ -14,7 +14,9 @@ function validateCommand(line: string): string | null {
   const words = line.split(/\s+/).slice(1);
   while (command.commands.length > 0 && words.length > 0 && !words[0]?.startsWith('-')) {
     const name = words.shift() ?? '';
-    const next = command.commands.find((candidate) => candidate.name() === name || candidate.aliases().includes(name));
+    const next = command.commands.find(
+      (candidate) => candidate.name() === name || candidate.aliases().includes(name),
+    );
     if (next === undefined) return `unknown command ${name}`;
     command = next;
   }
@@ -23,7 +25,7 @@ function validateCommand(line: string): string | null {
     const word = words.shift() ?? '';
     if (!word.startsWith('--')) argumentCount += 1;
     else if (word !== '--help') {
-      const option = command.options.find(({ long }) => long === word);
+      const option = command.options.find(({ long, short }) => long === word || short === word);
       if (option === undefined) return `unknown option ${word}`;
       if (option.required) words.shift();
     }
@@ -35,11 +37,11 @@ function validateCommand(line: string): string | null {
 
 function commandsIn(file: string): readonly string[] {
   // Replace template placeholders.
-  const text = readFileSync(file, 'utf8').replace(/\$\{[^{}]*\}/g, 'X');
+  const text = readFileSync(file, 'utf8').replace(/\$?\{[^{}]*\}/g, 'X');
   return [...text.matchAll(/`(muster\s[^`\\]+)/g)].map(([, line = '']) => line);
 }
 
-const folders = ['runbook', 'api', 'supervisor', 'drill/catalogue'];
+const folders = ['runbook', 'api', 'supervisor', 'drill/catalogue', 'base/i18n/messages'];
 
 it('mentions only existing commands and options', () => {
   const files = folders.flatMap((folder) => {
@@ -49,6 +51,8 @@ it('mentions only existing commands and options', () => {
   const sourceFiles = files.filter((file) => /\.(md|ts|yaml)$/.test(file) && !file.endsWith('.test.ts'));
   const lines = [...new Set(sourceFiles.flatMap(commandsIn))];
   expect(lines.length).toBeGreaterThan(100);
-  const invalid = lines.map((line) => [line, validateCommand(line)]).filter(([, problem]) => problem !== null);
+  const invalid = lines
+    .map((line) => [line, validateCommand(line)])
+    .filter(([, problem]) => problem !== null);
   expect(invalid).toEqual([]);
 });

@@ -62,8 +62,8 @@ function noEnsemble(path: string): CliFailure {
     exit: exitCodes.refused,
     code: 'noEnsemble',
     what: `There is no ensemble in ${path}.`,
-    meaning: 'This command needs an existing data folder.',
-    todo: 'Specify it with --data FOLDER.',
+    meaning: '',
+    todo: 'Specify an existing data folder with --data FOLDER.',
     facts: { folder: path },
   };
 }

@@ -55,3 +55,9 @@ export function parseZxid(text: string): string {
     );
   return id;
 }
+
+/** Allows more digits than `integerParser`, for log indexes. */
+export function parsePositiveInteger(text: string): number {
+  if (/^[1-9][0-9]{0,15}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Expected a positive integer.');
+}

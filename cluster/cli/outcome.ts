@@ -1,5 +1,5 @@
 /** Output and exit codes shared by all commands. */
-import type { ApiErrorCode } from '../api/errors.ts';
+import type { ApiError, ApiErrorCode } from '../api/errors.ts';
 import { escapeControls, withCommand } from '../base/command-text.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { musterCommand } from '../server/invocation.ts';
@@ -73,7 +73,8 @@ export function failureLines({
   meaning,
   todo,
 }: Pick<CliFailure, 'what' | 'meaning' | 'todo'>): readonly string[] {
-  return [String(what), ...(meaning === usageMeaning ? [] : [`  ${meaning}`]), `  ${todo}`];
+  const details = [meaning, todo].map(String).filter((line) => line !== '' && line !== usageMeaning);
+  return [String(what), ...details.map((line) => `  ${line}`)];
 }
 
 /** Rewrites the `muster …` commands in a message so that they can be pasted into the user's shell. */
@@ -94,7 +95,11 @@ export function usageFailure(what: DisplayText, todo: DisplayText): CliFailure {
   return { exit: exitCodes.usage, code: 'usage', what, meaning: usageMeaning, todo, facts: {} };
 }
 
-export function exitCodeOf(code: ApiErrorCode): ExitCode {
+export function toCliFailure(error: ApiError): CliFailure {
+  return { exit: exitCodeOf(error.code), ...error };
+}
+
+function exitCodeOf(code: ApiErrorCode): ExitCode {
   switch (code) {
     case 'noQuorum':
     case 'deadline':

@@ -31,13 +31,13 @@ import { addWriteCommands } from './write-znodes.ts';
 
 const exitCodeHelp = `
 Exit codes:
-  0  done
-  1  refused, or it failed (no such znode, wrong version, a member in the wrong state)
-  2  the command line is wrong
+  0  success
+  1  rejected or failed (missing znode, version mismatch, member in the wrong state)
+  2  invalid command line
   3  no instance is running
-  4  the ensemble cannot serve: no majority, or no answer in time
-  5  an instance is running on this data folder already
-check has its own (check --help).`;
+  4  ensemble unavailable: no quorum, or a timeout
+  5  an instance is already running on this data folder
+\`muster check\` uses different exit codes; see its help.`;
 
 /** `run` executes the commands typed at a drill prompt. */
 export function createProgram(run: RunLine): Command {

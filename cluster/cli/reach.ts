@@ -15,11 +15,11 @@ import {
 import { hostContext, instancesFolder, namedDataFolder } from '../server/state-folder.ts';
 import {
   type CliFailure,
-  reportFailure,
-  exitCodeOf,
   exitCodes,
   type FormatOptions,
   formatOf,
+  reportFailure,
+  toCliFailure,
   usageFailure,
 } from './outcome.ts';
 
@@ -92,10 +92,9 @@ async function sendCommand<Name extends CommandName>(
   { name, input }: { readonly name: Name; readonly input: CommandInput<Name> },
 ): Promise<Result<CommandOutput<Name>, CliFailure>> {
   const checked = parseInput(name, input);
-  if (!checked.ok)
-    return fail(usageFailure(`Invalid input: ${checked.error}.`, 'Add --help for the usage.'));
+  if (!checked.ok) return fail(usageFailure(`Invalid input: ${checked.error}.`, 'Add --help for the usage.'));
   const response = await client.command(name, checked.value);
-  return response.ok ? response : fail({ exit: exitCodeOf(response.error.code), ...response.error });
+  return response.ok ? response : fail(toCliFailure(response.error));
 }
 
 function selectionFailure(failure: ChooseFailure): CliFailure {
@@ -105,7 +104,7 @@ function selectionFailure(failure: ChooseFailure): CliFailure {
         exit: exitCodes.noInstance,
         code: 'noInstance',
         what: `No instance is running${failure.dataFolder === null ? '' : ` on ${failure.dataFolder}`}.`,
-        meaning: 'This command needs a running ensemble.',
+        meaning: '',
         todo: 'Start one with `muster up` in another terminal.',
         facts: { dataFolder: failure.dataFolder },
       };
@@ -116,7 +115,7 @@ function selectionFailure(failure: ChooseFailure): CliFailure {
           'Select one with --data FOLDER.',
         ),
         code: 'severalInstances',
-        meaning: 'It is not clear which one is meant; nothing was done.',
+        meaning: '',
       };
     default:
       return unreachable(failure);

@@ -1,10 +1,12 @@
 /** `ls`, `get` and `stat`: reads znodes. */
+
 import type { Command } from 'commander';
 import type { ZnodeStat, ZnodeValue } from '../api/znode.ts';
 import { childrenPageMax } from '../base/limits.ts';
 import { ok, type Result } from '../base/result.ts';
 import { type CliFailure, formatOf, printLine, printResult } from './outcome.ts';
 import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
+import { hexId } from './session-id.ts';
 
 /** Maximum length of the hex dump of a binary value. */
 const maxHexBytes = 256;
@@ -53,7 +55,10 @@ export function addReadCommands(program: Command): void {
 }
 
 /** Reads page by page, so the result is not atomic if the children change meanwhile. */
-async function allChildren({ send }: InstanceClient, path: string): Promise<Result<readonly string[], CliFailure>> {
+async function allChildren(
+  { send }: InstanceClient,
+  path: string,
+): Promise<Result<readonly string[], CliFailure>> {
   const names: string[] = [];
   for (;;) {
     const page = await send('znode.children', {
@@ -87,11 +92,9 @@ function displayValue(bytes: Buffer): string {
       .toString('hex')
       .match(/.{1,64}/g) ?? [];
   const more = bytes.length > maxHexBytes ? [`… ${bytes.length - maxHexBytes} more`] : [];
-  return [
-    `${bytes.length} bytes of binary data; redirect the output to save them:`,
-    ...rows,
-    ...more,
-  ].join('\n');
+  return [`${bytes.length} bytes of binary data; redirect the output to save them:`, ...rows, ...more].join(
+    '\n',
+  );
 }
 
 /** Uses the field names and order of zkCli. */
@@ -110,8 +113,4 @@ export function statText(stat: ZnodeStat): string {
     ['numChildren', stat.numChildren],
   ];
   return lines.map(([name, value]) => `${name} = ${value}`).join('\n');
-}
-
-function hexId(decimal: string): string {
-  return `0x${BigInt(decimal).toString(16)}`;
 }

@@ -105,10 +105,7 @@ export function planText(
     ];
   }
   if (majority !== null) {
-    return [
-      `No recovery is needed: ${majority.length} members can start and form a quorum.`,
-      '  muster up',
-    ];
+    return [`No recovery is needed: ${majority.length} members can start and form a quorum.`, '  muster up'];
   }
   return recommended === null
     ? []
@@ -145,12 +142,10 @@ function planLines(plan: RecoveryPlan): readonly string[] {
         ])),
     ...(unseen.length === 0
       ? []
-      : [
-          `  unknown    data of ${memberList(unseen)}: writes stored only on lost members are lost`,
-        ]),
+      : [`  unknown    data of ${memberList(unseen)}: writes stored only on lost members are lost`]),
     `  append     entry ${appended.index} of term ${appended.term}: member ${survivor} becomes the only voter, all sessions expire, zxids continue above ${hex(zxidOf(term(appended.term), 0))}`,
     `  fence      ${givenUp.length === 0 ? 'no members' : memberList(givenUp)}: ${seatsGivenUp} incarnations can never rejoin`,
-    ...plan.warnings.map((warning) => `  beware     ${warning}`),
+    ...plan.warnings.map((warning) => `  warning    ${warning}`),
     'Preconditions:',
     ...plan.preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
   ];

@@ -13,7 +13,7 @@ import { memberFolders, saveRecord } from '../supervisor/data-folder.ts';
 import { forgetLife } from '../supervisor/life-record.ts';
 import { parseMember } from './members.ts';
 import { type FolderOptions, lockOffline, type OfflineFolder, withFolderOptions } from './offline-folder.ts';
-import { type CliFailure, reportFailure, exitCodes, formatOf, printResult, usageFailure } from './outcome.ts';
+import { type CliFailure, exitCodes, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { type InstanceClient, withInstance } from './reach.ts';
 import { nextCommands, planText, recoveredText, surveyText } from './recover-words.ts';
 
@@ -38,12 +38,11 @@ export function addRecoverCommand(program: Command): void {
 }
 
 const help = `
-Works in the running instance, and on the data folder when none runs.
+Uses the running instance, or the data folder if none is running.
 
-First without --confirm: it shows what every data directory holds, recommends a survivor by the term
-and the index of its last entry, and says what would be kept, lost and committed. The plan has an id;
-in another situation it is another plan, and the id does not hold. Nothing is written before the
-survivor's directory was copied to the archive.
+Without --confirm, inspects the data directories, recommends the most up-to-date survivor and shows
+which entries would be kept, lost or committed. The plan id becomes invalid if the state changes.
+The survivor's data directory is copied to the archive before it is modified.
 
 Example:
   $ muster recover
@@ -107,7 +106,10 @@ function offlineBackend({ path, record }: OfflineFolder): RecoveryBackend {
   };
 }
 
-async function recoverWith(backend: RecoveryBackend, options: RecoverOptions): Promise<Result<null, CliFailure>> {
+async function recoverWith(
+  backend: RecoveryBackend,
+  options: RecoverOptions,
+): Promise<Result<null, CliFailure>> {
   const previewed = await backend.preview(options.survivor ?? null);
   if (!previewed.ok) return previewed;
   if (options.confirm === undefined || options.dryRun === true) {

@@ -14,20 +14,19 @@ interface RebuildOptions extends InstanceOptions {
 }
 
 const help = `
-First without --confirm: it shows what would come back and what becomes of each directory. The plan
-has an id; in another situation it is another plan, and the id does not hold.
+Without --confirm, only shows the plan. The plan id becomes invalid if the state changes.
 
-Refused while a directory is left that can be read: it has more than any backup. Members get new
-directories, which begin with the backup's tree; what is left of the old ones goes to the archive.
-Zxids go on above everything that clients can have seen, so that they come back by themselves.
+Rejected while any data directory is readable, because it has newer data than a backup. Members start
+from the backup in new data directories, and the old ones are archived. Zxids continue above any
+that clients have seen, so clients can reconnect without a restart.
 
 Example:
   $ muster backup list
-  $ muster refound NAME
-  $ muster refound NAME --confirm 3f9c0a12b7de`;
+  $ muster rebuild NAME
+  $ muster rebuild NAME --confirm 3f9c0a12b7de`;
 
 export function addRebuildCommand(program: Command): void {
-  withInstanceOptions(program.command('refound'))
+  withInstanceOptions(program.command('rebuild').alias('refound'))
     .description('rebuild the ensemble from a backup when all data directories are lost')
     .argument('<backup>', 'backup name or file')
     .option('--confirm <plan>', 'apply the plan with this id')
@@ -35,7 +34,10 @@ export function addRebuildCommand(program: Command): void {
     .option('--keep-epoch', "drills only: reuse the backup's epoch to see how clients react")
     .addHelpText('after', help)
     .action((backup: string, options: RebuildOptions) => {
-      const source: RebuildSource = { backup: resolveBackup(backup), epoch: options.keepEpoch ? 'kept' : 'new' };
+      const source: RebuildSource = {
+        backup: resolveBackup(backup),
+        epoch: options.keepEpoch ? 'kept' : 'new',
+      };
       const plan = options.dryRun === true ? undefined : options.confirm;
       return withInstance(options, async ({ send }) => {
         if (plan === undefined) {

@@ -1,4 +1,5 @@
 /** `backup restore`, `export` and `import`. */
+
 import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import {
@@ -13,7 +14,8 @@ import { resolveBackup } from './backups.ts';
 import { parseZxid } from './option-values.ts';
 import { formatOf, printResult, usageFailure } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { differenceText, hexOf, sizeText } from './tree-words.ts';
+import { hexId } from './session-id.ts';
+import { differenceText, sizeText } from './tree-words.ts';
 
 interface MergeOptions extends InstanceOptions {
   readonly existing: ExistingRule;
@@ -37,7 +39,7 @@ interface ExportOptions extends InstanceOptions, PointInTimeOptions {
 export function addRestoreCommands(program: Command, backup: Command): void {
   withMergeOptions(withPointInTimeOptions(withInstanceOptions(backup.command('restore'))), 'replace')
     .description('restore the tree or a subtree from a backup or to a point in time')
-    .argument('[backup]', "backup name or file; optional with --up-to or --before")
+    .argument('[backup]', 'backup name or file; optional with --up-to or --before')
     .option('--path <path>', 'restore only this subtree, using ordinary writes', '/')
     .addHelpText('after', restoreHelp)
     .action(restore);
@@ -57,11 +59,11 @@ export function addRestoreCommands(program: Command, backup: Command): void {
 }
 
 const restoreHelp = `
-With --path everything else stays as it is. Without it the whole tree is put in place at one moment, on every
-member, and all sessions end. Ephemeral znodes do not come along. What would overwrite or delete something has
-to be confirmed with the id that --dry-run shows, and a backup is taken before.
+With --path, only that subtree changes. Otherwise the whole tree is replaced atomically and all
+sessions expire. Ephemeral znodes are not restored. A restore that overwrites or deletes data requires
+--confirm with the plan id from --dry-run, and takes a backup first.
 
-\`muster log\` and \`muster wal export\` tell which transaction did what.
+To find the zxid of a write, use \`muster log\` or \`muster wal export\`.
 
 Example:
   $ muster backup restore --path /config --before 0x1000002a
@@ -133,7 +135,7 @@ async function exportTree(path: string, file: string, options: ExportOptions): P
     if (!written.ok) return written;
     const { znodes, skipped, sizeBytes, zxid } = written.value;
     const skippedText = skipped === 0 ? '' : `; skipped ${skipped} ephemeral znodes`;
-    const human = `${target}: ${znodes} znodes as of ${hexOf(zxid)}, ${sizeText(sizeBytes)}${skippedText}.`;
+    const human = `${target}: ${znodes} znodes as of ${hexId(zxid)}, ${sizeText(sizeBytes)}${skippedText}.`;
     printResult(formatOf(options), { human, json: { file: target, ...written.value } });
     return ok(null);
   });
@@ -150,8 +152,11 @@ function printRestore(result: RestorePlan | RestoreOutcome, options: MergeOption
     return;
   }
   const restoredLines =
-    result.zxid === null ? [] : [`Restored the tree at zxid ${hexOf(result.zxid)}; all sessions expired.`];
-  printResult(formatOf(options), { human: [differences, ...restoredLines, ...undoLines(result)].join('\n'), json });
+    result.zxid === null ? [] : [`Restored the tree at zxid ${hexId(result.zxid)}; all sessions expired.`];
+  printResult(formatOf(options), {
+    human: [differences, ...restoredLines, ...undoLines(result)].join('\n'),
+    json,
+  });
 }
 
 /** Clients can write between the safety backup and the restore. Only the log has those writes. */
@@ -160,8 +165,8 @@ function undoLines({ before, beforeZxid, zxid }: RestoreOutcome): readonly strin
   if (zxid === null || beforeZxid === null || BigInt(beforeZxid) + 1n === BigInt(zxid))
     return [`The previous state is in backup ${before}.`];
   return [
-    `The state at ${hexOf(beforeZxid)} is in backup ${before}, which does not include later writes.`,
-    `To undo the restore before the log is compacted: muster backup restore --before ${hexOf(zxid)}`,
+    `The state at ${hexId(beforeZxid)} is in backup ${before}, which does not include later writes.`,
+    `To undo the restore before the log is compacted: muster backup restore --before ${hexId(zxid)}`,
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import { CommanderError } from 'commander';
 import { checkExitCodes } from './check.ts';
-import { type CliFailure, reportFailure, exitCodes, formatOf, usageFailure } from './outcome.ts';
+import { type CliFailure, exitCodes, formatOf, reportFailure, usageFailure } from './outcome.ts';
 import { createProgram } from './program.ts';
 
 /** A closed pipe (`muster … | head`) or terminal is not an error. */

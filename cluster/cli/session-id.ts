@@ -1,10 +1,9 @@
-/** Ids of sessions on the command line: written as ZooKeeper does, read in either form. */
+/** Formats and parses ids, which are decimal in the API and hexadecimal in ZooKeeper tools. */
 import { InvalidArgumentError } from 'commander';
 import { parseId } from '../base/ids.ts';
 
-/** `session`: decimal, as the API has it. */
-export function hexSession(session: string): string {
-  return `0x${BigInt(session).toString(16)}`;
+export function hexId(decimal: string): string {
+  return `0x${BigInt(decimal).toString(16)}`;
 }
 
 export function parseSession(text: string): string {

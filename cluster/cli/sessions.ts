@@ -11,7 +11,7 @@ import { ok } from '../base/result.ts';
 import { spanText } from '../base/span-text.ts';
 import { formatOf, printResult } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
-import { hexSession, parseSession } from './session-id.ts';
+import { hexId, parseSession } from './session-id.ts';
 import { table } from './table.ts';
 
 export function addSessionCommands(program: Command): void {
@@ -63,7 +63,7 @@ async function expire(session: string, options: InstanceOptions): Promise<void> 
   await withInstance(options, async ({ send }) => {
     const expired = await send('session.expire', { session });
     if (!expired.ok) return expired;
-    const human = `Expired session ${hexSession(session)} and deleted ${pluralize(expired.value.ephemerals, 'ephemeral znode')}.`;
+    const human = `Expired session ${hexId(session)} and deleted ${pluralize(expired.value.ephemerals, 'ephemeral znode')}.`;
     printResult(formatOf(options), { human, json: { session, ...expired.value } });
     return ok(null);
   });
@@ -95,7 +95,7 @@ function describeList({ sessions, total, member, leads }: SessionList): string {
 function rowOf({ id, client, member, timeoutMs, expiresInMs, ephemerals, isOwn }: SessionView) {
   const address = client.kind === 'connected' ? client.address : client.kind;
   return [
-    hexSession(id),
+    hexId(id),
     isOwn ? `${address} (the console)` : address,
     String(member),
     spanText(timeoutMs),
@@ -105,7 +105,7 @@ function rowOf({ id, client, member, timeoutMs, expiresInMs, ephemerals, isOwn }
 }
 
 function describeSession(id: string, { session, ephemerals, watches }: SessionDetail): string {
-  if (session === null) return `Session ${hexSession(id)} does not exist or has expired.`;
+  if (session === null) return `Session ${hexId(id)} does not exist or has expired.`;
   const more = session.ephemerals - ephemerals.length;
   return [
     describeList({ sessions: [session], total: 1, next: null, atMs: 0, member: 0, applied: 0, leads: true }),
@@ -125,18 +125,18 @@ function describeWatches({ paths, more, silent }: WatchList): string {
   const rows = paths.flatMap(({ path, total, watchers }) =>
     watchers.map(({ session, member, kinds }, index) => [
       index === 0 ? path : '',
-      hexSession(session),
+      hexId(session),
       String(member),
       kinds.join(', '),
       index === 0 && total > watchers.length ? `and ${total - watchers.length} more` : '',
     ]),
   );
   return [
-    rows.length === 0
-      ? 'No watches found.'
-      : table([['path', 'session', 'member', 'type', ''], ...rows]),
+    rows.length === 0 ? 'No watches found.' : table([['path', 'session', 'member', 'type', ''], ...rows]),
     ...(more ? ['', 'More paths exist. Specify part of a path to filter them.'] : []),
-    ...(silent.length > 0 ? ['', `Watches on unresponsive members are not listed: ${silent.join(', ')}.`] : []),
+    ...(silent.length > 0
+      ? ['', `Watches on unresponsive members are not listed: ${silent.join(', ')}.`]
+      : []),
   ].join('\n');
 }
 

@@ -8,7 +8,7 @@ import {
   identitySettingsUpdate,
   withClientOptions,
 } from './client-options.ts';
-import { type OnOff, parseOnOff, integerParser, withoutUndefined } from './option-values.ts';
+import { integerParser, type OnOff, parseOnOff, withoutUndefined } from './option-values.ts';
 
 export interface SettingsOptions extends ClientOptions {
   readonly elections?: 'automatic' | 'manual';
@@ -31,10 +31,14 @@ export function withSettingsOptions(command: Command): Command {
     .option('--linearizable-reads <on|off>', 'perform an implicit sync before every read', parseOnOff)
     .option(
       '--slow-disk <ms|off>',
-      'transfer leadership if the leader\'s fsync p99 stays above this',
+      "transfer leadership if the leader's fsync p99 stays above this",
       parseMillisecondsOrOff,
     )
-    .option('--snapshot-every <entries>', 'entries between snapshots, at least 100', integerParser({ min: 100 }))
+    .option(
+      '--snapshot-every <entries>',
+      'entries between snapshots, at least 100',
+      integerParser({ min: 100 }),
+    )
     .option(
       '--snapshot-bytes <bytes>',
       'log bytes that also trigger a snapshot, at least 1048576',

@@ -52,7 +52,7 @@ function statusText(
       [
         [
           'member',
-          'standing',
+          'status',
           'process',
           'pid',
           'port',
@@ -61,11 +61,11 @@ function statusText(
           'term',
           'commit',
           'applied',
-          'probed',
+          'updated',
         ],
         ...ensemble.members.map((member) => memberRow(member, nowMs)),
       ],
-      ['admin', 'pid', 'probed', 'commit'],
+      ['admin', 'pid', 'updated', 'commit'],
     ),
     '',
     ...changeLines(ensemble.change),
@@ -83,10 +83,8 @@ export function healthSentence(health: Health): string {
   switch (level) {
     case 'healthy':
     case 'degraded': {
-      const none = level === 'healthy' ? 'none' : 'no more';
-      const some = level === 'healthy' ? `${tolerance}` : `${tolerance} more`;
-      const spare = `${tolerance === 0 ? none : some} may be lost`;
-      return `${level === 'healthy' ? 'Healthy' : 'Degraded'}: ${count}, ${spare}.`;
+      const margin = `can tolerate ${tolerance} ${tolerance === 1 ? 'failure' : 'failures'}`;
+      return `${level === 'healthy' ? 'Healthy' : 'Degraded'}: ${count}, ${margin}.`;
     }
     case 'noQuorum':
       return `No quorum: ${count}, writes wait or fail.`;

@@ -1,12 +1,14 @@
 /** Formats backups and tree differences. */
+
 import type { BackupList, BackupSchedule, BackupView, TreeDifference } from '../api/backups.ts';
+import { hexId } from './session-id.ts';
 import { fitTable } from './table.ts';
 
 /** JSON output lists more paths. */
 const maxListedPaths = 20;
 
 export function backupText({ name, znodes, zxid, sizeBytes }: BackupView): string {
-  return `${name}: ${znodes} znodes up to ${hexOf(zxid)}, ${sizeText(sizeBytes)}, verified`;
+  return `${name}: ${znodes} znodes up to ${hexId(zxid)}, ${sizeText(sizeBytes)}, verified`;
 }
 
 export function backupTable({ backups, unreadable }: BackupList): string {
@@ -14,16 +16,16 @@ export function backupTable({ backups, unreadable }: BackupList): string {
     return 'There are no backups. Create one with `muster backup take`.';
   const rows = backups.map((backup) => [
     backup.name,
-    hexOf(backup.zxid),
+    hexId(backup.zxid),
     String(backup.znodes),
     sizeText(backup.sizeBytes),
-    backup.early ? 'early' : backup.why,
+    backup.early ? 'early' : backup.why === 'asked' ? 'manual' : backup.why,
     restoreRangeText(backup, backups),
     verifiedText(backup),
   ]);
-  const head = ['backup', 'up to', 'znodes', 'size', 'why', 'restorable from', 'verified'];
+  const head = ['backup', 'up to', 'znodes', 'size', 'trigger', 'restorable from', 'verified'];
   return [
-    ...(rows.length === 0 ? [] : [fitTable([head, ...rows], ['why', 'size', 'znodes'])]),
+    ...(rows.length === 0 ? [] : [fitTable([head, ...rows], ['trigger', 'size', 'znodes'])]),
     ...unreadable.map(({ name, problem }) => `${name}: ${problem}`),
   ].join('\n');
 }
@@ -33,7 +35,7 @@ function restoreRangeText({ follows }: BackupView, backups: readonly BackupView[
   if (follows === null) return '-';
   if (follows.index === 0) return 'the beginning';
   const before = backups.find(({ index, term }) => index === follows.index && term === follows.term);
-  return before === undefined ? '-' : hexOf(before.zxid);
+  return before === undefined ? '-' : hexId(before.zxid);
 }
 
 function verifiedText({ verified }: BackupView): string {
@@ -66,10 +68,6 @@ export function scheduleText({ everyMs, kept }: BackupSchedule): string {
   const minutes = everyMs / 60_000;
   const every = minutes >= 1 ? `${Number(minutes.toFixed(1))} min` : `${everyMs / 1_000} s`;
   return `A backup is taken every ${every}; the newest ${kept} are kept.`;
-}
-
-export function hexOf(decimal: string): string {
-  return `0x${BigInt(decimal).toString(16)}`;
 }
 
 export function sizeText(bytes: number): string {

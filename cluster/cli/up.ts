@@ -12,11 +12,11 @@ import { containFailures } from './contain-failures.ts';
 import { drillService, instanceContext, sweepDrills } from './instance-context.ts';
 import {
   type CliFailure,
-  reportFailure,
   exitCodes,
   type FormatOptions,
   formatOf,
   printLine,
+  reportFailure,
   withInstalledCommand,
 } from './outcome.ts';
 import { readyBlock, readyLine } from './ready.ts';
@@ -118,7 +118,8 @@ export async function startEnsemble(options: UpOptions): Promise<Result<RunningI
     containFailures((failure) => started.value.supervisor.backgroundTasks.report(failure));
     return started;
   }
-  const running = readInstances(common.instancesFolder).find((candidate) => candidate.dataFolder === dataFolder) ?? null;
+  const running =
+    readInstances(common.instancesFolder).find((candidate) => candidate.dataFolder === dataFolder) ?? null;
   return fail(startFailure(started.error, running));
 }
 
@@ -139,7 +140,9 @@ export async function untilReady({ supervisor }: RunningInstance): Promise<void>
     const running = view.members.filter(
       ({ process }) => process.kind === 'starting' || process.kind === 'up',
     );
-    const allReported = running.every(({ report }) => report?.serving === true || (awaitsElection && report !== null));
+    const allReported = running.every(
+      ({ report }) => report?.serving === true || (awaitsElection && report !== null),
+    );
     if (allReported || nowMs - leaderSinceMs > othersReportTimeoutMs) return;
   }
 }

@@ -1,7 +1,8 @@
 /** `wal inspect|verify|export`: read-only access to data directories. */
+
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import { logIndex, nextIndex, zxidOf } from '../base/ids.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { createDisk } from '../node/disk.ts';
@@ -15,14 +16,16 @@ import { termStarts } from '../wal/offline/term-starts.ts';
 import { type Verification, verifyWal } from '../wal/offline/verify.ts';
 import { parseMember } from './members.ts';
 import { type FolderOptions, readOffline, withFolderOptions } from './offline-folder.ts';
+import { parsePositiveInteger } from './option-values.ts';
 import {
   type CliFailure,
-  reportFailure,
   exitCodes,
   failureLines,
   formatOf,
   printLine,
   printResult,
+  reportFailure,
+  usageFailure,
 } from './outcome.ts';
 import { table } from './table.ts';
 
@@ -59,8 +62,8 @@ export function addWalCommands(program: Command): void {
   walCommand(wal, 'export')
     .description('print decoded log entries as JSON lines')
     .argument('[member]', 'member id', parseMember)
-    .option('--from <index>', 'first index', parseNumber, 1)
-    .option('--count <count>', 'number of entries (default: all)', parseNumber)
+    .option('--from <index>', 'first index', parsePositiveInteger, 1)
+    .option('--count <count>', 'number of entries (default: all)', parsePositiveInteger)
     .addHelpText('after', '\nExample:\n  $ muster wal export 2 --from 100 --count 10')
     .action((member: number | undefined, options: ExportOptions) => exportEntries(member ?? null, options));
 }
@@ -101,7 +104,7 @@ function inspectText(target: Target, inspected: Result<Inspection, WalError>): r
       '  identity',
       `member ${identity.member} of cluster ${identity.cluster.toString(16)}, incarnation ${identity.incarnation.toString(16)}, started ${lives} times`,
     ],
-    ['  term', `${term}, voted for ${votedFor ?? 'nobody'}`],
+    ['  term', `${term}, voted for ${votedFor ?? 'none'}`],
     [
       '  log',
       last.index === base.index
@@ -156,7 +159,7 @@ function verifyText(target: Target, { isWhole, findings, refusal }: Verification
     ...findings.map(
       ({ file, offset, what, outcome }) => `  ${fileLocation(file, offset)}: ${what}; ${outcomes[outcome]}`,
     ),
-    ...(refusal === null ? [] : [`  ${refusal.meaning}`, `  ${refusal.todo}`]),
+    ...(refusal === null ? [] : failureLines(refusal).slice(1)),
   ];
 }
 
@@ -164,7 +167,7 @@ function exportEntries(member: number | null, options: ExportOptions): void {
   withTargets(member, options, (targets) => {
     const [target] = targets;
     if (target === undefined || targets.length > 1) {
-      reportFailure(memberRequired(), formatOf(options));
+      reportFailure(memberRequired, formatOf(options));
       return;
     }
     const inspected = inspectWal(createDisk(target.folder));
@@ -235,7 +238,7 @@ function directory(dir: string, member: number | null): Result<readonly Target[]
     exit: exitCodes.refused,
     code: 'noDirectory',
     what: `${folder} does not exist.`,
-    meaning: 'Nothing was read.',
+    meaning: '',
     todo: 'Specify a data directory, such as FOLDER/members/1/data.',
     facts: { folder },
   });
@@ -261,18 +264,7 @@ function failureOf({ code, what, meaning, todo, file, offset }: WalError): CliFa
   };
 }
 
-function memberRequired(): CliFailure {
-  return {
-    exit: exitCodes.usage,
-    code: 'usage',
-    what: 'Only one member\'s log can be exported at a time.',
-    meaning: 'Entries of several logs in one stream could not be told apart; nothing was printed.',
-    todo: 'Specify a member: `muster wal export 1`.',
-    facts: {},
-  };
-}
-
-function parseNumber(text: string): number {
-  if (/^[1-9][0-9]{0,14}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('Expected a positive integer.');
-}
+const memberRequired = usageFailure(
+  "Only one member's log can be exported at a time.",
+  'Specify a member: `muster wal export 1`.',
+);

@@ -12,9 +12,7 @@ const verdict: WorkloadVerdict = {
 it('does not report unverified writes as durable', () => {
   const first = (change: Partial<WorkloadVerdict>) => verdictText({ ...verdict, ...change }).split('\n')[0];
   expect(first({})).toBe('900 writes were acknowledged; none were lost.');
-  expect(first({ unjudged: 900 })).toBe(
-    '900 writes were acknowledged; 900 could NOT BE VERIFIED.',
-  );
+  expect(first({ unjudged: 900 })).toBe('900 writes were acknowledged; 900 could NOT BE VERIFIED.');
   expect(first({ unjudged: 100, lostCount: 2 })).toBe(
     '900 writes were acknowledged; 100 could NOT BE VERIFIED. Of the rest, 2 were LOST.',
   );

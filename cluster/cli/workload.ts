@@ -8,7 +8,7 @@ import {
   workloadRequest,
 } from '../api/workload.ts';
 import { ok, type Result } from '../base/result.ts';
-import { parseMilliseconds, integerParser } from './option-values.ts';
+import { integerParser, parseMilliseconds } from './option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printLine, printResult } from './outcome.ts';
 import { type InstanceClient, type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 import { stopSignals } from './stop-signals.ts';
@@ -52,12 +52,19 @@ export function addWorkloadCommands(program: Command): void {
 
 function addStart(workload: Command): void {
   const defaults = workloadRequest.parse({});
-  const profile = new Option('--profile <name>', 'access pattern to simulate').choices(workloadProfile.options);
+  const profile = new Option('--profile <name>', 'access pattern to simulate').choices(
+    workloadProfile.options,
+  );
   withInstanceOptions(workload.command('start'))
     .description('start clients that read and write at a set rate')
     .addOption(profile.default(defaults.profile))
-    .option('--clients <count>', 'sessions', parseCount, defaults.clients)
-    .option('--rate <count>', 'operations per second, regardless of responses', parseCount, defaults.operationsPerSecond)
+    .option('--clients <count>', 'number of client sessions', parseCount, defaults.clients)
+    .option(
+      '--rate <count>',
+      'operations per second, regardless of responses',
+      parseCount,
+      defaults.operationsPerSecond,
+    )
     .option('--deadline <ms>', 'operation timeout', parseMilliseconds, defaults.deadlineMs)
     .option('--session-timeout <ms>', 'session timeout', parseMilliseconds, defaults.sessionTimeoutMs)
     .option('--seed <seed>', 'seed for the operations (default: random)')
@@ -125,6 +132,6 @@ async function status({ send }: InstanceClient, options: InstanceOptions): Comma
 async function refresh({ send }: InstanceClient, options: InstanceOptions): CommandResult {
   const response = await send('workload.refresh', {});
   if (!response.ok) return response;
-  printResult(formatOf(options), { human: 'Updated the clients\' server list.', json: {} });
+  printResult(formatOf(options), { human: "Updated the clients' server list.", json: {} });
   return ok(null);
 }

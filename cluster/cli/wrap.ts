@@ -1,4 +1,6 @@
 /** Wraps text to the terminal width. */
+import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
 
 const widthMax = 100;
 const defaultWidth = 80;
@@ -32,13 +34,13 @@ const commandLine = /^ +muster /;
 const hangingPrefix = /^ *(?:(?:\*|\d+\.) |\S+(?: \S+)? {2,})?/;
 
 function hangOf(line: string, width: number): number {
-  const hang = hangingPrefix.exec(line)?.[0].length ?? 0;
-  return hang <= width / 2 ? hang : 0;
+  const prefix = hangingPrefix.exec(line)?.[0] ?? '';
+  return stringWidth(prefix) <= width / 2 ? prefix.length : 0;
 }
 
 interface WrapOptions {
   readonly width: number;
-  /** Indentation of continuation lines. */
+  /** Continuation lines are indented by the width of this many leading characters. */
   readonly hang?: number;
 }
 
@@ -55,15 +57,19 @@ export function wrap(text: string, { width, hang = 0 }: WrapOptions): string {
     .join('\n');
 }
 
-function wrapLine(text: string, { width, hang }: Required<WrapOptions>): string {
-  const lines: string[] = [];
-  let line = '';
-  // Spaces at the beginning of a word belong to it: columns stay columns. The start of a command is kept on one line.
-  for (const word of text.match(/\s*(?:(?:\S*[:,;] |\S*`)muster )?\S+/g) ?? []) {
-    if (line !== '' && line.length + word.length > width) {
-      lines.push(line);
-      line = ' '.repeat(hang) + word.trimStart();
-    } else line += word;
-  }
-  return [...lines, line].join('\n');
+/** Stands in for a space that must not be trimmed or broken. ZooKeeper forbids this character in paths. */
+const fixedSpace = '\ue000';
+/** `withInstalledCommand` only recognizes a command whose start is on one line. */
+const unbreakable = /^ +|(?:[:,;] |`)muster /g;
+
+function wrapLine(line: string, { width, hang }: Required<WrapOptions>): string {
+  // wrap-ansi normalizes Unicode, which would alter a decomposed znode name.
+  if (line !== line.normalize() || line.includes(fixedSpace)) return line;
+  // Measuring is slow for long listings, and no character is wider than two columns.
+  if (line.length * 2 <= width) return line;
+  const prefix = line.slice(0, hang);
+  const indent = stringWidth(prefix);
+  const body = line.slice(hang).replace(unbreakable, (text) => text.replaceAll(' ', fixedSpace));
+  const wrapped = wrapAnsi(body, width - indent).replaceAll(fixedSpace, ' ');
+  return prefix + wrapped.replaceAll('\n', `\n${' '.repeat(indent)}`);
 }

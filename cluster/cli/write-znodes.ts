@@ -1,11 +1,13 @@
 /** `create`, `set` and `rm`: modifies znodes. */
-import { type Command, InvalidArgumentError } from 'commander';
+
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { EncodedBytes } from '../api/bytes.ts';
 import type { ZnodeCreateMode } from '../api/znode.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { readBytes } from '../node/text-file.ts';
+import { type DeleteSubtreeOptions, deleteSubtree } from './delete-subtree.ts';
 import { parseMilliseconds } from './option-values.ts';
-import { type CliFailure, reportFailure, formatOf, printResult, usageFailure } from './outcome.ts';
+import { type CliFailure, formatOf, printResult, reportFailure, usageFailure } from './outcome.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from './reach.ts';
 
 interface DataOptions extends InstanceOptions {
@@ -24,10 +26,7 @@ export function addWriteCommands(program: Command): void {
     .description('create a znode with the open ACL')
     .argument('<path>', 'absolute path; its parent must exist')
     .argument('[data]', 'value as text (default: empty)')
-    .option(
-      '-e, --ephemeral',
-      "owned by the console's session; deleted when `muster up` exits",
-    )
+    .option('-e, --ephemeral', "owned by the console's session; deleted when `muster up` exits")
     .option('-s, --sequential', 'append a sequence number to the path')
     .option('-c, --container', 'delete automatically after its last child is deleted')
     .option('-t, --ttl <ms>', 'delete after this time without changes or children', parseTtl)
@@ -46,7 +45,15 @@ export function addWriteCommands(program: Command): void {
     .description('delete a znode, or a subtree with --recursive')
     .argument('<path>', 'absolute path')
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
-    .addHelpText('after', '\nExample:\n  $ muster rm -v 3 /config')
+    .addOption(
+      new Option('-r, --recursive', 'delete the subtree; only previews without --confirm').conflicts(
+        'version',
+      ),
+    )
+    .option('--confirm <plan>', 'with -r: apply the plan with this id')
+    .option('--dry-run', 'with -r: only preview, even with --confirm')
+    .option('--no-backup', 'with -r: do not take a backup first')
+    .addHelpText('after', removeHelp)
     .action(remove);
 }
 
@@ -103,7 +110,24 @@ async function set(
   });
 }
 
-async function remove(path: string, options: VersionOptions): Promise<void> {
+const removeHelp = `
+A recursive delete is not atomic; Ctrl-C cancels the rest. Znodes created or modified after the preview
+are kept, along with their ancestors, and the exit code is then 1.
+
+Examples:
+  $ muster rm -v 3 /config
+  $ muster rm -r /jobs
+  $ muster rm -r /jobs --confirm 3f9c0a12b7de-4294967338`;
+
+async function remove(
+  path: string,
+  options: VersionOptions & DeleteSubtreeOptions & { readonly recursive?: true },
+): Promise<void> {
+  if (options.recursive) return withInstance(options, (client) => deleteSubtree(client, path, options));
+  if (options.dryRun || options.confirm !== undefined || !options.backup) {
+    const failure = usageFailure('--dry-run, --confirm and --no-backup require --recursive.', 'Add -r.');
+    return reportFailure(failure, formatOf(options));
+  }
   await withInstance(options, async ({ send }) => {
     const response = await send('znode.delete', { path, version: options.version });
     if (!response.ok) return response;
@@ -123,9 +147,7 @@ function readData(text: string | undefined, { file }: DataOptions): Result<Encod
     return ok(encode(readBytes(file === '-' ? standardInput : file, 64 * 1024 * 1024)));
   } catch (failure) {
     const problem = failure instanceof Error ? failure.message : String(failure);
-    return fail(
-      usageFailure(`Cannot read the value: ${problem}.`, 'Check the name and size of the file.'),
-    );
+    return fail(usageFailure(`Cannot read the value: ${problem}.`, 'Check the name and size of the file.'));
   }
 }
 

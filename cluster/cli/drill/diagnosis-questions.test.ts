@@ -4,7 +4,10 @@ import { promptDiagnosis } from './diagnosis-questions.ts';
 async function promptWith(...input: readonly string[]) {
   const lines = [...input];
   const printed: string[] = [];
-  const terminal = { ask: async () => lines.shift() ?? null, print: (text: string) => printed.push(text) };
+  const terminal = {
+    readLine: async () => lines.shift() ?? null,
+    print: (text: string) => printed.push(text),
+  };
   return { result: await promptDiagnosis(terminal), prompts: printed.length };
 }
 
@@ -19,12 +22,12 @@ describe('the diagnosis prompt', () => {
   });
 
   it('returns a command that was typed instead of an answer', async () => {
-    expect(await promptWith('start 1')).toEqual({ result: { instead: 'start 1' }, prompts: 1 });
-    expect(await promptWith('1', 'start 1')).toEqual({ result: { instead: 'start 1' }, prompts: 2 });
+    expect(await promptWith('start 1')).toEqual({ result: { otherInput: 'start 1' }, prompts: 1 });
+    expect(await promptWith('1', 'start 1')).toEqual({ result: { otherInput: 'start 1' }, prompts: 2 });
   });
 
   it('is cancelled by an empty line or the end of input', async () => {
-    expect(await promptWith('')).toEqual({ result: { instead: '' }, prompts: 1 });
-    expect(await promptWith('1')).toEqual({ result: { instead: '' }, prompts: 2 });
+    expect(await promptWith('')).toEqual({ result: { otherInput: '' }, prompts: 1 });
+    expect(await promptWith('1')).toEqual({ result: { otherInput: '' }, prompts: 2 });
   });
 });

@@ -7,17 +7,19 @@ import { causesText } from './operator.ts';
  * Arguments for `drill diagnose`, or other input to run as a command, so that the prompt never delays a
  * recovery.
  */
-export type DiagnosisInput = { readonly args: readonly [string, string] } | { readonly instead: string };
+export type DiagnosisInput = { readonly args: readonly [string, string] } | { readonly otherInput: string };
 
 const membersPattern = /^(none|\d+([\s,]+\d+)*)$/i;
 const causes = new Set(incidentCause.options.map((cause) => cause.toLowerCase()));
 
-export async function promptDiagnosis(terminal: Pick<LiveTerminal, 'ask' | 'print'>): Promise<DiagnosisInput> {
+export async function promptDiagnosis(
+  terminal: Pick<LiveTerminal, 'readLine' | 'print'>,
+): Promise<DiagnosisInput> {
   terminal.print('Affected members? For example 2 or 1,3; none if the clients are the cause.');
   const members = (await terminal.readLine())?.trim() ?? '';
-  if (!membersPattern.test(members)) return { instead: members };
+  if (!membersPattern.test(members)) return { otherInput: members };
   terminal.print(`Root cause?\n${causesText()}`);
   const cause = (await terminal.readLine())?.trim() ?? '';
-  if (!causes.has(cause.toLowerCase())) return { instead: cause };
+  if (!causes.has(cause.toLowerCase())) return { otherInput: cause };
   return { args: [members.toLowerCase().replaceAll(/[\s,]+/g, ','), cause] };
 }

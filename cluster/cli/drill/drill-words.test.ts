@@ -13,16 +13,16 @@ import { ageText, clockText } from './words.ts';
 
 describe('the drill prompt', () => {
   it.each([
-    ['', { kind: 'nothing' }],
+    ['', { kind: 'empty' }],
     ['help', { kind: 'help' }],
     ['help member replace', { kind: 'command', args: ['member', 'replace', '--help'] }],
     ['status', { kind: 'command', args: ['status'] }],
     ['muster start 2', { kind: 'command', args: ['start', '2'] }],
-    ['diagnose', { kind: 'question' }],
+    ['diagnose', { kind: 'diagnose' }],
     ['diagnose 2 diskSlow', { kind: 'command', args: ['drill', 'diagnose', '2', 'diskSlow'] }],
     ['briefing', { kind: 'command', args: ['drill', 'status'] }],
     ['set /a "two words" \'\'', { kind: 'command', args: ['set', '/a', 'two words', ''] }],
-    ['drill run D02', { kind: 'refused', why: expect.any(String) }],
+    ['drill run D02', { kind: 'invalid', reason: expect.any(String) }],
   ])('parses "%s"', (line, expected) => {
     expect(parsePromptInput(line)).toEqual(expected);
   });
@@ -36,9 +36,7 @@ describe('the briefing of a running drill', () => {
     const run = new DrillRun(plan.value);
     const facts = factsOf(run, { startedWallMs: 0, overAtMs: 0, actions: [], seconds: [] });
     const view = runView(run, { facts, nowMs: 0 });
-    expect(statusText(view)).toContain(
-      'The drill ends when the success conditions have held for 30 s.',
-    );
+    expect(statusText(view)).toContain('The drill ends when the success conditions have held for 30 s.');
     expect(statusText({ ...view, holdLeftMs: 4_200 })).toContain('must hold for another 5 s.');
   });
 });

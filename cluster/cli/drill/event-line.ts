@@ -22,7 +22,9 @@ const formatters: Readonly<
   troubleFound: (_, { reason }) => String(reason),
   diskRecovered: (member) => `the disk of member ${member} recovered`,
   healthChanged: (_, { level, working, total }) =>
-    working === null ? 'writes are waiting for a leader' : `health is ${level}: ${working} of ${total} voters available`,
+    working === null
+      ? 'writes are waiting for a leader'
+      : `health is ${level}: ${working} of ${total} voters available`,
 };
 
 const factsLengthMax = 80;

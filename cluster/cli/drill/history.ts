@@ -7,7 +7,15 @@ import { escapeControls } from '../../base/command-text.ts';
 import { dateText } from '../../drill/report/spans.ts';
 import { openInBrowser } from '../browser.ts';
 import { drillHistory } from '../instance-context.ts';
-import { reportFailure, exitCodes, type FormatOptions, formatOf, printLine, printResult } from '../outcome.ts';
+import {
+  exitCodes,
+  type FormatOptions,
+  formatOf,
+  printError,
+  printLine,
+  printResult,
+  reportFailure,
+} from '../outcome.ts';
 import { table } from '../table.ts';
 import { spanOrDash } from './words.ts';
 
@@ -35,11 +43,12 @@ export function addHistoryCommands(drill: Command): void {
     .description('show the result, score and report file of a run')
     .argument('[run]', 'run name from `drill history` (default: the latest)')
     .option('--format <format>', 'print the full report as html, md or json', parseFormat)
-    .addOption(
-      new Option('--language <language>', 'report language').choices(['en', 'zh']).default('en'),
-    )
+    .addOption(new Option('--language <language>', 'report language').choices(['en', 'zh']).default('en'))
     .option('--open', 'open the report in the browser')
-    .addHelpText('after', '\nThe path goes to standard output, the result and score to standard error.\n\nExample:\n  $ muster drill report --open')
+    .addHelpText(
+      'after',
+      '\nThe path goes to standard output, the result and score to standard error.\n\nExample:\n  $ muster drill report --open',
+    )
     .action(report);
 }
 
@@ -71,7 +80,8 @@ async function report(
   { format, language, open = false }: ReportOptions,
 ): Promise<void> {
   const store = drillHistory();
-  const run = requestedRun ?? store.runs()[0]?.run;
+  const runs = store.runs();
+  const run = requestedRun ?? runs[0]?.run;
   const name = `report.${language === 'en' || format === 'json' ? '' : `${language}.`}${format ?? 'html'}`;
   const file = run === undefined ? null : store.fileOf(run, name);
   if (file === null) {
@@ -88,8 +98,18 @@ async function report(
     );
     return;
   }
-  if (format !== undefined) process.stdout.write(escapeControls(readFileSync(file, 'utf8')));
-  else if (!open || !(await openInBrowser(pathToFileURL(file).href))) printLine(file);
+  if (format !== undefined) {
+    process.stdout.write(escapeControls(readFileSync(file, 'utf8')));
+    return;
+  }
+  // Standard output holds only the path, because scripts capture it.
+  const summary = runs.find((candidate) => candidate.run === run);
+  if (summary !== undefined) printError(resultLine(summary));
+  if (!open || !(await openInBrowser(pathToFileURL(file).href))) printLine(file);
+}
+
+function resultLine({ run, result, total }: PastRun): string {
+  return `${run}: ${result}, ${result === 'aborted' ? 'not scored' : `score ${total} of 100`}.`;
 }
 
 function parseFormat(text: string): ReportFormat {

@@ -8,10 +8,17 @@ import { briefingOf, summaryOf } from '../../ops/drills/briefing.ts';
 import { readDrillFile } from '../../ops/drills/catalogue.ts';
 import { quoteArgument } from '../../server/invocation.ts';
 import { drillCatalogue, drillHistory } from '../instance-context.ts';
-import { reportFailure, type FormatOptions, formatOf, printError, printLine, printResult } from '../outcome.ts';
+import {
+  type FormatOptions,
+  formatOf,
+  printError,
+  printLine,
+  printResult,
+  reportFailure,
+} from '../outcome.ts';
 import { table } from '../table.ts';
 import { textWidth, wrap } from '../wrap.ts';
-import { invalidDrillFailure, findDrill } from './find.ts';
+import { findDrill, invalidDrillFailure } from './find.ts';
 import { ageText } from './words.ts';
 
 interface ShowOptions extends FormatOptions {
@@ -114,9 +121,7 @@ function spoilerLines(spoilers: NonNullable<DrillBriefing['spoilers']>): readonl
     `Root cause: ${response.cause}${response.members.length === 0 ? '' : ` at ${response.members.join(', ')}`}`,
     'Accepted solutions:',
     ...lines(accepted.map((text) => textIn(text, 'en'))),
-    ...(unsafe.length === 0
-      ? []
-      : ['Unsafe actions:', ...lines(unsafe.map((text) => textIn(text, 'en')))]),
+    ...(unsafe.length === 0 ? [] : ['Unsafe actions:', ...lines(unsafe.map((text) => textIn(text, 'en')))]),
   ];
 }
 

@@ -85,7 +85,8 @@ export class ProgressPrinter {
     this.#phase = phase;
     if (phase === 'running') this.#runningSinceMs ??= performance.now();
     if (phase === 'finished') return;
-    if (phase === 'running' && previous === 'holding') this.#print('The success conditions are no longer met.');
+    if (phase === 'running' && previous === 'holding')
+      this.#print('The success conditions are no longer met.');
     else this.#print(phaseText[phase]);
   }
 

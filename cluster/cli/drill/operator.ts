@@ -99,7 +99,7 @@ const noDrill = {
   exit: exitCodes.refused,
   code: 'noDrill',
   what: 'No drill is running on this ensemble.',
-  meaning: 'The ensemble that was reached is an ordinary one.',
+  meaning: '',
   todo: 'Start one with `muster drill run ID`.',
   facts: {},
 } as const;

@@ -2,7 +2,6 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { drillOperator, textIn } from '../../api/drills.ts';
-import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { campaignScore } from '../../drill/history/campaign.ts';
 import { pastRunOf } from '../../drill/history/past-run.ts';
@@ -16,12 +15,12 @@ import { drillHistory, drillService, instanceContext } from '../instance-context
 import { parseDuration } from '../option-values.ts';
 import {
   type CliFailure,
-  reportFailure,
-  exitCodeOf,
   exitCodes,
   type FormatOptions,
   formatOf,
   printLine,
+  reportFailure,
+  toCliFailure,
 } from '../outcome.ts';
 import { runtime } from '../runtime.ts';
 import { type StopSignals, stopSignals } from '../stop-signals.ts';
@@ -87,7 +86,7 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
     const drill = findDrill(name);
     if (!drill.ok) return reportFailure(drill.error, format);
     const unsupported = platformRefusal(drill.value.drill);
-    if (unsupported !== null) return reportFailure(failureOf(unsupported), format);
+    if (unsupported !== null) return reportFailure(toCliFailure(unsupported), format);
     drills.push(drill.value);
   }
   const signals = stopSignals();
@@ -110,7 +109,8 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
   }
   if (reports.some(({ result }) => result !== 'passed')) process.exitCode = exitCodes.refused;
   const overallScore = campaignTotal(drills, reports);
-  if (format === 'json') printLine(JSON.stringify({ ok: true, together: overallScore, runs: reports.map(summary) }));
+  if (format === 'json')
+    printLine(JSON.stringify({ ok: true, together: overallScore, runs: reports.map(summary) }));
   else if (overallScore !== null) printLine(`\nOverall score: ${overallScore} of 100.`);
 }
 
@@ -150,7 +150,7 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
   });
   if (!started.ok) {
     terminal?.close();
-    return fail(isStopped ? stoppedEarly : failureOf(started.error));
+    return fail(isStopped ? stoppedEarly : toCliFailure(started.error));
   }
   const report = await (terminal === null
     ? runUnattended(started.value, options)
@@ -191,9 +191,7 @@ async function confirmStart({ drill }: ListedDrill, terminal: LiveTerminal): Pro
       '',
       paragraph(`Question: ${textIn(drill.diagnosis.question, 'en')}`),
       '',
-      paragraph(
-        'Commands at the prompt apply to the drill\'s ensemble. Type help for a list.',
-      ),
+      paragraph("Commands at the prompt apply to the drill's ensemble. Type help for a list."),
     ].join('\n'),
   );
   terminal.setPrompt('Press Enter to start, or type abort. ');
@@ -241,10 +239,6 @@ function summary({
   loss,
 }: DrillReport): Readonly<Record<string, unknown>> {
   return { run, drill: drill.id, result, problems, score: score.total, moments, loss };
-}
-
-function failureOf(error: ApiError): CliFailure {
-  return { exit: exitCodeOf(error.code), ...error };
 }
 
 function parseOperator(text: string): string {

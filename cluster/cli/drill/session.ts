@@ -7,26 +7,29 @@ import { ProgressPrinter } from './narrator.ts';
 import type { RunLine } from './run-line.ts';
 import { parsePromptInput } from './typed-line.ts';
 
-const helpText = `Say to the drill:
-  declare               there is an incident: the time until then counts
-  diagnose [2 CAUSE]    what is wrong, and where; without more it asks
-  hint                  the next hint, for a point
-  briefing              what this is about, and what you did so far
-  abort                 call it off; nothing stays
-Look, as often as you like:
+const helpText = `Drill:
+  declare               declare an incident; records the time to detection
+  diagnose [2 CAUSE]    submit the affected members and the root cause
+  hint                  show the next hint; costs one point
+  briefing              show the briefing and your actions
+  abort                 abort the drill and remove its ensemble
+Inspect (does not affect the score):
   status   doctor   log 1   wal inspect   get PATH   ls PATH
-Act, as in an emergency:
+Recover:
   start 2   stop 2   restart 2   resume 2   transfer 3   repair …
-  member replace 3      a new directory in place of a lost or damaged one
-  recover               when a majority is gone for good
-Every other command of muster works as well; COMMAND --help explains it.`;
+  member replace 3      replace a member whose data is lost or corrupt
+  recover               force quorum recovery after losing a majority
+Other commands also work. Type COMMAND --help for details.`;
 
 export async function runInteractively(
   started: BegunRun,
   { terminal, runLine }: { readonly terminal: LiveTerminal; readonly runLine: RunLine },
 ): Promise<DrillReport> {
   const { run, instance, report } = started;
-  const printer = new ProgressPrinter(started, { print: (line) => terminal.print(line), printsActions: false });
+  const printer = new ProgressPrinter(started, {
+    print: (line) => terminal.print(line),
+    printsActions: false,
+  });
   const timer = setInterval(() => terminal.setPrompt(`${printer.status} > `), 250);
   const ended = report.finally(() => terminal.cancelRead());
   // Avoids an unhandled rejection; the error is thrown where `ended` is awaited.
@@ -59,19 +62,19 @@ async function executeInput(
 ): Promise<void> {
   const input = parsePromptInput(line);
   switch (input.kind) {
-    case 'nothing':
+    case 'empty':
       return;
     case 'help':
       terminal.print(helpText);
       return;
-    case 'refused':
-      terminal.print(input.why);
+    case 'invalid':
+      terminal.print(input.reason);
       return;
-    case 'question': {
+    case 'diagnose': {
       const diagnosis = await promptDiagnosis(terminal);
-      if ('instead' in diagnosis) {
-        if (diagnosis.instead !== '') terminal.print('Not a valid answer; no diagnosis was submitted.');
-        return executeInput(diagnosis.instead, { terminal, runLine });
+      if ('otherInput' in diagnosis) {
+        if (diagnosis.otherInput !== '') terminal.print('Not a valid answer; no diagnosis was submitted.');
+        return executeInput(diagnosis.otherInput, { terminal, runLine });
       }
       await runLine(['drill', 'diagnose', ...diagnosis.args]);
       break;

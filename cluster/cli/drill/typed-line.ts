@@ -1,11 +1,11 @@
 /** Parses input at the drill prompt: a drill shortcut or a `muster` command. */
 
 export type PromptInput =
-  | { readonly kind: 'nothing' }
+  | { readonly kind: 'empty' }
   | { readonly kind: 'help' }
   /** `diagnose` without arguments, which prompts for them. */
-  | { readonly kind: 'question' }
-  | { readonly kind: 'refused'; readonly why: string }
+  | { readonly kind: 'diagnose' }
+  | { readonly kind: 'invalid'; readonly reason: string }
   | { readonly kind: 'command'; readonly args: readonly string[] };
 
 const drillShortcuts: ReadonlyMap<string, string> = new Map([
@@ -21,19 +21,19 @@ const drillShortcuts: ReadonlyMap<string, string> = new Map([
 export function parsePromptInput(line: string): PromptInput {
   if (/["']/.test(line.replace(/"[^"]*"|'[^']*'/g, '')))
     return {
-      kind: 'refused',
-      why: 'Unclosed quote. To include a quote, enclose the value in the other kind of quotes.',
+      kind: 'invalid',
+      reason: 'Unclosed quote. To include a quote, enclose the value in the other kind of quotes.',
     };
   const words = splitArguments(line);
   const [first, ...rest] = words[0] === 'muster' ? words.slice(1) : words;
-  if (first === undefined) return { kind: 'nothing' };
+  if (first === undefined) return { kind: 'empty' };
   if (first === 'help' || first === '?')
     return rest.length === 0 ? { kind: 'help' } : { kind: 'command', args: [...rest, '--help'] };
   const subcommand = drillShortcuts.get(first);
-  if (subcommand === 'diagnose' && rest.length === 0) return { kind: 'question' };
+  if (subcommand === 'diagnose' && rest.length === 0) return { kind: 'diagnose' };
   if (subcommand !== undefined) return { kind: 'command', args: ['drill', subcommand, ...rest] };
   if (first === 'up' || (first === 'drill' && rest[0] === 'run'))
-    return { kind: 'refused', why: 'Finish this drill first, or type abort.' };
+    return { kind: 'invalid', reason: 'Finish this drill first, or type abort.' };
   return { kind: 'command', args: [first, ...rest] };
 }
 

@@ -23,29 +23,22 @@ export function ageText(atMs: number | null, nowMs: number): string {
   return days <= 0 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`;
 }
 
-const parts: Readonly<Record<DrillReport['score']['parts'][number]['part'], string>> = {
-  safety: 'safety',
-  recovery: 'recovery',
-  detection: 'detection',
-  availability: 'availability',
-  economy: 'economy',
-};
-
 export function scoreText(report: DrillReport, width: number): string {
   const { result, score, problems } = report;
   const lines = [`${score.total} of 100: ${result}.`, ''];
   for (const { name, value, beside } of figuresOf(report, reportWords.en))
     lines.push(wrap(`${name.toLowerCase().padEnd(13)}${value.padStart(8)}  ${beside}`, { width, hang: 23 }));
   for (const { part, points, of, reasons } of score.parts) {
-    lines.push('', `${parts[part].padEnd(13)}${String(points).padStart(3)} of ${of}`);
+    lines.push('', `${part.padEnd(15)}${String(points).padStart(3)} of ${of}`);
     for (const reason of reasons) {
       const gained = `${reason.points}/${reason.of}`.padStart(7);
       lines.push(wrap(`${gained}  ${textIn(reason.why, 'en')}`, { width, hang: 9 }));
     }
   }
   if (score.unsafePoints > 0)
-    lines.push('', `${'unsafe actions'.padEnd(14)}${String(-score.unsafePoints).padStart(4)}`);
-  if (score.cappedBy !== null) lines.push('', wrap(`Score capped at 40: ${textIn(score.cappedBy, 'en')}`, { width }));
+    lines.push('', `${'unsafe actions'.padEnd(15)}${String(-score.unsafePoints).padStart(3)}`);
+  if (score.cappedBy !== null)
+    lines.push('', wrap(`Score capped at 40: ${textIn(score.cappedBy, 'en')}`, { width }));
   if (problems.length > 0)
     lines.push(
       '',

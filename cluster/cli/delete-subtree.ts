@@ -1,0 +1,137 @@
+/** `rm --recursive`: previews the deletion of a subtree and applies it when the plan id is confirmed. */
+import { createHash } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Deletion, SubtreeSurvey, WorkView } from '../api/tree-work.ts';
+import { fail, ok, type Result } from '../base/result.ts';
+import { type CliFailure, exitCodes, formatOf, printResult, toCliFailure } from './outcome.ts';
+import type { InstanceClient, InstanceOptions } from './reach.ts';
+import { stopSignals } from './stop-signals.ts';
+import { sizeText } from './tree-words.ts';
+
+export interface DeleteSubtreeOptions extends InstanceOptions {
+  readonly confirm?: string;
+  readonly dryRun?: true;
+  readonly backup: boolean;
+}
+
+const pollIntervalMs = 150;
+const maxListedPaths = 20;
+const keptReasons = {
+  changed: 'created or modified after the preview',
+  hasChildren: 'has children',
+  ephemeral: 'ephemeral',
+  failed: 'the request failed',
+} as const;
+
+export async function deleteSubtree(
+  client: InstanceClient,
+  path: string,
+  options: DeleteSubtreeOptions,
+): Promise<Result<null, CliFailure>> {
+  // A missing znode is an error, as it is without --recursive.
+  const stat = await client.send('znode.stat', { path });
+  if (!stat.ok) return stat;
+  if (options.dryRun || options.confirm === undefined) return preview(client, path, options);
+  const [, zxid = ''] = options.confirm.split('-');
+  if (options.confirm !== planId(client, path, zxid))
+    return refusal(
+      'planChanged',
+      `That plan id is not valid for ${path}.`,
+      'Repeat without --confirm for a new preview.',
+    );
+  const started = await client.send('tree.begin', {
+    kind: 'delete',
+    paths: [path],
+    seen: zxid,
+    withBackup: options.backup,
+  });
+  if (!started.ok) return started;
+  const finished = await waitForCompletion(client, started.value.id);
+  if (!finished.ok) return finished;
+  const { state, outcome, error } = finished.value;
+  if (state === 'failed' && error !== null) return fail(toCliFailure(error));
+  if (state !== 'done' || outcome?.kind !== 'delete')
+    return refusal(
+      'stopped',
+      'The delete was cancelled; some znodes may have been deleted.',
+      'Repeat without --confirm to see what remains.',
+    );
+  printResult(formatOf(options), {
+    human: resultText(outcome, outcome.backup),
+    isUserData: true,
+    json: { dryRun: false, path, ...outcome },
+  });
+  if (outcome.left > 0) process.exitCode = exitCodes.refused;
+  return ok(null);
+}
+
+async function preview(
+  client: InstanceClient,
+  path: string,
+  options: DeleteSubtreeOptions,
+): Promise<Result<null, CliFailure>> {
+  const survey = await client.send('tree.survey', { paths: [path] });
+  if (!survey.ok) return survey;
+  if (survey.value.subtrees.some(({ isReserved }) => isReserved))
+    return refusal(
+      'refused',
+      `${path} is reserved and cannot be deleted.`,
+      'Specify a subtree outside /zookeeper.',
+    );
+  const id = planId(client, path, survey.value.zxid);
+  printResult(formatOf(options), {
+    human: previewText(survey.value, id),
+    isUserData: true,
+    json: { dryRun: true, id, path, ...survey.value },
+  });
+  return ok(null);
+}
+
+/** Valid for one ensemble and path. Carries the zxid of the preview, so that later writes are not deleted. */
+function planId({ instance }: InstanceClient, path: string, zxid: string): string {
+  const hash = createHash('sha256').update(JSON.stringify([instance.dataFolder, path, zxid]));
+  return `${hash.digest('hex').slice(0, 12)}-${zxid}`;
+}
+
+/** The instance runs the operation, so Ctrl-C must cancel it explicitly. */
+async function waitForCompletion(
+  { send }: InstanceClient,
+  id: number,
+): Promise<Result<WorkView, CliFailure>> {
+  const signals = stopSignals();
+  void signals.requested.then(() => send('tree.giveUp', { id }));
+  try {
+    for (; ; await delay(pollIntervalMs)) {
+      const progress = await send('tree.progress', { id, after: 0 });
+      if (!progress.ok || progress.value.state !== 'running') return progress;
+    }
+  } finally {
+    signals.release();
+  }
+}
+
+function previewText({ znodes, dataBytes, ephemerals, guarded, paths }: SubtreeSurvey, id: string): string {
+  return [
+    `Znodes to delete: ${znodes} (${sizeText(dataBytes)}, ${ephemerals} ephemeral, ${guarded} with ACL restrictions)`,
+    ...truncatedList(paths, znodes),
+    `Nothing was deleted. To apply the plan, repeat with --confirm ${id}`,
+  ].join('\n');
+}
+
+function resultText({ deleted, left, leftListed }: Deletion, backup: string | null): string {
+  const kept = leftListed.map(({ path, why }) => `${path}: ${keptReasons[why]}`);
+  return [
+    `Znodes deleted: ${deleted}`,
+    ...(left === 0 ? [] : [`Znodes kept: ${left}`, ...truncatedList(kept, left)]),
+    ...(backup === null ? [] : [`The previous state is in backup ${backup}.`]),
+  ].join('\n');
+}
+
+function truncatedList(items: readonly string[], total: number): string[] {
+  const lines = items.slice(0, maxListedPaths).map((item) => `  ${item}`);
+  return total > lines.length ? [...lines, `  … and ${total - lines.length} more`] : lines;
+}
+
+function refusal(code: string, what: string, todo: string): Result<never, CliFailure> {
+  return fail({ exit: exitCodes.refused, code, what, meaning: '', todo, facts: {} });
+}
