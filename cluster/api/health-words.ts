@@ -1,64 +1,59 @@
-/**
- * What is wrong, in English, for terminals, logs and reports: which member or link, and the number that shows it.
- * The console has its own words, in both of its languages.
- */
+/** One-line descriptions of health findings, for the CLI, logs and reports. */
 import { unreachable } from '../base/assert.ts';
-import type { DisplayText } from '../base/i18n/message.ts';
+import { type DisplayText, joinText, termText } from '../base/i18n/message.ts';
 import { healthMessages } from '../base/i18n/messages/health.en.ts';
 import { spanText } from '../base/span-text.ts';
 import type { HealthReason } from './health.ts';
 
-/** Without a capital and a full stop: it stands in a list. */
+/** Lower case and without a final period, so that it can be used as a list item. */
 export function reasonSentence(reason: HealthReason): DisplayText {
   switch (reason.kind) {
     case 'noQuorum':
-      return healthMessages.votersCanWork({ working: reason.working, needed: reason.needed });
+      return healthMessages.noQuorum({ working: reason.working, needed: reason.needed });
     case 'noLeader':
-      return healthMessages.noMemberLeads;
+      return healthMessages.noLeader;
     case 'electionStorm':
-      return healthMessages.electionAfterElection({ perMinute: reason.termsPerMinute, term: reason.term });
+      return healthMessages.electionStorm({ perMinute: reason.termsPerMinute, term: reason.term });
     case 'partitioned':
-      return healthMessages.membersFellApart({
+      return healthMessages.partitioned({
         groups: reason.groups.map((group) => group.join(',')).join(' | '),
       });
     case 'linkCut':
-      return healthMessages.linkFromCut({
+      return healthMessages.linkCut({
         from: reason.from,
         to: reason.to,
-        to2: reason.to,
-        from2: reason.from,
-        silent: spanText(reason.silentMs),
+        duration: spanText(reason.silentMs),
       });
     case 'linkDead':
-      return healthMessages.linkBetweenDead({
-        members: reason.members.join(' and '),
-        silent: spanText(reason.silentMs),
+      return healthMessages.linkDead({
+        members: joinText(reason.members, ' and '),
+        duration: spanText(reason.silentMs),
       });
     case 'linkSlow':
-      return healthMessages.linkBetweenSlow({
-        members: reason.members.join(' and '),
+      return healthMessages.linkSlow({
+        members: joinText(reason.members, ' and '),
         roundTrip: reason.roundTripMs,
         fastest: reason.fastestMs,
       });
     case 'linkLossy':
-      return healthMessages.linkBetweenLoses({
-        members: reason.members.join(' and '),
+      return healthMessages.linkLossy({
+        members: joinText(reason.members, ' and '),
         losses: reason.losses,
       });
     case 'voterUnknown':
-      return healthMessages.memberOneVoters({ member: reason.member, voters: reason.voters });
+      return healthMessages.voterUnknown({ member: reason.member, voters: reason.voters });
     case 'removedKnocks':
-      return healthMessages.somebodyRunsOld({ member: reason.member, heardBy: reason.heardBy.join(', ') });
+      return healthMessages.removedMemberRunning({ member: reason.member, peers: reason.heardBy.join(', ') });
     case 'sessionsExpiring':
-      return healthMessages.sessionsExpiredWithin({
+      return healthMessages.sessionsExpiring({
         expired: reason.expired,
-        within: spanText(reason.withinMs),
-        left: reason.left,
+        duration: spanText(reason.withinMs),
+        remaining: reason.left,
       });
     case 'znodesGone':
-      return healthMessages.znodesWereDeleted({ gone: reason.before - reason.left, before: reason.before });
+      return healthMessages.massDeletion({ deleted: reason.before - reason.left, total: reason.before });
     case 'evenVoters':
-      return healthMessages.votersBearNo({ voters: reason.voters, fewer: reason.voters - 1 });
+      return healthMessages.evenVoters({ voters: reason.voters, fewer: reason.voters - 1 });
     default:
       return memberSentence(reason);
   }
@@ -66,57 +61,38 @@ export function reasonSentence(reason: HealthReason): DisplayText {
 
 type MemberReason = Extract<HealthReason, { readonly member: number }>;
 
-function memberSentence(reason: Exclude<MemberReason, { kind: 'voterUnknown' | 'removedKnocks' }>): string {
-  const member = healthMessages.member({ member: reason.member });
-  switch (reason.kind) {
-    case 'memberDown':
-      return `${member} is ${reason.state}`;
-    case 'crashLoop':
-      return `${member} keeps crashing: ${reason.crashes} times within ${spanText(reason.withinMs)}`;
-    case 'directoryRefused':
-      return `the data directory of ${member} ${problems[reason.problem]}`;
-    case 'memberPaused':
-      return `${member} is paused`;
-    case 'memberSilent':
-      return `${member} has not reported for ${spanText(reason.silentMs)}`;
-    case 'starved':
-      return `${member} hardly gets to run: held up for ${reason.loopLagMs} ms at a time, others for ${reason.othersMs} ms`;
-    case 'memberLagging':
-      return `${member} is ${reason.behind} entries behind`;
-    case 'applyStalled':
-      return `${member} answers and applies nothing: it stands at entry ${reason.applied}, ${reason.behind} behind`;
-    case 'diverged':
-      return `${member} differs from ${reason.majority.length === 0 ? healthMessages.anotherAndNo : reason.majority.join(', ')} at entry ${reason.index}`;
-    case 'memberLost':
-      return `${member} was given up by a forced recovery: \`muster member replace ${reason.member}\``;
-    case 'memberRepairing':
-      return `${member} gets back from the others what its disk lost`;
-    case 'memberFenced':
-      return `${member} keeps out: ${reason.reason}`;
-    case 'diskTrouble':
-      return `the disk of ${member} ${reason.disk === 'full' ? healthMessages.full : healthMessages.doesNotTake}`;
-    case 'slowDisk':
-      return `the disk of ${member} is slow: fsync p99 ${reason.fsyncP99Ms} ms${reason.othersMs === null ? '' : healthMessages.fastestOtherTakes({ others: reason.othersMs })}`;
-    case 'clockOff':
-      return `the clock of ${member} is ${spanText(Math.abs(reason.offsetMs))} ${reason.offsetMs > 0 ? 'ahead' : 'behind'}`;
-    case 'overload':
-      return `${member} is overloaded: ${reason.waiting} requests wait, the slowest take ${reason.latencyP99Ms} ms`;
-    case 'changeUnfinished':
-      return `${reason.change} ${member} is not finished: \`muster member continue\` or \`muster member abandon\``;
-    case 'learnerWaits':
-      return `${member} is a learner: it has no vote`;
-    case 'restartPending':
-      return `${member} takes over at its next start: ${reason.settings.join(', ')}`;
-    default:
+function memberSentence(reason: Exclude<MemberReason, { kind: 'voterUnknown' | 'removedKnocks' }>): DisplayText {
+const { member } = reason;
+switch (reason.kind) {
+case 'memberDown': return reason.state === 'crashed' ? healthMessages.memberCrashed({ member }) : healthMessages.memberDown({ member, state: termText(reason.state) });
+case 'crashLoop': return healthMessages.crashLoop({ member, crashes: reason.crashes, duration: spanText(reason.withinMs) });
+case 'directoryRefused': return problems[reason.problem]({ member });
+case 'memberPaused': return healthMessages.memberPaused({ member });
+case 'memberSilent': return healthMessages.memberUnresponsive({ member, duration: spanText(reason.silentMs) });
+case 'starved': return healthMessages.starved({ member, lag: reason.loopLagMs, others: reason.othersMs });
+case 'memberLagging': return healthMessages.memberLagging({ member, count: reason.behind });
+case 'applyStalled': return healthMessages.applyStalled({ member, applied: reason.applied, behind: reason.behind });
+case 'diverged': return reason.majority.length === 0 ? healthMessages.divergedWithoutMajority({ member, index: reason.index }) : healthMessages.diverged({ member, index: reason.index, majority: joinText(reason.majority, ', ') });
+case 'memberLost': return healthMessages.memberLost({ member });
+case 'memberRepairing': return healthMessages.memberRepairing({ member });
+case 'memberFenced': return healthMessages.memberFenced({ member, reason: reason.reason });
+case 'diskTrouble': return reason.disk === 'full' ? healthMessages.diskFull({ member }) : healthMessages.diskFailing({ member });
+case 'slowDisk': return reason.othersMs === null ? healthMessages.slowDisk({ member, fsync: reason.fsyncP99Ms }) : healthMessages.slowDiskCompared({ member, fsync: reason.fsyncP99Ms, others: reason.othersMs });
+case 'clockOff': return reason.offsetMs > 0 ? healthMessages.clockAhead({ member, offset: spanText(reason.offsetMs) }) : healthMessages.clockBehind({ member, offset: spanText(-reason.offsetMs) });
+case 'overload': return healthMessages.overload({ member, waiting: reason.waiting, latency: reason.latencyP99Ms });
+case 'changeUnfinished': return healthMessages.changeUnfinished({ member, change: termText(reason.change) });
+case 'learnerWaits': return healthMessages.learnerNotPromoted({ member });
+case 'restartPending': return healthMessages.restartPending({ member, settings: joinText(reason.settings, ', ') });
+default:
       return unreachable(reason);
   }
 }
 
 const problems = {
-  missing: healthMessages.gone,
-  elsewhere: healthMessages.notWhereConfiguration,
-  damaged: healthMessages.damaged,
-  foreign: healthMessages.andConfigurationName,
-  outdated: healthMessages.olderCopy,
-  givenUp: healthMessages.givenUp,
-} as const satisfies Record<Extract<HealthReason, { kind: 'directoryRefused' }>['problem'], DisplayText>;
+  missing: healthMessages.directoryMissing,
+  elsewhere: healthMessages.directoryMisplaced,
+  damaged: healthMessages.directoryDamaged,
+  foreign: healthMessages.directoryMismatch,
+  outdated: healthMessages.directoryOutdated,
+  givenUp: healthMessages.directoryFenced,
+};

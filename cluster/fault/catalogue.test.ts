@@ -4,15 +4,15 @@ import { faultCatalogue } from './catalogue.ts';
 
 const rows = Object.entries(faultCatalogue);
 
-describe('the catalogue of faults', () => {
-  it('has the kinds of the API, in their order, numbered through', () => {
+describe('fault catalogue', () => {
+  it('lists the API fault kinds in order, with consecutive codes', () => {
     expect(rows.map(([kind]) => kind)).toEqual(fault.options.map(({ shape }) => shape.kind.value));
     expect(rows.map(([, { code }]) => code)).toEqual(
       rows.map((_, at) => `F${String(at + 1).padStart(2, '0')}`),
     );
   });
 
-  it('knows only pausing as something that a system cannot do', () => {
+  it('supports every fault except pause on all platforms', () => {
     expect(rows.filter(([, { systems }]) => systems.length < 3).map(([kind]) => kind)).toEqual(['pause']);
   });
 });

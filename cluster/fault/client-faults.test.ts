@@ -4,7 +4,7 @@ import { SimClock } from '../sim/clock.ts';
 import { Scheduler } from '../sim/scheduler.ts';
 import { FaultyClients } from './client-faults.ts';
 
-/** A client's end of a connection, and the member's: each notes what reaches it. */
+/** Both ends of a client connection. Each end records what it receives. */
 class Connection {
   readonly toClient: string[] = [];
   readonly toMember: string[] = [];
@@ -18,21 +18,21 @@ class Connection {
       label: 'test',
       unsentBytes: 0,
       send: (bytes) => void this.toClient.push(String(bytes[0])),
-      pauseReading: () => void this.toClient.push('wait'),
-      resumeReading: () => void this.toClient.push('go on'),
+      pauseReading: () => void this.toClient.push('pause'),
+      resumeReading: () => void this.toClient.push('resume'),
       close: () => void this.toClient.push('end'),
     };
     this.client = clients.accept(socket, (link) => {
       this.member = link;
       return {
         received: (bytes) => void this.toMember.push(String(bytes[1])),
-        drained: () => void this.toMember.push('room'),
-        closed: () => void this.toMember.push('left'),
+        drained: () => void this.toMember.push('drained'),
+        closed: () => void this.toMember.push('closed'),
       };
     });
   }
 
-  /** One byte each way. */
+  /** Sends one byte in each direction. */
   exchange(number: number): void {
     this.client.received(Uint8Array.of(0, number));
     this.member?.send(Uint8Array.of(number));
@@ -46,7 +46,7 @@ function world() {
     const untilMs = scheduler.nowMs + forMs;
     while (scheduler.runNext(untilMs));
   };
-  /** Clients that have said hello. */
+  /** Opens connections and sends the first bytes of a session handshake. */
   const connect = (count: number) =>
     Array.from({ length: count }, () => {
       const connection = new Connection(clients);
@@ -62,15 +62,15 @@ function world() {
   return { clients, run, connect, heard };
 }
 
-describe('the links of clients', () => {
-  it('pass everything at once while they work', () => {
+describe('client link faults', () => {
+  it('delivers immediately when no fault is set', () => {
     const [connection] = world().connect(1);
     connection?.exchange(1);
     connection?.client.closed();
-    expect(connection).toMatchObject({ toMember: ['1', 'left'], toClient: ['1'] });
+    expect(connection).toMatchObject({ toMember: ['1', 'closed'], toClient: ['1'] });
   });
 
-  it('break for the part that is wanted, among those there are and those who come', () => {
+  it('affects the requested share of existing and new connections', () => {
     const { clients, connect, heard } = world();
     const early = connect(4);
     clients.setFaults({ share: 0.5, delayMs: null });
@@ -82,7 +82,7 @@ describe('the links of clients', () => {
     expect(heard(early, 4)).toBe('xxxx');
   });
 
-  it('break again for the one who left and comes back, not for another', () => {
+  it('affects a reconnecting client and spares the others', () => {
     const { clients, connect, heard } = world();
     const [first, second] = connect(2);
     clients.setFaults({ share: 0.5, delayMs: null });
@@ -91,7 +91,7 @@ describe('the links of clients', () => {
     expect(heard([...back, ...(second === undefined ? [] : [second])], 1)).toBe('-x');
   });
 
-  it('bring everything late and in order, the end too, when they are slow', () => {
+  it('delays data and the close event, in order', () => {
     const { clients, connect, run } = world();
     const [connection] = connect(1);
     clients.setFaults({ share: 1, delayMs: 5_000 });
@@ -104,10 +104,10 @@ describe('the links of clients', () => {
     run(1);
     expect(connection).toMatchObject({ toMember: ['1'], toClient: ['1'] });
     run(100);
-    expect(connection).toMatchObject({ toMember: ['1', '2', 'room'], toClient: ['1', '2', 'end'] });
+    expect(connection).toMatchObject({ toMember: ['1', '2', 'drained'], toClient: ['1', '2', 'end'] });
   });
 
-  it('bring what was held back when they are mended, before what comes then', () => {
+  it('delivers buffered data before new data after healing', () => {
     const { clients, connect, run } = world();
     const [connection] = connect(1);
     clients.setFaults({ share: 1, delayMs: null });
@@ -116,11 +116,11 @@ describe('the links of clients', () => {
     clients.setFaults({ share: 0, delayMs: 0 });
     connection?.exchange(2);
     run(0);
-    expect(connection?.toMember.filter((what) => what !== 'room')).toEqual(['1', '2']);
+    expect(connection?.toMember.filter((what) => what !== 'drained')).toEqual(['1', '2']);
     expect(connection?.toClient).toEqual(['1', '2']);
   });
 
-  it('do not tell that a client left while they are cut, and lose what it had sent', () => {
+  it('hides a disconnect while the link is cut and drops the buffered data', () => {
     const { clients, connect, run } = world();
     const [connection] = connect(1);
     clients.setFaults({ share: 1, delayMs: null });
@@ -130,18 +130,18 @@ describe('the links of clients', () => {
     expect(connection?.toMember).toEqual([]);
     clients.setFaults({ share: 0, delayMs: 0 });
     run(0);
-    expect(connection).toMatchObject({ toMember: ['left'], toClient: [] });
+    expect(connection).toMatchObject({ toMember: ['closed'], toClient: [] });
   });
 
-  it('take no more from a client than a window full', () => {
+  it('stops reading from a client when the window is full', () => {
     const { clients, connect, run } = world();
     clients.setFaults({ share: 1, delayMs: 10 });
     const [connection] = connect(1);
     connection?.client.received(new Uint8Array(200_000));
     expect(connection?.toClient).toEqual([]);
     connection?.client.received(new Uint8Array(200_000));
-    expect(connection?.toClient).toEqual(['wait']);
+    expect(connection?.toClient).toEqual(['pause']);
     run(10);
-    expect(connection?.toClient.at(-1)).toBe('go on');
+    expect(connection?.toClient.at(-1)).toBe('resume');
   });
 });

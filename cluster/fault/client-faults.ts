@@ -1,8 +1,7 @@
 /**
- * The links of a part of a member's clients, cut or slow: what they send and are sent arrives late or not at
- * all, in order and whole as over TCP, so that sessions expire as they do over a broken link (fault F13,
- * KAFKA-14845). Connections are made and accepted as ever; only what they carry is held back. Four-letter words
- * are answered: the member is well.
+ * Cuts or delays a share of a member's client connections, so that sessions expire (fault F13, KAFKA-14845).
+ * Connections are still accepted, and data stays ordered and intact as over TCP. Four-letter words are
+ * unaffected, so the member appears healthy.
  */
 
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
@@ -10,15 +9,14 @@ import type { Clock } from '../ports/clock.ts';
 import { DelayLine } from './delay-line.ts';
 import { type ClientFaults, noMemberFaults } from './member-faults.ts';
 
-/** Whoever serves clients: the replica. */
 export type Accept = (link: ClientLink) => ClientHandler;
 
-/** A broken link holds so much of what a client sends, then the client notices that nobody reads: TCP's window. */
+/** Emulates the TCP window: reading pauses once this many bytes are buffered. */
 const windowBytes = 256 * 1024;
 
 export class FaultyClients {
   readonly #clock: Clock;
-  /** In the order in which they came; also of clients that left over a broken link, which nobody has heard of yet. */
+  /** In connection order. Includes clients whose disconnect has not reached the member yet. */
   readonly #passages = new Set<Passage>();
   #faults: ClientFaults = noMemberFaults.clients;
 
@@ -26,7 +24,6 @@ export class FaultyClients {
     this.#clock = clock;
   }
 
-  /** Serves a client over a link that can be broken. */
   accept(link: ClientLink, serve: Accept): ClientHandler {
     const passage = new Passage(link, {
       clock: this.#clock,
@@ -37,7 +34,7 @@ export class FaultyClients {
     return passage;
   }
 
-  /** Strikes the wanted part of the connections there are. */
+  /** Applies the fault to the requested share of the existing connections. */
   setFaults(faults: ClientFaults): void {
     this.#faults = faults;
     let struck = 0;
@@ -49,8 +46,8 @@ export class FaultyClients {
   }
 
   /**
-   * Who comes while links are broken mostly left another member over a broken one, and should not be rid of it
-   * by that: so one more may be struck here than the part that is wanted.
+   * A client that connects during the fault has usually just left a faulty link to another member. One
+   * connection more than the requested share may be affected, so that reconnecting does not avoid the fault.
    */
   #arrived(passage: Passage): void {
     this.#passages.add(passage);
@@ -65,33 +62,33 @@ export class FaultyClients {
   }
 }
 
-/** One connection, between the socket and the member: each takes it for the other. */
+/** Sits between a client socket and the member. */
 class Passage implements ClientLink, ClientHandler {
-  /** Both go straight through until the link is broken for the first time. */
+  /** `send` and `received` bypass the delay queues until the first fault is set. */
   send: ClientLink['send'];
   received: ClientHandler['received'];
   handler: ClientHandler | null = null;
-  /** What is added to everything on its way; null: nothing arrives. */
+  /** Null means that the link is cut. */
   delayMs: number | null = 0;
   isGone = false;
   readonly #link: ClientLink;
   readonly #clock: Clock;
   readonly #greets: () => void;
   readonly #over: () => void;
-  /** Null: the link was never broken. */
-  #lines: { readonly inwards: DelayLine; readonly outwards: DelayLine } | null = null;
-  #inwardsBytes = 0;
-  #outwardsBytes = 0;
-  /** The member does not want to read now. */
+  /** Created when the first fault is set. */
+  #lines: { readonly inbound: DelayLine; readonly outbound: DelayLine } | null = null;
+  #inboundBytes = 0;
+  #outboundBytes = 0;
+  /** Whether the member has paused reading. */
   #isPaused = false;
 
   constructor(
     link: ClientLink,
     host: {
       readonly clock: Clock;
-      /** It begins as a client that wants a session does. */
+      /** Called if the first bytes start a session handshake. */
       readonly greets: () => void;
-      /** The member has heard that the client left. */
+      /** Called when the disconnect reaches the member. */
       readonly over: () => void;
     },
   ) {
@@ -116,21 +113,21 @@ class Passage implements ClientLink, ClientHandler {
   }
 
   get unsentBytes(): number {
-    return this.#link.unsentBytes + this.#outwardsBytes;
+    return this.#link.unsentBytes + this.#outboundBytes;
   }
 
-  /** What is on its way arrives at once when the link works again. */
+  /** Changing the delay flushes the data in flight. */
   setDelay(delayMs: number | null): void {
     if (delayMs === this.delayMs) return;
     this.delayMs = delayMs;
-    this.#lines ??= { inwards: new DelayLine(this.#clock), outwards: new DelayLine(this.#clock) };
+    this.#lines ??= { inbound: new DelayLine(this.#clock), outbound: new DelayLine(this.#clock) };
     this.send = this.#sendLate;
     this.received = this.#receivedLate;
-    this.#lines.inwards.release();
-    this.#lines.outwards.release();
+    this.#lines.inbound.release();
+    this.#lines.outbound.release();
   }
 
-  /** The first bytes: the length of a frame begins with a nought, a word with a letter. */
+  /** A frame's length prefix starts with a zero byte; a four-letter word starts with a letter. */
   readonly #greeted = (bytes: Uint8Array): void => {
     this.received = (later) => this.handler?.received(later);
     if (bytes[0] === 0) this.#greets();
@@ -138,16 +135,16 @@ class Passage implements ClientLink, ClientHandler {
   };
 
   readonly #receivedLate = (bytes: Uint8Array): void => {
-    const line = this.#delaying('inwards');
+    const line = this.#delaying('inbound');
     if (line === null) {
       this.handler?.received(bytes);
       return;
     }
-    this.#inwardsBytes += bytes.length;
+    this.#inboundBytes += bytes.length;
     if (this.#isFull) this.#link.pauseReading();
     line.add(this.delayMs, () => {
       const wasFull = this.#isFull;
-      this.#inwardsBytes -= bytes.length;
+      this.#inboundBytes -= bytes.length;
       if (wasFull && !this.#isFull && !this.#isPaused) this.#link.resumeReading();
       this.handler?.received(bytes);
     });
@@ -157,41 +154,41 @@ class Passage implements ClientLink, ClientHandler {
     this.handler?.drained();
   }
 
-  /** Over a cut link the member does not hear that the client left, and what was on its way is lost. */
+  /** On a cut link, data in flight is dropped and the member sees the disconnect only after healing. */
   closed(): void {
     this.isGone = true;
     const tell = (): void => {
       this.#over();
       this.handler?.closed();
     };
-    const line = this.#delaying('inwards');
+    const line = this.#delaying('inbound');
     if (line === null) {
       tell();
       return;
     }
     if (this.delayMs === null) line.drop();
-    this.#lines?.outwards.drop();
+    this.#lines?.outbound.drop();
     line.add(this.delayMs, tell);
   }
 
   readonly #sendLate = (bytes: Uint8Array): void => {
-    const line = this.#delaying('outwards');
+    const line = this.#delaying('outbound');
     if (line === null) {
       this.#link.send(bytes);
       return;
     }
     if (this.isGone) return;
-    this.#outwardsBytes += bytes.length;
+    this.#outboundBytes += bytes.length;
     line.add(this.delayMs, () => {
-      this.#outwardsBytes -= bytes.length;
+      this.#outboundBytes -= bytes.length;
       this.#link.send(bytes);
-      // The socket tells of room only when it had none.
-      if (this.#outwardsBytes === 0) this.handler?.drained();
+      // The socket emits `drain` only if its own buffer was full.
+      if (this.#outboundBytes === 0) this.handler?.drained();
     });
   };
 
   close(): void {
-    const line = this.#delaying('outwards');
+    const line = this.#delaying('outbound');
     if (line === null || this.isGone) this.#link.close();
     else line.add(this.delayMs, () => this.#link.close());
   }
@@ -207,11 +204,11 @@ class Passage implements ClientLink, ClientHandler {
   }
 
   get #isFull(): boolean {
-    return this.#inwardsBytes > windowBytes;
+    return this.#inboundBytes > windowBytes;
   }
 
-  /** The line to wait in, or null when everything passes at once. */
-  #delaying(way: 'inwards' | 'outwards'): DelayLine | null {
+  /** Returns null if data can be delivered immediately. */
+  #delaying(way: 'inbound' | 'outbound'): DelayLine | null {
     const line = this.#lines?.[way];
     return line === undefined || (this.delayMs === 0 && line.isEmpty) ? null : line;
   }

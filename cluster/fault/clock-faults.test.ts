@@ -5,7 +5,7 @@ import { wrapClock } from './clock-faults.ts';
 
 const hourMs = 3_600_000;
 
-it('shows a wall time that jumped, runs at another rate or stands still, and true durations', () => {
+it('skews the wall clock without affecting monotonic time or timers', () => {
   const scheduler = new Scheduler();
   const { clock, setFault } = wrapClock(new SimClock(scheduler));
   const run = (forMs: number): void => {

@@ -1,15 +1,13 @@
 /**
- * A wall clock that is wrong: it jumped, runs fast or slow, or stands still (fault F20). Only the wall time
- * is: durations and timers come from the machine's monotonic clock, which no clock setting moves.
+ * Offsets the wall clock or changes its rate (fault F20). The monotonic clock and timers are unaffected.
  *
- * So it touches what asks for the time of day: the times that a leader stamps on entries, which become `ctime`
- * and `mtime`, and with them the ages of containers, of znodes with a time to live, and of a restore under way.
- * It cannot touch elections, leases, heartbeats or sessions: these count ticks.
+ * Skew changes the timestamps that a leader puts on entries, and therefore `ctime`, `mtime` and the ages of
+ * containers, TTL znodes and a running restore. Elections, leases, heartbeats and sessions count ticks.
  */
 import type { Clock } from '../ports/clock.ts';
 import type { ClockFault } from './member-faults.ts';
 
-/** The clock, and what is wrong with it: `setFault` replaces what was set before. */
+/** `setFault` replaces the previous fault. */
 export function wrapClock(real: Clock): {
   readonly clock: Clock;
   readonly setFault: (fault: ClockFault) => void;

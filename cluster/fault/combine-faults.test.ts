@@ -3,12 +3,12 @@ import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
 import { cutLinks, cutsAmong, noMemberFaults, outlivingProcess } from './member-faults.ts';
 
-it('is a sound member when nothing is combined', () => {
+it('returns no faults for empty input', () => {
   expect(combineFaults([])).toEqual(noMemberFaults);
   expect(combineFaults([{}, {}])).toEqual(noMemberFaults);
 });
 
-it('keeps what each fault breaks, adds up delays, and lets the worse win', () => {
+it('merges faults, adds delays and keeps the more severe value', () => {
   const links = [cutLinks({ to: [2], from: [] }), cutLinks({ to: [2, 3], from: [3] })] as const;
   const both = combineFaults([
     { links: links[0], disk: { ...noDiskFaults, syncDelayMs: 100, freeBytes: 50 } },
@@ -35,7 +35,7 @@ it('keeps what each fault breaks, adds up delays, and lets the worse win', () =>
   expect(stalled.apply).toEqual({ kind: 'stalled' });
 });
 
-it('keeps a clock where two faults have brought it', () => {
+it('preserves accumulated drift when combining clock faults', () => {
   const { clock } = combineFaults([
     { clock: { offsetMs: 1_000, rate: 2, sinceMs: 10_000 } },
     { clock: { offsetMs: -300, rate: 1, sinceMs: 15_000 } },
@@ -43,7 +43,7 @@ it('keeps a clock where two faults have brought it', () => {
   expect(clock).toEqual({ offsetMs: 5_700, rate: 2, sinceMs: 15_000 });
 });
 
-it('leaves to a new process what its machine suffers from, and not what the old one did', () => {
+it('keeps machine faults and drops process faults across a restart', () => {
   const lasting = { links: cutLinks({ to: [2], from: [] }), clock: { offsetMs: 1, rate: 1, sinceMs: 0 } };
   const all = combineFaults([lasting, { apply: { kind: 'stalled' }, crashAt: 'beforeSave' }]);
   expect(outlivingProcess(all)).toEqual({ ...noMemberFaults, ...lasting });

@@ -1,4 +1,4 @@
-/** Several faults at once on one member: what each does, taken together. */
+/** Combines concurrent faults on one member. */
 import type { DiskFaults } from './disk-faults.ts';
 import {
   type ApplyFault,
@@ -8,7 +8,7 @@ import {
   noMemberFaults,
 } from './member-faults.ts';
 
-/** Each part says only what it breaks. The worse wins where two cannot both be; delays and offsets add up. */
+/** Disk delays and clock offsets add up. Where values conflict, the more severe one wins. */
 export function combineFaults(parts: readonly Partial<MemberFaults>[]): MemberFaults {
   return parts.reduce<MemberFaults>((before, part) => {
     const next = { ...noMemberFaults, ...part };
@@ -45,7 +45,7 @@ function combineDisks(one: DiskFaults, other: DiskFaults): DiskFaults {
   };
 }
 
-/** What the first gained until the other's rate came in becomes a part of the offset. */
+/** Drift accumulated before the later fault started is added to the offset. */
 function combineClocks(one: ClockFault, other: ClockFault): ClockFault {
   const [earlier, later] = one.sinceMs <= other.sinceMs ? [one, other] : [other, one];
   const gainedMs = (later.sinceMs - earlier.sinceMs) * (earlier.rate - 1);

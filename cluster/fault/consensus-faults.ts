@@ -1,7 +1,7 @@
 /**
- * What goes wrong between consensus and the store: committed entries are not applied though everything else
- * works, so that a member looks alive and is not (drill D12); one is left out, and the store differs from
- * then on (D16); or the process ends on the way. While nothing is wrong, the engine is called directly.
+ * Faults between consensus and the store: stall applying while the member stays responsive (drill D12), skip
+ * a write so that the store diverges (D16), or crash before or after applying. Without a fault, the engine is
+ * called directly.
  */
 import type { Entry } from '../base/entry.ts';
 import type { LogIndex, MemberId } from '../base/ids.ts';
@@ -17,14 +17,13 @@ export interface FaultyConsensus {
   readonly setCrash: (point: MemberFaults['crashAt']) => void;
 }
 
-/** `self`: whose engine it is. `crash` ends the process. */
 export function wrapConsensus(
   engine: Consensus,
   { self, crash }: { readonly self: MemberId; readonly crash: () => never },
 ): FaultyConsensus {
   let apply: ApplyFault = { kind: 'sound' };
   let crashAt: MemberFaults['crashAt'] = null;
-  /** Committed and not handed on. They stay in the engine's log until they are applied. */
+  /** Committed entries not yet passed to the store. The engine retains them until they are applied. */
   let withheld: { readonly from: LogIndex; readonly count: number } | null = null;
 
   const handedOn = (committed: readonly Entry[]): readonly Entry[] => {
@@ -46,7 +45,7 @@ export function wrapConsensus(
   };
   const spoilt = (input: ConsensusInput): Effects => {
     if (input.kind === 'applied' && crashAt === 'afterApply') crash();
-    // The snapshot stands for what was held back.
+    // The snapshot covers the withheld entries.
     if (input.kind === 'snapshotInstalled') withheld = null;
     const effects = engine.step(input);
     const entries = handedOn(effects.apply);

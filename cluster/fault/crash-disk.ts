@@ -1,6 +1,6 @@
 /**
- * A disk at which the process can be made to end: before an append to the log, when one is durable and nobody
- * knows it yet, or in the middle of a snapshot (fault F05).
+ * Disk crash points (fault F05): before a log append, after an append is durable but before it is
+ * acknowledged, and during a snapshot.
  */
 import type { AppendFile, Disk } from '../ports/disk.ts';
 import { logFolder } from '../wal/segment.ts';

@@ -1,4 +1,4 @@
-/** Things on their way: each is delivered when its time has come, and none before the one ahead of it. */
+/** A FIFO queue that delivers each item after its delay, and never before an earlier item. */
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 
@@ -7,7 +7,7 @@ interface UnderWay {
   readonly deliver: () => void;
 }
 
-/** Timers count to 24 days; who waits longer is looked at again meanwhile. */
+/** Timers overflow at about 24 days, so long waits are split. */
 const sleepMaxMs = 3_600_000;
 
 export class DelayLine {
@@ -23,20 +23,19 @@ export class DelayLine {
     return this.#underWay.length === 0;
   }
 
-  /** Delivers after so long; null: not before `release`. */
+  /** A null delay holds the item until `release`. */
   add(delayMs: number | null, deliver: () => void): void {
     const atMs = delayMs === null ? Number.POSITIVE_INFINITY : this.#clock.monotonicMs() + delayMs;
     this.#underWay.push({ atMs: Math.max(atMs, this.#underWay.at(-1)?.atMs ?? 0), deliver });
     if (this.#wake === null) this.#sleep();
   }
 
-  /** Delivers everything at the next opportunity. */
+  /** Makes all queued items due now. */
   release(): void {
     for (const waiting of this.#underWay) waiting.atMs = 0;
     this.#sleep();
   }
 
-  /** Loses everything. */
   drop(): void {
     this.#underWay.length = 0;
     this.#sleep();
@@ -51,7 +50,7 @@ export class DelayLine {
     this.#wake = this.#clock.after(waitMs, () => this.#deliver());
   }
 
-  /** One after the other leaves the line, so that what they bring about comes behind those that are due too. */
+  /** Dequeues one item at a time, so that items added by a callback stay behind those already due. */
   #deliver(): void {
     const nowMs = this.#clock.monotonicMs();
     for (let next = this.#underWay[0]; next !== undefined && next.atMs <= nowMs; next = this.#underWay[0]) {

@@ -8,7 +8,7 @@ import { type DiskFaults, noDiskFaults, wrapDisk } from './disk-faults.ts';
 
 const file = 'log/1';
 
-/** A wrapped disk, what really is on the one below, and appends that tell how they ended. */
+/** A fault-injecting disk on top of a simulated one. */
 function wrapped() {
   const scheduler = new Scheduler();
   const clock = new SimClock(scheduler);
@@ -54,7 +54,7 @@ function codeOf(act: () => void): string {
   }
 }
 
-/** Every call that changes something, by the code it fails with. */
+/** Calls each mutating operation and returns the result codes. */
 function changes(disk: Disk): readonly string[] {
   return [
     () => disk.replace('small', new Uint8Array(4)),
@@ -68,7 +68,7 @@ function changes(disk: Disk): readonly string[] {
 }
 
 describe('a disk without faults', () => {
-  it('does what the disk below does', () => {
+  it('passes operations through', () => {
     const { disk, appended, reallyThere } = wrapped();
     expect(appended('one')).toBe('durable');
     expect(reallyThere()).toBe('one');
@@ -79,7 +79,7 @@ describe('a disk without faults', () => {
 });
 
 describe('a full disk', () => {
-  it('takes what there is room for, writes the part that fits of the next, and fails it', () => {
+  it('writes the part of an append that fits, then fails it', () => {
     const { set, appended, reallyThere } = wrapped();
     set({ freeBytes: 5 });
     expect(appended('abcd')).toBe('durable');
@@ -87,7 +87,7 @@ describe('a full disk', () => {
     expect(reallyThere()).toBe('abcde');
   });
 
-  it('fills up all the same while something else about it changes', () => {
+  it('keeps its remaining free space when another fault changes', () => {
     const { set, appended } = wrapped();
     set({ freeBytes: 5 });
     expect(appended('abcd')).toBe('durable');
@@ -95,7 +95,7 @@ describe('a full disk', () => {
     expect(appended('efgh')).toBe('noSpace');
   });
 
-  it('has room again for as much as was removed', () => {
+  it('regains the space of removed data', () => {
     const { disk, set, appended } = wrapped();
     expect(appended('abcdef')).toBe('durable');
     set({ freeBytes: 0 });
@@ -115,7 +115,7 @@ describe('a full disk', () => {
     expect(codeOf(() => disk.replace('small', new Uint8Array(3)))).toBe('done');
   });
 
-  it('has all its room back when the fault is undone', () => {
+  it('accepts writes again after healing', () => {
     const { set, appended } = wrapped();
     set({ freeBytes: 0 });
     expect(appended('a')).toBe('noSpace');
@@ -125,7 +125,7 @@ describe('a full disk', () => {
 });
 
 describe('a failing disk', () => {
-  it('fails every change, appends half-way, and still reads', () => {
+  it('fails every write, tears appends and still serves reads', () => {
     const { disk, set, appended, reallyThere } = wrapped();
     expect(appended('whole')).toBe('durable');
     set({ writes: 'failing' });
@@ -138,13 +138,13 @@ describe('a failing disk', () => {
   });
 });
 
-describe('a record on a disk with faults', () => {
-  it('is spoilt by a failing disk, late on a slow one, and has room on a full one', () => {
+describe('an in-place record write', () => {
+  it('is torn on a failing disk, delayed on a slow one and succeeds on a full one', () => {
     const { disk, set, run } = wrapped();
     disk.replace('vote', new TextEncoder().encode('abcd'));
     const record = disk.openRecord('vote');
     const write = (text: string, waitMs = 10): string => {
-      let end = 'under way';
+      let end = 'pending';
       record.write(new TextEncoder().encode(text), (failure) => {
         end = failure?.code ?? 'durable';
       });
@@ -156,7 +156,7 @@ describe('a record on a disk with faults', () => {
     set({ freeBytes: 0 });
     expect(write('efgh')).toBe('durable efgh');
     set({ syncDelayMs: 500 });
-    expect(write('ijkl', 499)).toBe('under way ijkl');
+    expect(write('ijkl', 499)).toBe('pending ijkl');
     run(10);
     set({});
     expect(write('mnop')).toBe('durable mnop');
@@ -164,7 +164,7 @@ describe('a record on a disk with faults', () => {
 });
 
 describe('a slow disk', () => {
-  it('is late with every append by what was set', () => {
+  it('delays each append by the configured time', () => {
     const { set, append, run } = wrapped();
     set({ syncDelayMs: 500 });
     const ends = append('a');
@@ -174,7 +174,7 @@ describe('a slow disk', () => {
     expect(ends).toEqual(['durable']);
   });
 
-  it('finishes what it has under way as soon as the fault is undone', () => {
+  it('completes pending appends when healed', () => {
     const { set, append, run } = wrapped();
     set({ syncDelayMs: 60_000 });
     const ends = append('a');
@@ -187,8 +187,8 @@ describe('a slow disk', () => {
   });
 });
 
-describe('a slow disk of a process that stands still', () => {
-  it('finishes once what fell due meanwhile, although the fault was undone meanwhile too', () => {
+describe('a slow disk in a paused process', () => {
+  it('completes an append once if it is both due and healed during the pause', () => {
     const { set, append, run, clock } = wrapped();
     set({ syncDelayMs: 500 });
     const ends = append('a');
@@ -202,8 +202,8 @@ describe('a slow disk of a process that stands still', () => {
   });
 });
 
-describe('a lying disk', () => {
-  it('acknowledges what is nowhere, and reads it back meanwhile', () => {
+describe('a disk that skips fsync', () => {
+  it('acknowledges unwritten data and serves it from memory', () => {
     const { disk, set, appended, reallyThere } = wrapped();
     appended('true ');
     set({ sync: 'lying' });
@@ -213,7 +213,7 @@ describe('a lying disk', () => {
     expect(textOf(disk.read(file, { offset: 6, length: 9 }))).toBe('ie');
   });
 
-  it('writes what it held back, and then what comes next, when it is honest again', () => {
+  it('flushes cached data before new appends when healed', () => {
     const { disk, set, append, run, reallyThere } = wrapped();
     set({ sync: 'lying' });
     append('held ');
@@ -227,7 +227,7 @@ describe('a lying disk', () => {
     expect(readAll(disk)).toBe('held next');
   });
 
-  it('writes the oldest once it holds a megabyte', () => {
+  it('flushes when the cache exceeds 1 MiB', () => {
     const { set, appended, reallyThere } = wrapped();
     set({ sync: 'lying' });
     appended('x'.repeat(600_000));
@@ -236,7 +236,7 @@ describe('a lying disk', () => {
     expect(reallyThere()).toHaveLength(1_200_000);
   });
 
-  it('holds a file back under its new name too', () => {
+  it('keeps cached data across a rename', () => {
     const { disk, set, appended, run, reallyThere } = wrapped();
     set({ sync: 'lying' });
     appended('held');
@@ -248,7 +248,7 @@ describe('a lying disk', () => {
     expect(reallyThere()).toBe('');
   });
 
-  it('cuts what it holds, and what it wrote', () => {
+  it('truncates both cached and written data', () => {
     const { disk, set, appended, reallyThere } = wrapped();
     appended('real');
     set({ sync: 'lying' });

@@ -1,6 +1,6 @@
 /**
- * A disk that fills up, fails, is slow or lies, in user space, so that drills need no root.
- * It sits between a member and its directory; reading always works.
+ * Emulates a disk that is full, failing or slow, or that skips fsync. Runs in user space, so drills do not
+ * need root. Reads always succeed.
  */
 
 import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
@@ -10,17 +10,16 @@ import { type AppendFile, type Disk, DiskFailure, type RecordFile } from '../por
 import { createLyingDisk } from './lying-disk.ts';
 
 export interface DiskFaults {
-  /** Bytes that can still be written, as from the moment this is set to something else; removing files gives some back. Null: no limit. */
+  /** Free space at the time this value is changed. Removing files frees space. Null means unlimited. */
   readonly freeBytes: number | null;
-  /** `failing`: every write fails with an input/output error, appends and records after half of their bytes. */
+  /** `failing`: every write fails with an I/O error; appends and records fail after half of their bytes. */
   readonly writes: 'working' | 'failing';
-  /** Added to every append and record; what happens synchronously, at start and between segments, is not slowed down. */
+  /** Added to each append and record write. Synchronous I/O (startup, segment rollover) is not delayed. */
   readonly syncDelayMs: number;
-  /** `lying`: an append is acknowledged while its bytes are in memory alone; see lying-disk.ts. */
+  /** `lying`: appends are acknowledged while they are only in memory; see volatile-cache-disk.ts. */
   readonly sync: 'honest' | 'lying';
 }
 
-/** A disk as it should be: setting it undoes every fault. */
 export const noDiskFaults: DiskFaults = {
   freeBytes: null,
   writes: 'working',
@@ -28,7 +27,7 @@ export const noDiskFaults: DiskFaults = {
   sync: 'honest',
 };
 
-/** The disk with faults that can be set; `setFaults` replaces those set before. */
+/** `setFaults` replaces the previous faults. */
 export function wrapDisk(
   real: Disk,
   clock: Clock,
@@ -48,9 +47,9 @@ class FaultyDisk {
   readonly #real: Disk;
   readonly #clock: Clock;
   #faults: DiskFaults = noDiskFaults;
-  /** Counts down from what `freeBytes` was set to. */
+  /** Remaining space, counted down from `faults.freeBytes`. */
   #freeBytes: number | null = null;
-  /** Appends that are durable and wait for the injected delay: how to stop the wait, what to do then. */
+  /** Completion callbacks that are waiting out the injected delay, with their timers. */
   readonly #delayed = new Map<() => void, Stop>();
 
   constructor(real: Disk, clock: Clock) {
@@ -59,7 +58,7 @@ class FaultyDisk {
   }
 
   setFaults(faults: DiskFaults): void {
-    // Whatever else changes, a disk that fills up goes on doing so.
+    // Changing an unrelated fault must not reset the remaining space.
     if (faults.freeBytes !== this.#faults.freeBytes) this.#freeBytes = faults.freeBytes;
     this.#faults = faults;
     for (const [act, stop] of this.#delayed) {
@@ -116,7 +115,7 @@ class FaultyDisk {
     };
   }
 
-  /** The new content is written beside the old one first, so there must be room for both. */
+  /** An atomic replace needs space for both the old and the new content. */
   #replace(path: string, bytes: Uint8Array): void {
     this.#mayWrite(path);
     if (this.#freeBytes !== null && bytes.length > this.#freeBytes) throw noSpace(path);
@@ -137,7 +136,7 @@ class FaultyDisk {
     };
   }
 
-  /** In place, so that a full disk has room for it. */
+  /** Records are overwritten in place, so they succeed on a full disk. */
   #faultyRecord(path: string, file: RecordFile): RecordFile {
     return {
       write: (bytes, done) => {
@@ -151,14 +150,14 @@ class FaultyDisk {
     };
   }
 
-  /** The beginning over what the file holds. */
+  /** The file's content with only its prefix overwritten. */
   #halfOver(path: string, beginning: Uint8Array): Uint8Array {
     const bytes = this.#real.read(path, { offset: 0, length: this.#real.sizeBytes(path) }).slice();
     bytes.set(beginning);
     return bytes;
   }
 
-  /** How much of an append gets onto the disk, as on a real one not always all or nothing. */
+  /** How many bytes of an append are written. As on a real disk, a failed append can be partial. */
   #accept(path: string, length: number): { readonly taken: number; readonly failure: DiskFailure | null } {
     if (this.#faults.writes === 'failing') return { taken: Math.floor(length / 2), failure: failed(path) };
     if (this.#freeBytes !== null && length > this.#freeBytes)
@@ -178,7 +177,7 @@ class FaultyDisk {
     );
   }
 
-  /** Once, although a delay may be over and cut short in the same moment. */
+  /** Calls back only once, even if the delay expires and is cancelled at the same time. */
   #finish(act: () => void): void {
     if (this.#delayed.delete(act)) act();
   }
@@ -206,9 +205,9 @@ function firstBytes(chunks: readonly Uint8Array[], count: number): readonly Uint
 }
 
 function noSpace(path: string): DiskFailure {
-  return new DiskFailure('noSpace', path, faultsMessages.noSpaceLeft({ path }));
+  return new DiskFailure('noSpace', path, faultsMessages.diskFull({ path }));
 }
 
 function failed(path: string): DiskFailure {
-  return new DiskFailure('ioError', path, faultsMessages.inputOutputError({ path }));
+  return new DiskFailure('ioError', path, faultsMessages.diskIoError({ path }));
 }

@@ -1,6 +1,6 @@
 /**
- * One direction of a link between two members that does not work as it should: frames are lost, late, doubled,
- * overtaken, or wait for a narrow line (faults F06 to F12).
+ * One direction of a faulty peer link: drops, delays, duplicates, reorders or throttles frames (faults F06 to
+ * F12).
  */
 import { peerUnsentBytesMax } from '../base/limits.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -15,9 +15,9 @@ export interface FaultWorld {
 
 type Passage = Omit<LinkFault, 'peer' | 'direction'>;
 
-/** A frame that is overtaken comes so much later: some heartbeats pass it. */
+/** Long enough for several heartbeats to overtake a reordered frame. */
 const overtakenByMs = 200;
-/** A narrow line makes frames wait so long at most, then loses what comes: a router's queue has an end. */
+/** A throttled link drops frames once its backlog exceeds this, like a router with a full queue. */
 const queueMaxMs = 5_000;
 
 export class FaultyLink {
@@ -25,9 +25,9 @@ export class FaultyLink {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #line: DelayLine;
-  /** When all that waits for the narrow line has left. */
+  /** When the throttled backlog will have drained. */
   #freeAtMs = 0;
-  /** What an earlier connection carried does not arrive any more. */
+  /** Incremented on each reset, to discard reordered frames of the previous connection. */
   #connection = 0;
 
   constructor(faults: readonly LinkFault[], { clock, random }: FaultWorld) {
@@ -45,7 +45,7 @@ export class FaultyLink {
     return this.#passage.resetEveryMs;
   }
 
-  /** Calls `deliver` when the frame arrives: now, later, never or twice. */
+  /** Calls `deliver` zero, one or two times, possibly synchronously. */
   pass(frameBytes: number, deliver: () => void): void {
     const { cut, loss, duplicate } = this.#passage;
     if (cut || this.#chance(loss)) return;
@@ -55,7 +55,7 @@ export class FaultyLink {
     if (this.#chance(duplicate)) this.#carry(waitMs, deliver);
   }
 
-  /** Loses what is under way. */
+  /** Drops all frames in flight. */
   breakConnection(): void {
     this.#connection += 1;
     this.#line.drop();
@@ -74,7 +74,7 @@ export class FaultyLink {
     else this.#line.add(lateMs, deliver);
   }
 
-  /** How long the frame takes over a narrow line, or null when there is no room for it. */
+  /** Queueing plus transmission time on a throttled link, or null if the queue is full. */
   #queueMs(frameBytes: number): number | null {
     const { bytesPerSecond } = this.#passage;
     if (bytesPerSecond === null) return 0;
@@ -91,7 +91,6 @@ export class FaultyLink {
   }
 }
 
-/** What two faults do to the same frames. */
 function together(one: Passage, other: Passage): Passage {
   const either = (first: number, second: number): number => 1 - (1 - first) * (1 - second);
   return {
@@ -106,7 +105,7 @@ function together(one: Passage, other: Passage): Passage {
   };
 }
 
-/** Null is no limit. */
+/** Null means unlimited. */
 export function least(one: number | null, other: number | null): number | null {
   if (one === null || other === null) return one ?? other;
   return Math.min(one, other);

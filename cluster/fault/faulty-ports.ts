@@ -1,7 +1,4 @@
-/**
- * The ports of one process, wrapped, and everything that can be wrong with them (member-faults.ts): the same in
- * a real member and in a simulated one.
- */
+/** Wraps a member's clock, disk, network and engine for fault injection. Used by real and simulated members. */
 import type { MemberId } from '../base/ids.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Consensus } from '../ports/consensus.ts';
@@ -21,7 +18,7 @@ export interface RealPorts {
   readonly clock: Clock;
   readonly disk: Disk;
   readonly random: Random;
-  /** Ends the process on the spot. */
+  /** Terminates the process immediately. */
   readonly crash: () => never;
 }
 
@@ -48,7 +45,7 @@ export class FaultyPorts {
     this.setFaults(faults);
   }
 
-  /** Of the start that is under way: one that failed is tried again, with another. */
+  /** Called once per startup attempt; replaces the previous attempt's wrapper. */
   network(real: Network): Network {
     const { clock, random } = this.#real;
     this.#links = wrapNetwork(real, { clock, random: random.fork('links') });
@@ -56,7 +53,7 @@ export class FaultyPorts {
     return this.#links.network;
   }
 
-  /** As `network`. */
+  /** Called once per startup attempt, like `network`. */
   consensus(engine: Consensus): Consensus {
     this.#consensus = wrapConsensus(engine, this.#real);
     this.#consensus.setApply(this.#faults.apply);
@@ -64,7 +61,7 @@ export class FaultyPorts {
     return this.#consensus.consensus;
   }
 
-  /** From now on. What is set as before goes on where it is: a disk does not get its room back. */
+  /** Unchanged faults keep their state: a disk that is filling up does not regain its free space. */
   setFaults(faults: MemberFaults): void {
     const before = this.#faults;
     this.#faults = faults;

@@ -10,7 +10,7 @@ function active(
   return { fault: fault.parse(wanted), members: [1], peers: null, sinceMs: 7, mended: [], ...rest };
 }
 
-/** Who each member does not hear, one line for each. */
+/** For each member, the peers from which it cannot receive. */
 function deaf(one: ActiveFault, all: readonly number[]): readonly string[] {
   return all.map((id) => `${id} < ${cutsAmong(feltBy(id, [one], all).links).from.join(',')}`);
 }
@@ -18,20 +18,20 @@ function deaf(one: ActiveFault, all: readonly number[]): readonly string[] {
 describe('cut links', () => {
   const all = [1, 2, 3, 4, 5];
 
-  it('part the targets of a partition from the others, both ways', () => {
+  it('separate the targets of a partition from the others in both directions', () => {
     const one = active({ kind: 'partition' }, { members: [1, 2] });
     expect(deaf(one, all)).toEqual(['1 < 3,4,5', '2 < 3,4,5', '3 < 1,2', '4 < 1,2', '5 < 1,2']);
     expect(cutsAmong(feltBy(1, [one], all).links).to).toEqual([3, 4, 5]);
   });
 
-  it('are cut in one direction alone', () => {
+  it('can affect a single direction', () => {
     const to = active({ kind: 'cutOneWay', direction: 'to' });
     const from = active({ kind: 'cutOneWay', direction: 'from' }, { peers: [2] });
     expect(deaf(to, [1, 2, 3])).toEqual(['1 < 2,3', '2 < ', '3 < ']);
     expect(deaf(from, [1, 2, 3])).toEqual(['1 < ', '2 < 1', '3 < ']);
   });
 
-  it('between two leave the third with both', () => {
+  it('between two members leave a third connected to both', () => {
     expect(deaf(active({ kind: 'cutPartly' }, { peers: [3] }), [1, 2, 3])).toEqual([
       '1 < 3',
       '2 < ',
@@ -39,7 +39,7 @@ describe('cut links', () => {
     ]);
   });
 
-  it.each([3, 5, 7])('in a ring leave each of %i a majority, and none the same one', (count) => {
+  it.each([3, 5, 7])('in a ring leave each of %i members a different majority', (count) => {
     const members = Array.from({ length: count }, (_, at) => at + 1);
     const cuts = deaf(active({ kind: 'cutPartly' }, { members }), members);
     const heard = members.map(
@@ -52,8 +52,8 @@ describe('cut links', () => {
   });
 });
 
-describe('a troubled link', () => {
-  it('is troubled once in each direction, by who sends', () => {
+describe('a delayed link', () => {
+  it('is delayed once per direction, at the sender', () => {
     const one = active({ kind: 'delayLinks', delayMs: 80 }, { members: [1, 2, 3] });
     expect(feltBy(1, [one], [1, 2, 3]).links).toEqual([
       { ...soundLink, peer: 2, direction: 'to', delayMs: 80 },
@@ -62,8 +62,8 @@ describe('a troubled link', () => {
   });
 });
 
-describe('what a member feels', () => {
-  it('is all that strikes it, and nothing else', () => {
+describe('the faults in effect on a member', () => {
+  it('are exactly those that target it', () => {
     const faults = [
       active({ kind: 'slowDisk', delayMs: 300 }, { members: [1, 2] }),
       active({ kind: 'skewClock', offsetMs: -5, rate: 2 }, { members: [2] }),
@@ -77,7 +77,7 @@ describe('what a member feels', () => {
     expect(feltBy(3, faults, [1, 2, 3])).toEqual(noMemberFaults);
   });
 
-  it('ends where it was mended, and the fault with the last of it', () => {
+  it('exclude repaired members, and end when all are repaired', () => {
     const disks = active({ kind: 'writeErrors' }, { members: [1, 2], mended: [1] });
     expect(feltBy(1, [disks], [1, 2, 3])).toEqual(noMemberFaults);
     expect([isFelt(disks, [1, 2, 3]), isFelt({ ...disks, mended: [1, 2] }, [1, 2, 3])]).toEqual([

@@ -1,4 +1,4 @@
-/** Folds the faults that are active into what each member feels of them. */
+/** Computes the effect of the active faults on each member. */
 import type { Fault } from '../api/faults.ts';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
@@ -7,24 +7,24 @@ import { struckLinks } from './struck-links.ts';
 
 export interface ActiveFault {
   readonly fault: Fault;
-  /** Who is struck. */
+  /** The affected members. */
   readonly members: readonly number[];
-  /** Whose links to them are concerned; null: everybody's. */
+  /** The other ends of the affected links. Null means all members. */
   readonly peers: readonly number[] | null;
-  /** Wall milliseconds. */
+  /** Wall-clock time of injection. */
   readonly sinceMs: number;
-  /** Around these, somebody on site mended what there was to mend. */
+  /** Members on which the fault has been repaired. */
   readonly mended: readonly number[];
 }
 
-/** Everything that is wrong in and around a member; `all`: who belongs to the ensemble. */
+/** `all` lists every member of the ensemble. */
 export function feltBy(member: number, active: readonly ActiveFault[], all: readonly number[]): MemberFaults {
   return combineFaults(
     active.map((one) => ({ ...linksFelt(member, one, all), ...conditionFelt(member, one) })),
   );
 }
 
-/** Whether anybody still feels something of a fault, now that parts of it are mended. */
+/** Whether the fault still affects a member or link that has not been repaired. */
 export function isFelt(active: ActiveFault, all: readonly number[]): boolean {
   const { fault, members, mended } = active;
   if ('peers' in fault || fault.kind === 'partition') return linksLeft(active, all).length > 0;
@@ -37,7 +37,7 @@ function linksLeft({ fault, members, peers, mended }: ActiveFault, all: readonly
   );
 }
 
-/** A cut shows at both ends; everything else happens once, where the frame is sent. */
+/** A cut applies at both ends of a link. Other effects apply only at the sender. */
 function linksFelt(member: number, active: ActiveFault, all: readonly number[]): Partial<MemberFaults> {
   const wrong = linkEffect(active.fault);
   if (wrong === null) return {};

@@ -1,19 +1,18 @@
 /**
- * A disk that acknowledges an fsync it did not do: the newest appended bytes are in memory alone, as in
- * a drive's volatile cache, and a killed process has lost them. Older ones are written when the memory is
- * full, all of them when the disk is told to be honest again. Records and whole files are not held back, so
- * they can overtake appends, as on a drive that orders its writes as it likes.
+ * A disk that acknowledges appends without syncing them. Like a drive's volatile cache, it holds recent
+ * appends in memory, where a kill loses them. The cache is flushed when it is full or the fault is healed.
+ * Record writes and file replacements bypass the cache, so they can overtake appends.
  *
- * Not even the member itself can notice while it lives: it reads what it wrote. What was acknowledged
- * by a majority that counts this disk has one safe copy less than it seems.
+ * The member cannot detect this, because reads include cached data. A quorum that includes this disk has one
+ * durable copy fewer than it assumes.
  */
 import type { Clock } from '../ports/clock.ts';
 import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
 
-/** Appended bytes of one file that are not written (own choice: some thousands of small writes). */
+/** Cache size per file. An arbitrary choice that holds a few thousand small writes. */
 const heldBytesMax = 1024 * 1024;
 
-/** The end of a file that is in memory alone. */
+/** The part of a file that exists only in memory. */
 interface Held {
   readonly file: AppendFile;
   /** Length of the part on the real disk. */
@@ -21,11 +20,10 @@ interface Held {
   bytes: Uint8Array[];
   writing: boolean;
   closed: boolean;
-  /** Appends that came while the disk was honest again: they are done when they are written. */
+  /** Callbacks of appends made after healing, which complete only once they are written. */
   waiting: ((failure: DiskFailure | null) => void)[];
 }
 
-/** The disk, and how to make it lie or stop lying. */
 export function createLyingDisk(
   real: Disk,
   clock: Clock,
@@ -114,7 +112,6 @@ class LyingDisk {
     if (this.#sync === 'honest' || lengthOf(held.bytes) > heldBytesMax) this.#write(path);
   }
 
-  /** Writes what is held of a file; what comes meanwhile follows. */
   #write(path: string): void {
     const held = this.#held.get(path);
     if (held === undefined || held.writing) return;
@@ -129,7 +126,7 @@ class LyingDisk {
     });
   }
 
-  /** `left` is what came while the rest was written. */
+  /** `remaining` holds the data appended during the flush. */
   #settle(path: string, left: Held): void {
     this.#held.delete(path);
     if (left.bytes.length > 0 || left.waiting.length > 0) {
@@ -148,7 +145,7 @@ class LyingDisk {
     return joined([start, rest]);
   }
 
-  /** A file is renamed when it is closed, so no handle knows it by its old name. */
+  /** Files are closed before they are renamed, so no handle uses the old path. */
   #rename(from: string, to: string): void {
     const held = this.#resting(from);
     this.#real.rename(from, to);
@@ -157,7 +154,7 @@ class LyingDisk {
     if (held !== undefined) this.#held.set(to, held);
   }
 
-  /** What is held of a file, unless it is being written: then the file cannot be changed now. */
+  /** Throws during a flush, when the file must not be modified. */
   #resting(path: string): Held | undefined {
     const held = this.#held.get(path);
     if (held?.writing === true) throw new DiskFailure('ioError', path, `${path} is busy`);

@@ -1,11 +1,11 @@
-/** What a member does whose inside is spoilt, over virtual time. */
+/** Apply faults and crash points in a simulated ensemble. */
 import { describe, expect, it } from 'vitest';
 import type { CrashPoint } from '../api/faults.ts';
 import { VirtualEnsemble } from '../replica/testing/virtual-ensemble.ts';
 import { create } from '../zk/testing/log.ts';
 
-describe('a member that applies nothing', () => {
-  it('looks alive, persists, answers no write, and makes up for it when it is mended', () => {
+describe('a member with stalled apply', () => {
+  it('responds to ruok, completes no writes and catches up after healing', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
     const elsewhere = ensemble.openSession(leader);
@@ -40,7 +40,7 @@ describe('a member that applies nothing', () => {
   });
 });
 
-it('leaves out as many writes of others as it should, and differs from then on', () => {
+it('skips the requested number of writes from other members and diverges', () => {
   const ensemble = new VirtualEnsemble(3);
   const { leader, follower } = ensemble;
   const elsewhere = ensemble.openSession(leader);
@@ -56,10 +56,10 @@ it('leaves out as many writes of others as it should, and differs from then on',
     '/c',
   ]);
   expect([here.outcomes, elsewhere.outcomes]).toEqual([['created'], ['created', 'created', 'created']]);
-  ensemble.until('the others notice', () => ensemble.replica(follower).fenced !== null);
+  ensemble.until('the member is fenced', () => ensemble.replica(follower).fenced !== null);
 });
 
-it('leaves out nothing but what is written below the znode that was named', () => {
+it('skips only writes at or below the given path', () => {
   const ensemble = new VirtualEnsemble(3);
   const { leader, follower } = ensemble;
   const client = ensemble.openSession(leader);
@@ -72,7 +72,7 @@ it('leaves out nothing but what is written below the znode that was named', () =
   ]);
 });
 
-describe('a process that ends in the middle of something', () => {
+describe('a crash point', () => {
   const points: readonly CrashPoint[] = [
     'beforeSave',
     'afterSave',
@@ -81,7 +81,7 @@ describe('a process that ends in the middle of something', () => {
     'duringSnapshot',
   ];
 
-  it.each(points)('%s ends once, and has lost nothing when it comes back', (crashAt) => {
+  it.each(points)('%s crashes the member once and loses no writes', (crashAt) => {
     const ensemble = new VirtualEnsemble(3, {
       snapshots: { everyEntries: 10, everyBytes: 1_000_000, kept: 2, logEntriesKept: 10 },
     });

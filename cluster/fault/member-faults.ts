@@ -1,19 +1,18 @@
 /**
- * Everything that is wrong in and around one member, as one plain value. The supervisor folds the faults that
- * are active into it, tells the member whenever it changes, and puts it into the configuration of one that
- * starts; in the member, the wrappers of its ports carry it out. The simulator's members know the same value.
+ * All faults in effect on one member, as a serializable value. The supervisor includes it in the startup
+ * configuration and sends it on every change; `FaultyPorts` applies it. The simulator uses the same type.
  */
 import type { CrashPoint } from '../api/faults.ts';
 import { type DiskFaults, noDiskFaults } from './disk-faults.ts';
 
 export interface MemberFaults {
-  /** Whatever names the same peer and direction adds up. */
+  /** Entries with the same peer and direction are combined. */
   readonly links: readonly LinkFault[];
   readonly clients: ClientFaults;
   readonly disk: DiskFaults;
   readonly clock: ClockFault;
   readonly apply: ApplyFault;
-  /** The process ends the next time it gets there. */
+  /** The process crashes the next time it reaches this point. */
   readonly crashAt: CrashPoint | null;
   readonly starvation: Starvation;
 }
@@ -21,60 +20,56 @@ export interface MemberFaults {
 /** One direction between this member and one of its peers. */
 export interface LinkFault {
   readonly peer: number;
-  /** `to`: what this member sends; `from`: what it is sent. */
+  /** `to` is outgoing, `from` is incoming. */
   readonly direction: 'to' | 'from';
-  /** Nothing passes, and nothing tells of it: a partition, or a connection that is half open. */
+  /** Drops all frames without an error, like a partition or a half-open connection. */
   readonly cut: boolean;
   readonly delayMs: number;
-  /** Up to so much is added to the delay of each frame; none overtakes another by it. */
+  /** Maximum random extra delay per frame. Does not reorder frames. */
   readonly jitterMs: number;
-  /** Chances for each frame, 0 to 1. */
+  /** `loss`, `duplicate` and `reorder` are probabilities per frame. */
   readonly loss: number;
   readonly duplicate: number;
   readonly reorder: number;
-  /** Null: no limit. */
+  /** Null means unlimited. */
   readonly bytesPerSecond: number | null;
   /**
-   * So often the connection breaks: what is under way is lost, and a reconnect is refused, as by a firewall,
-   * which looks from here as if the peer's process had ended. Null: never.
+   * Interval between connection resets; null disables them. A reset drops the frames in flight and refuses
+   * one reconnect, so the peer's process appears to have exited.
    */
   readonly resetEveryMs: number | null;
 }
 
 export interface ClientFaults {
-  /** The part of the clients' connections that is struck, 0 to 1. */
+  /** Fraction of client connections affected, from 0 to 1. */
   readonly share: number;
-  /** What they send and are sent arrives so much later. Null: not at all, until the fault is undone. */
+  /** Delay in each direction. Null blocks all traffic until the fault is healed. */
   readonly delayMs: number | null;
 }
 
-/** Of the wall clock: at true time `t` it shows `t + offsetMs + (t - sinceMs) × (rate - 1)`. */
+/** At real time `t`, the wall clock reads `t + offsetMs + (t - sinceMs) × (rate - 1)`. */
 export interface ClockFault {
   readonly offsetMs: number;
-  /** 0 stands still. */
+  /** A rate of 0 stops the clock. */
   readonly rate: number;
-  /** True time at which it began to run at that rate, in milliseconds since 1970. */
+  /** Real Unix time at which the rate took effect. */
   readonly sinceMs: number;
 }
 
 export type ApplyFault =
   | { readonly kind: 'sound' }
-  /** What is committed is not applied. */
+  /** Committed entries are not applied. */
   | { readonly kind: 'stalled' }
-  /**
-   * This member's store misses so many writes of the znode `path` and of those below it, from when this is set
-   * on: of those that other members' clients make, and that would surely have changed something.
-   */
+  /** The store skips the next `writes` writes at or below `path`. See `skipWrite` for which writes qualify. */
   | { readonly kind: 'skipping'; readonly writes: number; readonly path: string };
 
 export interface Starvation {
-  /** The part of the time that the process does not get the processor, 0 to below 1. */
+  /** Fraction of CPU time withheld from the process, in [0, 1). */
   readonly cpuShare: number;
-  /** Memory that is held and of no use. */
+  /** Memory allocated to create pressure. */
   readonly memoryBytes: number;
 }
 
-/** A link that works: spread it to say what does not. */
 export const soundLink: Omit<LinkFault, 'peer' | 'direction'> = {
   cut: false,
   delayMs: 0,
@@ -86,7 +81,6 @@ export const soundLink: Omit<LinkFault, 'peer' | 'direction'> = {
   resetEveryMs: null,
 };
 
-/** A member as it should be: setting it undoes everything. */
 export const noMemberFaults: MemberFaults = {
   links: [],
   clients: { share: 0, delayMs: 0 },
@@ -97,7 +91,7 @@ export const noMemberFaults: MemberFaults = {
   starvation: { cpuShare: 0, memoryBytes: 0 },
 };
 
-/** What a new process of the member is told: the rest ended with the one before. */
+/** Drops the faults that end when the process exits. */
 export function outlivingProcess<Faults extends Partial<MemberFaults>>(faults: Faults): Faults {
   const { apply, crashAt, starvation } = noMemberFaults;
   return { ...faults, apply, crashAt, starvation };
@@ -109,7 +103,6 @@ export interface LinkEnds {
   readonly from: readonly number[];
 }
 
-/** These links, cut. */
 export function cutLinks({ to, from }: LinkEnds): readonly LinkFault[] {
   const cut = (direction: LinkFault['direction']) => (peer: number) => ({
     ...soundLink,
@@ -120,7 +113,6 @@ export function cutLinks({ to, from }: LinkEnds): readonly LinkFault[] {
   return [...to.map(cut('to')), ...from.map(cut('from'))];
 }
 
-/** The links of these that are cut. */
 export function cutsAmong(links: readonly LinkFault[]): { readonly to: number[]; readonly from: number[] } {
   const ends = (wanted: LinkFault['direction']) => [
     ...new Set(links.filter(({ cut, direction }) => cut && direction === wanted).map(({ peer }) => peer)),

@@ -10,7 +10,7 @@ import { wrapNetwork } from './network-faults.ts';
 const [two, three] = [memberId(2), memberId(3)];
 const life = incarnation(1);
 
-/** A wrapped network between its two ends: what goes out, and what is told inside, such as `to 2: 7`. */
+/** A fault-injecting network that logs sent and received frames, for example `to 2: 7`. */
 function wrapped() {
   const scheduler = new Scheduler();
   const told: string[] = [];
@@ -62,12 +62,12 @@ const allOf = (peer: number): readonly string[] => [
 const bad = (what: Partial<LinkFault>): readonly LinkFault[] =>
   (['to', 'from'] as const).map((direction) => ({ ...soundLink, peer: 2, direction, ...what }));
 
-describe('links that are cut', () => {
-  it('are none at first', () => {
+describe('cut links', () => {
+  it('do not exist initially', () => {
     expect(wrapped().exchange()).toEqual([...allOf(2), ...allOf(3)]);
   });
 
-  it('drop what goes one way and only that, and give no evidence', () => {
+  it('drop frames in one direction and suppress peerGone', () => {
     const { setLinks, exchange } = wrapped();
     setLinks(cutLinks({ to: [2], from: [] }));
     expect(exchange()).toEqual(['from 2: 3', ...allOf(3)]);
@@ -75,7 +75,7 @@ describe('links that are cut', () => {
     expect(exchange()).toEqual(['to 2: 1', 'reply to 2: 2', ...allOf(3)]);
   });
 
-  it('are replaced by what is set next, and mended by nothing', () => {
+  it('are replaced by the next setting and healed by an empty one', () => {
     const { setLinks, exchange } = wrapped();
     setLinks(cutLinks({ to: [2, 3], from: [2, 3] }));
     expect(exchange()).toEqual([]);
@@ -85,15 +85,15 @@ describe('links that are cut', () => {
     expect(exchange()).toEqual([...allOf(2), ...allOf(3)]);
   });
 
-  it('stop with the network below', () => {
+  it('deliver nothing after the listener stops', () => {
     const { exchange, stop } = wrapped();
     stop();
     expect(exchange()).toEqual(['to 2: 1', 'reply to 2: 2', 'to 3: 1', 'reply to 3: 2']);
   });
 });
 
-describe('links that are slow', () => {
-  it('deliver late and in order, and leave the others alone', () => {
+describe('slow links', () => {
+  it('delay frames in order without affecting other links', () => {
     const { setLinks, send, hear, run } = wrapped();
     setLinks(bad({ delayMs: 100, jitterMs: 50 }));
     for (const number of [1, 2, 3]) send(number);
@@ -105,7 +105,7 @@ describe('links that are slow', () => {
     expect(late).toContain('from 2: 4');
   });
 
-  it('go on where they are when something else changes, and lose what is under way when they do', () => {
+  it('keep frames in flight unless their own settings change', () => {
     const { setLinks, send, run } = wrapped();
     setLinks(bad({ delayMs: 100 }));
     send(1);
@@ -118,7 +118,7 @@ describe('links that are slow', () => {
     expect(run(200)).toEqual(['to 2: 3']);
   });
 
-  it('let pass so many bytes a second, and lose what does not fit into five seconds', () => {
+  it('limit bandwidth and drop frames beyond a five-second backlog', () => {
     const { setLinks, send, run } = wrapped();
     setLinks(bad({ bytesPerSecond: 100 }));
     for (let number = 1; number <= 9; number += 1) send(number, two, 100);
@@ -130,13 +130,13 @@ describe('links that are slow', () => {
   });
 });
 
-describe('links that are unreliable', () => {
+describe('unreliable links', () => {
   const sendMany = ({ send, run }: ReturnType<typeof wrapped>): readonly number[] => {
     for (let number = 0; number < 200; number += 1) send(number);
     return run(1_000).map((line) => Number(line.split(' ').at(-1)));
   };
 
-  it('lose and double as often as they should', () => {
+  it('drop and duplicate frames at the configured rates', () => {
     const world = wrapped();
     world.setLinks(bad({ loss: 0.5 }));
     const half = sendMany(world).length;
@@ -145,7 +145,7 @@ describe('links that are unreliable', () => {
     expect([Math.round(half / 50), Math.round(doubled / 50)]).toEqual([2, 6]);
   });
 
-  it('let later frames overtake some', () => {
+  it('reorder frames', () => {
     const world = wrapped();
     world.setLinks(bad({ reorder: 0.1 }));
     const arrived = sendMany(world);
@@ -154,7 +154,7 @@ describe('links that are unreliable', () => {
   });
 });
 
-it('gives evidence of a dead process whenever a connection breaks, and loses what was under way', () => {
+it('reports peerGone and drops frames in flight on each connection reset', () => {
   const { setLinks, send, run } = wrapped();
   setLinks(bad({ resetEveryMs: 100, delayMs: 60 }));
   run(50);

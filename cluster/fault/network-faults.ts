@@ -1,6 +1,6 @@
 /**
- * The network of one member with links that can be broken by peer and direction, in user space, so that drills
- * need no root (faults F06 to F12). While nothing is broken, frames go straight through.
+ * Injects link faults by peer and direction (F06 to F12). Runs in user space, so drills do not need root.
+ * Without faults, frames go directly to the real network.
  */
 import { type MemberId, memberId } from '../base/ids.ts';
 import type { Stop } from '../base/scope.ts';
@@ -10,14 +10,14 @@ import type { LinkFault } from './member-faults.ts';
 
 /** Both directions of one link. */
 interface Pair {
-  /** As it was set: one that stays as it is goes on where it is. */
+  /** The faults as JSON. A link keeps its state as long as they are unchanged. */
   readonly set: string;
   readonly to: FaultyLink;
   readonly from: FaultyLink;
   readonly stop: Stop;
 }
 
-/** The network, and what is wrong with its links: `setLinks` replaces what was set before. */
+/** `setLinks` replaces the previous faults. */
 export function wrapNetwork(
   real: Network,
   world: FaultWorld,
@@ -35,7 +35,7 @@ class FaultyNetwork implements Network {
   readonly #world: FaultWorld;
   readonly #pairs = new Map<MemberId, Pair>();
   #listener: NetworkListener = deaf;
-  /** What the real network calls. */
+  /** The listener registered with the real network. */
   readonly #ears: { received: NetworkListener['received']; readonly peerGone: NetworkListener['peerGone'] };
 
   constructor(real: Network, world: FaultWorld) {
@@ -45,7 +45,7 @@ class FaultyNetwork implements Network {
     this.reply = this.#replyStraight;
     this.#ears = {
       received: this.#hearStraight,
-      // A cut link is silent: it gives no evidence of a dead process.
+      // A peer's exit cannot be detected over a cut link.
       peerGone: (peer) => {
         const pair = this.#pairs.get(peer);
         if (pair === undefined || !(pair.to.isCut || pair.from.isCut)) this.#listener.peerGone(peer);
@@ -103,7 +103,7 @@ class FaultyNetwork implements Network {
     else link.pass(frame.length, hear);
   };
 
-  /** Frames on their way over a link that changes are lost. */
+  /** Stopping the returned link drops its frames in flight. */
   #breakLinks(peer: MemberId, faults: readonly LinkFault[]): Pair {
     const only = (wanted: LinkFault['direction']) => faults.filter(({ direction }) => direction === wanted);
     const to = new FaultyLink(only('to'), this.#world);

@@ -1,4 +1,4 @@
-/** Writes that a member's store misses, as a bug in applying them would do it (etcd #13766). */
+/** Makes a member's store skip a write, to reproduce an apply bug such as etcd #13766. */
 import type { Entry } from '../base/entry.ts';
 import type { MemberId } from '../base/ids.ts';
 import { decodeCommand, encodeCommand, stampCommand } from '../zk/command-codec.ts';
@@ -7,9 +7,9 @@ import type { TreeWrite, WriteRequest } from '../zk/requests.ts';
 const nothing: TreeWrite = { kind: 'check', path: '/', version: -1 };
 
 /**
- * The entry without what it does to znodes: applied, it counts as before and changes nothing. Null when there
- * is nothing to leave out: it is no write at `path` or below, or one that may well change nothing anyway, or its
- * client is connected to `self` and would be answered.
+ * Returns the entry with its write replaced by a no-op. Returns null unless the entry is a write at or below
+ * `path` that is certain to change data. Writes from clients of `self` are excluded, because the client would
+ * receive the no-op's response.
  */
 export function withoutItsWrite(
   entry: Entry,

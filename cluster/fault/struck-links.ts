@@ -1,21 +1,20 @@
-/** Which links a fault of the network concerns, each in its direction. */
+/** Determines the directed links that a network fault affects. */
 import type { Fault } from '../api/faults.ts';
 
-/** From a member that sends to one that is sent to. */
 export interface Link {
   readonly from: number;
   readonly to: number;
 }
 
 export interface Struck {
-  /** Everybody in the ensemble, in ascending order. */
+  /** All members of the ensemble, in ascending order. */
   readonly all: readonly number[];
   readonly members: readonly number[];
-  /** Whose links to the struck are concerned; null: everybody's. */
+  /** The other ends of the affected links. Null means all members. */
   readonly peers: readonly number[] | null;
 }
 
-/** Each link once; none for faults of another kind. */
+/** Empty for faults that do not involve peer links. */
 export function struckLinks(fault: Fault, { all, members, peers }: Struck): readonly Link[] {
   const others = peers ?? all;
   const isStruck = (id: number): boolean => members.includes(id);
@@ -49,8 +48,8 @@ function joins({ from, to }: Link, isStruck: (id: number) => boolean, others: re
 }
 
 /**
- * In a ring of majorities each member hears just enough neighbours to have a majority, and no two the same
- * ones. Three members make no such ring: there the first and the last do not hear each other.
+ * In a majorities ring, each member reaches just enough neighbours for a majority, and all majorities differ.
+ * Three members cannot form such a ring, so the first and the last are disconnected instead.
  */
 function isFar({ from, to }: Link, all: readonly number[]): boolean {
   const apart = Math.abs(all.indexOf(from) - all.indexOf(to));

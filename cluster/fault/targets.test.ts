@@ -11,13 +11,13 @@ function struck(target: FaultTarget, { seed = 'a', ...changed }: Partial<Crowd> 
   return resolved.ok ? resolved.value : resolved.error;
 }
 
-describe('a target', () => {
+describe('resolveTarget', () => {
   it.each([
     ['leader', [2]],
     ['followers', [1, 3, 4, 5]],
     ['all', five],
     ['4,1,4', [1, 4]],
-  ] as const)('%s means %j', (target, members) => {
+  ] as const)('resolves %s to %j', (target, members) => {
     expect(struck(target)).toEqual(members);
   });
 
@@ -27,14 +27,14 @@ describe('a target', () => {
     ['majority', 3],
     ['random', 1],
     ['random:4', 4],
-  ] as const)('%s means %i of them, the same for a seed, others for others', (target, count) => {
+  ] as const)('resolves %s to %i members, determined by the seed', (target, count) => {
     const draws = Array.from({ length: 30 }, (_, seed) => struck(target, { seed: String(seed) }));
     expect(draws).toEqual(Array.from({ length: 30 }, (_, seed) => struck(target, { seed: String(seed) })));
     expect(new Set(draws.map((drawn) => new Set<unknown>([drawn].flat()).size))).toEqual(new Set([count]));
     expect(new Set(draws.map(String)).size).toBeGreaterThan(2);
   });
 
-  it('never draws the leader as a follower, and those that run before the others', () => {
+  it('prefers running members and never selects the leader as a follower', () => {
     const draws = Array.from({ length: 30 }, (_, seed) =>
       struck('follower', { seed: String(seed), running: [2, 4] }),
     );
@@ -42,12 +42,12 @@ describe('a target', () => {
   });
 
   it.each([
-    ['leader', { leader: null }, 'Nobody leads at the moment.'],
+    ['leader', { leader: null }, 'There is no leader.'],
     ['1,9', {}, 'There is no member 9.'],
-    ['random:7', {}, 'random:7 asks for 7, and there are 5.'],
-    ['minority', { voters: [1, 2] }, 'Nobody is meant by minority: there are too few members.'],
-    ['followers', { voters: [2] }, 'Nobody is meant by followers: there are too few members.'],
-  ] as const)('%s cannot be met by %j', (target, changed, why) => {
+    ['random:7', {}, 'Target random:7 requires 7 members; available: 5.'],
+    ['minority', { voters: [1, 2] }, 'Too few members for target minority.'],
+    ['followers', { voters: [2] }, 'Too few members for target followers.'],
+  ] as const)('rejects %s given %j', (target, changed, why) => {
     expect(struck(target, changed)).toBe(why);
   });
 });

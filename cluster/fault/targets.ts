@@ -1,22 +1,19 @@
-/** Who is struck: a target of the API, such as `leader` or `random:2`, as members. What is open is drawn. */
+/** Resolves a fault target, such as `leader` or `random:2`, to member IDs. */
 import type { FaultTarget } from '../api/faults.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Random } from '../ports/random.ts';
 
-/** Whom a target can mean. */
 export interface Crowd {
-  /** Everybody who can be named. */
   readonly members: readonly number[];
   readonly voters: readonly number[];
-  /** Those whose process runs: they are drawn before the others. */
+  /** Random selection prefers these members. */
   readonly running: readonly number[];
-  /** Null: nobody leads. */
   readonly leader: number | null;
 }
 
-/** In ascending order, at least one; or a sentence on why there is nobody. */
+/** Returns at least one ID, in ascending order, or an error message. */
 export function resolveTarget(
   target: FaultTarget,
   crowd: Crowd,
@@ -24,7 +21,7 @@ export function resolveTarget(
 ): Result<readonly number[], DisplayText> {
   const { members, voters, leader } = crowd;
   const draw = (count: number, from: readonly number[]): Result<readonly number[], DisplayText> => {
-    if (from.length < count) return fail(faultsMessages.asksForAnd({ target, count, length: from.length }));
+    if (from.length < count) return fail(faultsMessages.targetTooLarge({ target, count, available: from.length }));
     const drawn = runningFirst(shuffled(from, random), crowd).slice(0, count);
     return drawn.length === 0 ? fail(nobodyIs(target)) : ok(drawn.sort(ascending));
   };
@@ -32,7 +29,7 @@ export function resolveTarget(
   const quorum = Math.floor(voters.length / 2) + 1;
   switch (target) {
     case 'leader':
-      return leader === null ? fail(faultsMessages.nobodyLeadsAt) : ok([leader]);
+      return leader === null ? fail(faultsMessages.noLeader) : ok([leader]);
     case 'follower':
       return draw(1, followers);
     case 'followers':
@@ -47,21 +44,21 @@ export function resolveTarget(
       if (target.startsWith('random')) return draw(Number(target.split(':')[1] ?? 1), voters);
       const names = target.split(',');
       const unknown = names.find((name) => !members.includes(Number(name)));
-      if (unknown !== undefined) return fail(faultsMessages.thereNoMember({ member: unknown }));
+      if (unknown !== undefined) return fail(faultsMessages.unknownMember({ member: unknown }));
       return ok([...new Set(names.map(Number))].sort(ascending));
     }
   }
 }
 
 function nobodyIs(target: FaultTarget): DisplayText {
-  return faultsMessages.nobodyMeantBy({ target });
+  return faultsMessages.targetEmpty({ target });
 }
 
 function runningFirst(ids: readonly number[], { running }: Crowd): number[] {
   return [...ids.filter((id) => running.includes(id)), ...ids.filter((id) => !running.includes(id))];
 }
 
-/** Fisher and Yates. */
+/** Fisher-Yates shuffle. */
 function shuffled(ids: readonly number[], random: Pick<Random, 'below'>): readonly number[] {
   const order = [...ids];
   for (let left = order.length; left > 1; left -= 1) {

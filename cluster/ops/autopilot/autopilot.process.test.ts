@@ -5,7 +5,7 @@ import { eventsOf, eventually, processOf, TestEnsembles } from '../../supervisor
 const ensembles = new TestEnsembles({ memberModule: standInModule });
 afterEach(() => ensembles.cleanUp());
 
-it('does nothing until it is switched on, and stays so over a restart', async () => {
+it('is disabled by default and keeps enabled policies across a restart', async () => {
   const supervisor = await ensembles.startHealthy();
   expect(supervisor.view().autopilot.policies.filter(({ on }) => on)).toEqual([]);
   expect(supervisor.autopilot.set({ policy: 'resumePaused', on: true })).toMatchObject({ ok: true });
@@ -14,7 +14,7 @@ it('does nothing until it is switched on, and stays so over a restart', async ()
   const on = again.view().autopilot.policies.filter((policy) => policy.on);
   expect(on).toMatchObject([{ policy: 'resumePaused', last: null }]);
   await again.operate(2, 'pause');
-  await eventually('it is awake', () => processOf(again.view(), 2).kind === 'up');
+  await eventually('member 2 is resumed', () => processOf(again.view(), 2).kind === 'up');
   expect(eventsOf(again, 'autopilotActed')).toMatchObject([
     { member: 2, facts: { policy: 'resumePaused', act: 'resume', reason: 'it was paused' } },
   ]);

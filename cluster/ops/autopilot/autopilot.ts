@@ -1,7 +1,7 @@
 /**
- * Active recovery: looks at the ensemble twice a second, asks the policies that are on, and does what they advise
- * by the ordinary operations. It never does what could cost the quorum or data, and says what it needs a person
- * for. With every policy off, as at first, it does nothing at all.
+ * Automatic recovery. Evaluates the enabled policies twice a second and runs their actions through the same
+ * operations that an operator uses. Anything that could lose quorum or data is escalated to the operator. All
+ * policies are disabled by default.
  */
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '../../api/autopilot.ts';
 import type { ApiError } from '../../api/errors.ts';
@@ -30,7 +30,7 @@ import {
 } from './situation.ts';
 
 const lookPeriodMs = 500;
-/** Their titles are read from disk. */
+/** Listing backups reads their headers from disk, so it is done less often. */
 const backupsPeriodMs = 30_000;
 
 const policies = {
@@ -56,7 +56,7 @@ export class Autopilot {
   readonly #options: AutopilotOptions;
   readonly #last = new Map<AutopilotPolicy, Last>();
   readonly #underWay = new Set<Act>();
-  /** At their times by `performance.now`: no pause gets longer when somebody sets the clock. */
+  /** Timestamps use `performance.now`, so that clock adjustments do not affect backoff. */
   #deeds: readonly Deed[] = [];
   #needs: AutopilotView['needsPerson'] = [];
   #backups: Situation['backups'] = null;
@@ -80,7 +80,7 @@ export class Autopilot {
     };
   }
 
-  /** Switches one policy, or with null all of them. Kept in the data folder. */
+  /** Enables or disables one policy, or all if `policy` is null. Persisted in the data folder. */
   set({
     policy,
     on,
@@ -104,7 +104,7 @@ export class Autopilot {
     return ok(this.view);
   }
 
-  /** Begins nothing more. */
+  /** Stops polling. Running actions are not cancelled. */
   close(): void {
     if (this.#timer !== null) clearInterval(this.#timer);
   }
@@ -113,7 +113,6 @@ export class Autopilot {
     return new Set(this.#options.ensembleStore.record.autopilot);
   }
 
-  /** As long as any policy is on. */
   #keepLooking(): void {
     this.close();
     this.#timer = this.#on.size === 0 ? null : setInterval(() => this.#look(), lookPeriodMs);
@@ -160,14 +159,14 @@ export class Autopilot {
     this.#deeds = [...this.#deeds, deed];
     this.#underWay.add(act);
     tell('info', why);
-    // The system may refuse in the middle of it: a full disk, say.
+    // An action can throw a system error, for example on a full disk.
     const outcome = await carryOut(this.#options, act).catch((failure: unknown) =>
       fail({ what: errorText(failure) }),
     );
     this.#underWay.delete(act);
     this.#deeds = this.#deeds.map((one) => (one === deed ? { ...deed, endedMs: performance.now() } : one));
     if (!outcome.ok && !this.#options.isClosing())
-      tell('warn', autopilotMessages.didNotWork({ what: outcome.error.what }));
+      tell('warn', autopilotMessages.actionFailed({ reason: outcome.error.what }));
   }
 
   async #readBackups(steadyMs: number): Promise<void> {

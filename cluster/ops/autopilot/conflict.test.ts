@@ -7,7 +7,7 @@ const takeBackup: Act = { kind: 'takeBackup', member: null };
 const start = (member: number): Act => ({ kind: 'start', member });
 const replace = (member: number): Act => ({ kind: 'replace', member });
 
-it('lets what helps go on beside anything else, but one thing at a time for each', () => {
+it('serializes disruptive actions and actions on the same subject', () => {
   const pairs: readonly (readonly [Act, Act])[] = [
     [readOnly, takeBackup],
     [start(1), replace(2)],

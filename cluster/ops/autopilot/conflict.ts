@@ -1,7 +1,7 @@
-/** Which acts have to wait for one another. */
+/** Decides which autopilot actions must not run concurrently. */
 import type { Act } from './situation.ts';
 
-/** What only brings something back can go on beside anything else, but for the same subject. */
+/** These conflict only with actions on the same subject. */
 const helps: ReadonlySet<Act['kind']> = new Set([
   'start',
   'resume',
@@ -17,7 +17,7 @@ export function conflict(one: Act, other: Act): boolean {
   return subjectOf(one) === subjectOf(other) || (!helps.has(one.kind) && !helps.has(other.kind));
 }
 
-/** A backup takes minutes, and a full disk does not wait for it. */
+/** Settings and backups are separate, so that a long backup cannot delay the response to a full disk. */
 function subjectOf({ member, kind }: Act): number | 'settings' | 'backups' {
   return member ?? (kind === 'readOnly' ? 'settings' : 'backups');
 }

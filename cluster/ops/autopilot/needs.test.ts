@@ -10,26 +10,26 @@ import {
 import { needsOf } from './needs.ts';
 import { down, leadsAll, refused, situation } from './testing/sample-situation.ts';
 
-describe('a person is needed', () => {
+describe('the autopilot escalates', () => {
   const everything = new Set(['restartCrashed', 'replaceLost', 'mendDiverged'] as const);
   const needs = (members: readonly SampleMember[], reasons: readonly HealthReason[], change = {}) =>
     needsOf(situation(members, reasons, change), everything);
 
-  it('when a majority cannot come back', () => {
+  it('when a majority of voters is permanently lost', () => {
     const lost = [refused, { ...refused, member: 3 }];
     expect(needs([follows, crashedWith(), crashedWith()], lost)).toMatchObject([
       { member: null, todo: expect.stringContaining('muster recover'), page: 'lost-majority' },
     ]);
   });
 
-  it('when nobody has anything left', () => {
+  it('when all data directories are lost', () => {
     const lost = [1, 2, 3].map((member) => ({ ...refused, member }));
     expect(needs([crashedWith(), crashedWith(), crashedWith()], lost)).toMatchObject([
       { todo: expect.stringContaining('muster refound'), page: 'older-backup' },
     ]);
   });
 
-  it('when those who were stopped are missing', () => {
+  it('when quorum requires a stopped member', () => {
     const off: HealthReason = { kind: 'memberDown', member: 3, state: 'stopped', words: null };
     expect(needs([follows, crashedWith(), stopped], [refused, off])).toMatchObject([
       { member: 3, todo: '`muster start 3`.' },
@@ -43,7 +43,7 @@ describe('a person is needed', () => {
     ).toMatchObject([{ todo: '`muster campaign 2`.' }]);
   });
 
-  it('for a cause, not for what follows from it', () => {
+  it('the root cause instead of its symptoms', () => {
     const full: HealthReason = { kind: 'diskTrouble', member: 2, disk: 'full' };
     const missing: HealthReason = { kind: 'noQuorum', working: 1, needed: 2 };
     const pages = (reasons: readonly HealthReason[]) =>
@@ -52,7 +52,7 @@ describe('a person is needed', () => {
     expect(pages([missing])).toEqual(['no-quorum']);
   });
 
-  it('for what no policy that is on takes care of', () => {
+  it('findings that no enabled policy handles', () => {
     const clock: HealthReason = { kind: 'clockOff', member: 2, offsetMs: 3_600_000 };
     expect(needs([leadsAll, crashedWith(), follows], [down, clock])).toMatchObject([
       { member: 2, what: 'The clock of member 2 is 60 min ahead.', page: 'wrong-clock' },

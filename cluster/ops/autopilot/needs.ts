@@ -1,4 +1,7 @@
-/** What the autopilot leaves to people: whatever needs hands, knowledge of what is lost for good, or a quorum that is gone. */
+/**
+ * Problems that the autopilot escalates: those that need a manual repair, a decision about data loss, or
+ * quorum recovery.
+ */
 import type { AutopilotPolicy } from '../../api/autopilot.ts';
 import { firstAid, lossesOf } from '../../api/first-aid.ts';
 import { type Finding, type Health, isMixedUp } from '../../api/health.ts';
@@ -8,7 +11,6 @@ import { asSentence } from '../../base/i18n/message.ts';
 import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { found, type Need, type Situation } from './situation.ts';
 
-/** Policies that take care of a trouble while they are on. */
 const cures: Partial<Record<Finding['kind'], AutopilotPolicy>> = {
   memberDown: 'restartCrashed',
   crashLoop: 'restartCrashed',
@@ -21,7 +23,7 @@ const cures: Partial<Record<Finding['kind'], AutopilotPolicy>> = {
   diverged: 'mendDiverged',
 };
 
-/** How long a trouble may take to pass before somebody is called, in milliseconds. What is not listed passes, or is no trouble. */
+/** How long a finding must persist before it is escalated. Unlisted kinds are never escalated. */
 const patienceMs: Partial<Record<Finding['kind'], number>> = {
   diskTrouble: 0,
   clockOff: 5_000,
@@ -59,7 +61,7 @@ export function needsOf(situation: Situation, on: ReadonlySet<AutopilotPolicy>):
       isLeftToPeople(finding, on) && situation.nowMs - finding.sinceMs >= (patienceMs[finding.kind] ?? 0),
   );
   const causes = lasting.filter(({ kind }) => !consequences.has(kind));
-  // What follows from something else is told when nobody knows from what.
+  // Report symptoms only if no root cause is known.
   const told = quorum === null && causes.length === 0 ? lasting : causes;
   return [
     ...(quorum === null ? [] : [quorum]),
@@ -71,7 +73,7 @@ const consequences: ReadonlySet<Finding['kind']> = new Set(['noQuorum', 'noLeade
 
 function isLeftToPeople(finding: Finding, on: ReadonlySet<AutopilotPolicy>): boolean {
   if (patienceMs[finding.kind] === undefined) return false;
-  // Who was stopped was stopped on purpose.
+  // A stopped member was stopped deliberately.
   if (finding.kind === 'memberDown' && finding.state !== 'crashed') return false;
   if (finding.kind === 'diverged' && finding.majority.length === 0) return true;
   if (finding.kind === 'directoryRefused' && isMixedUp(finding)) return true;
@@ -90,21 +92,21 @@ function needFor(finding: Finding, health: Health): Need {
   };
 }
 
-/** Why no majority comes back by itself, if that is so. */
+/** Returns an escalation if quorum cannot be restored without the operator. */
 function quorumNeed(situation: Situation): Need | null {
   const { health, settings, members } = situation.ensemble;
   if (health.level !== 'noQuorum' && health.level !== 'stopped') return null;
   const { gone, left, needed, aid } = lossesOf(health);
   if (aid !== null) {
-    const some = autopilotMessages.votersCannotCome({
-      length: gone.length,
+    const some = autopilotMessages.majorityLost({
+      lost: gone.length,
       total: health.total,
-      gone: gone.join(', '),
+      members: gone.join(', '),
       needed,
     });
     return {
       member: null,
-      what: left === 0 ? autopilotMessages.everyDataDirectory : some,
+      what: left === 0 ? autopilotMessages.allDirectoriesLost : some,
       todo: aid,
       page: left === 0 ? 'older-backup' : 'lost-majority',
     };
@@ -114,8 +116,8 @@ function quorumNeed(situation: Situation): Need | null {
   if (first !== undefined && left - stopped.length < needed) {
     return {
       member: first.member,
-      what: autopilotMessages.membersWereStopped({ stopped: stopped.map(({ member }) => member).join(', ') }),
-      todo: autopilotMessages.musterStart({ member: first.member }),
+      what: autopilotMessages.quorumNeedsStoppedMembers({ members: stopped.map(({ member }) => member).join(', ') }),
+      todo: autopilotMessages.startMemberHint({ member: first.member }),
       page: 'no-quorum',
     };
   }
@@ -126,8 +128,8 @@ function quorumNeed(situation: Situation): Need | null {
     .sort((a, b) => (b.report?.last ?? 0) - (a.report?.last ?? 0))[0];
   return {
     member: furthest?.id ?? null,
-    what: autopilotMessages.nobodyLeadsAnd,
-    todo: autopilotMessages.musterCampaign({ furthest: furthest?.id ?? 'N' }),
+    what: autopilotMessages.manualElectionNeeded,
+    todo: autopilotMessages.campaignHint({ member: furthest?.id ?? 'N' }),
     page: 'no-leader',
   };
 }

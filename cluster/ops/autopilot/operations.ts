@@ -1,4 +1,4 @@
-/** Carries out what a policy decided, through the operations that a person has as well. */
+/** Executes autopilot actions through the same services as operator commands. */
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
 import { type DisplayText, termText } from '../../base/i18n/message.ts';
@@ -22,7 +22,6 @@ export interface Operations extends ChangeEnvironment {
   readonly backups: BackupService;
 }
 
-/** Settles when it has happened, or did not. */
 export async function carryOut(operations: Operations, act: Act): Promise<Result<unknown, ApiError>> {
   if (act.kind === 'readOnly') return serveReadOnly(operations, act.mode);
   if (act.member === null) return lookAfterBackups(operations.backups, act.kind);
@@ -31,7 +30,7 @@ export async function carryOut(operations: Operations, act: Act): Promise<Result
   if (member === null) return fail(unknownMember(act.member));
   switch (act.kind) {
     case 'start':
-      // It may have gone this moment, and in a drill nobody else would stop an empty voter.
+      // The directory may have just disappeared, and in a drill no other safeguard stops an empty voter.
       if (isDirectoryLost(ensembleStore.path, act.member)) return ok(null);
       return member.start();
     case 'resume':
@@ -57,7 +56,7 @@ export async function carryOut(operations: Operations, act: Act): Promise<Result
   }
 }
 
-/** What has to be put back is on record before it is changed: a supervisor that comes later does it. */
+/** Persists `readOnlyUntilRoom` before changing the setting, so that a later supervisor can revert it. */
 async function serveReadOnly(
   { ensembleStore, settings }: Operations,
   mode: 'on' | 'off',
@@ -89,7 +88,7 @@ async function lookAfterBackups(
   }
 }
 
-/** Every step of a change has its own deadline. */
+/** Needs no timeout, because each step of a change has its own. */
 async function untilEnded(operations: Operations): Promise<Result<null, ApiError>> {
   const { changes } = operations;
   while (changes.current?.state === 'running' && !operations.isClosing()) await nextLook(operations);
@@ -97,30 +96,29 @@ async function untilEnded(operations: Operations): Promise<Result<null, ApiError
   return error === null ? ok(null) : fail(error);
 }
 
-/** As a sentence without its subject. */
 export function actText(act: Act): DisplayText {
   switch (act.kind) {
     case 'start':
     case 'resume':
     case 'restart':
     case 'replace':
-      return autopilotMessages.member({ kind: termText(act.kind), member: act.member });
+      return autopilotMessages.memberAction({ action: termText(act.kind), member: act.member });
     case 'transfer':
-      return autopilotMessages.transferLeadershipFrom({ member: act.member, to: act.to });
+      return autopilotMessages.transferLeadership({ member: act.member, to: act.to });
     case 'continue':
-      return autopilotMessages.continueReplacingMember({ member: act.member });
+      return autopilotMessages.continueReplacement({ member: act.member });
     case 'sendClientsAway':
-      return autopilotMessages.sendClientsMember({ member: act.member });
+      return autopilotMessages.drainClients({ member: act.member });
     case 'letClientsBack':
-      return autopilotMessages.letClientsBack({ member: act.member });
+      return autopilotMessages.acceptClients({ member: act.member });
     case 'readOnly':
-      return autopilotMessages.turnReadOnly({ mode: termText(act.mode) });
+      return autopilotMessages.setReadOnlyMode({ mode: termText(act.mode) });
     case 'scheduleBackups':
       return autopilotMessages.scheduleBackups;
     case 'takeBackup':
       return autopilotMessages.takeBackup;
     case 'verifyBackup':
-      return autopilotMessages.verifyNewestBackup;
+      return autopilotMessages.verifyLatestBackup;
     default:
       return unreachable(act);
   }

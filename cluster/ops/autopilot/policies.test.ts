@@ -35,11 +35,11 @@ describe('a crashed member', () => {
       }),
     );
 
-  it('is started, with its last words as the reason', () => {
+  it('is started, with its exit message as the reason', () => {
     expect(startedBefore()).toEqual([{ kind: 'act', act: start, why: 'Why.' }]);
   });
 
-  it('is given twice the time after each start', () => {
+  it('is restarted with exponential backoff', () => {
     expect(
       [
         startedBefore(1_900),
@@ -50,13 +50,13 @@ describe('a crashed member', () => {
     ).toEqual([0, 1, 0, 1]);
   });
 
-  it('is left to a person after six', () => {
+  it('is escalated after six starts', () => {
     expect(startedBefore(60_000, 50_000, 40_000, 30_000, 20_000, 10_000)).toMatchObject([
       { kind: 'ask', member: 2, todo: expect.stringContaining('muster start 2'), page: 'crash-loop' },
     ]);
   });
 
-  it('begins anew when a person has started it, and is no worse for being killed', () => {
+  it('has its start count reset by a manual start and not increased by kills', () => {
     const starts = [95, 90, 85, 80, 75, 70].map((agoS) => did(start, agoS * 1_000));
     const keptAfter = (uptimeMs: number) =>
       remember(situation([leadsAll, { report: { uptimeMs } }, follows], [], { deeds: starts }));
@@ -67,7 +67,7 @@ describe('a crashed member', () => {
     expect(restartCrashed(situation(members, [down], { deeds: kills }))).toMatchObject([{ act: start }]);
   });
 
-  it('is left to a person as well when it works for a minute each time', () => {
+  it('is escalated even if it runs for a minute after each start', () => {
     const works: SampleMember = { report: { uptimeMs: 70_000 } };
     const deeds = [420, 350, 280, 210, 140, 70].map((agoS) => did(start, agoS * 1_000));
     const kept = remember(situation([leadsAll, works, follows], [], { deeds }));
@@ -76,7 +76,7 @@ describe('a crashed member', () => {
     ).toMatchObject([{ kind: 'ask', member: 2 }]);
   });
 
-  it('waits for room on a full disk, and somebody has to make it', () => {
+  it('is escalated and retried periodically on a full disk', () => {
     const full = [leadsAll, crashedWith('noSpace', 'Why.'), follows];
     expect(restartCrashed(situation(full, [down]))).toMatchObject([
       { kind: 'ask' },
@@ -86,23 +86,23 @@ describe('a crashed member', () => {
     expect(restartCrashed(situation(full, [down], { deeds }))).toMatchObject([{ page: 'full-disk' }]);
   });
 
-  it('is never started without its directory, nor one that was stopped', () => {
+  it('is not started if its directory is missing or it was stopped deliberately', () => {
     expect(restartCrashed(situation([leadsAll, crashedWith(), follows], [refused]))).toEqual([]);
     const stopping: HealthReason = { kind: 'memberDown', member: 2, state: 'stopped', words: null };
     expect(restartCrashed(situation([leadsAll, stopped, follows], [stopping]))).toEqual([]);
   });
 });
 
-describe('a member that does not move', () => {
+describe('a stalled member', () => {
   const stalled = (member: number): HealthReason => ({ kind: 'applyStalled', member, applied: 9, behind: 4 });
   const restart = (member: number) => ({ act: { kind: 'restart', member } });
 
-  it('is restarted when the others can do without it', () => {
+  it('is restarted only if the others form a quorum', () => {
     expect(restartStalled(situation([leadsAll, follows, follows], [stalled(2)]))).toMatchObject([restart(2)]);
     expect(restartStalled(situation([leadsAll, follows, crashedWith()], [stalled(2)]))).toEqual([]);
   });
 
-  it('is left alone while clients ask for too much, but not for ever', () => {
+  it('gets a longer grace period under overload', () => {
     const storm: HealthReason = {
       ...{ kind: 'overload', member: 1, waiting: 9_000, latencyP99Ms: 4_000, perSecond: 50 },
       clients: [],
@@ -112,7 +112,7 @@ describe('a member that does not move', () => {
     expect(restartStalled({ ...seen, nowMs: nowMs + 30_000 })).toMatchObject([restart(2)]);
   });
 
-  it('is restarted when nobody leads: nothing is left to lose', () => {
+  it('is restarted when there is no leader', () => {
     const members = [crashedWith(), follows, follows];
     expect(restartStalled(situation(members, [stalled(2), stalled(3)]))).toMatchObject([
       restart(2),
@@ -121,20 +121,20 @@ describe('a member that does not move', () => {
   });
 });
 
-describe('a member whose directory is no good', () => {
+describe('a member with an unusable data directory', () => {
   const replace = { kind: 'replace', member: 2 } as const;
   const members = [leadsAll, crashedWith(), follows];
 
-  it('is replaced while the others are a quorum', () => {
+  it('is replaced only if the others form a quorum', () => {
     expect(replaceLost(situation(members, [refused]))).toMatchObject([{ act: replace }]);
     expect(replaceLost(situation([leadsAll, crashedWith(), stopped], [refused]))).toEqual([]);
   });
 
-  it('is not, when it holds the files of somebody else', () => {
+  it('is not replaced if the directory belongs to another member', () => {
     expect(replaceLost(situation(members, [{ ...refused, problem: 'foreign' }]))).toEqual([]);
   });
 
-  it('is replaced when its store differs from a majority, not when nobody knows', () => {
+  it('is replaced after divergence only if a majority agrees', () => {
     const differs = (majority: number[]): HealthReason => ({
       kind: 'diverged',
       member: 2,
@@ -146,7 +146,7 @@ describe('a member whose directory is no good', () => {
     expect(mendDiverged(situation(all, [differs([])]))).toEqual([]);
   });
 
-  it('has its replacement gone on with, if it was begun here', () => {
+  it('has its replacement resumed only if the autopilot started it', () => {
     const change: Ensemble['change'] = {
       id: 'x',
       kind: 'replace',
@@ -163,7 +163,7 @@ describe('a member whose directory is no good', () => {
     const goesOn = [{ act: { kind: 'continue', member: 2 } }];
     const deeds = [did(replace, 20_000)];
     expect(replaceLost(situation(members, [refused], { change, deeds }))).toMatchObject(goesOn);
-    // By an earlier supervisor; the member has no seat any more.
+    // An earlier supervisor already removed the member, so there is no finding.
     expect(
       replaceLost(situation(members, [], { change: { ...change, state: 'interrupted' } })),
     ).toMatchObject(goesOn);
@@ -171,8 +171,8 @@ describe('a member whose directory is no good', () => {
   });
 });
 
-describe('a sick disk', () => {
-  it('costs its member leadership, to the fastest of those that are well', () => {
+describe('disk policies', () => {
+  it('transfer leadership to the healthy voter with the fastest disk', () => {
     const slow: HealthReason = { kind: 'slowDisk', member: 1, fsyncP99Ms: 840, othersMs: 2 };
     const fsync = (fsyncTypicalMs: number): SampleMember => ({ report: { fsyncTypicalMs } });
     expect(leaveSickDisk(situation([leadsAll, fsync(9), fsync(2)], [slow]))).toMatchObject([
@@ -185,7 +185,7 @@ describe('a sick disk', () => {
     ]);
   });
 
-  it('costs its member its clients as long as it is slow, if somebody else is well', () => {
+  it('drain clients from a slow member while a healthy follower exists', () => {
     const slow: HealthReason = { kind: 'slowDisk', member: 2, fsyncP99Ms: 840, othersMs: 2 };
     const away: SampleMember = { report: { clientsAway: true } };
     const send = { act: { kind: 'sendClientsAway', member: 2 } };
@@ -200,7 +200,7 @@ describe('a sick disk', () => {
     expect(leaveSickDisk(situation([leadsAll, away, crashedWith()], [slow], { deeds }))).toMatchObject(back);
   });
 
-  it('lets its member serve who only reads while it is full, and then as before', () => {
+  it('enable read-only mode while a disk is full, then revert it', () => {
     const full: HealthReason = { kind: 'diskTrouble', member: 2, disk: 'full' };
     const shown = showSettings(defaultSettings);
     const settings = { ...shown, clients: { ...shown.clients, readOnlyMode: 'off' as const } };
@@ -213,7 +213,7 @@ describe('a sick disk', () => {
     const turn = (mode: 'on' | 'off') => ({ kind: 'readOnly', member: null, mode }) as const;
     expect(readOnlyWhenFull(situation(members, [full]))).toEqual([]);
     expect(advice([full], {})).toMatchObject([{ act: turn('on') }]);
-    // A disk that is really full does not take the setting either.
+    // Saving the setting can fail on a full disk.
     expect(advice([full], {}, [did(turn('on'), 10_000)])).toEqual([]);
     expect(advice([full], {}, [did(turn('on'), 30_000)])).toHaveLength(1);
     expect(advice([], { readOnlyUntilRoom: true })).toMatchObject([{ act: turn('off') }]);
@@ -221,7 +221,7 @@ describe('a sick disk', () => {
   });
 });
 
-it('wakes who was paused', () => {
+it('resumes a paused member', () => {
   const paused = situation([leads, follows], [{ kind: 'memberPaused', member: 2 }]);
   expect(resumePaused(paused)).toMatchObject([{ act: { kind: 'resume', member: 2 } }]);
 });
@@ -237,19 +237,19 @@ describe('backups', () => {
   };
   const read = { atMs: nowMs, problem: null };
 
-  it('are scheduled where they are not', () => {
+  it('are scheduled if no schedule exists', () => {
     expect(advice(null, null)).toMatchObject([{ act: { kind: 'scheduleBackups' } }]);
     expect(advice(60_000, newest(read))).toEqual([]);
   });
 
-  it('are read again after a day, and taken anew when one is spoilt', () => {
+  it('are verified again after a day and retaken if corrupt', () => {
     const longAgo = { atMs: nowMs - 90_000_000, problem: null };
     expect(advice(60_000, newest(longAgo))).toMatchObject([{ act: { kind: 'verifyBackup' } }]);
     const spoilt = { atMs: nowMs, problem: 'a checksum' };
     expect(advice(60_000, newest(spoilt))).toMatchObject([{ act: { kind: 'takeBackup' } }]);
   });
 
-  it('that do not come are for a person', () => {
+  it('are escalated when overdue', () => {
     expect(advice(60_000, newest(read, nowMs - 200_000))).toMatchObject([{ kind: 'ask', page: 'no-backup' }]);
   });
 });

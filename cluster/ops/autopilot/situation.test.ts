@@ -4,7 +4,7 @@ import { follows, sampleNowMs as nowMs } from '../../supervisor/testing/sample-e
 import { remember } from './situation.ts';
 import { leadsAll, situation } from './testing/sample-situation.ts';
 
-it('forgets replacements of a member that works since, not of one that is as bad as before', () => {
+it('discards replacement attempts only after the member has recovered', () => {
   const deeds = [15, 10, 5].map(
     (agoMinutes) =>
       ({

@@ -1,4 +1,4 @@
-/** What policies decide by: the ensemble as everybody sees it, and what the autopilot has done so far. */
+/** The policy interface, and queries on its input: the ensemble view and the autopilot's action history. */
 import type { AutopilotPolicy } from '../../api/autopilot.ts';
 import type { BackupSchedule, BackupView } from '../../api/backups.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
@@ -8,48 +8,46 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { agreedOf, isMajority } from '../membership/agreed.ts';
 
 export type Act =
-  /** `afterKill`: it was ended on purpose, and that says nothing about it. */
+  /** `afterKill`: the member was killed deliberately, so this start does not indicate a crash loop. */
   | { readonly kind: 'start'; readonly member: number; readonly afterKill?: true }
   | { readonly kind: 'resume'; readonly member: number }
   | { readonly kind: 'restart'; readonly member: number }
-  /** Leadership goes from `member` to another. */
   | { readonly kind: 'transfer'; readonly member: number; readonly to: number }
   | { readonly kind: 'replace'; readonly member: number }
-  /** Goes on with the replacement that it began and that failed. */
+  /** Resumes a failed or interrupted replacement. */
   | { readonly kind: 'continue'; readonly member: number }
-  /** They are served by others, or may come back. */
+  /** Starts or stops draining the member's clients. */
   | { readonly kind: 'sendClientsAway' | 'letClientsBack'; readonly member: number }
-  /** Whether members without a quorum serve clients that may be read-only. */
+  /** Sets whether members without a quorum serve read-only clients. */
   | { readonly kind: 'readOnly'; readonly member: null; readonly mode: 'on' | 'off' }
   | { readonly kind: 'scheduleBackups' | 'takeBackup' | 'verifyBackup'; readonly member: null };
 
 export interface Deed {
   readonly policy: AutopilotPolicy;
   readonly act: Act;
-  /** Wall milliseconds. */
+  /** Wall-clock time when passed to a policy. */
   readonly atMs: number;
-  /** When it was carried out, or had failed; null: it is under way. */
+  /** Null while the action is running. */
   readonly endedMs: number | null;
 }
 
 export interface Situation {
   readonly nowMs: number;
   readonly ensemble: Omit<EnsembleView, 'autopilot'>;
-  /** Null: not looked at. */
+  /** Null if the backups have not been listed. */
   readonly backups: { readonly schedule: BackupSchedule; readonly newest: BackupView | null } | null;
-  /** The autopilot turned read-only service on, and has yet to turn it off. */
+  /** The autopilot enabled read-only mode and must disable it once disk space is available. */
   readonly readOnlyUntilRoom: boolean;
   /** Oldest first. */
   readonly deeds: readonly Deed[];
 }
 
-/** What a person has to decide on, or to do with their hands. */
+/** A problem that requires an operator. */
 export interface Need {
   readonly member: number | null;
   readonly what: DisplayText;
   readonly todo: DisplayText;
   readonly page: PageName;
-  /** The trouble behind it. */
   readonly finding?: HealthReason;
 }
 
@@ -57,12 +55,11 @@ export type Advice =
   | { readonly kind: 'act'; readonly act: Act; readonly why: DisplayText }
   | ({ readonly kind: 'ask' } & Need);
 
-/** Depends on its input alone. */
+/** Must be a pure function. */
 export type Policy = (situation: Situation) => readonly Advice[];
 
 type FindingOf<Kind extends Finding['kind']> = Extract<Finding, { readonly kind: Kind }>;
 
-/** What health found, of these kinds. */
 export function found<Kind extends Finding['kind']>(
   { ensemble }: Pick<Situation, 'ensemble'>,
   kinds: readonly Kind[],
@@ -71,7 +68,6 @@ export function found<Kind extends Finding['kind']>(
   return ensemble.health.reasons.filter((finding): finding is FindingOf<Kind> => wanted.has(finding.kind));
 }
 
-/** What was done about a member before. */
 export function deedsOf(
   { deeds }: Situation,
   { kind, member }: { readonly kind: Act['kind']; readonly member: number | null },
@@ -79,23 +75,22 @@ export function deedsOf(
   return deeds.filter(({ act }) => act.kind === kind && act.member === member);
 }
 
-/** Whether the voters that the leader hears are a majority without this one, too. */
+/** Whether the leader would still reach a majority of the voters without this member. */
 export function bearsLossOf(member: number, { ensemble }: Situation): boolean {
   const agreed = agreedOf(ensemble);
   if (agreed === null) return false;
   return isMajority(agreed.membership, new Set([...agreed.heard].filter((id) => id !== member)));
 }
 
-/** A member that has worked for so long is well again: one that ends every few minutes is not. */
+/** Uptime after which a member counts as recovered. Long enough to detect crashes minutes apart. */
 const wellAfterMs = 10 * 60_000;
-/** One that was made anew has nothing left of what was wrong with its directory. */
+/** A replaced member counts as recovered sooner, because it has a new data directory. */
 const replacedAfterMs = 2 * 60_000;
-/** How late a busy member may report how long it has been up. */
+/** How stale the uptime reported by a busy member can be. */
 const reportAgeMaxMs = 5_000;
-/** What was done longer ago says nothing about now. */
 const deedsKeptMs = 3_600_000;
 
-/** What is still worth remembering: a member that has been well for a while begins anew. */
+/** Drops old actions and those of recovered members, which resets their retry limits. */
 export function remember({
   deeds,
   ensemble,
@@ -105,14 +100,14 @@ export function remember({
     const ageMs = nowMs - atMs;
     const upMs = uptimeMs(act.member, ensemble);
     const isWell = Math.min(ageMs, upMs) >= wellAfterMs;
-    // Its process is newer than the deed: a replacement that is refused leaves the old one.
+    // The process must be newer than the action: a rejected replacement leaves the old process running.
     const isNew = upMs >= replacedAfterMs && upMs < ageMs && isSound(act.member, ensemble);
     const isReplacement = act.kind === 'replace' || act.kind === 'continue';
     const isOver = (isReplacement && isNew) || (act.kind === 'start' && begins(act.member));
     return ageMs < deedsKeptMs && !isWell && !isOver;
   });
 
-  /** Somebody else started it after the last start here: that is a new beginning. */
+  /** Whether the process is newer than the autopilot's last start of this member. */
   function begins(member: number): boolean {
     const endedMs =
       deeds.findLast(({ act }) => act.kind === 'start' && act.member === member)?.endedMs ?? null;
@@ -126,7 +121,6 @@ function uptimeMs(member: number | null, { members }: Situation['ensemble']): nu
   return view?.process.kind === 'up' ? (view.report?.uptimeMs ?? 0) : 0;
 }
 
-/** It votes, and nothing is wrong with it. */
 function isSound(member: number | null, { members, health }: Situation['ensemble']): boolean {
   const votes = members.some(({ id, standing }) => id === member && standing === 'voter');
   return votes && !health.reasons.some((finding) => 'member' in finding && finding.member === member);

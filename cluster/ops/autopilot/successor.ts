@@ -1,9 +1,9 @@
-/** Who should lead when the leader has to hand over. */
+/** Selects the target of a leadership transfer. */
 import type { MemberView } from '../../api/ensemble.ts';
 import { suffersFrom } from '../../api/runbook.ts';
 import type { Situation } from './situation.ts';
 
-/** The voter with the fastest disk, of those that nothing is wrong with; null: there is none. */
+/** The healthy voting follower with the lowest median fsync time, if any. */
 export function fittest({ ensemble }: Situation): MemberView | null {
   const { health, members, leader } = ensemble;
   const troubles = health.reasons.filter((reason) => suffersFrom(reason) !== 'nothing');

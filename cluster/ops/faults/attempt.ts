@@ -1,4 +1,4 @@
-/** Deeds touch files and processes, and either can be refused: that is an answer, and no end of the supervisor. */
+/** Converts exceptions from file and process operations to API errors, so they cannot crash the supervisor. */
 import type { ApiError } from '../../api/errors.ts';
 import { errorText } from '../../base/i18n/error.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
@@ -13,9 +13,9 @@ export async function attempt<Value>(
     const problem = errorText(failure);
     return fail({
       code: 'operationFailed',
-      what: faultsMessages.systemRefused({ problem }),
-      meaning: faultsMessages.whatBegunOn,
-      todo: faultsMessages.checkFreeSpace,
+      what: faultsMessages.systemError({ problem }),
+      meaning: faultsMessages.systemErrorDetail,
+      todo: faultsMessages.systemErrorHint,
       facts: { problem },
     });
   }

@@ -12,7 +12,7 @@ const blockedOf = (supervisor: Supervisor) =>
 const openOf = (supervisor: Supervisor) =>
   supervisor.faults.list().flatMap(({ id, state }) => (state === 'active' ? [id] : []));
 
-it('cuts single directions, keeps those that stay cut, and joins the others', async () => {
+it('cuts exactly the requested directions and keeps unchanged cuts in place', async () => {
   const supervisor = await ensembles.startHealthy();
   await supervisor.faults.partition([[3], [1, 2]]);
   expect(blockedOf(supervisor)).toEqual(['3|3', '3|3', '1,2|1,2']);
@@ -28,7 +28,7 @@ it('cuts single directions, keeps those that stay cut, and joins the others', as
   expect(await supervisor.faults.cutLinks([{ from: 1, to: 9 }])).toMatchObject({ ok: false });
 });
 
-it('foresees whom it strikes, by the same seed', async () => {
+it('previews the same targets that injection selects with the same seed', async () => {
   const supervisor = await ensembles.startHealthy();
   const request = faultRequest.parse({ fault: { kind: 'partition' }, target: 'random', seed: 'a' });
   const plan = supervisor.faults.plan(request);
@@ -42,16 +42,16 @@ it('foresees whom it strikes, by the same seed', async () => {
   expect(nobody).toMatchObject({ members: [], refusal: { what: 'There is no member 9.' } });
 });
 
-it('is over when healing it failed and its member was replaced since', async () => {
+it('closes a stuck fault once its member has been removed', async () => {
   const supervisor = await ensembles.startHealthy();
   const request = faultRequest.parse({ fault: { kind: 'misuseMembership' }, target: '1' });
   await supervisor.faults.inject(request);
-  // Without a majority nobody can be taken out again.
+  // Without a quorum, the added member cannot be removed.
   for (const member of [1, 2, 3]) await supervisor.operate(member, 'kill');
   await supervisor.faults.heal('f1');
   expect(supervisor.faults.list()).toMatchObject([{ state: 'stuck' }]);
   for (const member of [1, 2, 3]) await supervisor.operate(member, 'start');
-  await eventually('they work again', () => supervisor.view().leader !== null);
+  await eventually('a leader is elected', () => supervisor.view().leader !== null);
   await supervisor.changes.carryOut({ kind: 'remove', member: 4 });
-  await eventually('nothing is left of it', () => supervisor.faults.list()[0]?.state === 'healed');
+  await eventually('the fault is healed', () => supervisor.faults.list()[0]?.state === 'healed');
 });

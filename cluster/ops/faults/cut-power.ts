@@ -1,11 +1,11 @@
-/** The end of a disk that lies: the power fails, and what it had not written is lost. */
+/** The simulated power failure that ends a `lieAboutSync` fault and loses the unsynced writes. */
 
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import type { FaultInHand } from './fault-in-hand.ts';
 import type { FaultSite } from './fault-site.ts';
 import { endProcess, startAgain } from './strike-processes.ts';
 
-/** Strikes those whose disk still lies; `spread` tells the members, whose disks are honest from here on. */
+/** Kills the members that are still affected, then clears their disk fault through `propagate`. */
 export async function cutPower(
   site: FaultSite,
   hand: FaultInHand,
@@ -17,7 +17,7 @@ export async function cutPower(
   );
   const ended = await Promise.all(lying.map((member) => endProcess(site, hand, { member, how: 'kill' })));
   for (const outcome of ended)
-    if (!outcome.ok) hand.did(faultsMessages.powerDidNot({ what: outcome.error.what }));
+    if (!outcome.ok) hand.did(faultsMessages.powerCutFailed({ reason: outcome.error.what }));
   hand.mend(lying.map(({ id }) => id));
   await spread();
   if (fault.kind !== 'lieAboutSync' || fault.leave === 'down') return;

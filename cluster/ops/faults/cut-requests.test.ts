@@ -6,7 +6,6 @@ import { cutRequests } from './cut-requests.ts';
 
 const all = [1, 2, 3];
 
-/** Links that a request of this shape concerns, as the members feel it. */
 function cutBy({ fault, target }: FaultRequest): readonly LinkWay[] {
   const peers = 'peers' in fault && fault.peers !== null ? fault.peers.split(',').map(Number) : null;
   return struckLinks(fault, { all, members: target.split(',').map(Number), peers });
@@ -27,7 +26,7 @@ it.each<{ readonly links: readonly LinkWay[] }>([
   expect(requests.ok && requests.value.flatMap(cutBy)).toEqual(links);
 });
 
-it('knows no link of a member with itself, or with nobody', () => {
+it('rejects self-links and unknown members', () => {
   expect(cutRequests([{ from: 1, to: 1 }], all)).toMatchObject({ ok: false });
   expect(cutRequests([{ from: 1, to: 9 }], all)).toMatchObject({ ok: false });
 });

@@ -1,4 +1,4 @@
-/** Cuts of links as faults: which ones are wanted, and which are in force already. */
+/** Converts link cuts and partitions to fault requests. */
 import { isDeepStrictEqual } from 'node:util';
 import type { LinkWay } from '../../api/fault-plans.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../api/faults.ts';
@@ -13,13 +13,13 @@ export function isCut({ record }: FaultEntry): boolean {
   return cuts.includes(record.request.fault.kind);
 }
 
-/** Exactly these directions, a fault for each member that is to hear less; or a sentence on what is wrong. */
+/** Returns one `cutOneWay` request per receiving member. */
 export function cutRequests(
   links: readonly LinkWay[],
   members: readonly number[],
 ): Result<readonly FaultRequest[], DisplayText> {
   const wrong = links.find(({ from, to }) => from === to || !members.includes(from) || !members.includes(to));
-  if (wrong !== undefined) return fail(faultsMessages.thereNoLink({ from: wrong.from, to: wrong.to }));
+  if (wrong !== undefined) return fail(faultsMessages.unknownLink({ from: wrong.from, to: wrong.to }));
   const deaf = members.filter((id) => links.some(({ to }) => to === id));
   return ok(
     deaf.map((id) => {
@@ -32,12 +32,12 @@ export function cutRequests(
   );
 }
 
-/** One side of a partition, cut off until somebody heals it. */
+/** Isolates one side of a partition until it is healed. */
 export function sideRequest(side: readonly number[]): FaultRequest {
   return faultRequest.parse({ fault: { kind: 'partition' }, target: side.join(',') });
 }
 
-/** Whether what is asked for is in force, whole, and for as long. */
+/** Whether the entry is active, has no partial repairs and matches the request apart from the seed. */
 export function isInForce(request: FaultRequest, { record, mended }: FaultEntry): boolean {
   const { fault, target, probability, durationMs } = record.request;
   return (

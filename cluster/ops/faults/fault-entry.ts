@@ -1,4 +1,4 @@
-/** A fault as it is on record: what the console is told of it, and what undoing it takes. */
+/** Schema of a fault journal entry: the public record plus the state needed to undo the fault. */
 import { z } from 'zod';
 import { faultRecord } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
@@ -7,16 +7,15 @@ import type { ActiveFault } from '../../fault/felt-faults.ts';
 import { fileEdit } from './file-edits.ts';
 
 const incarnation = z.number().int().nonnegative();
-/** Which process of the member it was, counted by this supervisor. */
+/** Identifies a process by the member's launch count under this supervisor. */
 const launch = z.number().int().nonnegative();
 
-/** What must be done to undo a deed. Done twice, it does no harm. */
+/** Every step is idempotent. */
 export const undoStep = z.discriminatedUnion('kind', [
-  /** Start the member, if it is still down because of this. */
+  /** Start the member if the fault is why it is down. */
   z.object({ kind: z.literal('start'), member, launch }),
-  /** Let its process go on. */
   z.object({ kind: z.literal('resume'), member, launch }),
-  /** Put its files back. `log`: the files of its log before. */
+  /** Restore the member's files. `log` lists its log segments before the fault. */
   z.object({
     kind: z.literal('files'),
     member,
@@ -24,28 +23,28 @@ export const undoStep = z.discriminatedUnion('kind', [
     log: z.array(z.string()),
     edits: z.array(fileEdit),
   }),
-  /** Correct what it is told when it starts. */
+  /** Restore the member's configuration. */
   z.object({ kind: z.literal('correct'), member }),
   /** Remove a member that was added. */
   z.object({ kind: z.literal('takeOut'), member }),
-  /** End the process that works on a copy of its old directory. */
+  /** Stop the process running on a copy of a removed member's directory. */
   z.object({ kind: z.literal('endZombie'), member }),
-  /** Send harmful clients away; `member`: the first of those that suffer. */
+  /** Stop the load clients. `member` is the first target. */
   z.object({ kind: z.literal('endLoad'), member }),
-  /** Remove what they wrote. */
+  /** Delete the znodes that the load clients created. */
   z.object({ kind: z.literal('clearLoad'), member }),
 ]);
 export type UndoStep = z.infer<typeof undoStep>;
 
 export const faultEntry = z.object({
   record: faultRecord,
-  /** Whose links are concerned, once that was drawn; null: everybody's. */
+  /** The other ends of the affected links. Null means all members. */
   peers: z.array(member).nullable(),
-  /** Members that feel nothing of it any more. */
+  /** Members on which the fault is no longer in effect. */
   mended: z.array(member),
-  /** The processes that were struck; what is bound to a process ends with it. */
+  /** The affected processes. Faults with `lasts: 'process'` end when these exit. */
   struck: z.array(z.object({ member, launch })),
-  /** Oldest first. */
+  /** Pending undo steps, oldest first. */
   owed: z.array(undoStep),
 });
 export type FaultEntry = z.infer<typeof faultEntry>;

@@ -1,4 +1,4 @@
-/** What the timeline tells of faults. */
+/** Timeline events for faults. */
 import type { FaultRecord } from '../../api/faults.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 

@@ -1,4 +1,4 @@
-/** One fault while it is injected or undone: whatever undoing it takes is on record before it is done. */
+/** Access to one fault's journal entry. Undo steps are persisted before the action that they revert. */
 import type { ApiError } from '../../api/errors.ts';
 import { assert } from '../../base/assert.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -10,7 +10,7 @@ import type { FaultJournal } from './fault-journal.ts';
 
 export class FaultInHand {
   readonly id: string;
-  /** It is to be undone: whatever was not done yet is left. */
+  /** Set when healing starts; the remaining injection steps are skipped. */
   isCalledOff = false;
   readonly #journal: FaultJournal;
 
@@ -21,7 +21,7 @@ export class FaultInHand {
 
   get entry(): FaultEntry {
     const entry = this.#journal.get(this.id);
-    assert(entry !== null, 'a fault that is not on record', { id: this.id });
+    assert(entry !== null, 'fault is missing from the journal', { id: this.id });
     return entry;
   }
 
@@ -29,49 +29,46 @@ export class FaultInHand {
     return this.entry.record.members;
   }
 
-  /** Puts on record what must be done to undo what comes next. When that fails, it must not come. */
+  /** Persists an undo step. If this fails, the caller must not perform the action. */
   owe(step: UndoStep): Result<null, ApiError> {
     return this.prepare({ owed: [...this.entry.owed, step] });
   }
 
-  /** As `owe`, for more than a step. */
+  /** Like `addUndoStep`, for any change to the entry. */
   prepare(changed: Partial<FaultEntry>): Result<null, ApiError> {
     return this.#journal.keep({ ...this.entry, ...changed });
   }
 
-  /** What is so already: it holds, whether or not it can be written now. */
+  /** Records something that has already happened. Takes effect even if the journal cannot be written. */
   update(changed: Partial<FaultEntry>): void {
     this.#journal.hold({ ...this.entry, ...changed });
   }
 
-  /** That much is undone, or needs no undoing any more. */
   settle(...steps: readonly UndoStep[]): void {
     this.update({ owed: this.entry.owed.filter((other) => !steps.includes(other)) });
   }
 
-  /** These members feel nothing of it any more. */
   mend(members: readonly number[]): void {
     this.update({ mended: [...new Set([...this.entry.mended, ...members])] });
   }
 
-  /** Nothing is left of it. */
   close(): void {
     this.update({ record: { ...this.entry.record, state: 'healed', healedAtMs: Date.now() } });
   }
 
-  /** It resists, and is tried again with every `heal`. */
+  /** Every later `heal` retries a stuck fault. */
   stick(reason: DisplayText): void {
-    this.did(faultsMessages.couldNotUndone({ reason }));
+    this.did(faultsMessages.undoFailed({ reason }));
     this.#journal.note(this.id, { state: 'stuck' });
   }
 
-  /** What was really done, one line. */
+  /** Adds a line to the fault's activity log. */
   did(what: DisplayText, member: number | null = null): void {
     const line = { atMs: Date.now(), member, what };
     this.#journal.note(this.id, { done: [...this.entry.record.done, line] });
   }
 
-  /** Of this fault's own, gone when it is healed; laid out as a data folder. */
+  /** Scratch folder with the layout of a data folder. Deleted when the fault is healed. */
   get folder(): string {
     return this.#journal.folderOf(this.id);
   }

@@ -21,7 +21,7 @@ function entry(id: string, state: 'active' | 'healed' = 'active'): FaultEntry {
   };
 }
 
-it('outlives its supervisor as long as something is active, and no longer', () => {
+it('persists active faults and deletes its folder when all are healed', () => {
   const journal = new FaultJournal(folder);
   journal.keep(entry(journal.nextId()));
   journal.keep(entry(journal.nextId()));
@@ -36,16 +36,16 @@ it('outlives its supervisor as long as something is active, and no longer', () =
   expect(next.isEmpty).toBe(true);
 });
 
-it('goes to the archive when it cannot be read: files of members may be in it', () => {
+it('archives an unreadable journal, which may contain member files', () => {
   mkdirSync(join(folder, 'faults/f1'), { recursive: true });
   writeFileSync(join(folder, 'faults/faults.json'), 'nonsense');
   const read = new FaultJournal(folder).load();
-  expect(read).toMatchObject({ ok: false, error: expect.stringContaining('is in archive/') });
+  expect(read).toMatchObject({ ok: false, error: expect.stringContaining('moved to archive/') });
   const [archived = ''] = readdirSync(join(folder, 'archive'));
   expect(existsSync(join(folder, 'archive', archived, 'f1'))).toBe(true);
 });
 
-it('holds what is so already even while it cannot be written, and writes it later', () => {
+it('applies an update in memory when the write fails, and flushes it later', () => {
   const journal = new FaultJournal(folder);
   journal.keep(entry(journal.nextId()));
   journal.keep(entry(journal.nextId()));
@@ -61,17 +61,17 @@ it('holds what is so already even while it cannot be written, and writes it late
   expect(next.open).toEqual([entry('f2')]);
 });
 
-it('does not take an entry that cannot be written', () => {
+it('rejects an entry that cannot be persisted', () => {
   const journal = new FaultJournal(join(folder, 'file'));
-  writeFileSync(join(folder, 'file'), 'in the way');
+  writeFileSync(join(folder, 'file'), 'not a directory');
   expect(journal.keep(entry('f1'))).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
   expect(journal.all).toEqual([]);
 });
 
-it('forgets what was healed first, not what was injected first', () => {
-  // Where it cannot be written: five hundred times that would take its time.
+it('evicts entries in the order in which they were healed', () => {
+  // An unwritable path avoids 500 slow disk writes.
   const journal = new FaultJournal(join(folder, 'file'));
-  writeFileSync(join(folder, 'file'), 'in the way');
+  writeFileSync(join(folder, 'file'), 'not a directory');
   journal.hold(entry('f1'));
   for (let at = 2; at <= 501; at += 1) journal.hold(entry(`f${at}`, 'healed'));
   journal.hold(entry('f1', 'healed'));

@@ -1,7 +1,6 @@
 /**
- * The record of what was injected, in the folder `faults` of the data folder: on disk before anything is
- * struck, so that whoever starts the ensemble after a killed supervisor can undo what that left. The folder is
- * gone when nothing is active any more.
+ * Write-ahead journal of injected faults, in `faults/` under the data folder. If the supervisor is killed,
+ * the next one uses it to undo the remaining faults. The folder is deleted when all faults are healed.
  */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -19,7 +18,6 @@ import { makeFolder } from '../../supervisor/make-folder.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
 import { type FaultEntry, faultEntry } from './fault-entry.ts';
 
-/** Healed faults that are remembered. */
 const healedKeptMax = 500;
 const fileName = 'faults.json';
 const bookFile = z.object({ format: z.literal(1), entries: z.array(faultEntry) });
@@ -29,10 +27,9 @@ export class FaultJournal {
   readonly #folder: string;
   /** Oldest first. */
   readonly #entries = new Map<string, FaultEntry>();
-  /** In the order of their healing: whoever has just healed an old one still reads its entry. */
+  /** Evicted in healing order, because the caller that has just healed an old fault still reads its entry. */
   readonly #healed = new Set<string>();
   #last = 0;
-  /** What is on disk says more than is left. */
   #isBehind = false;
 
   constructor(dataFolder: string) {
@@ -44,7 +41,7 @@ export class FaultJournal {
     return [...this.#entries.values()];
   }
 
-  /** Those that are not healed. */
+  /** Active and stuck faults. */
   get open(): readonly FaultEntry[] {
     return this.all.filter(({ record }) => record.state !== 'healed');
   }
@@ -58,17 +55,16 @@ export class FaultJournal {
     return `f${this.#last}`;
   }
 
-  /** Where something is kept for a member while a fault is active: `members/N/…` as in a data folder. */
+  /** Scratch folder of a fault, containing `members/N/…` like a data folder. */
   folderOf(id: string): string {
     return join(this.#folder, id);
   }
 
-  /** Whether anything at all is kept. */
   get isEmpty(): boolean {
     return !existsSync(this.#folder);
   }
 
-  /** Puts on record what is about to be done. When that fails, the old entry stays in force. */
+  /** Persists an intended action. On failure, the previous entry is restored. */
   keep(entry: FaultEntry): Result<null, ApiError> {
     const { id } = entry.record;
     const before = this.#entries.get(id);
@@ -81,8 +77,8 @@ export class FaultJournal {
   }
 
   /**
-   * Puts on record what is so already, such as that something is undone: it holds while it cannot be written, too,
-   * on a full disk say. After a crash it would be undone once more, which does no harm.
+   * Records a completed action, in memory only if the write fails (on a full disk, for example). After a
+   * crash an undo step may then run twice, which is safe.
    */
   hold(entry: FaultEntry): void {
     this.#entries.set(entry.record.id, entry);
@@ -91,19 +87,19 @@ export class FaultJournal {
     this.#remember(entry);
   }
 
-  /** Writes what could not be written before. */
+  /** Retries a failed write. */
   catchUp(): void {
     if (this.#isBehind) this.#isBehind = !this.#write().ok;
   }
 
-  /** Changes what nobody needs after a crash. */
+  /** In-memory update for fields that crash recovery does not need. */
   note(id: string, changed: Partial<FaultEntry['record']>): void {
     const entry = this.#entries.get(id);
-    assert(entry !== undefined, 'a fault that is not on record', { id });
+    assert(entry !== undefined, 'fault is missing from the journal', { id });
     this.#entries.set(id, { ...entry, record: { ...entry.record, ...changed } });
   }
 
-  /** Reads what an earlier supervisor left. When that cannot be read, it is moved to the archive, and the failure says so. */
+  /** Loads the previous supervisor's journal. An unreadable journal is archived and reported as an error. */
   load(): Result<null, DisplayText> {
     if (this.isEmpty) return ok(null);
     const read = this.#read();
@@ -123,16 +119,16 @@ export class FaultJournal {
     }
   }
 
-  /** Files of members may be kept in it. */
+  /** The folder may contain member files, so it must not be deleted. */
   #setAside(problem: DisplayText): DisplayText {
     const archive = archivePath('faults', Date.now());
     try {
       makeFolder(dirname(join(this.#dataFolder, archive)));
       renameSync(this.#folder, join(this.#dataFolder, archive));
     } catch (failure) {
-      return faultsMessages.cannotReadNor({ this: this.#folder, problem, failure: errorText(failure) });
+      return faultsMessages.journalArchiveFailed({ folder: this.#folder, problem, failure: errorText(failure) });
     }
-    return faultsMessages.whatBrokenBefore({ archive, problem });
+    return faultsMessages.journalArchived({ archive, problem });
   }
 
   #write(): Result<null, ApiError> {
@@ -153,7 +149,6 @@ export class FaultJournal {
     }
   }
 
-  /** One that is healed takes the place of the one that was healed first. */
   #remember({ record: { id, state } }: FaultEntry): void {
     if (state === 'healed') this.#healed.add(id);
     const [first] = this.#healed;

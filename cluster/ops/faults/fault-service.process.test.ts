@@ -45,8 +45,8 @@ const kindOf = (supervisor: Supervisor, member: number) => processOf(supervisor.
 const told = (supervisor: Supervisor, member: number): unknown =>
   JSON.parse(readFileSync(join(supervisor.dataFolder, `members/${member}/data/faults`), 'utf8'));
 
-describe('the kill switch', () => {
-  it('undoes everything at once, proves it, and may be pulled again', async () => {
+describe('healing all faults', () => {
+  it('undoes and verifies every fault, and is idempotent', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'kill' }, { target: '1' });
     await inject(supervisor, { kind: 'pause' }, { target: '2' });
@@ -65,39 +65,39 @@ describe('the kill switch', () => {
     expect(await healAll(supervisor)).toMatchObject({ healed: [], stillFelt: [] });
   });
 
-  it('lifts what is felt at once, whatever else takes its time', async () => {
+  it('clears link faults without waiting for a slow injection', async () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--stubborn']) });
     await inject(supervisor, { kind: 'partition' }, { target: '3' });
     const stopping = inject(supervisor, { kind: 'stop' }, { target: '2' });
-    await eventually('it is being stopped', () => kindOf(supervisor, 2) === 'stopping');
+    await eventually('member 2 is stopping', () => kindOf(supervisor, 2) === 'stopping');
     const healing = healAll(supervisor);
-    await eventually('the links are whole', () => isDeepStrictEqual(told(supervisor, 3), noMemberFaults));
+    await eventually('the links are restored', () => isDeepStrictEqual(told(supervisor, 3), noMemberFaults));
     expect(kindOf(supervisor, 2)).toBe('stopping');
     await stopping;
     expect(await healing).toMatchObject({ healed: ['f1', 'f2'], stuck: [], stillFelt: [] });
   });
 
-  it('starts who ended under a fault, and nobody who was stopped before', async () => {
+  it('starts members that crashed during a fault, but not those stopped earlier', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.operate(3, 'stop');
     await inject(supervisor, { kind: 'crashAt' }, { target: '3' });
     await inject(supervisor, { kind: 'writeErrors' }, { target: '2' });
     process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
-    await eventually('it has ended', () => kindOf(supervisor, 2) === 'crashed');
+    await eventually('member 2 has crashed', () => kindOf(supervisor, 2) === 'crashed');
     expect(await healAll(supervisor)).toMatchObject({ healed: ['f1', 'f2'], stuck: [], stillFelt: [] });
     expect([2, 3].map((id) => kindOf(supervisor, id))).toEqual(['up', 'stopped']);
   });
 
-  it('has nothing to do with who ends later', async () => {
+  it('ignores crashes that occur after healing', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'kill' }, { target: '2' });
     expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stillFelt: [] });
     process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
-    await eventually('it has ended', () => kindOf(supervisor, 2) === 'crashed');
+    await eventually('member 2 has crashed', () => kindOf(supervisor, 2) === 'crashed');
     expect(await healAll(supervisor)).toMatchObject({ healed: [], stillFelt: [] });
   });
 
-  it('leaves nobody down whom it stopped itself', async () => {
+  it('starts a member that it stopped, even if an undo step fails', async () => {
     let refusals = 0;
     const spawn: SpawnPort = {
       spawn: async (request, listener) => {
@@ -116,7 +116,7 @@ describe('the kill switch', () => {
     expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], stillFelt: [] });
   });
 
-  it('calls off what is being injected', async () => {
+  it('cancels an injection in progress', async () => {
     const supervisor = await ensembles.startHealthy();
     const request = faultRequest.parse({ fault: { kind: 'misuseMembership' }, target: '1' });
     const injecting = supervisor.faults.inject(request);
@@ -127,28 +127,28 @@ describe('the kill switch', () => {
 });
 
 describe('a fault', () => {
-  it('heals itself when its time is up, and is over when somebody else saw to it', async () => {
+  it('ends when its duration expires or an operator reverts it', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'partition' }, { target: '3', durationMs: 300 });
     await inject(supervisor, { kind: 'kill' }, { target: '2' });
     await supervisor.operate(2, 'start');
-    await eventually('both are over', () =>
+    await eventually('both faults are healed', () =>
       supervisor.faults.list().every(({ state }) => state === 'healed'),
     );
     expect(told(supervisor, 3)).toEqual(noMemberFaults);
   });
 
-  it('strikes the links of who joins later, too', async () => {
+  it('also affects links to members added later', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'partition' }, { target: '3' });
     await supervisor.changes.carryOut({ kind: 'add', promote: false });
-    await eventually('they do not hear each other', () =>
+    await eventually('the link from member 3 to member 4 is cut', () =>
       JSON.stringify(told(supervisor, 3)).includes('"peer":4'),
     );
     expect(supervisor.view().members.find(({ id }) => id === 4)?.blocked).toEqual({ to: [3], from: [3] });
   });
 
-  it('is healed alone where another of its kind strikes the same member', async () => {
+  it('is healed independently of another fault of the same kind on the same member', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'misconfigure', what: 'ownAddress' }, { target: '2' });
     await inject(supervisor, { kind: 'misconfigure', what: 'dataFolder' }, { target: '2' });
@@ -168,30 +168,30 @@ describe('a fault', () => {
     expect(kindOf(supervisor, 2)).toBe('stopped');
   });
 
-  it('is mended on site, at one place or everywhere, without a word on what it was', async () => {
+  it('can be repaired on one member or on all without revealing its kind', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'writeErrors' }, { target: '1,2' });
     const repair = (member: number | null) => supervisor.faults.repair({ what: 'disk', member });
     expect(await repair(3)).toEqual({ ok: true, value: { mended: [] } });
     expect(await repair(1)).toEqual({ ok: true, value: { mended: ['disk of member 1'] } });
     expect(await repair(null)).toEqual({ ok: true, value: { mended: ['disk of member 2'] } });
-    await eventually('it is over', () => supervisor.faults.list()[0]?.state === 'healed');
+    await eventually('the fault is healed', () => supervisor.faults.list()[0]?.state === 'healed');
   });
 
-  it('is mended on site with the start that only a wrong configuration kept a member from', async () => {
+  it('starts a misconfigured member once its configuration is repaired', async () => {
     const supervisor = await ensembles.startHealthy();
     const processOf = () => supervisor.view().members[1]?.process.kind;
     await inject(supervisor, { kind: 'misconfigure', what: 'dataFolder' }, { target: '2' });
-    await eventually('it refuses to start', () => processOf() === 'crashed');
+    await eventually('member 2 fails to start', () => processOf() === 'crashed');
     expect(await supervisor.faults.repair({ what: 'configuration', member: 2 })).toMatchObject({
       ok: true,
       value: { mended: ['configuration of member 2'] },
     });
-    await eventually('it works again', () => supervisor.view().health.level === 'healthy');
-    await eventually('it is over', () => supervisor.faults.list()[0]?.state === 'healed');
+    await eventually('the ensemble is healthy', () => supervisor.view().health.level === 'healthy');
+    await eventually('the fault is healed', () => supervisor.faults.list()[0]?.state === 'healed');
   });
 
-  it('does not show in a drill: not in the views, not on the timeline', async () => {
+  it('is hidden from views and the timeline during a drill', async () => {
     const supervisor = await ensembles.startHealthy({ drill: { safeguards: safeguards.parse({}) } });
     await inject(supervisor, { kind: 'partition' }, { target: '1' });
     await inject(supervisor, { kind: 'pause' }, { target: '3' });
@@ -205,17 +205,17 @@ describe('a fault', () => {
     ]);
     const kinds = supervisor.events(0).map(({ kind }) => kind);
     expect(kinds.filter((kind) => /fault|Paused|Killed/.test(kind))).toEqual([]);
-    // An operator who finds out can help.
+    // An operator who diagnoses the hidden pause can still resume the member.
     expect(await supervisor.operate(3, 'resume')).toEqual({ ok: true, value: null });
   });
 });
 
-describe('what a killed supervisor left', () => {
-  it('is undone by the next one before any member starts, and told', async () => {
+describe('faults left by a killed supervisor', () => {
+  it('are undone and reported before any member starts', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'deleteFiles', leave: 'down' }, { target: '3' });
     await inject(supervisor, { kind: 'pause' }, { target: '2' });
-    // The folder as it is now is what a `kill -9` at this moment leaves.
+    // A copy of the live folder is equivalent to the state after `kill -9`.
     const folder = join(ensembles.folder(), 'left');
     cpSync(supervisor.dataFolder, folder, { recursive: true });
     rmSync(join(folder, 'supervisor.lock'), { force: true });
@@ -227,7 +227,7 @@ describe('what a killed supervisor left', () => {
     expect(existsSync(join(folder, 'members/3/data'))).toBe(false);
     const next = await ensembles.startHealthy({ dataFolder: folder });
     expect(eventsOf(next, 'faultsCleared')).toMatchObject([
-      { facts: { done: expect.stringContaining('member 3: its files are as they were') } },
+      { facts: { done: expect.stringContaining('member 3: files restored') } },
     ]);
     expect(existsSync(join(folder, 'faults'))).toBe(false);
   });

@@ -1,4 +1,4 @@
-/** What faults act on. */
+/** Dependencies of fault injection. */
 
 import type { DrillOptions } from '../../supervisor/supervisor-options.ts';
 import type { OfflineWork } from '../jobs/offline-work.ts';
@@ -10,7 +10,7 @@ import type { Zombies } from './zombie.ts';
 export interface FaultSite extends ChangeEnvironment {
   readonly changes: Changes;
   readonly offline: OfflineWork;
-  /** Not null: nothing may show that was injected. */
+  /** Set during a drill, when injected faults must be hidden. */
   readonly drill: DrillOptions | null;
   readonly zombies: Zombies;
   readonly loads: HarmfulLoads;

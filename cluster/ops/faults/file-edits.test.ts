@@ -27,7 +27,7 @@ const edits: readonly FileEdit[] = [
   { kind: 'remove', file: 'vote' },
 ];
 
-it('are undone to the byte, also when only some of them were made', () => {
+it('restores the original bytes, even after partial edits', () => {
   const before = files();
   const log = logFiles(folder().data);
   makeEdits(folder(), edits);
@@ -39,15 +39,15 @@ it('are undone to the byte, also when only some of them were made', () => {
   }
 });
 
-it('stay when the member has been at work since', () => {
+it('leaves the files alone if the member has run since', () => {
   const log = logFiles(folder().data);
   makeEdits(folder(), edits);
   writeFileSync(join(root, 'data/log/3'), 'third');
-  expect(undoEdits(folder(), { edits, log })).toBe('goneOn');
+  expect(undoEdits(folder(), { edits, log })).toBe('superseded');
   expect(files()).toEqual(['1=girst', '2=sec', '3=third']);
 });
 
-it('bring a whole directory back, unless there is another in its place', () => {
+it('restores a directory unless a non-empty one has replaced it', () => {
   const whole: readonly FileEdit[] = [{ kind: 'remove', file: '' }];
   const log = logFiles(folder().data);
   makeEdits(folder(), whole);
@@ -55,5 +55,5 @@ it('bring a whole directory back, unless there is another in its place', () => {
   expect(undoEdits(folder(), { edits: whole, log })).toBe('undone');
   makeEdits(folder(), whole);
   mkdirSync(join(folder().data, 'log'), { recursive: true });
-  expect(undoEdits(folder(), { edits: whole, log })).toBe('goneOn');
+  expect(undoEdits(folder(), { edits: whole, log })).toBe('superseded');
 });

@@ -1,7 +1,4 @@
-/**
- * Changes to the files of a member that does not run, each with what undoing it takes. Whatever is removed is
- * kept in a folder of the fault's own.
- */
+/** Reversible edits to the files of a stopped member. Removed files are moved to the fault's scratch folder. */
 import {
   closeSync,
   existsSync,
@@ -25,21 +22,21 @@ const count = z.number().int().nonnegative();
 /** Paths are relative to the data directory. */
 export const fileEdit = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('change'), file: z.string(), offset: count, before: byte, after: byte }),
-  /** `before`: what stood behind that length, base64. */
+  /** `before` is the truncated tail, in base64. */
   z.object({ kind: z.literal('cut'), file: z.string(), lengthBytes: count, before: z.string() }),
   /** An empty path is the whole directory. */
   z.object({ kind: z.literal('remove'), file: z.string() }),
 ]);
 export type FileEdit = z.infer<typeof fileEdit>;
 
-/** What is to be damaged; how and where is drawn. */
+/** The kind of damage. The exact location is chosen at random. */
 export const fileDamage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('tearTail') }),
   z.object({
     kind: z.literal('flipBits'),
     part: z.enum(['log', 'newestSnapshot', 'hardState', 'anywhere']),
     bytes: z.number().int().min(1),
-    /** The last entry that a majority has. */
+    /** The highest known commit index. */
     committed: count,
   }),
   z.object({ kind: z.literal('deleteFiles'), what: z.enum(['snapshots', 'newestLog']) }),
@@ -48,17 +45,17 @@ export type FileDamage = z.infer<typeof fileDamage>;
 
 export interface EditedFolder {
   readonly data: string;
-  /** Where it is kept what is removed from there. */
+  /** Holds the files removed from `data`. */
   readonly kept: string;
 }
 
-/** The files of the log: each start of the member begins another. */
+/** Each start of a member creates a new log segment. */
 export function logFiles(data: string): readonly string[] {
   const folder = join(data, 'log');
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
-/** Throws what the operating system says. */
+/** Throws file system errors. */
 export function makeEdits({ data, kept }: EditedFolder, edits: readonly FileEdit[]): void {
   for (const edit of edits) {
     const path = join(data, edit.file);
@@ -80,18 +77,18 @@ export function makeEdits({ data, kept }: EditedFolder, edits: readonly FileEdit
 }
 
 /**
- * Undoes edits, of which perhaps not all were made, unless the member has been at work since: then it has its
- * own way with what was missing, and nothing is touched. `log`: the files of the log before the edits.
+ * Reverts edits, which may have been applied only in part. If the member has run since, changes nothing and
+ * returns `superseded`. `log` lists the log segments before the edits.
  */
 export function undoEdits(
   folder: EditedFolder,
   { edits, log }: { readonly edits: readonly FileEdit[]; readonly log: readonly string[] },
-): 'undone' | 'goneOn' {
+): 'undone' | 'superseded' {
   const { data, kept } = folder;
   const hasNewLog = logFiles(data).some((name) => !log.includes(name));
   const isReplaced = ({ kind, file }: FileEdit): boolean =>
     kind === 'remove' && existsSync(join(kept, file)) && isInUse(join(data, file));
-  if (hasNewLog || edits.some(isReplaced)) return 'goneOn';
+  if (hasNewLog || edits.some(isReplaced)) return 'superseded';
   for (const edit of edits.toReversed()) undoEdit(folder, edit);
   return 'undone';
 }
@@ -109,7 +106,7 @@ function undoEdit({ data, kept }: EditedFolder, edit: FileEdit): void {
       break;
     case 'remove':
       if (!existsSync(join(kept, edit.file))) break;
-      // An empty folder may stand in its place.
+      // An empty directory may have been created at this path.
       if (existsSync(path)) rmdirSync(path);
       makeFolder(dirname(path));
       renameSync(join(kept, edit.file), path);

@@ -1,4 +1,4 @@
-/** What the end of a member's process changes in the faults that are active. */
+/** Updates the active faults when member processes exit. */
 
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
@@ -8,7 +8,7 @@ import type { FaultInHand } from './fault-in-hand.ts';
 export function followProcesses(memberProcesses: MemberProcesses, hands: readonly FaultInHand[]): void {
   for (const hand of hands) {
     for (const id of felled(memberProcesses, hand.entry)) {
-      hand.did(faultsMessages.endedWhileStruck, id);
+      hand.did(faultsMessages.crashedDuringFault, id);
       const launch = memberProcesses.get(id)?.launches ?? 0;
       hand.update({ owed: [...hand.entry.owed, { kind: 'start', member: id, launch }] });
     }
@@ -17,7 +17,7 @@ export function followProcesses(memberProcesses: MemberProcesses, hands: readonl
   }
 }
 
-/** Members that ended by themselves under a condition: healing it starts them. A broken link ends nobody. */
+/** Members that crashed during an ongoing fault; healing starts them. Link faults cannot cause a crash. */
 function felled(memberProcesses: MemberProcesses, entry: FaultEntry): readonly number[] {
   const { lasts, layer } = rowOf(entry);
   if (lasts === 'deed' || layer === 'links') return [];
@@ -30,7 +30,7 @@ function felled(memberProcesses: MemberProcesses, entry: FaultEntry): readonly n
   });
 }
 
-/** What is bound to a process ended with it. */
+/** Members whose process-scoped fault ended with a restart. */
 function outlived(memberProcesses: MemberProcesses, entry: FaultEntry): readonly number[] {
   if (rowOf(entry).lasts !== 'process') return [];
   return entry.struck

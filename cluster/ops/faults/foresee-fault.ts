@@ -1,4 +1,4 @@
-/** Whom a fault would strike now, by the same rules and the same chance as when it is injected. Changes nothing. */
+/** Dry run of a fault: selects the same members and links as an injection with the same seed. */
 import type { FaultPlan } from '../../api/fault-plans.ts';
 import type { FaultRequest } from '../../api/faults.ts';
 import { struckLinks } from '../../fault/struck-links.ts';

@@ -1,4 +1,4 @@
-/** What is left behind by the clients of a load, in an ensemble that does not let everybody delete. */
+/** Cleanup of load znodes when the server rejects deletions. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ afterEach(async () => {
   scope = new Scope();
 });
 
-/** Clears what a load at `path` wrote; returns what came of it, and what was to be deleted. */
+/** Cleans up a load at `path`. Returns the result and the paths of the delete requests. */
 async function clear(path: string, script: Script) {
   const dataFolder = mkdtempSync(join(tmpdir(), 'muster-loads-'));
   scope.add(() => rmSync(dataFolder, { recursive: true }));
@@ -42,23 +42,23 @@ async function clear(path: string, script: Script) {
   return { done: cleared.ok ? cleared.value : cleared.error.code, deleted };
 }
 
-it('is not tried for ever where it must not be deleted', async () => {
+it('does not retry deletions that an ACL denies', async () => {
   const forbidden: Script = ({ request }) =>
     request.kind === 'delete' ? { kind: 'error', error: 'noAuth' } : { kind: 'empty' };
   expect(await clear('/a', forbidden)).toEqual({
-    done: 'what its clients wrote is removed, but for what must stay: delete /a/feed: noAuth; delete /a: noAuth',
+    done: 'load znodes deleted, except: delete /a/feed: noAuth; delete /a: noAuth',
     deleted: ['/a/feed', '/a'],
   });
 });
 
-it('is never the root', async () => {
+it('never deletes the root', async () => {
   expect(await clear('/', () => ({ kind: 'empty' }))).toEqual({
-    done: 'what its clients wrote is removed',
+    done: 'load znodes deleted',
     deleted: ['/feed'],
   });
 });
 
-it('is tried again when the ensemble could not do it now', async () => {
+it('fails on a transient error so that cleanup is retried', async () => {
   const unable: Script = ({ request }) =>
     request.kind === 'delete' ? { kind: 'error', error: 'systemError' } : { kind: 'empty' };
   expect(await clear('/a', unable)).toMatchObject({ done: 'operationFailed' });

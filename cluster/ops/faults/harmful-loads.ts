@@ -1,4 +1,4 @@
-/** Clients that do harm, of every fault that asked for some. */
+/** Starts, stops and cleans up after the clients of load faults (F25). */
 import type { ApiError } from '../../api/errors.ts';
 import type { LoadFault } from '../../api/faults.ts';
 import { type DisplayText, joinText, termText } from '../../base/i18n/message.ts';
@@ -14,12 +14,12 @@ import type { ClientsHost } from '../workload/clients-process.ts';
 import { startLoad } from '../workload/load.ts';
 import type { FaultInHand } from './fault-in-hand.ts';
 
-/** Members that were just started elect a leader first. */
+/** Allows members that were just started to elect a leader. */
 const clearTimeoutMs = 15_000;
-/** Conditions may still hold then, and what is left stays on record. */
+/** Other faults may still be active at shutdown. Unfinished cleanup stays in the journal. */
 const clearAtEndTimeoutMs = 1_000;
 
-/** Answers that repeating does not change: a znode with somebody else's below it, an ACL, a path that is none. */
+/** Errors that a retry cannot fix: unrelated children, an ACL or an invalid path. */
 const finalCodes: ReadonlySet<ZkFailureCode> = new Set(['notEmpty', 'noAuth', 'badArguments']);
 
 type Ensemble = Pick<ChangeEnvironment, 'view' | 'isClosing'>;
@@ -32,7 +32,7 @@ export class HarmfulLoads {
     this.#host = host;
   }
 
-  /** `servers`: those that are to suffer. */
+  /** `servers` is the connect string of the target members. */
   async begin(
     hand: FaultInHand,
     { load, servers }: { readonly load: LoadFault; readonly servers: string },
@@ -45,11 +45,11 @@ export class HarmfulLoads {
     const started = await startLoad(this.#host, { name: `load-${hand.id}`, load, servers });
     if (!started.ok) return fail(notBegun(member, started.error));
     this.#ends.set(hand.id, started.value);
-    hand.did(faultsMessages.clientsMakeAt({ clients: load.clients, how: termText(load.how), servers }));
+    hand.did(faultsMessages.loadStarted({ clients: load.clients, pattern: termText(load.how), servers }));
     return ok(null);
   }
 
-  /** Returns whether there was one. */
+  /** Returns whether the load was running. */
   async end(hand: FaultInHand): Promise<boolean> {
     const end = this.#ends.get(hand.id);
     this.#ends.delete(hand.id);
@@ -57,7 +57,7 @@ export class HarmfulLoads {
     return end !== undefined;
   }
 
-  /** Removes what the clients wrote, once they are gone. What somebody else put beside it stays. */
+  /** Deletes only the load's own znodes. Call after its clients have stopped. */
   async clear(
     hand: FaultInHand,
     { view, isClosing }: Ensemble,
@@ -68,7 +68,7 @@ export class HarmfulLoads {
     const requestTimeoutMs = isClosing() ? clearAtEndTimeoutMs : clearTimeoutMs;
     const client = createZkClient({ servers: view().connect, requestTimeoutMs });
     try {
-      // In the order of the requests: the parent goes last.
+      // Requests are processed in order, so the parent is deleted last.
       const deleted = await Promise.all(znodes.toReversed().map((path) => client.delete({ path })));
       const refused = deleted.flatMap((answer) =>
         answer.ok || answer.error.code === 'noNode' ? [] : [answer.error],
@@ -80,7 +80,7 @@ export class HarmfulLoads {
         '; ',
       );
       return ok(
-        faultsMessages.whatClientsWrote({ left: left === '' ? '' : faultsMessages.butForWhat({ left }) }),
+        left === '' ? faultsMessages.loadCleaned : faultsMessages.loadPartlyCleaned({ errors: left })
       );
     } finally {
       await client.close();
@@ -88,7 +88,7 @@ export class HarmfulLoads {
   }
 }
 
-/** Ends the clients now, and removes what they wrote if that can be done; returns whether there were any. */
+/** Stops the clients and deletes their znodes if possible. Returns whether the load was running. */
 export async function endLoad(
   site: Ensemble & { readonly loads: HarmfulLoads },
   hand: FaultInHand,
@@ -103,16 +103,16 @@ export async function endLoad(
 
 function notBegun(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: faultsMessages.loadDidNot({ problem }),
-    meaning: faultsMessages.clientsWereSent,
-    todo: faultsMessages.lookAtMuster,
+    what: faultsMessages.loadFailed({ problem }),
+    meaning: faultsMessages.loadFailedDetail,
+    todo: faultsMessages.loadFailedHint,
   });
 }
 
 function notCleared(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: faultsMessages.whatClientsLoad({ problem }),
-    meaning: faultsMessages.clientsGoneRemoving,
-    todo: faultsMessages.lookAtMuster2,
+    what: faultsMessages.loadCleanupFailed({ problem }),
+    meaning: faultsMessages.loadCleanupFailedDetail,
+    todo: faultsMessages.retryHealHint,
   });
 }

@@ -1,10 +1,10 @@
-/** Injections under way: whoever undoes a fault waits until it has struck, or calls it off. */
+/** Tracks injections in progress, so that healing can cancel them and wait for them. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import type { FaultInHand } from './fault-in-hand.ts';
 
-/** How long the kill switch waits for an injection that is under way: that one then undoes itself. */
+/** An injection that outlasts this timeout undoes itself when it finishes. */
 const calledOffMs = 10_000;
 
 export class Injections {
@@ -18,14 +18,13 @@ export class Injections {
     return this.#underWay.get(id)?.hand ?? null;
   }
 
-  /** Whoever undoes the fault waits for this to end. */
   async during<Value>(hand: FaultInHand, act: () => Promise<Value>): Promise<Value> {
     const ended = act();
     this.#underWay.set(hand.id, { hand, ended });
     return ended.finally(() => this.#underWay.delete(hand.id));
   }
 
-  /** Lets injections end; returns those that do not in time. */
+  /** Returns the faults whose injection is still running after the timeout. */
   async callOff(hands: readonly FaultInHand[]): Promise<ReadonlyMap<string, DisplayText>> {
     for (const hand of hands) hand.isCalledOff = true;
     const ends = hands.flatMap(({ id }) => this.#underWay.get(id)?.ended ?? []);
@@ -34,6 +33,6 @@ export class Injections {
     await Promise.race([Promise.allSettled(ends), sleep(calledOffMs, null, { signal: late.signal })]);
     late.abort();
     const striking = hands.filter(({ id }) => this.#underWay.has(id));
-    return new Map(striking.map(({ id }) => [id, faultsMessages.stillBeingInjected]));
+    return new Map(striking.map(({ id }) => [id, faultsMessages.stillInjecting]));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Undoes what is still on record when no member runs: before they are started, because an earlier supervisor
- * was killed, or after they were ended for good.
+ * Undoes journalled faults while no member is running: at shutdown, or at startup after the previous
+ * supervisor was killed.
  */
 import { unreachable } from '../../base/assert.ts';
 import { errorText, LocalizedError } from '../../base/i18n/error.ts';
@@ -17,7 +17,7 @@ import { clearStrayFolder } from './stray-folder.ts';
 
 type Folders = Pick<EnsembleStore, 'path' | 'member'>;
 
-/** Returns what was undone or not, a line each. What takes a working ensemble stays on record, as stuck. */
+/** Returns one message per result. Faults whose undo requires a quorum stay in the journal as stuck. */
 export async function clearLeftovers(
   journal: FaultJournal,
   ensembleStore: Folders,
@@ -34,29 +34,29 @@ export async function clearLeftovers(
       }
       try {
         const done = await undoAtRest(ensembleStore, hand, step);
-        if (done !== null) lines.push(faultsMessages.member({ member: step.member, done }));
+        if (done !== null) lines.push(faultsMessages.leftoverUndone({ member: step.member, result: done }));
         hand.settle(step);
       } catch (failure) {
         const problem = errorText(failure);
-        lines.push(faultsMessages.memberCouldNot({ member: step.member, kind: termText(kind), problem }));
+        lines.push(faultsMessages.leftoverUndoFailed({ member: step.member, kind: termText(kind), problem }));
       }
     }
     const isOver = hand.entry.owed.length === 0;
     const state = isOver ? 'healed' : 'stuck';
     const healedAtMs = isOver ? Date.now() : null;
     hand.update({ mended: [...record.members], record: { ...hand.entry.record, state, healedAtMs } });
-    if (isOver) lines.push(faultsMessages.over({ kind: termText(kind), record: record.members.join(',') }));
+    if (isOver) lines.push(faultsMessages.leftoverHealed({ kind: termText(kind), members: record.members.join(',') }));
   }
   return lines;
 }
 
-/** What takes a working ensemble, in words; null: this does not. */
+/** Returns null unless the step requires a quorum. */
 function whenLed({ kind, member }: UndoStep): DisplayText | null {
-  if (kind === 'takeOut') return faultsMessages.memberTakenOut({ member });
-  return kind === 'clearLoad' ? faultsMessages.whatHarmfulClients : null;
+  if (kind === 'takeOut') return faultsMessages.removalDeferred({ member });
+  return kind === 'clearLoad' ? faultsMessages.loadCleanupDeferred : null;
 }
 
-/** Null: there is nothing to it, since every member is started, with a sound configuration. */
+/** Returns null if there is nothing to report: startup launches every member with a correct configuration. */
 async function undoAtRest(
   ensembleStore: Folders,
   hand: FaultInHand,
@@ -67,7 +67,7 @@ async function undoAtRest(
     case 'resume':
     case 'takeOut':
     case 'clearLoad':
-    // Its process ends with its supervisor, and was waited for.
+    // The load process exits with its supervisor and has already been awaited.
     case 'endLoad':
       return null;
     case 'files':
@@ -77,8 +77,8 @@ async function undoAtRest(
       return null;
     case 'endZombie':
       if ((await endOrphan(hand.foldersOf(step.member).processFile)) === null)
-        return faultsMessages.zombieGone;
-      throw new LocalizedError(faultsMessages.processMayStill);
+        return faultsMessages.zombieStopped;
+      throw new LocalizedError(faultsMessages.processMayBeRunning);
     default:
       return unreachable(step);
   }

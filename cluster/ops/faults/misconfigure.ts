@@ -1,4 +1,4 @@
-/** Restarts members with a mistake in their configuration. */
+/** Injects configuration errors (fault F21). */
 import type { ApiError } from '../../api/errors.ts';
 import { termText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
@@ -11,7 +11,7 @@ import type { FaultInHand } from './fault-in-hand.ts';
 import type { FaultSite } from './fault-site.ts';
 import { endProcess, startAgain } from './strike-processes.ts';
 
-/** Restarts the member with the mistake; one that is down makes it at its next start. */
+/** Restarts a running member with the error. A stopped member gets it at its next start. */
 export async function misconfigure(
   site: FaultSite,
   hand: FaultInHand,
@@ -25,15 +25,15 @@ export async function misconfigure(
   const ended = await endProcess(site, hand, { member, how: 'stop' });
   if (!ended.ok) return ended;
   site.memberProcesses.mislead(id, hand.id, { what, port });
-  hand.did(faultsMessages.toldSomethingWrong({ what: termText(what) }), id);
+  hand.did(faultsMessages.misconfigured({ setting: termText(what) }), id);
   if (ended.value === 'ended') await startAgain(hand, member);
   return ok(null);
 }
 
 function noPort(member: number): ApiError {
   return operationFailed(member, {
-    what: faultsMessages.noFreePort({ member }),
-    meaning: faultsMessages.nothingChanged,
-    todo: faultsMessages.endProgramsHold,
+    what: faultsMessages.misconfigureNoPort({ member }),
+    meaning: '',
+    todo: faultsMessages.freePortsHint,
   });
 }

@@ -1,4 +1,4 @@
-/** From what is asked for to who is struck: targets, chance and what the system can do. Changes nothing. */
+/** Validates a fault request and selects its targets, without side effects. */
 import { randomInt } from 'node:crypto';
 import type { ApiError } from '../../api/errors.ts';
 import type { FaultRequest, FaultTarget } from '../../api/faults.ts';
@@ -20,17 +20,17 @@ export interface Asked {
   readonly nowMs: number;
 }
 
-/** The entry as it goes on record before anything is struck. */
+/** Returns the journal entry to persist before injection. */
 export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Result<FaultEntry, ApiError> {
   const { fault, target } = request;
   const row = faultCatalogue[fault.kind];
   if (!isFaultSupported(fault.kind, process.platform))
     return fail(
       invalidInput(
-        faultsMessages.thisSystemCannot({
+        faultsMessages.unsupportedPlatform({
           platform: process.platform,
           kind: termText(fault.kind),
-          en: row.what.en,
+          description: row.what,
         }),
       ),
     );
@@ -55,7 +55,7 @@ export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Resul
       endsAtMs: endOf(request, nowMs),
       healedAtMs: null,
       done: [],
-      undo: [row.undo.en],
+      undo: [String(row.undo)],
     },
     peers: peers.value === null ? null : [...peers.value],
     mended: [],
@@ -65,7 +65,7 @@ export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Resul
   const strikesNothing =
     rowOf(entry).layer === 'links' && struck.length > 0 && !isFelt(activeFaultOf(entry), crowd.members);
   return strikesNothing
-    ? fail(invalidInput(faultsMessages.withTargetConcerns({ target, kind: termText(fault.kind) })))
+    ? fail(invalidInput(faultsMessages.noLinksAffected({ target, kind: termText(fault.kind) })))
     : ok(entry);
 }
 

@@ -1,4 +1,4 @@
-/** Looks whether anything that was injected is still felt: by what members do, not by what they were told. */
+/** Verifies healing by probing the members' actual behaviour. */
 import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { HealProbe, HealReport } from '../../api/faults.ts';
@@ -11,24 +11,24 @@ import { nextLook } from '../membership/environment.ts';
 import type { FaultJournal } from './fault-journal.ts';
 import type { FaultSite } from './fault-site.ts';
 
-/** Links are used several times a second, and reports come as often. */
+/** Peer messages and member reports both arrive several times a second. */
 const heardMaxMs = 1_000;
-/** A sound disk now and then takes longer on a busy machine: it is tried again. */
+/** A healthy disk can exceed this on a busy machine, so probes are retried. */
 const writeMaxMs = 250;
-/** From the first connection to the answer. */
+/** Includes connecting. */
 const clientMaxMs = 2_000;
-/** Far below what a drill injects. */
+/** Far below the skew that drills inject. */
 const clockOffMaxMs = 100;
-/** Members that were just started find each other first. */
+/** Allows members that were just started to connect to each other. */
 const proofTimeoutMs = 8_000;
 
-/** What is compared with the moment at which the proof began: wall milliseconds, and what each member had applied. */
+/** The wall-clock time and each member's applied index when verification started. */
 interface Since {
   readonly sinceMs: number;
   readonly before: ReadonlyMap<number, number>;
 }
 
-/** Looks until everything is as it should be, or its time is up. */
+/** Repeats the probes until all pass or the timeout expires. */
 export async function proveHealed(site: FaultSite, journal: FaultJournal): Promise<readonly HealProbe[]> {
   const [startedMs, sinceMs] = [performance.now(), Date.now()];
   const before = new Map(site.view().members.map(({ id, report }) => [id, report?.applied ?? 0]));
@@ -40,7 +40,7 @@ export async function proveHealed(site: FaultSite, journal: FaultJournal): Promi
   }
 }
 
-/** Fails when something resists, or is still felt. */
+/** Fails if a fault is stuck or a probe failed. */
 export function verdictOf({ stuck, probes }: HealReport): Result<null, ApiError> {
   const left = [
     ...stuck.map(({ id, reason }) => concatText`${id}: ${reason}`),
@@ -49,9 +49,9 @@ export function verdictOf({ stuck, probes }: HealReport): Result<null, ApiError>
   if (left.length === 0) return ok(null);
   return fail({
     code: 'operationFailed',
-    what: faultsMessages.notEverythingAs({ left: joinText(left, '; ') }),
-    meaning: faultsMessages.whatCouldUndone,
-    todo: faultsMessages.repeatMusterFault,
+    what: faultsMessages.healIncomplete({ problems: joinText(left, '; ') }),
+    meaning: faultsMessages.healIncompleteDetail,
+    todo: faultsMessages.retryHealHint,
     facts: { left: left.length },
   });
 }
@@ -76,24 +76,24 @@ async function lookForRemains(
     Promise.all(up.filter((member) => wereClientsStruck(member, journal)).map(clientProbe)),
   ]);
   const kept = {
-    what: faultsMessages.filesKeptAside,
+    what: faultsMessages.journalProbe,
     ok: journal.isEmpty,
-    found: journal.isEmpty ? 'none' : 'some',
+    found: termText(journal.isEmpty ? 'none' : 'some'),
   };
   return [...processes, ...stores, ...links, ...clients, ...ports.flat(), kept];
 }
 
-/** One that was down before anything struck it is nobody's business here, nor is one that was ended on purpose. */
+/** Passes for members that were down before the fault or were stopped deliberately. */
 function processProbe(
   { id, state, isStill, fellAtMs }: Member,
   { journal, sinceMs }: { readonly journal: FaultJournal; readonly sinceMs: number },
 ): HealProbe {
-  const what = faultsMessages.processMember({ id });
-  if (isStill) return { what, ok: false, found: faultsMessages.standsStill };
+  const what = faultsMessages.processProbe({ id });
+  if (isStill) return { what, ok: false, found: faultsMessages.paused };
   const isOwed = journal.open.some(({ owed }) =>
     owed.some((step) => step.kind === 'start' && step.member === id),
   );
-  // While the fault was active, or right after it: healing may have started it with what was left.
+  // Crashes during verification count too: healing may have started the member on damaged files.
   const fell =
     state.kind === 'crashed' &&
     fellAtMs !== null &&
@@ -104,31 +104,30 @@ function processProbe(
         (fellAtMs <= (healedAtMs ?? fellAtMs) || fellAtMs >= sinceMs),
     );
   if (isOwed || fell)
-    return { what, ok: false, found: faultsMessages.seeMusterStart({ kind: termText(state.kind), id }) };
+    return { what, ok: false, found: faultsMessages.processDown({ state: termText(state.kind), id }) };
   return { what, ok: state.kind !== 'starting', found: state.kind };
 }
 
-/** Whether it takes part and holds what the others hold: what was left out once no healing puts back. */
+/** Checks for apply progress and divergence. Healing cannot restore skipped writes. */
 function storeProbe(
   { id, report }: MemberView,
   { isDiverged, before }: { readonly isDiverged: boolean; readonly before: number },
 ): readonly HealProbe[] {
   if (report === null) return [];
-  const what = faultsMessages.storeMember({ id });
+  const what = faultsMessages.storeProbe({ id });
   const { fenced, applied, commit } = report;
   if (fenced !== null || isDiverged)
     return [
       {
         what,
         ok: false,
-        found: faultsMessages.differsFromOthers({ id }),
+        found: faultsMessages.storeDiverged({ id }),
       },
     ];
   const getsOn = applied >= commit || applied > before;
-  return [{ what, ok: getsOn, found: getsOn ? 'follows' : faultsMessages.appliesNothingSee({ id }) }];
+  return [{ what, ok: getsOn, found: getsOn ? faultsMessages.storeApplying : faultsMessages.storeStalled({ id }) }];
 }
 
-/** Of a member that serves clients now. */
 function wereClientsStruck({ id, report }: MemberView, journal: FaultJournal): boolean {
   const wereStruck = journal.all.some(
     ({ record }) => record.request.fault.kind === 'clientLinks' && record.members.includes(id),
@@ -136,51 +135,50 @@ function wereClientsStruck({ id, report }: MemberView, journal: FaultJournal): b
   return wereStruck && report?.serving === true && !report.clientsAway;
 }
 
-/** Who comes while links to clients are broken is struck before anybody else. */
+/** One connection is enough, because a client link fault affects new connections first. */
 async function clientProbe({ id, clientPort }: MemberView): Promise<HealProbe> {
   const client = createZkClient({ servers: `127.0.0.1:${clientPort}`, requestTimeoutMs: clientMaxMs });
   const answer = await client.exists('/');
   await client.close();
-  // Who may not read it is answered as well.
+  // `noAuth` also proves that the member responds.
   const isAnswered = answer.ok || answer.error.code === 'noAuth';
-  const found = isAnswered ? faultsMessages.answered : answer.error.what;
-  return { what: faultsMessages.clientsMember({ id }), ok: isAnswered, found };
+  const found = isAnswered ? faultsMessages.clientsServed : answer.error.what;
+  return { what: faultsMessages.clientProbe({ id }), ok: isAnswered, found };
 }
 
-/** Its disk and its clock, from inside. */
 async function portProbes(member: Member): Promise<readonly HealProbe[]> {
   const [disk, clock] = [
-    faultsMessages.diskMember({ id: member.id }),
-    faultsMessages.clockMember({ id: member.id }),
+    faultsMessages.diskProbe({ id: member.id }),
+    faultsMessages.clockProbe({ id: member.id }),
   ];
   const askedAtMs = Date.now();
   const answer = await member.ask((request) => ({ kind: 'probe', request }));
   if (!answer.ok || answer.value.kind !== 'probed') {
-    const found = answer.ok ? faultsMessages.answeredSomethingElse : answer.error.what;
+    const found = answer.ok ? faultsMessages.unexpectedResponse : answer.error.what;
     return [disk, clock].map((what) => ({ what, ok: false, found }));
   }
   const { wallMs, writeMs, problem } = answer.value;
-  // The question and the answer take their time too.
+  // Any clock reading between the request and the response counts as correct.
   const offMs = wallMs < askedAtMs ? askedAtMs - wallMs : Math.max(0, wallMs - Date.now());
   return [
     {
       what: disk,
       ok: problem === null && writeMs <= writeMaxMs,
-      found: problem ?? faultsMessages.writesInMs({ Math: Math.ceil(writeMs) }),
+      found: problem ?? faultsMessages.writeLatency({ ms: Math.ceil(writeMs) }),
     },
     {
       what: clock,
       ok: offMs <= clockOffMaxMs,
-      found: offMs <= clockOffMaxMs ? 'agrees' : faultsMessages.offByMs({ offMs }),
+      found: offMs <= clockOffMaxMs ? faultsMessages.clockInSync : faultsMessages.clockOffset({ ms: offMs }),
     },
   ];
 }
 
 function linkProbe(from: number, to: MemberView, sinceMs: number): HealProbe {
-  const what = faultsMessages.link({ from, id: to.id });
+  const what = faultsMessages.linkProbe({ from, to: to.id });
   if (to.report === null || (to.reportedAtMs ?? 0) < sinceMs)
-    return { what, ok: false, found: faultsMessages.memberSaysNothing({ id: to.id }) };
+    return { what, ok: false, found: faultsMessages.noReport({ id: to.id }) };
   const heardMs = to.report.links.find(({ id }) => id === from)?.heardMsAgo ?? null;
-  if (heardMs === null) return { what, ok: false, found: faultsMessages.neverHeard };
-  return { what, ok: heardMs <= heardMaxMs, found: faultsMessages.heardMsAgo({ Math: Math.round(heardMs) }) };
+  if (heardMs === null) return { what, ok: false, found: faultsMessages.noMessages };
+  return { what, ok: heardMs <= heardMaxMs, found: faultsMessages.lastMessage({ ms: Math.round(heardMs) }) };
 }

@@ -1,4 +1,4 @@
-/** Puts the files of a member back where they were, if the member has not gone on without them. */
+/** Restores a member's files after a file fault, unless the member has run since. */
 import { existsSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -10,8 +10,8 @@ import type { UndoStep } from './fault-entry.ts';
 import { undoEdits } from './file-edits.ts';
 
 /**
- * Says what was done. `kept`: where it is what was removed. A whole directory that has no place any more goes
- * to the archive, as every directory that is given up. Throws what the operating system says.
+ * Returns a description of the result. `stash` holds the removed files. A complete data directory that can no
+ * longer be restored is archived. Throws file system errors.
  */
 export function putBack(
   ensembleStore: Pick<EnsembleStore, 'path' | 'member'>,
@@ -21,11 +21,11 @@ export function putBack(
   const { path } = ensembleStore;
   const { data } = memberFolders(path, member);
   const isStillOurs = ensembleStore.member(member)?.incarnation === incarnation;
-  if (isStillOurs && undoEdits({ data, kept }, step) === 'undone') return faultsMessages.filesAsThey;
+  if (isStillOurs && undoEdits({ data, kept }, step) === 'undone') return faultsMessages.filesRestored;
   const isWhole = step.edits.some(({ kind, file }) => kind === 'remove' && file === '') && existsSync(kept);
-  if (!isWhole) return faultsMessages.hasGoneOn;
+  if (!isWhole) return faultsMessages.filesNotRestored;
   const archive = archiveName(member, Date.now());
   makeFolder(dirname(join(path, archive)));
   renameSync(kept, join(path, archive));
-  return faultsMessages.hasGoneOn2({ archive });
+  return faultsMessages.directoryArchived({ archive });
 }

@@ -1,7 +1,10 @@
-/** What somebody on site mends without knowing what was injected: a cable, a disk, a clock, a configuration. */
+/**
+ * Implements `site.repair`, which simulates an on-site repair of a cable, disk, clock or configuration. The
+ * operator names a component and does not need to know which fault was injected.
+ */
 import type { ApiError } from '../../api/errors.ts';
 import type { SiteRepair } from '../../api/faults.ts';
-import type { DisplayText } from '../../base/i18n/message.ts';
+import { type DisplayText, termText } from '../../base/i18n/message.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../fault/member-faults.ts';
@@ -12,35 +15,34 @@ import type { FaultSite } from './fault-site.ts';
 import { endLoad } from './harmful-loads.ts';
 import { correct, start } from './undo.ts';
 
-/** How it is called, and what a member feels of it; null: nothing that `MemberFaults` tells. */
+/** Each component's display name and its `MemberFaults` field, if it has one. */
 const places: Readonly<
   Record<SiteRepair['what'], { readonly name: DisplayText; readonly part: keyof MemberFaults | null }>
 > = {
-  links: { name: 'links', part: 'links' },
-  clientLinks: { name: faultsMessages.linksClients, part: 'clients' },
-  disk: { name: 'disk', part: 'disk' },
-  clock: { name: 'clock', part: 'clock' },
-  configuration: { name: 'configuration', part: null },
-  load: { name: 'load', part: null },
-  strays: { name: faultsMessages.processOnDirectory, part: null },
+  links: { name: termText('links'), part: 'links' },
+  clientLinks: { name: faultsMessages.clientLinks, part: 'clients' },
+  disk: { name: termText('disk'), part: 'disk' },
+  clock: { name: termText('clock'), part: 'clock' },
+  configuration: { name: termText('configuration'), part: null },
+  load: { name: termText('load'), part: null },
+  strays: { name: faultsMessages.strayProcess, part: null },
 };
 
 interface Repair {
   readonly request: SiteRepair;
-  /** The faults that are active. */
   readonly hands: readonly FaultInHand[];
-  /** Tells the members what they feel now. */
+  /** Sends the updated faults to the members. */
   readonly spread: () => Promise<void>;
 }
 
-/** Names each place where something was wrong, and no more. */
+/** Returns the repaired components without revealing the faults. */
 export async function repairSite(
   site: FaultSite,
   { request: { what, member }, hands, spread }: Repair,
 ): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
   const { memberProcesses } = site;
   const concerned = hands.filter(({ entry }) => rowOf(entry).site === what);
-  // A stray process speaks for a member that need not be there any more.
+  // A stray process can have the ID of a removed member.
   const all = new Set([
     ...memberProcesses.ids,
     ...(what === 'strays' ? concerned.flatMap(({ members }) => members) : []),
@@ -60,10 +62,10 @@ export async function repairSite(
   }
   await spread();
   const wrong = ids.filter((id) => corrected.has(id) || felt(id) !== before.get(id));
-  return ok({ mended: wrong.map((id) => faultsMessages.member2({ name, id })) });
+  return ok({ mended: wrong.map((id) => faultsMessages.repairedComponent({ name, id })) });
 }
 
-/** What members do not feel by `MemberFaults`; returns where something was wrong. */
+/** Repairs the faults that `MemberFaults` does not represent. Returns the repaired members. */
 async function mendByHand(
   site: FaultSite,
   hand: FaultInHand,
@@ -75,7 +77,7 @@ async function mendByHand(
   return ok((await endLoad(site, hand)) ? hand.members : []);
 }
 
-/** The members that had something wrong in their configuration. */
+/** Returns the members that were misconfigured. */
 async function correctAll(
   site: FaultSite,
   hand: FaultInHand,
@@ -87,10 +89,10 @@ async function correctAll(
     const corrected = await correct(site, hand, step.member);
     if (!corrected.ok) return corrected;
     if (corrected.value !== null) found.push(step.member);
-    // A member that was added by mistake is one like any other now.
+    // Once it is reachable, a member that the fault added stays in the ensemble.
     const added = hand.entry.owed.filter(({ kind, member }) => kind === 'takeOut' && member === step.member);
     hand.settle(step, ...added);
-    // One that refused to start with the mistake has nothing more in its way.
+    // Start the member if the misconfiguration prevented that.
     for (const due of hand.entry.owed.filter(({ member }) => member === step.member)) {
       if (due.kind !== 'start') continue;
       const started = await start(site.memberProcesses, due);
@@ -101,7 +103,7 @@ async function correctAll(
   return ok(found);
 }
 
-/** Whose old directories had a process. */
+/** Returns the member IDs of the stopped processes. */
 async function endStrays(
   { zombies }: FaultSite,
   hand: FaultInHand,

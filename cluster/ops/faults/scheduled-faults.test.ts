@@ -5,14 +5,13 @@ import { fail, ok } from '../../base/result.ts';
 import { invalidInput } from '../../supervisor/failures.ts';
 import { ScheduledFaults } from './scheduled-faults.ts';
 
-/** Faults that end when their time is over, or stick, or are refused. */
 class PeerDispatcher {
   readonly records: FaultRecord[] = [];
   ends: FaultRecord['state'] = 'healed';
   refuses = false;
 
   async inject(request: FaultRequest) {
-    if (this.refuses) return fail(invalidInput('Nobody leads at the moment.'));
+    if (this.refuses) return fail(invalidInput('There is no leader.'));
     const nowMs = Date.now();
     const times = { injectedAtMs: nowMs, endsAtMs: nowMs + (request.durationMs ?? 0), healedAtMs: null };
     const id = `f${this.records.length + 1}`;
@@ -49,7 +48,7 @@ beforeEach(() => {
 
 const end = () => expect.poll(() => faults.view()?.state, { timeout: 10_000 }).not.toBe('running');
 
-it('strikes with one fault after the other, round after round', async () => {
+it('injects the faults in order in each round', async () => {
   expect(faults.start(schedule)).toMatchObject({ ok: true, value: { state: 'running', injected: 0 } });
   expect(faults.start(schedule)).toMatchObject({ ok: false, error: { code: 'wrongState' } });
   await end();
@@ -58,7 +57,7 @@ it('strikes with one fault after the other, round after round', async () => {
   expect(faults.view()).toMatchObject({ state: 'done', injected: 4, skipped: 0, round: 1, step: 1 });
 });
 
-it('heals what is active when it is stopped, and sends no more', async () => {
+it('heals the active fault when stopped and injects no more', async () => {
   faults.start(faultSchedule.parse({ steps: [{ ...schedule.steps[0], durationMs: 60_000 }] }));
   await expect.poll(() => service.records.length).toBe(1);
   expect(await faults.stop()).toMatchObject({ state: 'halted', injected: 1, nextAtMs: null });
@@ -72,13 +71,13 @@ it('ends when a fault cannot be undone', async () => {
   expect(faults.view()).toMatchObject({ state: 'stuck', injected: 1 });
 });
 
-it('goes on past faults that strike nobody at the moment, and says why', async () => {
+it('skips rejected faults and reports the reason', async () => {
   service.refuses = true;
   faults.start(schedule);
   await end();
-  expect(faults.view()).toMatchObject({ state: 'done', skipped: 4, problem: 'Nobody leads at the moment.' });
+  expect(faults.view()).toMatchObject({ state: 'done', skipped: 4, problem: 'There is no leader.' });
 });
 
-it('has a bound', () => {
+it('limits the number of rounds', () => {
   expect(faultSchedule.safeParse({ ...schedule, rounds: 501 }).success).toBe(false);
 });

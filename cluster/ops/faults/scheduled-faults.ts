@@ -1,6 +1,7 @@
 /**
- * Faults that come by themselves, one at a time: each heals itself before the pause that precedes the next. Bounded,
- * and gone with the kill switch; a fault that cannot be undone ends it, so that troubles do not pile up.
+ * Runs a finite schedule of faults, one at a time. Each is healed before the pause that precedes the next.
+ * The schedule stops when all faults are healed by command, or when one is stuck, so that faults do not
+ * accumulate.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiError } from '../../api/errors.ts';
@@ -10,7 +11,6 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 
-/** How often it is looked whether a fault is healed by now. */
 const lookMs = 200;
 
 interface PeerDispatcher {
@@ -55,14 +55,14 @@ export class ScheduledFaults {
     return ok(view);
   }
 
-  /** No fault comes any more; settles when the one that is active because of it is healed. */
+  /** Resolves once the schedule's active fault is healed. */
   async stop(): Promise<ScheduleView | null> {
     this.halt();
     await this.#ended;
     return this.#view;
   }
 
-  /** As `stop`, for whoever heals everything anyway. */
+  /** Like `stop`, without waiting. */
   halt(): void {
     if (this.#view?.state === 'running') this.#end('halted');
     this.#halt.abort();
@@ -85,7 +85,7 @@ export class ScheduledFaults {
     this.#end('done');
   }
 
-  /** Whether it is healed at the end; one that is not injected has nothing to heal. */
+  /** Returns false if the fault is stuck. A rejected fault is skipped. */
   async #strike(request: FaultRequest, signal: AbortSignal): Promise<boolean> {
     const injected = await this.#service.inject(request);
     if (!injected.ok) {
@@ -99,7 +99,7 @@ export class ScheduledFaults {
     return this.#stateOf(id) !== 'stuck';
   }
 
-  /** Undefined: it is forgotten. */
+  /** Undefined if the journal has evicted the fault. */
   #stateOf(id: string): FaultRecord['state'] | undefined {
     return this.#service.list().findLast((record) => record.id === id)?.state;
   }
@@ -113,7 +113,7 @@ export class ScheduledFaults {
   }
 }
 
-/** Shorter when it is called off. */
+/** Resolves early on abort. */
 async function pause(delayMs: number, signal: AbortSignal): Promise<void> {
   await sleep(delayMs, null, { signal }).catch(() => null);
 }
@@ -121,9 +121,9 @@ async function pause(delayMs: number, signal: AbortSignal): Promise<void> {
 function runsAlready(): ApiError {
   return {
     code: 'wrongState',
-    what: faultsMessages.scheduleFaultsRuns,
-    meaning: faultsMessages.thereOneAt,
-    todo: faultsMessages.stopFirstOr,
+    what: faultsMessages.scheduleRunning,
+    meaning: '',
+    todo: faultsMessages.scheduleRunningHint,
     facts: { reason: 'scheduleRuns' },
   };
 }

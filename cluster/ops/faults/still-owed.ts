@@ -1,4 +1,4 @@
-/** Whether a fault is over although nobody healed it: its time came, or somebody else saw to it. */
+/** Detects faults that ended without a heal command, for example because an operator restarted the member. */
 import { unreachable } from '../../base/assert.ts';
 import { isFelt } from '../../fault/felt-faults.ts';
 import { activeFaultOf, type FaultEntry, rowOf, type UndoStep } from './fault-entry.ts';
@@ -6,7 +6,10 @@ import type { FaultSite } from './fault-site.ts';
 
 type FaultContext = Pick<FaultSite, 'memberProcesses' | 'ensembleStore' | 'zombies'>;
 
-/** Nothing of it is felt, and nothing is left to be undone. One that was stuck may be over, too: its members were replaced. */
+/**
+ * Whether an open fault has no effect and nothing to undo. A stuck fault qualifies once its member is
+ * replaced.
+ */
 export function isOver(site: FaultContext, entry: FaultEntry): boolean {
   const isDone = rowOf(entry).lasts === 'deed' || !isFelt(activeFaultOf(entry), site.memberProcesses.ids);
   return (
@@ -16,7 +19,6 @@ export function isOver(site: FaultContext, entry: FaultEntry): boolean {
   );
 }
 
-/** Whether something that was to be undone has been seen to by somebody else. */
 function isMoot(
   { memberProcesses, ensembleStore, zombies }: FaultContext,
   { fault, step }: { readonly fault: string; readonly step: UndoStep },

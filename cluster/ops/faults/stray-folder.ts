@@ -1,11 +1,11 @@
-/** What a member left that was sent to a wrong data folder. */
+/** Cleans up after a member that was configured with the wrong data directory. */
 import { existsSync, renameSync, rmdirSync, rmSync } from 'node:fs';
 import { directoryState } from '../../supervisor/data-folder.ts';
 import { strayFolder } from '../../supervisor/mistake.ts';
 
 /**
- * Clears the wrong folder of a member that does not work there. A member that has no other directory made its own
- * there: it is moved to where it belongs. Throws what the operating system says.
+ * Deletes the wrong directory, or moves it to the correct path if it holds the member's only data. The member
+ * must not be using it. Throws file system errors.
  */
 export function clearStrayFolder(data: string): void {
   const stray = strayFolder(data);
@@ -14,7 +14,7 @@ export function clearStrayFolder(data: string): void {
     rmSync(stray, { recursive: true, force: true });
     return;
   }
-  // An empty folder may stand in its place; one that cannot be read stays, and this fails.
+  // Only an empty directory is removed; an unreadable one makes this throw.
   if (existsSync(data)) rmdirSync(data);
   renameSync(stray, data);
 }

@@ -1,4 +1,4 @@
-/** Faults of files: the member is taken down, its files are changed or removed, and it is started again. */
+/** File faults: stops the member, damages or removes its files, and starts it again. */
 import type { ApiError } from '../../api/errors.ts';
 import type { Fault } from '../../api/faults.ts';
 import { unreachable } from '../../base/assert.ts';
@@ -15,10 +15,10 @@ import { endProcess, startAgain, strikeEach } from './strike-processes.ts';
 type FileFault = Extract<Fault, { readonly kind: 'tearTail' | 'flipBits' | 'deleteFiles' }>;
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 
-/** A log of many megabytes is read to find a place in it. */
+/** Choosing a location may require reading a large log. */
 const planTimeoutMs = 60_000;
 
-/** All are down together, as when the power fails for all of them. */
+/** All targets are down at the same time, as in a shared power failure. */
 export async function strikeFiles(site: FaultSite, hand: FaultInHand, fault: FileFault): Outcome<null> {
   const how = fault.kind === 'tearTail' ? 'kill' : 'stop';
   const wereUp: Member[] = [];
@@ -73,7 +73,7 @@ async function planEdits(
     : fail(notChanged(id, planned.value.problem));
 }
 
-/** Null: the whole directory goes. */
+/** Null means that the entire directory is removed. */
 function damageOf({ view }: FaultSite, fault: FileFault): FileDamage | null {
   switch (fault.kind) {
     case 'tearTail':
@@ -97,21 +97,18 @@ function describeEdits(edits: readonly FileEdit[]): readonly DisplayText[] {
     const own = edits.filter((one) => one.file === file);
     const [first] = own;
     if (first?.kind === 'remove')
-      return file === '' ? faultsMessages.dataDirectoryGone : faultsMessages.gone({ file });
-    if (first?.kind === 'cut') return faultsMessages.endsAtByte({ file, lengthBytes: first.lengthBytes });
+      return file === '' ? faultsMessages.directoryRemoved : faultsMessages.fileRemoved({ file });
+    if (first?.kind === 'cut') return faultsMessages.fileTruncated({ file, lengthBytes: first.lengthBytes });
     const places = own.flatMap((one) => (one.kind === 'change' ? [one.offset] : []));
-    return faultsMessages.changedAtByte({
-      places: places.length === 1 ? faultsMessages.bit : faultsMessages.bits({ length: places.length }),
-      file,
-      places2: places.slice(0, 5).join(', '),
+    return faultsMessages.bitsFlipped({ count: places.length, file, offsets: places.slice(0, 5).join(', '),
     });
   });
 }
 
 function notChanged(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: faultsMessages.filesMemberWere({ member, problem }),
-    meaning: faultsMessages.whateverBegunUndone,
-    todo: faultsMessages.chooseAnotherMember,
+    what: faultsMessages.damageFailed({ member, problem }),
+    meaning: faultsMessages.rolledBack,
+    todo: faultsMessages.damageFailedHint,
   });
 }

@@ -1,4 +1,4 @@
-/** Membership commands as an operator gets them wrong: a member that nobody reaches, or one that is there already. */
+/** Simulates membership mistakes (fault F22): adding an unreachable member, or adding a member twice. */
 import type { ApiError } from '../../api/errors.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -13,15 +13,15 @@ import { misconfigure } from './misconfigure.ts';
 type Outcome = Promise<Result<null, ApiError>>;
 
 /**
- * One more voter, whose process then listens elsewhere than the others were told. It takes part for a moment
- * first: nobody becomes a voter here that was never reached.
+ * Adds a voter, then restarts it on the wrong address. It has to join normally first, because an unreachable
+ * learner is never promoted.
  */
 export async function addUnreachable(site: FaultSite, hand: FaultInHand): Outcome {
   const request = { kind: 'add', promote: true } as const;
   const planned = site.changes.plan(request);
   if (!planned.ok) return planned;
   const { member } = planned.value;
-  // Not who was named is struck, but who is added.
+  // The fault affects the new member, regardless of the requested target.
   const { record } = hand.entry;
   const owed = hand.prepare({
     record: { ...record, members: [member] },
@@ -32,14 +32,14 @@ export async function addUnreachable(site: FaultSite, hand: FaultInHand): Outcom
   if (!added.ok) return added;
   const { state, error, member: id } = added.value;
   if (state !== 'done') return fail(error ?? notAdded(id));
-  hand.did(faultsMessages.addedAndVoter, id);
+  hand.did(faultsMessages.voterAdded, id);
   const joined = site.memberProcesses.get(id);
   return joined === null
     ? fail(notAdded(id))
     : misconfigure(site, hand, { member: joined, what: 'ownAddress' });
 }
 
-/** The leader is asked to take in who is there; it refuses. */
+/** Asks the leader to add existing members, which it is expected to reject. */
 export async function addTwice(site: FaultSite, hand: FaultInHand): Outcome {
   const leader = site.memberProcesses.get(site.view().leader ?? 0);
   if (leader === null) return fail(noLeader());
@@ -49,8 +49,8 @@ export async function addTwice(site: FaultSite, hand: FaultInHand): Outcome {
     if (!answer.ok) return answer;
     hand.did(
       answer.value === null
-        ? faultsMessages.takenInTwice
-        : faultsMessages.refusedSecondTime({ value: answer.value }),
+        ? faultsMessages.duplicateAdded
+        : faultsMessages.duplicateRejected({ reason: answer.value }),
       member,
     );
   }
@@ -59,8 +59,8 @@ export async function addTwice(site: FaultSite, hand: FaultInHand): Outcome {
 
 function notAdded(member: number): ApiError {
   return operationFailed(member, {
-    what: faultsMessages.memberNotAdded({ member }),
-    meaning: faultsMessages.changeMembersEnded,
-    todo: faultsMessages.lookAtMuster3,
+    what: faultsMessages.addFailed({ member }),
+    meaning: faultsMessages.addFailedDetail,
+    todo: faultsMessages.retryHint,
   });
 }

@@ -1,4 +1,4 @@
-/** Faults of processes: killed, stopped, or standing still. */
+/** Process faults: kill, stop and pause. */
 import type { ApiError } from '../../api/errors.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -9,7 +9,7 @@ import type { FaultSite } from './fault-site.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 
-/** Does the same to everybody who is struck; the first failure counts. */
+/** Runs concurrently on all targets and returns the first failure. */
 export async function strikeEach(
   site: FaultSite,
   hand: FaultInHand,
@@ -24,7 +24,7 @@ export async function strikeEach(
   return outcomes.find((outcome) => !outcome.ok) ?? ok(null);
 }
 
-/** Ends a member's process, if it has one; healing starts it again. */
+/** Kills or stops a running member, after recording an undo step that starts it. */
 export async function endProcess(
   site: FaultSite,
   hand: FaultInHand,
@@ -32,25 +32,25 @@ export async function endProcess(
 ): Outcome<'ended' | 'wasDown'> {
   const { id, launches: launch } = member;
   if (member.isDown) {
-    hand.did(faultsMessages.downAlready, id);
+    hand.did(faultsMessages.alreadyDown, id);
     return ok('wasDown');
   }
   const owed = hand.owe({ kind: 'start', member: id, launch });
   if (!owed.ok) return owed;
   const unseen = site.drill === null ? 'asked' : 'unseen';
   const ended = how === 'kill' ? await member.kill(unseen) : await member.stop();
-  // It ended by itself at that very moment.
+  // Ignore the error if the process exited on its own in the meantime.
   if (!ended.ok && !member.isDown) return ended;
   hand.did(how === 'kill' ? faultsMessages.killed : faultsMessages.stopped, id);
   return ok('ended');
 }
 
-/** After a strike that needed it down. That it refuses may be what was wanted. */
+/** A failed start is only logged, because it may be the intended effect of the fault. */
 export async function startAgain(hand: FaultInHand, member: Member): Promise<void> {
   if (hand.isCalledOff || !member.isDown) return;
   const started = await member.start();
   hand.did(
-    started.ok ? faultsMessages.startedAgain : faultsMessages.didNotStart({ what: started.error.what }),
+    started.ok ? faultsMessages.restarted : faultsMessages.startFailed({ reason: started.error.what }),
     member.id,
   );
 }
@@ -58,12 +58,12 @@ export async function startAgain(hand: FaultInHand, member: Member): Promise<voi
 export function pauseProcess(site: FaultSite, hand: FaultInHand, member: Member): Result<null, ApiError> {
   const { id, launches: launch } = member;
   if (member.isDown || member.isStill) {
-    hand.did(member.isDown ? faultsMessages.downAlready : faultsMessages.stoodStillAlready, id);
+    hand.did(member.isDown ? faultsMessages.alreadyDown : faultsMessages.alreadyPaused, id);
     return ok(null);
   }
   const owed = hand.owe({ kind: 'resume', member: id, launch });
   if (!owed.ok) return owed;
   const paused = member.pause(site.drill === null ? 'asked' : 'unseen');
-  if (paused.ok) hand.did(faultsMessages.standsStill, id);
+  if (paused.ok) hand.did(faultsMessages.paused, id);
   return paused;
 }

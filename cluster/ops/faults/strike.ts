@@ -1,4 +1,4 @@
-/** Injects a fault: the deeds, one kind after the other. Conditions are felt as soon as they are on record. */
+/** Performs the one-time action of a fault. Ongoing faults need none: they take effect through `MemberFaults`. */
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
@@ -50,7 +50,6 @@ export async function strike(site: FaultSite, hand: FaultInHand): Promise<Result
   }
 }
 
-/** Where the members that are struck take clients. */
 function serversOf({ view }: FaultSite, { members }: FaultInHand): string {
   const struck = view().members.filter(({ id }) => members.includes(id));
   return struck.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');

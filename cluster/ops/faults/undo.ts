@@ -1,4 +1,4 @@
-/** Undoes what was done, in the order in which it can be undone, and says what resists. */
+/** Runs the undo steps of faults in dependency order. */
 import { readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ApiError } from '../../api/errors.ts';
@@ -17,10 +17,10 @@ import { putBack } from './put-back.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 
 type StepOf<Kind extends UndoStep['kind']> = Extract<UndoStep, { readonly kind: Kind }>;
-/** What was done, in words; null: there was nothing to do. */
+/** A description of what was done, or null if nothing was needed. */
 type Undone = Promise<Result<DisplayText | null, ApiError>>;
 
-/** Members start when all files are where they belong; what takes a working ensemble comes after that. */
+/** Files are restored before members start. Steps that require a quorum run last. */
 const phases: readonly (readonly UndoStep['kind'][])[] = [
   ['resume', 'endLoad'],
   ['endZombie', 'correct', 'files'],
@@ -28,7 +28,7 @@ const phases: readonly (readonly UndoStep['kind'][])[] = [
   ['takeOut', 'clearLoad'],
 ];
 
-/** Newest fault first. Returns why some are not undone, by fault; they can be undone again. */
+/** Expects the newest fault first. Returns errors by fault ID; failed steps remain pending. */
 export async function undoDeeds(
   site: FaultSite,
   hands: readonly FaultInHand[],
@@ -69,9 +69,9 @@ function undoStep(site: FaultSite, hand: FaultInHand, step: UndoStep): Undone {
     case 'takeOut':
       return takeOut(site, step.member);
     case 'endZombie':
-      return site.zombies.end(hand, step.member).then(() => ok(faultsMessages.zombieGone));
+      return site.zombies.end(hand, step.member).then(() => ok(faultsMessages.zombieStopped));
     case 'endLoad':
-      return site.loads.end(hand).then((was) => ok(was ? faultsMessages.clientsGone : null));
+      return site.loads.end(hand).then((was) => ok(was ? faultsMessages.loadStopped : null));
     case 'clearLoad':
       return site.loads.clear(hand, site);
     default:
@@ -79,54 +79,53 @@ function undoStep(site: FaultSite, hand: FaultInHand, step: UndoStep): Undone {
   }
 }
 
-/** Starts a member that a fault had ended. */
 export async function start(
   memberProcesses: MemberProcesses,
   { member: id, launch }: StepOf<'start'>,
 ): Undone {
   const member = memberProcesses.get(id);
   if (member === null || !member.isDown) return ok(null);
-  // Nobody has tried since; or somebody has, and it ended by itself.
+  // The fault is responsible if the member has not been started since, or was started and crashed.
   const isOurs = member.launches === launch || member.fellAtMs !== null;
-  if (!isOurs) return ok(faultsMessages.endedBySomebody);
+  if (!isOurs) return ok(faultsMessages.leftStopped);
   const started = await member.start();
-  // Somebody else starts it at this very moment.
+  // A concurrent start also counts as success.
   if (started.ok || !member.isDown) return ok(faultsMessages.started);
-  // Another fault misleads it, and starts it when that one is healed.
-  return memberProcesses.mistakeOf(id) === null ? started : ok(faultsMessages.didNotStart2);
+  // If another fault still misconfigures the member, healing that fault will start it.
+  return memberProcesses.mistakeOf(id) === null ? started : ok(faultsMessages.startBlocked);
 }
 
 async function resume(member: Member | null, { launch }: StepOf<'resume'>): Undone {
   if (member === null || member.launches !== launch || !member.isStill) return ok(null);
   const resumed = member.resume();
-  return resumed.ok || !member.isStill ? ok(faultsMessages.goesOn) : resumed;
+  return resumed.ok || !member.isStill ? ok(faultsMessages.resumed) : resumed;
 }
 
 async function putFilesBack(site: FaultSite, hand: FaultInHand, step: StepOf<'files'>): Undone {
   const { member: id } = step;
   const member = site.memberProcesses.get(id);
   const act = async (): Undone => ok(putBack(site.ensembleStore, { kept: hand.foldersOf(id).data, step }));
-  // One that runs has gone on without them.
+  // For a running member, `restoreFiles` leaves the data directory unchanged.
   return member === null || !member.isDown ? act() : site.memberProcesses.whileDown(id, act);
 }
 
-/** One that runs reads it right away; whether one that is down is started is decided elsewhere. */
+/** Restarts a running member with the corrected configuration. A stopped member is left to the `start` step. */
 export async function correct({ memberProcesses }: FaultSite, hand: FaultInHand, id: number): Undone {
   const isNews = memberProcesses.correct(id, hand.id);
   const member = memberProcesses.get(id);
   if (member === null) return ok(null);
   const wasUp = isNews && !member.isDown;
-  // Before its folders are touched: it may be at work in the wrong one.
+  // Stop the member first: it may be using the directory that is about to be removed.
   if (wasUp) await stopForNow(hand, member);
   const isRight = memberProcesses.mistakeOf(id) === null;
   if (isRight) clearStrayFolder(member.folders.data);
   if (!isNews) return ok(null);
   const started = wasUp ? await member.start() : ok(null);
-  // With another mistake left, that it refuses may be what is wanted.
-  return started.ok || !isRight ? ok(faultsMessages.configurationRightAgain) : started;
+  // A failed start is expected while another misconfiguration remains.
+  return started.ok || !isRight ? ok(faultsMessages.configurationRestored) : started;
 }
 
-/** Its start is owed from then on: what comes next may fail, and it must not stay down because of that. */
+/** Records a `start` step first, so that a later failure cannot leave the member down. */
 async function stopForNow(hand: FaultInHand, member: Member): Promise<void> {
   const { id, launches: launch } = member;
   const others = hand.entry.owed.filter((step) => step.kind !== 'start' || step.member !== id);
@@ -142,10 +141,10 @@ async function takeOut({ ensembleStore, changes }: FaultSite, member: number): U
   const { state, error, archive } = removed.value;
   if (state !== 'done') return fail(error ?? notTakenOut(member));
   if (archive !== null) removeArchived(join(ensembleStore.path, archive));
-  return ok(faultsMessages.takenOutAgain);
+  return ok(faultsMessages.memberRemoved);
 }
 
-/** It never was of use to anybody. */
+/** The directory of a member that a fault added is not worth archiving. */
 function removeArchived(folder: string): void {
   rmSync(folder, { recursive: true, force: true });
   if (readdirSync(dirname(folder)).length === 0) rmdirSync(dirname(folder));
@@ -153,8 +152,8 @@ function removeArchived(folder: string): void {
 
 function notTakenOut(member: number): ApiError {
   return operationFailed(member, {
-    what: faultsMessages.memberWhichAdded({ member }),
-    meaning: faultsMessages.changeMembersDid,
-    todo: faultsMessages.lookAtMuster4,
+    what: faultsMessages.removeFailed({ member }),
+    meaning: faultsMessages.removeFailedDetail,
+    todo: faultsMessages.retryHealHint,
   });
 }

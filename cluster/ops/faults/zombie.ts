@@ -1,4 +1,4 @@
-/** A process on a directory that was given up, with the configuration it had: what others make of it shows. */
+/** The `zombie` fault (F23): runs a removed member on its old data and configuration, to exercise fencing. */
 import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ import type { FaultInHand } from './fault-in-hand.ts';
 
 type Buried = Tombstone & { readonly archive: string };
 
-/** Members of whom an archived directory is there, by number; the last one of each. */
+/** The latest archived incarnation of each removed member, by member ID. */
 export function buried(dataFolder: string, { removed }: EnsembleRecord): ReadonlyMap<number, Buried> {
   const found = new Map<number, Buried>();
   for (const { archive, ...tombstone } of removed) {
@@ -46,7 +46,7 @@ export class Zombies {
     this.#graveyard = graveyard;
   }
 
-  /** On a copy of the directory, so that the archive stays what it was. */
+  /** Runs on a copy, so that the archive is not modified. */
   async raise(hand: FaultInHand, id: number): Promise<Result<null, ApiError>> {
     const { ensembleStore, spawn, memberModule, drill } = this.#graveyard;
     const graves = buried(ensembleStore.path, ensembleStore.record);
@@ -58,7 +58,7 @@ export class Zombies {
     const ports = await planPorts([grave.place?.clientPort ?? 0, grave.place?.peerPort ?? 0]);
     const [clientPort, peerPort] = ports ?? [];
     if (clientPort === undefined || peerPort === undefined)
-      return fail(notRaised(id, faultsMessages.noPortFree));
+      return fail(notRaised(id, faultsMessages.noFreePort));
     try {
       await cp(join(ensembleStore.path, grave.archive), folders.data, { recursive: true });
     } catch (failure) {
@@ -78,17 +78,17 @@ export class Zombies {
       reconfigure: async () => ({
         kind: 'refused',
         error: 'reconfigInProgress',
-        reason: faultsMessages.givenUp,
+        reason: faultsMessages.zombieReconfigRejected,
       }),
     });
     this.#walking.set(nameOf(hand, id), member);
     const started = await member.start();
-    const what = faultsMessages.walksAgainFor({ clientPort });
-    hand.did(started.ok ? what : faultsMessages.didNotGet({ what: started.error.what }), id);
+    const what = faultsMessages.zombieStarted({ clientPort });
+    hand.did(started.ok ? what : faultsMessages.startFailed({ reason: started.error.what }), id);
     return ok(null);
   }
 
-  /** Not before it was raised, and not any more when it found out that it was given up. */
+  /** A process exits on its own once it learns that its member was removed. */
   isWalking(fault: string, id: number): boolean {
     return this.#walking.get(nameOf({ id: fault }, id))?.isDown === false;
   }
@@ -107,7 +107,6 @@ function nameOf(hand: Pick<FaultInHand, 'id'>, id: number): string {
   return `${hand.id} ${id}`;
 }
 
-/** The ensemble as the member knew it last: it belongs to it, and nobody was given up. */
 function asItWas(
   record: EnsembleRecord,
   { member: id, incarnation }: Tombstone,
@@ -123,24 +122,24 @@ function asItWas(
   };
 }
 
-/** `members`: those of whom a directory was given up. */
+/** `members` lists the members that do have an archive. */
 export function nobodyBuried(members: readonly number[]): ApiError {
   return {
     code: 'refused',
     what:
       members.length === 0
-        ? faultsMessages.noDirectoryEarlier
-        : faultsMessages.onlyDirectoriesThese({ members: members.join(', ') }),
-    meaning: faultsMessages.onlyWhatGiven,
-    todo: faultsMessages.replaceOrRemove,
+        ? faultsMessages.noArchives
+        : faultsMessages.availableArchives({ members: members.join(', ') }),
+    meaning: faultsMessages.noArchiveDetail,
+    todo: faultsMessages.noArchiveHint,
     facts: { reason: 'nobodyBuried' },
   };
 }
 
 function notRaised(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
-    what: faultsMessages.oldDirectoryMember({ member, problem }),
-    meaning: faultsMessages.copiedFirstSo,
-    todo: faultsMessages.checkFreeDisk,
+    what: faultsMessages.zombieFailed({ member, problem }),
+    meaning: faultsMessages.zombieFailedDetail,
+    todo: faultsMessages.zombieFailedHint,
   });
 }

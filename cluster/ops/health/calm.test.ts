@@ -5,7 +5,7 @@ import { findingsOf, type Holdings, hold } from './calm.ts';
 const down: HealthReason = { kind: 'memberDown', member: 2, state: 'stopped', words: null };
 const slow = (fsyncP99Ms: number): HealthReason => ({ kind: 'slowDisk', member: 2, fsyncP99Ms, othersMs: 1 });
 
-/** What is told at each of these moments, when this was seen. */
+/** The findings reported after each sample. */
 function told(...looks: readonly (readonly [atMs: number, reasons: readonly HealthReason[]])[]) {
   let held: Holdings = new Map();
   return looks.map(([atMs, reasons]) => {
@@ -14,12 +14,12 @@ function told(...looks: readonly (readonly [atMs: number, reasons: readonly Heal
   });
 }
 
-describe('judging calmly', () => {
-  it('tells at once what is certain, and no longer than it is so', () => {
+describe('debouncing findings', () => {
+  it('reports and clears a definite finding immediately', () => {
     expect(told([0, [down]], [100, []])).toEqual([[{ ...down, sinceMs: 0 }], []]);
   });
 
-  it('waits whether it lasts, tells the newest numbers, and since when', () => {
+  it('reports after the onset delay, with the latest values and the original start time', () => {
     expect(told([0, [slow(500)]], [1_900, [slow(600)]], [2_000, [slow(700)]])).toEqual([
       [],
       [],
@@ -27,11 +27,11 @@ describe('judging calmly', () => {
     ]);
   });
 
-  it('begins anew after a moment without it', () => {
+  it('restarts the onset delay after a gap', () => {
     expect(told([0, [slow(500)]], [1_900, []], [2_000, [slow(700)]])).toEqual([[], [], []]);
   });
 
-  it('goes on telling for a while what comes and goes', () => {
+  it('keeps a finding until its clear delay has passed', () => {
     const seen = told([0, [slow(500)]], [2_000, [slow(500)]], [4_900, []], [5_000, []]);
     expect(seen.map(({ length }) => length)).toEqual([0, 1, 1, 0]);
   });

@@ -1,35 +1,32 @@
-/**
- * Calm judgement: what may be a busy moment is only told once it has lasted, and what comes and goes stays told
- * for a while. Each trouble keeps since when it has been seen.
- */
+/** Debounces health findings, so that brief spikes are not reported and intermittent problems do not flap. */
 import { type Finding, type HealthReason, reasonKey } from '../../api/health.ts';
 
 interface Patience {
-  /** It has to be so for so long. */
+  /** How long the finding must persist before it is reported. */
   readonly onsetMs: number;
-  /** It has to be gone for so long. */
+  /** How long it must be absent before it is cleared. */
   readonly restMs: number;
 }
 
 const atOnce: Patience = { onsetMs: 0, restMs: 0 };
 
-/** What is not listed is certain as soon as it is seen. */
+/** Unlisted kinds are reported and cleared immediately. */
 const patience: Partial<Record<HealthReason['kind'], Patience>> = {
-  // The ends of a link fall silent one after the other.
+  // The two ends of a link time out at slightly different times.
   linkCut: { onsetMs: 600, restMs: 0 },
   linkDead: { onsetMs: 600, restMs: 0 },
   partitioned: { onsetMs: 600, restMs: 0 },
-  // The third one's word may be on its way.
+  // A third member's digest may still arrive.
   diverged: { onsetMs: 600, restMs: 0 },
   linkSlow: { onsetMs: 4_000, restMs: 2_000 },
-  // It is already a count of ten seconds.
+  // The loss count already covers ten seconds.
   linkLossy: { onsetMs: 0, restMs: 2_000 },
   slowDisk: { onsetMs: 2_000, restMs: 3_000 },
   starved: { onsetMs: 2_000, restMs: 2_000 },
   clockOff: { onsetMs: 1_000, restMs: 0 },
-  // A storm takes the members down and lets them up again, more than once.
+  // Overload tends to come in waves.
   overload: { onsetMs: 2_000, restMs: 10_000 },
-  // Between two steps of a change, or of an operator who takes several.
+  // These are normal between the steps of a membership change, or between consecutive changes.
   evenVoters: { onsetMs: 60_000, restMs: 0 },
   learnerWaits: { onsetMs: 60_000, restMs: 0 },
   voterUnknown: { onsetMs: 1_000, restMs: 0 },
@@ -39,13 +36,11 @@ interface Held {
   readonly reason: HealthReason;
   readonly sinceMs: number;
   readonly seenMs: number;
-  /** It has lasted long enough to be told. */
   readonly told: boolean;
 }
-/** By what each is about. */
+/** Keyed by `reasonKey`. */
 export type Holdings = ReadonlyMap<string, Held>;
 
-/** What is held against the ensemble after these reasons were seen. */
 export function hold(before: Holdings, reasons: readonly HealthReason[], nowMs: number): Holdings {
   const held = new Map<string, Held>();
   for (const reason of reasons) {
@@ -71,7 +66,7 @@ export function findingsOf(held: Holdings): readonly Finding[] {
   return [...held.values()].filter(({ told }) => told).map(({ reason, sinceMs }) => ({ ...reason, sinceMs }));
 }
 
-/** Two that differ are compared with a third one at the next checkpoint. */
+/** Without a majority, wait for the next checkpoint to compare with a third member. */
 const undecided: Patience = { onsetMs: 10_000, restMs: 0 };
 
 function patienceWith(reason: HealthReason): Patience {

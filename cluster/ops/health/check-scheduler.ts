@@ -1,4 +1,4 @@
-/** Decides when the supervisor evaluates the ensemble's health: after changes, and periodically to notice silence. */
+/** Schedules health checks: after changes, and periodically to detect unresponsive members. */
 
 const activePeriodMs = 250;
 /** Longer than the interval between the reports of idle members. */

@@ -1,24 +1,24 @@
-/** The members are well, and their clients are not: too much is asked, or many sessions expire. */
+/** Health rules for client overload and mass session expiry. */
 import { atSight, type Judge } from './judge.ts';
 import { isLossy } from './links.ts';
 
 /**
- * Requests that wait at one member, times the seconds that the slowest take: many short waits are throughput, few
- * long ones are large writes. Twelve clients with 32 requests each under way come to 12.
+ * Threshold for queued requests × p99 latency in seconds. Either factor alone is normal, with high throughput
+ * or large writes. For comparison, 12 clients with 32 requests in flight each score about 12.
  */
 const burdenMin = 100;
 const latencyMinMs = 500;
 const waitingMin = 20;
 
-/** Without a leader nobody is answered, however little is asked: that has its own name. */
+/** Requires a leader: without one, requests queue at any load, and `noLeader` is reported instead. */
 export const load = atSight(({ reporting, leader }) =>
   reporting.flatMap((member) => {
     const { id, report } = member;
     const { unanswered, outstanding, latencyP99Ms, requestsPerSecond, busiest } = report;
-    // Clients that gave up leave behind what they asked for.
+    // Requests can remain outstanding after their clients disconnect.
     const waiting = Math.max(unanswered, outstanding);
     if (leader === null || report.leader !== leader.id || latencyP99Ms === null) return [];
-    // Then requests wait however few they are.
+    // A lossy link to the leader delays requests at any load.
     if (isLossy(member, leader.id)) return [];
     const isHeavy = waiting >= waitingMin && (waiting * latencyP99Ms) / 1_000 >= burdenMin;
     if (latencyP99Ms < latencyMinMs || !isHeavy) return [];
@@ -35,24 +35,24 @@ export const load = atSight(({ reporting, leader }) =>
   }),
 );
 
-/** Sessions that expire within this time: so many, and so large a part of all. */
+/** Expiries within this window must reach both the minimum count and the minimum share. */
 const expiryWindowMs = 30_000;
 const expiredMin = 3;
 const expiredShareMin = 0.2;
 
 interface Expiry {
-  /** What each member has counted. */
+  /** The last `sessionsExpired` value of each member. */
   readonly counted: ReadonlyMap<number, number>;
   readonly recent: readonly { readonly atMs: number; readonly sessions: number }[];
 }
 
-/** Leaders count them, each its own. */
+/** Each member counts only the sessions that it expired as leader, so the increments are summed. */
 export const sessions: Judge<Expiry> = {
   start: { counted: new Map(), recent: [] },
   remember: ({ counted, recent }, { reporting, nowMs }) => {
     const now = new Map(reporting.map(({ id, report }) => [id, report.sessionsExpired]));
     let more = 0;
-    // One that is seen for the first time, or started again, has a count of its own past.
+    // A member's first sample, or a counter reset by a restart, only sets the baseline.
     for (const [id, count] of now) more += Math.max(0, count - (counted.get(id) ?? count));
     const kept = recent.filter(({ atMs }) => nowMs - atMs < expiryWindowMs);
     return {

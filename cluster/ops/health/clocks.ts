@@ -1,17 +1,15 @@
 /**
- * Members whose wall clock is wrong. Each tells its own in its reports; a report takes its time, which makes the
- * clock look late, so the promptest of the last ones counts.
+ * Health rule for wall-clock skew. Report latency makes a clock appear to be behind, so the rule uses the
+ * largest recent offset, which belongs to the fastest report.
  */
 import type { Judge } from './judge.ts';
 
-/** A clock may be off by less: nobody would notice. */
 const offsetMinMs = 1_000;
-/** Reports that are looked at, and how many there must be. */
 const windowMs = 4_000;
 const samplesMin = 4;
 
 interface Sample {
-  /** When the report came. */
+  /** When the report was received. */
   readonly atMs: number;
   readonly offsetMs: number;
 }
@@ -31,7 +29,7 @@ export const clocks: Judge<Samples> = {
     reporting.flatMap(({ id }) => {
       const known = samples.get(id) ?? [];
       const offsetMs = Math.round(Math.max(...known.map((sample) => sample.offsetMs)));
-      // One that was set right is right at once.
+      // Clear the finding as soon as the clock is corrected.
       const isOffNow = Math.abs(known.at(-1)?.offsetMs ?? 0) >= offsetMinMs;
       const isOff = known.length >= samplesMin && isOffNow && Math.abs(offsetMs) >= offsetMinMs;
       return isOff ? [{ kind: 'clockOff', member: id, offsetMs }] : [];

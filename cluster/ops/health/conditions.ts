@@ -1,4 +1,4 @@
-/** What members say is wrong with themselves. */
+/** Health rule for problems that members report about themselves. */
 import type { HealthReason } from '../../api/health.ts';
 import { atSight } from './judge.ts';
 import type { Reporting } from './scene.ts';

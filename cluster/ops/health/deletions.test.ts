@@ -11,13 +11,13 @@ import { deletions } from './deletions.ts';
 import { seated } from './judge.ts';
 import { sceneOf } from './scene.ts';
 
-describe('znodes that go', () => {
-  /** One in ten has others below it, if nothing else is said. */
+describe('mass deletion rule', () => {
+  /** By default, one znode in ten has children. */
   const holding = (znodes: number, { ephemerals = 0, parents = znodes / 10 } = {}): SampleMember => ({
     report: { ...leads.report, znodes, ephemerals, parents },
   });
 
-  it('with all that was below them are told, until they are back', () => {
+  it('reports a deleted subtree until it is restored', () => {
     const gone = (afterMs: number) => [holding(afterMs < 2_000 ? 100 : 60), follows];
     expect(watched(deletions, 60_000, gone)).toEqual([{ kind: 'znodesGone', before: 100, left: 60 }]);
     const back = (afterMs: number) => [
@@ -28,7 +28,7 @@ describe('znodes that go', () => {
     expect(watched(deletions, 60_000, back)).toEqual([]);
   });
 
-  it('stay told though clients go on writing others', () => {
+  it('keeps the finding while clients create other znodes', () => {
     const growing = (afterMs: number) => {
       const [znodes, parents] = afterMs < 2_000 ? [300, 20] : [271, 15];
       return [holding(znodes + afterMs / 200, { parents }), follows];
@@ -36,7 +36,7 @@ describe('znodes that go', () => {
     expect(watched(deletions, 60_000, growing)).toMatchObject([{ kind: 'znodesGone', before: 309 }]);
   });
 
-  it('from a queue are its work', () => {
+  it('ignores a queue being drained', () => {
     const drained = (afterMs: number) => [
       holding(Math.max(20, 400 - afterMs / 50), { parents: 10 }),
       follows,
@@ -44,7 +44,7 @@ describe('znodes that go', () => {
     expect(watched(deletions, 10_000, drained)).toEqual([]);
   });
 
-  it('with the workload that had written them are no trouble', () => {
+  it('ignores workload cleanup', () => {
     const cleared = (clearing: boolean) => {
       const seat = seated(deletions);
       const see = (znodes: number, afterMs: number, changes = {}) => {
@@ -62,7 +62,7 @@ describe('znodes that go', () => {
     expect(cleared(false)).toEqual([{ kind: 'znodesGone', before: 500, left: 40 }]);
   });
 
-  it('are none when a leader that is behind has not got them yet', () => {
+  it('ignores a leader that has not applied all entries yet', () => {
     const late = (afterMs: number) =>
       afterMs < 2_000
         ? [holding(100), follows]
@@ -70,7 +70,7 @@ describe('znodes that go', () => {
     expect(watched(deletions, 60_000, late)).toEqual([]);
   });
 
-  it('are none when members were started and go through their log', () => {
+  it('ignores log replay at startup', () => {
     const started = (afterMs: number) =>
       afterMs < 600
         ? [{ report: { ...holding(100).report, serving: false } }, follows]
@@ -78,7 +78,7 @@ describe('znodes that go', () => {
     expect(watched(deletions, 30_000, started)).toEqual([]);
   });
 
-  it('a few at a time, or with their sessions, are nothing to speak of', () => {
+  it('ignores gradual deletions and ephemeral znodes', () => {
     expect(watched(deletions, 60_000, (afterMs) => [holding(1_000 - afterMs / 400), follows])).toEqual([]);
     const leaving = (afterMs: number) => [
       afterMs < 2_000 ? holding(100, { ephemerals: 90 }) : holding(10),

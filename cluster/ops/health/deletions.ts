@@ -1,23 +1,23 @@
 /**
- * A whole subtree went within seconds: by mistake, more often than not. Queues lose as many znodes all the time, but
- * not the one that their entries are below: only who deletes a subtree takes away parents as well.
+ * Health rule that detects the sudden, usually accidental, deletion of a subtree. Draining a queue also
+ * deletes many znodes, so the number of parent znodes must drop as well.
  */
 import type { Judge } from './judge.ts';
 
-/** Deleted one by one by a single client, a large subtree takes some seconds. */
+/** One client needs several seconds to delete a large subtree. */
 const windowMs = 15_000;
 const goneMin = 20;
 const goneShareMin = 0.05;
-/** Of what went: clients write and delete other znodes meanwhile. */
+/** Share of the deleted znodes that must reappear. Approximate, because other writes change the count. */
 const returnShareMin = 0.5;
-/** After so long without a complaint it was meant. */
+/** After this long, the deletion is assumed to be intentional. */
 const toldMs = 10 * 60_000;
-/** Reports are from before: what a workload took away may show after it has ended. */
+/** Reports lag, so a workload's cleanup can appear after the workload has stopped. */
 const clearedMs = 1_000;
 
 interface Size {
   readonly atMs: number;
-  /** That belong to no session. */
+  /** Excludes ephemeral znodes. */
   readonly znodes: number;
   readonly parents: number;
   readonly applied: number;
@@ -26,9 +26,9 @@ interface Size {
 interface Memory {
   /** Within the window, oldest first. */
   readonly recent: readonly Size[];
-  /** The largest before much of it went, and the least since; null: nothing did. */
+  /** The size before the detected deletion, with the lowest znode count since then in `left`. */
   readonly lost: (Size & { readonly left: number }) | null;
-  /** When the workload was last seen taking away what it had written. */
+  /** When workload cleanup was last observed. */
   readonly clearingMs: number;
 }
 
@@ -37,11 +37,11 @@ export const deletions: Judge<Memory> = {
   remember: (before, { leader, nowMs, clearing }) => {
     const clearingMs = clearing ? nowMs : before.clearingMs;
     if (clearing || nowMs - clearingMs < clearedMs) return { recent: [], lost: before.lost, clearingMs };
-    // One that was just started still applies the deletions of its log.
+    // A member that has just started is still replaying old deletions.
     if (leader === null || !leader.report.serving) return before;
     const { znodes, ephemerals, parents, applied } = leader.report;
     const known = before.recent.filter(({ atMs }) => nowMs - atMs < windowMs);
-    // A new leader whose store is behind lacks what it has not applied yet.
+    // A new leader that is behind may not have created the znodes yet.
     if (applied < (known.at(-1)?.applied ?? 0)) return { ...before, recent: known };
     const now = { atMs: nowMs, znodes: znodes - ephemerals, parents, applied };
     const recent = [...known, now];
@@ -51,7 +51,7 @@ export const deletions: Judge<Memory> = {
     leader === null || lost === null ? [] : [{ kind: 'znodesGone', before: lost.znodes, left: lost.left }],
 };
 
-/** Until the subtree is back, however slowly: what clients add elsewhere makes up for znodes, hardly for parents. */
+/** The parent count must recover too: unrelated writes add znodes, but rarely parents. */
 function stillLost(lost: Memory['lost'], now: Size): Memory['lost'] {
   if (lost === null || now.atMs - lost.atMs >= toldMs) return null;
   const returned = now.znodes - lost.left;

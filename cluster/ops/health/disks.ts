@@ -1,26 +1,25 @@
 /**
- * Disks on which writes take long to be durable. A busy machine makes all of them slow, so one counts as slow beside
- * the fastest; but members often share a disk, so beyond a second nothing excuses it. Heartbeats hide it: a slow
- * leader stays leader, and everybody waits (drill D08).
+ * Health rule for slow fsync, which heartbeats do not reveal (drill D08). A busy machine slows every disk, so
+ * each member is compared with the fastest. Members often share a disk, so there is also an absolute limit.
  */
 import type { HealthReason } from '../../api/health.ts';
 import type { Judge } from './judge.ts';
 import type { Reporting, Scene } from './scene.ts';
 
-/** Where nobody set a limit, in milliseconds: etcd warns from a tenth of it on, but its disk is its own. */
+/** Default threshold. Ten times etcd's, which assumes a dedicated disk. */
 const slowMs = 100;
-/** So many times slower than the fastest. */
+/** Relative to the fastest other member. */
 const slowFactor = 4;
-/** Slow whatever the others take, once the last ten seconds had so much of it. */
+/** Absolute limit. Applies once fsyncs have taken `sustainedMs` of the last ten seconds. */
 const slowForAllMs = 1_000;
 const slowForAllLastsMs = 4_000;
 const lagFactor = 3;
-/** Group commits that must have been measured, and the few that do when each takes a second. */
+/** Minimum sample count. Fewer samples suffice when each takes `longFsyncMs`. */
 const fsyncsMin = 5;
 const longFsyncMs = 1_000;
 const longFsyncsMin = 2;
 
-/** Since when a member's disk has had the same write to do. */
+/** For each member with unpersisted entries, when its persisted index last advanced. */
 type Waiting = ReadonlyMap<number, { readonly persisted: number; readonly sinceMs: number }>;
 
 export const disks: Judge<Waiting> = {
@@ -44,7 +43,7 @@ function slowDisk(
   member: Reporting,
   { scene, waitedMs }: { readonly scene: Scene; readonly waitedMs: number },
 ): readonly HealthReason[] {
-  // A full or failing disk is another trouble.
+  // A full or failing disk is reported as `diskTrouble`.
   if (member.report.disk.kind !== 'ok') return [];
   const doneMs = typical(member) ?? 0;
   const typicalMs = Math.max(doneMs, waitedMs);
@@ -52,7 +51,7 @@ function slowDisk(
     .filter(({ id }) => id !== member.id)
     .flatMap((other) => typical(other) ?? []);
   const othersMs = others.length === 0 ? null : Math.min(...others);
-  // A process that is held up itself notices late that its disk is done.
+  // Event loop lag inflates the measured fsync time.
   const lateMs = lagFactor * member.report.loopLagMs;
   const isLasting = Math.max(waitedMs, doneMs * member.report.fsyncs) >= slowForAllLastsMs;
   const usualMs = Math.min(
@@ -65,21 +64,21 @@ function slowDisk(
   return [{ kind: 'slowDisk', member: member.id, fsyncP99Ms, othersMs: fastestP99Ms(member, scene) }];
 }
 
-/** Of the others; null: they wrote too little to say. */
+/** Among the other members. Null if they have too few samples. */
 function fastestP99Ms({ id }: Reporting, { reporting }: Scene): number | null {
   const others = reporting.filter((other) => other.id !== id && typical(other) !== null);
   const known = others.flatMap(({ report }) => report.fsyncP99Ms ?? []);
   return known.length === 0 ? null : Math.round(Math.min(...known));
 }
 
-/** Half of the last group commits took longer: one slow write is no slow disk. Null: too few to say. */
+/** The median ignores isolated slow writes. Null if there are too few samples. */
 function typical({ report: { fsyncTypicalMs, fsyncs } }: Reporting): number | null {
   if (fsyncTypicalMs === null) return null;
   const enough = fsyncs >= (fsyncTypicalMs >= longFsyncMs ? longFsyncsMin : fsyncsMin);
   return enough ? fsyncTypicalMs : null;
 }
 
-/** A disk that does not come back at all measures nothing. */
+/** Age of the pending write. A hung disk produces no fsync samples. */
 function waitedMs({ id, report }: Reporting, { nowMs }: Scene, waiting: Waiting): number {
   const known = waiting.get(id);
   const stands = known?.persisted === report.persisted && report.last > report.persisted;

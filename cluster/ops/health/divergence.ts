@@ -1,7 +1,7 @@
 /**
- * Members that applied the same entries and hold something else: divergence. Where a majority of
- * the voters agrees, the others are wrong; otherwise nobody can tell. A store that was wrong once stays so until
- * it agrees again later on, or its member comes back under another incarnation.
+ * Health rule for divergence: different store digests at the same applied index. If a majority of voters
+ * agrees, the others are reported; otherwise all sides are. A finding remains until the member matches the
+ * majority again or is replaced by a new incarnation.
  */
 import type { Judge } from './judge.ts';
 import type { Reporting, Scene } from './scene.ts';
@@ -20,7 +20,7 @@ export const divergence: Judge<Differences> = {
     const differences = differencesAfter(before, scene);
     return scene.reporting.flatMap(({ id, report }) => {
       const difference = differences.get(id);
-      // Who fenced itself says so in its own words.
+      // A fenced member is already reported as `memberFenced`.
       if (difference === undefined || report.fenced !== null) return [];
       const { index, majority } = difference;
       return [{ kind: 'diverged', member: id, index, majority: [...majority] }];
@@ -49,12 +49,12 @@ function compare(
   const { index, sides, scene } = at;
   const right = sides.find((side) => isMajority(side, scene)) ?? [];
   for (const { id } of right) if ((differences.get(id)?.index ?? index) <= index) differences.delete(id);
-  // Who is known to be wrong says nothing about others.
+  // A member known to have diverged is not evidence against others.
   const witnesses = sides.map((side) => side.filter(({ id }) => !isWrong(differences.get(id))));
   if (witnesses.filter((side) => side.length > 0).length < 2) return;
   const majority = right.map(({ id }) => id).sort((a, b) => a - b);
   for (const { id, report } of witnesses.flat()) {
-    // The first index tells most, but for who was right.
+    // Keep the earliest index, unless this comparison identifies a majority.
     if (majority.includes(id) || (differences.has(id) && majority.length === 0)) continue;
     differences.set(id, { incarnation: report.incarnation, index, majority });
   }
@@ -68,7 +68,7 @@ function isMajority(side: readonly Reporting[], { voters }: Scene): boolean {
   return side.filter(({ id }) => voters.has(id)).length * 2 > voters.size;
 }
 
-/** What each member last compared, and what it holds now. */
+/** Groups members by index and digest, using both their last checkpoint and their current state. */
 function digestsByIndex(reporting: readonly Reporting[]): ReadonlyMap<number, Map<string, Reporting[]>> {
   const byIndex = new Map<number, Map<string, Reporting[]>>();
   for (const member of reporting) {

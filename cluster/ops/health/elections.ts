@@ -1,7 +1,7 @@
-/** Terms that come and go: every one of them is an election that somebody began. */
+/** Health rule for election storms. */
 import type { Judge } from './judge.ts';
 
-/** So many new terms within this time; a leader that is killed costs one or two. */
+/** New terms per window. A single leader failure takes one or two. */
 const termsMin = 6;
 const windowMs = 15_000;
 
@@ -10,7 +10,7 @@ interface Seen {
   readonly atMs: number;
 }
 
-/** Terms are counted as they are seen: a member that comes back with an old one does not make up the difference. */
+/** Counts observed increases, not the difference in terms, so a member returning from an old term counts once. */
 export const elections: Judge<readonly Seen[]> = {
   start: [],
   remember: (seen, { reporting, nowMs }) => {

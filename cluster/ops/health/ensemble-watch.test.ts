@@ -11,7 +11,7 @@ import {
 import { EnsembleWatch } from './ensemble-watch.ts';
 import type { Seen } from './scene.ts';
 
-/** Members that are up and name `leader`, in this term; the one named 'down' has crashed. */
+/** Three members that report `leader` and `term`. Those listed in `down` have crashed. */
 function members(options: {
   readonly leader: number | null;
   readonly term: number;
@@ -27,8 +27,8 @@ function members(options: {
   return sampleSeen(sampleMembers(cases, atMs));
 }
 
-describe('watching an ensemble', () => {
-  it('tells of a lost leader, its successor and the time between, each once', () => {
+describe('HealthMonitor', () => {
+  it('emits one event each for a lost leader and its successor, with the gap', () => {
     const watch = new EnsembleWatch();
     watch.look(members({ leader: 1, term: 1, atMs: 0 }), 0);
     const lost = members({ leader: 1, term: 1, down: 1, atMs: 1_000 });
@@ -44,7 +44,7 @@ describe('watching an ensemble', () => {
     ]);
   });
 
-  it('tells a majority without a leader from no majority', () => {
+  it('distinguishes a missing leader from a lost quorum', () => {
     const watch = new EnsembleWatch();
     watch.look(members({ leader: 1, term: 1, atMs: 0 }), 0);
     const leaderless = watch.look(members({ leader: 1, term: 1, down: 1, atMs: 1_000 }), 1_000);
@@ -55,7 +55,7 @@ describe('watching an ensemble', () => {
     ]);
   });
 
-  it('leaves followers time to confirm a new leader, and members to start', () => {
+  it('allows time for startup and for followers to confirm a new leader', () => {
     const watch = new EnsembleWatch();
     const alone = (atMs: number): Seen => {
       const cases = [1, 2, 3].map((id) => ({
@@ -73,7 +73,7 @@ describe('watching an ensemble', () => {
     ]);
   });
 
-  it('tells of a leader re-elected in a new term', () => {
+  it('emits an event when the leader is re-elected in a new term', () => {
     const watch = new EnsembleWatch();
     watch.look(members({ leader: 1, term: 1, atMs: 0 }), 0);
     expect(watch.look(members({ leader: 1, term: 3, atMs: 9 }), 9)).toMatchObject([

@@ -1,4 +1,4 @@
-/** Watches the ensemble as a whole: its health, its leader, and what changed since the last look. */
+/** Runs the health rules and emits events when the ensemble's health or leader changes. */
 import { type Health, lacksLeader, membersOf, reasonKey } from '../../api/health.ts';
 import { reasonSentence } from '../../api/health-words.ts';
 import { isToldElsewhere, pageOf } from '../../api/runbook.ts';
@@ -23,13 +23,12 @@ import { sorted, verdictOf } from './verdict.ts';
 interface Leader {
   readonly id: number;
   readonly term: number;
-  /** Since when it was seen to lead. */
   readonly sinceMs: number;
 }
 
-/** Followers of a new leader have said so by then: reports come every 200 ms. */
+/** Time for followers to report a new leader. Reports arrive every 200 ms. */
 const confirmedMs = 1_000;
-/** Until then members may still be starting, which is no trouble. */
+/** An ensemble that has not been healthy yet emits no `healthChanged` event for this long. */
 const startedMs = 10_000;
 
 export class EnsembleWatch {
@@ -54,10 +53,9 @@ export class EnsembleWatch {
   #leader: Leader | null = null;
   #leaderlessSinceMs: number | null = null;
   #firstLookMs: number | null = null;
-  /** What was told of the health last; null: nothing yet. */
   #told: Told | null = null;
 
-  /** The verdict as of now, in wall time. */
+  /** The current health, with wall-clock timestamps. Does not update the monitor's state. */
   health(seen: Seen, wallMs: number): Health {
     const { sinceMs, reasons, ...health } = this.#judge(sceneOf(seen, wallMs)).health;
     const { clockSetMs } = seen;
@@ -68,7 +66,7 @@ export class EnsembleWatch {
     };
   }
 
-  /** Judges anew and returns what is worth telling, oldest first. */
+  /** Records a sample and returns the resulting events in order. */
   look(seen: Seen, wallMs: number): readonly NewEvent[] {
     const scene = sceneOf(seen, wallMs);
     for (const judge of this.#judges) judge.look(scene);
@@ -131,7 +129,7 @@ export class EnsembleWatch {
     const facts = {
       level,
       before: before?.level ?? null,
-      // Without a leader nobody works, and that says nothing of how many could.
+      // Without a leader no member counts as working, so the numbers would be misleading.
       working: isLeaderless ? null : health.working,
       total: isLeaderless ? null : health.total,
     };

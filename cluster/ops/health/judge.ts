@@ -1,16 +1,15 @@
-/** One concern of the ensemble's health: what it says about a scene, and what it has to remember for that. */
+/** Interfaces for health rules. Each rule detects one class of problem. */
 import type { HealthReason } from '../../api/health.ts';
 import type { Scene } from './scene.ts';
 
-/** Both functions depend on their input alone. */
+/** Both functions must be pure. */
 export interface Judge<Memory> {
   readonly start: Memory;
-  /** What is worth remembering after this scene. */
   remember(memory: Memory, scene: Scene): Memory;
   reasons(scene: Scene, memory: Memory): readonly HealthReason[];
 }
 
-/** A judge at work: with the memory of the ensemble that it looks at. */
+/** A rule together with its state for one ensemble. */
 export interface Seat {
   look(scene: Scene): void;
   reasons(scene: Scene): readonly HealthReason[];
@@ -26,7 +25,6 @@ export function seated<Memory>(judge: Judge<Memory>): Seat {
   };
 }
 
-/** Takes no memory: the scene says it all. */
 export function atSight(reasons: (scene: Scene) => readonly HealthReason[]): Seat {
   return { look: () => undefined, reasons };
 }

@@ -19,11 +19,11 @@ import { progress } from './progress.ts';
 
 const reports = (report: SampleMember['report'] = {}): SampleMember => ({ report });
 
-describe('a member that is behind', () => {
+describe('progress rule', () => {
   const behindBy = (count: number, applied: number): SampleMember =>
     reports({ commit: applied + count, persisted: applied + count, last: applied + count, applied });
 
-  it('stands still when it applies nothing for two seconds, though it misses one entry only', () => {
+  it('reports a stall after two seconds without applying, even one entry behind', () => {
     const at = () => [leads, behindBy(1, 100), follows];
     expect(watched(progress, 1_800, at)).toEqual([]);
     expect(watched(progress, 2_000, at)).toEqual([
@@ -31,22 +31,22 @@ describe('a member that is behind', () => {
     ]);
   });
 
-  it('lags when it is its disk or its leader that keeps it waiting', () => {
+  it('reports lag if the member is waiting for its disk or the leader', () => {
     const at = () => [leads, reports({ commit: 100, persisted: 90, applied: 90 }), follows];
     expect(watched(progress, 2_000, at)).toEqual([{ kind: 'memberLagging', member: 2, behind: 10 }]);
   });
 
-  it('is well while it applies something', () => {
+  it('ignores a member that is making progress', () => {
     expect(watched(progress, 9_000, (afterMs) => [leads, behindBy(4_000, afterMs), follows])).toEqual([]);
   });
 
-  it('starts anew once it has caught up, however long nothing was written', () => {
+  it('resets the timer when the member catches up', () => {
     const at = (afterMs: number) => [leads, behindBy(afterMs === 1_000 ? 0 : 1, 100), follows];
     expect(watched(progress, 2_800, at)).toEqual([]);
     expect(watched(progress, 3_200, at)).toHaveLength(1);
   });
 
-  it('is found when nobody leads, too', () => {
+  it('detects stalls without a leader', () => {
     expect(watched(progress, 2_000, () => [crashedWith(), behindBy(3, 100), behindBy(3, 100)])).toMatchObject(
       [
         { kind: 'applyStalled', member: 2 },
@@ -56,30 +56,30 @@ describe('a member that is behind', () => {
   });
 });
 
-describe('a disk', () => {
+describe('slow disk rule', () => {
   const fsync = (medianMs: number, fsyncs = 20): SampleMember =>
     reports({ fsyncTypicalMs: medianMs, fsyncP99Ms: medianMs * 2, fsyncs });
 
-  it('is slow when the others are not', () => {
+  it('reports a disk that is slower than the others', () => {
     expect(watched(disks, 0, () => [leads, fsync(420), fsync(3)])).toEqual([
       { kind: 'slowDisk', member: 2, fsyncP99Ms: 840, othersMs: 6 },
     ]);
   });
 
-  it('is not, when the whole machine is busy, or too little was written to say', () => {
+  it('ignores a busy machine and too few samples', () => {
     expect(watched(disks, 0, () => [fsync(300), fsync(420), fsync(200)])).toEqual([]);
     expect(watched(disks, 0, () => [leads, fsync(420, 3), fsync(3)])).toEqual([]);
     const heldUp = reports({ fsyncTypicalMs: 420, fsyncs: 20, loopLagMs: 200 });
     expect(watched(disks, 0, () => [leads, heldUp, fsync(3)])).toEqual([]);
   });
 
-  it('is measured by the limit that was set', () => {
+  it('uses the configured threshold', () => {
     const at = () => [leads, fsync(60), fsync(3)];
     expect(watched(disks, 0, at)).toEqual([]);
     expect(watched(disks, 0, at, { slowDiskMs: 50 })).toHaveLength(1);
   });
 
-  it('is slow when all are, once it takes seconds', () => {
+  it('reports all disks if every fsync takes seconds', () => {
     const all = (medianMs: number, fsyncs: number) => () => [1, 2, 3].map(() => fsync(medianMs, fsyncs));
     expect(watched(disks, 0, all(2_000, 4))).toMatchObject([{ member: 1 }, { member: 2 }, { member: 3 }]);
     expect(watched(disks, 0, all(2_000, 1))).toEqual([]);
@@ -87,7 +87,7 @@ describe('a disk', () => {
     expect(watched(disks, 0, all(60, 20), { slowDiskMs: 50 })).toHaveLength(3);
   });
 
-  it('is slow before its first write comes back', () => {
+  it('reports a hung write before it completes', () => {
     const at = () => [leads, reports({ last: 101, persisted: 100 }), fsync(3)];
     expect(watched(disks, 800, at)).toEqual([]);
     expect(watched(disks, 1_400, at)).toEqual([
@@ -95,7 +95,7 @@ describe('a disk', () => {
     ]);
   });
 
-  it('is not for one write that waits, while the whole machine is busy', () => {
+  it('tolerates one slow write on a busy machine', () => {
     const waits = reports({ last: 101, persisted: 100, fsyncTypicalMs: 20, fsyncs: 4 });
     const at = () => [fsync(300), waits, fsync(300)];
     expect(watched(disks, 1_100, at)).toEqual([]);
@@ -103,27 +103,27 @@ describe('a disk', () => {
   });
 });
 
-describe('a wall clock', () => {
-  /** Member 2's clock, and how long its reports take. */
+describe('clock skew rule', () => {
+  /** Sets the clock offset and report latency of member 2. */
   const clock = (offsetMs: number, delayMs: (afterMs: number) => number) => (afterMs: number) => [
     leads,
     reports({ wallMs: 5_000_000 + afterMs - 100 + offsetMs - delayMs(afterMs) }),
   ];
 
-  it('is off by what the promptest report says', () => {
+  it('takes the offset from the fastest report', () => {
     const late = (afterMs: number) => (afterMs % 1_000 === 0 ? 0 : 700);
     const [ahead] = watched(clocks, 4_000, clock(3_600_000, late));
     expect(ahead).toEqual({ kind: 'clockOff', member: 2, offsetMs: 3_600_000 });
     expect(watched(clocks, 4_000, clock(-5_000, late))).toMatchObject([{ offsetMs: -5_000 }]);
   });
 
-  it('is right as soon as it was set right', () => {
+  it('clears as soon as the clock is corrected', () => {
     const set = (afterMs: number) => clock(afterMs < 3_900 ? 3_600_000 : 0, () => 0)(afterMs);
     expect(watched(clocks, 3_800, set)).toHaveLength(1);
     expect(watched(clocks, 4_000, set)).toEqual([]);
   });
 
-  it('is right however late some reports come', () => {
+  it('ignores delayed reports', () => {
     expect(
       watched(
         clocks,
@@ -134,35 +134,35 @@ describe('a wall clock', () => {
   });
 });
 
-describe('terms', () => {
+describe('election storm rule', () => {
   const inTerm = (term: number) => [reports({ term }), reports({ term }), reports({ term })];
 
-  it('that come and go are a storm', () => {
+  it('reports rapidly increasing terms', () => {
     const [storm] = watched(elections, 6_000, (afterMs) => inTerm(5 + Math.floor(afterMs / 400)));
     expect(storm).toEqual({ kind: 'electionStorm', termsPerMinute: 64, term: 20 });
   });
 
-  it('are none when a member comes back with an old one, or a leader is replaced', () => {
+  it('ignores a single jump in the term', () => {
     expect(watched(elections, 3_000, (afterMs) => inTerm(afterMs < 1_000 ? 5 : 500))).toEqual([]);
   });
 });
 
-describe('a store', () => {
-  it('that differs from two others is the wrong one, also when it leads', () => {
+describe('divergence rule', () => {
+  it('reports the member that differs from the majority, even the leader', () => {
     const at = () => [reports({ role: 'leader', digest: 'bb' }), follows, follows];
     expect(watched(divergence, 0, at)).toEqual([
       { kind: 'diverged', member: 1, index: 100, majority: [2, 3] },
     ]);
   });
 
-  it('that differs from one other may be either', () => {
+  it('reports both sides if neither is a majority', () => {
     expect(watched(divergence, 0, () => [leads, reports({ digest: 'bb' }), crashedWith()])).toMatchObject([
       { member: 1, majority: [] },
       { member: 2, majority: [] },
     ]);
   });
 
-  it('that is known to be wrong accuses nobody', () => {
+  it('does not compare others with a member known to have diverged', () => {
     const at = (afterMs: number) => [
       reports({ role: 'leader', applied: afterMs === 0 ? 100 : 900 }),
       reports({ applied: afterMs === 0 ? 100 : 500 }),
@@ -171,7 +171,7 @@ describe('a store', () => {
     expect(watched(divergence, 400, at)).toMatchObject([{ member: 3, index: 100, majority: [1, 2] }]);
   });
 
-  it('stays wrong while the others go on, until it comes back as another incarnation', () => {
+  it('keeps the finding until the member has a new incarnation', () => {
     const at = (back: number) => (afterMs: number) => [
       reports({ role: 'leader', applied: 100 + afterMs }),
       reports({ applied: 100 + afterMs }),
@@ -181,7 +181,7 @@ describe('a store', () => {
     expect(watched(divergence, 1_000, at(800))).toEqual([]);
   });
 
-  it('is compared where members last compared theirs, though they have gone on', () => {
+  it('compares checkpoints when the applied indexes differ', () => {
     const checked = (digest: string, applied: number) =>
       reports({ applied, digest: String(applied), checkpoint: { index: 1_000, digest } });
     expect(
@@ -190,8 +190,8 @@ describe('a store', () => {
   });
 });
 
-describe('a process', () => {
-  it('that keeps ending is in a loop, with its last words', () => {
+describe('process rules', () => {
+  it('report repeated crashes as a crash loop, with the exit message', () => {
     const at = (afterMs: number) => [leads, afterMs % 1_000 < 600 ? follows : crashedWith('defect', 'Why.')];
     expect(watched(processes, 1_800, at)).toMatchObject([
       { kind: 'memberDown', state: 'crashed', words: 'Why.' },
@@ -201,7 +201,7 @@ describe('a process', () => {
     ]);
   });
 
-  it('that was paused has a moment to speak again', () => {
+  it('give a resumed member time to report', () => {
     const silentSince = (pausedMs: number) => (afterMs: number) => [
       leads,
       afterMs < pausedMs ? { ...paused, ageMs: afterMs } : { ageMs: afterMs },
@@ -213,13 +213,13 @@ describe('a process', () => {
     expect(watched(processes, 5_200, silentSince(0))).toMatchObject([{ kind: 'memberSilent', member: 2 }]);
   });
 
-  it('that somebody kills is in no loop', () => {
+  it('do not count deliberate kills as a crash loop', () => {
     const killed = crashedWith(null, null, { killed: true });
     const at = (afterMs: number) => [leads, afterMs % 1_000 < 600 ? follows : killed];
     expect(watched(processes, 2_800, at)).toMatchObject([{ kind: 'memberDown' }]);
   });
 
-  it('that was down before anybody looked is down, not in a loop', () => {
+  it('do not report a crash loop for a member that was already down', () => {
     expect(watched(processes, 9_000, () => [leads, crashedWith()])).toMatchObject([{ kind: 'memberDown' }]);
   });
 
@@ -228,13 +228,13 @@ describe('a process', () => {
     ['notInitialised', 'elsewhere'],
     ['corrupt', 'damaged'],
     ['olderCopy', 'outdated'],
-  ])('that ends with %s has a directory that is %s', (code, problem) => {
+  ])('map the error code %s to the directory problem %s', (code, problem) => {
     expect(watched(processes, 0, () => [leads, crashedWith(code, 'Why.')])).toEqual([
       { kind: 'directoryRefused', member: 2, problem, words: 'Why.' },
     ]);
   });
 
-  it('is starved when it is held up and the others are not', () => {
+  it('report starvation if only one member has event loop lag', () => {
     const held = (lagMs: number) => reports({ loopLagMs: lagMs });
     expect(watched(pace, 4_000, () => [held(3), held(180)])).toEqual([
       { kind: 'starved', member: 2, loopLagMs: 180, othersMs: 3 },
@@ -243,8 +243,8 @@ describe('a process', () => {
   });
 });
 
-describe('clients', () => {
-  it('that ask for too much are named', () => {
+describe('client rules', () => {
+  it('report overload with the busiest clients', () => {
     const busiest = [{ client: '127.0.0.1:1', session: '0x1', perSecond: 9_000 }];
     const busy = reports({ unanswered: 900, latencyP99Ms: 1_200, requestsPerSecond: 9_100, busiest });
     const scene = (members: readonly SampleMember[]) =>
@@ -260,7 +260,7 @@ describe('clients', () => {
     expect(scene([leads, reports({ outstanding: 90, latencyP99Ms: 13_000, links })])).toEqual([]);
   });
 
-  it('whose sessions expire in numbers are counted, by whoever leads', () => {
+  it('sum expired sessions across leaders', () => {
     const at = (expired: readonly [number, number]) => (afterMs: number) => [
       reports({ role: 'leader', sessions: 10, sessionsExpired: afterMs < 1_000 ? 70 : expired[0] }),
       reports({ sessionsExpired: afterMs < 1_000 ? 5 : expired[1] }),
@@ -273,14 +273,14 @@ describe('clients', () => {
   });
 });
 
-describe('a member that was removed', () => {
+describe('removed member rule', () => {
   const at = () => [leads, reports({ knocks: [{ id: 3, heardMsAgo: 300 }] })];
 
-  it('is told when it speaks up', () => {
+  it('reports a removed member that contacts the ensemble', () => {
     expect(watched(removedMembers, 0, at)).toEqual([{ kind: 'removedKnocks', member: 3, heardBy: [2] }]);
   });
 
-  it('may say farewell', () => {
+  it('ignores messages sent during the removal', () => {
     expect(watched(removedMembers, 1_000, at, { changing: 3 })).toEqual([]);
   });
 });

@@ -9,7 +9,7 @@ import {
 import { links } from './links.ts';
 import { sceneOf } from './scene.ts';
 
-/** Members of which `deaf` says who has not heard whom, as `2<1`, for so long. */
+/** Runs the link rule. `2<1` in `cuts` means that member 2 has received nothing from member 1 for 3 s. */
 function hearing(
   count: number,
   deaf: readonly string[],
@@ -33,20 +33,20 @@ function hearing(
   return links.reasons(sceneOf(sampleSeen(sampleMembers(members)), sampleNowMs));
 }
 
-describe('links', () => {
-  it('that carry are no trouble', () => {
+describe('link rule', () => {
+  it('reports nothing for healthy links', () => {
     expect(hearing(5, [])).toEqual([]);
   });
 
-  it('that carry one way are told with their direction', () => {
+  it('reports a one-way cut with its direction', () => {
     expect(hearing(3, ['3<1'])).toEqual([{ kind: 'linkCut', from: 1, to: 3, silentMs: 3_000 }]);
   });
 
-  it('that carry nothing between two who both hear a third are dead', () => {
+  it('reports a dead link if both ends still reach a third member', () => {
     expect(hearing(3, ['3<1', '1<3'])).toEqual([{ kind: 'linkDead', members: [1, 3], silentMs: 3_000 }]);
   });
 
-  it('are a partition when whole groups hear nothing of each other', () => {
+  it('reports a partition if groups are fully disconnected', () => {
     const across = [1, 2].flatMap((a) => [3, 4, 5].flatMap((b) => [`${a}<${b}`, `${b}<${a}`]));
     expect(hearing(5, across)).toEqual([
       {
@@ -59,19 +59,19 @@ describe('links', () => {
     ]);
   });
 
-  it('say nothing of who started just now, or was held up itself', () => {
+  it('ignores members that just started or have event loop lag', () => {
     expect(hearing(3, ['3<1'], (id) => (id === 1 ? { uptimeMs: 900 } : {}))).toEqual([]);
     expect(hearing(3, ['3<1'], (id) => (id === 3 ? { loopLagMs: 2_900 } : {}))).toEqual([]);
   });
 
-  it('never heard on are cut as well', () => {
+  it('treats a link that never delivered a message as cut', () => {
     const silent = { links: [{ id: 1, heardMsAgo: null, roundTripMs: null, losses: 0 }] };
     expect(hearing(2, [], (id) => (id === 2 ? silent : {}))).toMatchObject([
       { kind: 'linkCut', from: 1, to: 2 },
     ]);
   });
 
-  it('that take much longer than the fastest are slow', () => {
+  it('reports a link that is much slower than the fastest', () => {
     const far = {
       links: [1, 2].map((id) => ({ id, heardMsAgo: 40, roundTripMs: id === 1 ? 210 : 0.5, losses: 0 })),
     };
@@ -80,7 +80,7 @@ describe('links', () => {
     ]);
   });
 
-  it('that lose messages again and again are told', () => {
+  it('reports repeated message loss', () => {
     const losing = (losses: number) => ({ links: [{ id: 1, heardMsAgo: 40, roundTripMs: 0.5, losses }] });
     expect(hearing(2, [], (id) => (id === 2 ? losing(5) : {}))).toEqual([
       { kind: 'linkLossy', members: [1, 2], losses: 5 },
@@ -88,7 +88,7 @@ describe('links', () => {
     expect(hearing(2, [], (id) => (id === 2 ? losing(2) : {}))).toEqual([]);
   });
 
-  it('that are all slow, or the only one, are slow by themselves', () => {
+  it('uses an absolute limit if there is no faster link', () => {
     const taking = (roundTripMs: number, count: number) =>
       hearing(count, [], (self) => ({
         links: [1, 2, 3]

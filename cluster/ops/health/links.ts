@@ -1,26 +1,29 @@
 /**
- * Who hears whom. Every member asks every other for an echo twice a second, so silence on a link is a broken
- * link; silence at one end tells the direction. Where whole groups hear nothing of each other it is a partition.
+ * Health rule for peer links. Members ping each other twice a second, so a link without traffic is broken,
+ * and the end that receives nothing shows the direction. Fully disconnected groups are reported as a
+ * partition.
  */
 import type { HealthReason } from '../../api/health.ts';
 import { atSight } from './judge.ts';
 import type { Reporting, Scene } from './scene.ts';
 
-/** Silence on a link that two reporting members should be using several times a second. */
 const silenceMaxMs = 2_000;
-/** A member that was held up itself for so long heard nobody meanwhile: that says nothing about links. */
+/** Event loop lag of this size explains missing messages without a link failure. */
 const heldUpMs = 500;
-/** Round trips from which a link is slow: by itself, and beside the fastest other; and whatever the others take. */
+/**
+ * A link is slow from this round trip if it is also `slowFactor` times the fastest, and always from
+ * `absoluteLimitMs`.
+ */
 const slowRoundTripMs = 60;
 const slowFactor = 10;
 const slowForAllMs = 250;
-/** A connection that is made anew loses messages once. */
+/** A single reconnect causes one loss. */
 const lossesMin = 3;
 
 interface Pair {
   readonly a: Reporting;
   readonly b: Reporting;
-  /** How long `b` has heard nothing of `a`; null: it has. */
+  /** Time since `b` last received from `a`, or null if that is within the timeout. */
   readonly silentAtB: number | null;
   readonly silentAtA: number | null;
 }
@@ -42,7 +45,7 @@ function pairsOf({ reporting }: Scene): readonly Pair[] {
   );
 }
 
-/** Since one of them started at most: who was not there could not be heard. */
+/** Capped by both members' uptimes, because a member that was down could not send or receive. */
 function silence({ of, at }: { readonly of: Reporting; readonly at: Reporting }): number | null {
   const link = at.report.links.find(({ id }) => id === of.id);
   if (link === undefined) return null;
@@ -51,7 +54,7 @@ function silence({ of, at }: { readonly of: Reporting; readonly at: Reporting })
   return silentMs > silenceMaxMs ? silentMs : null;
 }
 
-/** Members between whom anything passes, in either direction, each group and all groups by number. */
+/** Connected components, ordered by member ID. A link that works in either direction connects its ends. */
 function groupsOf(reporting: readonly Reporting[], pairs: readonly Pair[]): number[][] {
   const groups: number[][] = [];
   const joined = new Map<number, number[]>();
@@ -92,7 +95,6 @@ function lossyLinks(pairs: readonly Pair[]): readonly HealthReason[] {
   });
 }
 
-/** Whether what it asks of that member may have to be asked again. */
 export function isLossy(from: Reporting, to: number): boolean {
   return lossesOf(from, to) >= lossesMin;
 }
@@ -110,9 +112,9 @@ function slowLinks(pairs: readonly Pair[]): readonly HealthReason[] {
   const fastestMs = Math.min(...measured.map(({ roundTripMs }) => roundTripMs));
   return measured
     .filter(({ a, b, roundTripMs }) => {
-      // A process that is held up answers late over the best of links.
+      // Event loop lag inflates round trips even on a fast link.
       const lagMs = Math.max(a.report.loopLagMs, b.report.loopLagMs);
-      // The only link has nothing to be compared with.
+      // With a single link, only the absolute limit applies.
       const besideMs = measured.length > 1 ? slowFactor * fastestMs : slowForAllMs;
       const limitMs = Math.min(slowForAllMs, Math.max(slowRoundTripMs, besideMs));
       return roundTripMs >= Math.max(limitMs, 4 * lagMs);

@@ -1,4 +1,4 @@
-/** Who belongs to the ensemble, and what about that asks for the operator. */
+/** Health rules for membership problems and for removed members that are still running. */
 import type { HealthReason } from '../../api/health.ts';
 import { atSight, type Judge } from './judge.ts';
 import type { Scene } from './scene.ts';
@@ -21,12 +21,11 @@ export const membership = atSight((scene) => {
   return reasons;
 });
 
-/** A process that is told that it was removed speaks for so long after its removal. */
+/** A member can keep sending for this long after its removal. */
 const farewellMs = 5_000;
-/** What was heard longer ago is over. */
 const knockMaxMs = 10_000;
 
-/** When a change of this member was last seen under way. */
+/** For each member, when a membership change was last seen in progress. */
 type Changed = ReadonlyMap<number, number>;
 
 export const removedMembers: Judge<Changed> = {

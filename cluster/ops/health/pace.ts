@@ -1,10 +1,10 @@
-/** Members whose process hardly gets to run, while the others' do: something takes its processor or its memory. */
+/** Health rule for CPU or memory starvation: one member has far more event loop lag than the others. */
 import type { Judge } from './judge.ts';
 
-/** Delays of the event loop from which a process is held up: by themselves, and beside the least delayed one. */
+/** Lag must reach this minimum and `lagFactor` times the lowest lag of the other members. */
 const lagMinMs = 50;
 const lagFactor = 5;
-/** Reports that are looked at: about four seconds. */
+/** About four seconds of reports. */
 const samplesKept = 20;
 const samplesMin = 10;
 
@@ -38,7 +38,7 @@ export const pace: Judge<Samples> = {
   },
 };
 
-/** Null: too few to say. */
+/** Null if there are too few samples. */
 function median(samples: readonly Sample[]): number | null {
   if (samples.length < samplesMin) return null;
   const sorted = samples.map(({ lagMs }) => lagMs).sort((a, b) => a - b);

@@ -1,17 +1,17 @@
-/** Members whose process is not there, stands still, keeps ending, or may not start on its directory. */
+/** Health rule for members that are down, paused, unresponsive, crash-looping or have an unusable directory. */
 import type { MemberView, ProcessState } from '../../api/ensemble.ts';
 import type { HealthReason } from '../../api/health.ts';
 import type { Judge } from './judge.ts';
 import type { Scene } from './scene.ts';
 
-/** So many ends within this time are a loop, also when it works for minutes in between. */
+/** The window is long enough to detect crashes that are minutes apart. */
 const loopCrashesMin = 3;
 const loopWindowMs = 10 * 60_000;
 
-/** What a member says that refuses its directory, or who refuses it for the member, and what that comes to. */
+/** Startup error codes, from the member or the supervisor, that indicate a data directory problem. */
 const refusals = new Map<string, Extract<HealthReason, { kind: 'directoryRefused' }>['problem']>([
   ['directoryVanished', 'missing'],
-  // Whoever starts members looks for their directories first.
+  // The supervisor checks the directory before a start, so the member must have used a different path.
   ['notInitialised', 'elsewhere'],
   ['missing', 'damaged'],
   ['corrupt', 'damaged'],
@@ -22,9 +22,9 @@ const refusals = new Map<string, Extract<HealthReason, { kind: 'directoryRefused
 
 interface Life {
   readonly state: ProcessState['kind'];
-  /** When it ended without being asked to, oldest first. */
+  /** Times of unexpected exits, oldest first. */
   readonly crashesMs: readonly number[];
-  /** When it last went on after a pause: it could say nothing before. */
+  /** The report timeout restarts when a paused process is resumed. */
   readonly wokeMs: number | null;
 }
 type Lives = ReadonlyMap<number, Life>;
@@ -38,9 +38,9 @@ export const processes: Judge<Lives> = {
 
 function lifeAfter(before: Life | undefined, process: ProcessState, nowMs: number): Life {
   const recent = (before?.crashesMs ?? []).filter((atMs) => nowMs - atMs < loopWindowMs);
-  // One that was down when it was first seen may have been so for days.
+  // A crash before the first sample has an unknown time and is not counted.
   const isNew = before !== undefined && before.state !== 'crashed';
-  // A directory that is refused ends no process that worked.
+  // A rejected data directory is a failed start, not a crash.
   const ended = isNew && process.kind === 'crashed' && !process.killed && !refusals.has(process.code ?? '');
   const woke = before?.state === 'paused' && process.kind === 'up';
   return {
@@ -61,7 +61,7 @@ function reasonOf(
     const words = process.kind === 'crashed' ? process.reason : null;
     return [{ kind: 'directoryRefused', member: id, problem: 'missing', words }];
   }
-  // A new member counts for nothing yet: that it takes its time is no trouble.
+  // A joining member does not affect quorum and may not have started yet.
   const isNew = standing === 'making' || standing === 'joining';
   if (isNew && (process.kind === 'stopped' || process.kind === 'starting')) return [];
   switch (process.kind) {

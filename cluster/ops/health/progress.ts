@@ -1,15 +1,15 @@
-/** Who is behind, and who does not move: "alive" is not "working", however few entries it is about. */
+/** Health rule for members that lag behind the leader or have stopped applying entries. */
 import { agreedUpTo } from '../../api/agreed-log.ts';
 import type { HealthReason } from '../../api/health.ts';
 import type { Judge } from './judge.ts';
 import type { Reporting, Scene } from './scene.ts';
 
-/** Entries behind the leader's commit from which a member lags: seconds of heavy writing. */
+/** A few seconds of heavy writing. */
 const laggingEntriesMin = 5_000;
-/** A member that is behind gets this long to apply something. Catching up takes less between any two reports. */
+/** A member that is behind by any amount must apply an entry within this time. */
 const stuckAfterMs = 2_000;
 
-/** Members that are behind, with where they stand and since when. */
+/** For each member that is behind, its applied index and when that last advanced. */
 type Standing = ReadonlyMap<number, { readonly applied: number; readonly sinceMs: number }>;
 
 export const progress: Judge<Standing> = {
@@ -47,12 +47,11 @@ function reasonOf(
   return lags ? [{ kind: 'memberLagging', member: member.id, behind: count }] : [];
 }
 
-/** Entries that are committed and on its disk, and that its store lacks. */
 function notApplied({ report }: Reporting): number {
   return Math.min(report.commit, report.persisted) - report.applied;
 }
 
-/** What a member misses by the leader's view of it or its own. */
+/** The larger of the replication lag seen by the leader and the member's own apply lag. */
 function missing(member: Reporting, { leader, following }: Scene): number {
   const { id, report } = member;
   const own = report.commit - report.applied;
@@ -61,7 +60,7 @@ function missing(member: Reporting, { leader, following }: Scene): number {
   return Math.max(commit - (agreedUpTo(member, leader.report) ?? commit), own);
 }
 
-/** As `missing`, and how far it is behind the leader's commit: that counts entries between two reports as well. */
+/** Also compares with the leader's commit index, so it includes entries committed between the two reports. */
 function behind(member: Reporting, scene: Scene): number {
   const { leader, following } = scene;
   const isFollowing = leader !== null && following.some(({ id }) => id === member.id);

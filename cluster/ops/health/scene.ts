@@ -1,51 +1,48 @@
-/** The ensemble as its judges see it: who is there, who reports, who leads, who follows. */
+/** The input of the health rules: observed state plus the derived voters, leader and followers. */
 import type { MemberReport, MemberView } from '../../api/ensemble.ts';
 
-/** Reports come every 200 ms; after so long without one, a member is silent. */
+/** Reports arrive every 200 ms. A member is unresponsive after this long without one. */
 const reportAgeMaxMs = 1_500;
 
-/** What is looked at. */
 export interface Seen {
-  /** How far the wall clock was set lately: the times of the members' reports are without that. */
+  /** Total adjustment of the wall clock, already subtracted from the report timestamps. */
   readonly clockSetMs: number;
   readonly members: readonly MemberView[];
-  /** A change of members that waits for the operator. */
+  /** A failed or interrupted membership change. */
   readonly unfinished: { readonly kind: string; readonly member: number } | null;
-  /** Whom a change under way is about. */
+  /** The member affected by the running membership change. */
   readonly changing: number | null;
-  /** What running members will only know after a restart. */
+  /** Settings that require a restart. */
   readonly pending: readonly { readonly member: number; readonly settings: readonly string[] }[];
-  /** Members whose data directory is gone or empty. */
+  /** Members whose data directory is missing or empty. */
   readonly vanished: readonly number[];
-  /** A workload that was stopped takes away what it had written. */
+  /** Whether a workload is deleting its own znodes. */
   readonly clearing: boolean;
-  /** How long whoever looks was held up lately, in milliseconds: members get that much more time, twice over. */
+  /** Recent lag of the supervisor itself. Twice this value is added to the report timeout. */
   readonly heldUpMs: number;
-  /** Above this, the fsync p99 of a disk is slow, in milliseconds; null: nobody said. */
+  /** The configured fsync threshold, or null for the default. */
   readonly slowDiskMs: number | null;
 }
 
-/** A member whose process runs and whose report is recent. */
+/** A running member with a recent report. */
 export interface Reporting {
   readonly id: number;
   readonly report: MemberReport;
-  /** Wall milliseconds, had nobody set the clock. */
+  /** Wall-clock time of the report, excluding clock adjustments. */
   readonly atMs: number;
 }
 
 export interface Scene extends Seen {
-  /** A member that has said nothing for longer is silent. */
   readonly silenceMaxMs: number;
-  /** Wall milliseconds, had nobody set the clock. */
+  /** Wall-clock time, excluding clock adjustments. */
   readonly nowMs: number;
-  /** Everyone who counts for a majority. */
   readonly voters: ReadonlySet<number>;
-  /** Voters by the members' own word whom nobody here runs. */
+  /** Voters in the reported membership that this supervisor does not manage. */
   readonly unknownVoters: readonly number[];
   readonly reporting: readonly Reporting[];
-  /** Of the newest term that anybody leads. */
+  /** The leader with the highest term. */
   readonly leader: Reporting | null;
-  /** Those who work with the leader, itself included. */
+  /** Members that follow the leader in its current term, including the leader. */
   readonly following: readonly Reporting[];
 }
 
@@ -70,7 +67,7 @@ export function sceneOf(seen: Seen, wallMs: number): Scene {
   };
 }
 
-/** The leader of the newest term that reported lately; null when none did. */
+/** The leader with the highest term among the members that reported recently. */
 export function currentLeader(
   seen: Pick<Seen, 'members' | 'heldUpMs' | 'clockSetMs'>,
   wallMs: number,
@@ -79,13 +76,13 @@ export function currentLeader(
   return leader === null ? null : { id: leader.id, term: leader.report.term };
 }
 
-/** While an ensemble is founded, nobody is a voter yet: then all will be. */
+/** During bootstrap no member is a voter yet, so all members count. */
 function votersAmong(members: readonly MemberView[]): readonly number[] {
   const voters = members.filter(({ standing }) => standing === 'voter');
   return (voters.length > 0 ? voters : members).map(({ id }) => id);
 }
 
-/** A change that stopped half-way had taken its seat away already: the record says so only once it goes on. */
+/** An unfinished change may have removed the member without updating the ensemble record yet. */
 function isGivenUp(id: number, { unfinished }: Seen, leader: Reporting | null): boolean {
   if (leader === null || unfinished?.member !== id) return false;
   const { voters, outgoing } = leader.report.membership;
@@ -126,7 +123,7 @@ function leaderAmong(reporting: readonly Reporting[]): Reporting | null {
 }
 
 function follows(report: MemberReport, leader: Reporting): boolean {
-  // One that was asked to leave its clients to others works as before but for that.
+  // A member whose clients are drained still replicates and votes.
   const serves = report.serving || report.clientsAway;
   return serves && report.leader === leader.id && report.term === leader.report.term;
 }

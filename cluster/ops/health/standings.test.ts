@@ -10,7 +10,7 @@ import {
 import { EnsembleWatch } from './ensemble-watch.ts';
 import type { Seen } from './scene.ts';
 
-/** Member 1 leads; without a report it is stopped. */
+/** Member 1 is the leader. A null report means that the member is stopped. */
 function ensembleOf(
   ...members: readonly (readonly [standing: Standing, report?: Partial<MemberReport> | null])[]
 ): readonly SampleMember[] {
@@ -24,7 +24,7 @@ function ensembleOf(
 const judge = (members: readonly SampleMember[], changes: Partial<Seen> = {}) =>
   new EnsembleWatch().health(sampleSeen(sampleMembers(members), changes), nowMs);
 
-describe('the verdict', () => {
+describe('health by membership status', () => {
   it('counts voters, not learners', () => {
     expect(judge(ensembleOf(['voter'], ['learner'], ['learner']))).toMatchObject({
       level: 'healthy',
@@ -34,7 +34,7 @@ describe('the verdict', () => {
     });
   });
 
-  it('is no quorum when learners alone are left', () => {
+  it('is stopped when only learners are running', () => {
     expect(judge(ensembleOf(['voter', null], ['learner'], ['voter', null]))).toMatchObject({
       level: 'stopped',
       working: 0,
@@ -42,7 +42,7 @@ describe('the verdict', () => {
     });
   });
 
-  it('is degraded after a forced recovery, until the lost are replaced', () => {
+  it('is degraded after a forced recovery until lost members are replaced', () => {
     expect(judge(ensembleOf(['voter'], ['lost', null]))).toMatchObject({
       level: 'degraded',
       working: 1,
@@ -51,7 +51,7 @@ describe('the verdict', () => {
     });
   });
 
-  it('does not wait for a seat that a stopped change had given up', () => {
+  it('excludes a voter that an unfinished change has already removed', () => {
     const seat = { id: 1, incarnation: '1' };
     const membership = { voters: [seat], outgoing: [], learners: [], removed: [{ id: 2, incarnation: '2' }] };
     const members = ensembleOf(['voter', { membership }], ['voter', null]);
@@ -60,11 +60,11 @@ describe('the verdict', () => {
     expect(judge(members, { unfinished })).toMatchObject({ level: 'degraded', working: 1, total: 1 });
   });
 
-  it('takes no trouble from a member that is on its way in', () => {
+  it('ignores a joining member', () => {
     expect(judge(ensembleOf(['voter'], ['making', null]))).toMatchObject({ level: 'healthy', reasons: [] });
   });
 
-  it('names what members say is wrong with themselves, worst first', () => {
+  it('lists self-reported problems, most severe first', () => {
     const members = ensembleOf(
       ['voter'],
       ['voter', { repairing: true, disk: { kind: 'full', sinceMs: 1 } }],
@@ -89,7 +89,7 @@ describe('the verdict', () => {
     });
   });
 
-  it('counts a voter that nobody runs', () => {
+  it('counts a voter that has no process', () => {
     const voters = [1, 2, 3, 4].map((id) => ({ id, incarnation: String(id) }));
     const membership = { voters, outgoing: [], learners: [], removed: [] };
     const members = ensembleOf(['voter', { membership }], ['voter', { membership }], ['voter', null]);
@@ -104,7 +104,7 @@ describe('the verdict', () => {
     });
   });
 
-  it('stays healthy with what is merely worth knowing', () => {
+  it('stays healthy with informational findings', () => {
     const pending = [{ member: 2, settings: ['preVote'] }];
     expect(judge(ensembleOf(['voter'], ['voter'], ['voter']), { pending })).toMatchObject({
       level: 'healthy',

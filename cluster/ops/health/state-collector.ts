@@ -1,4 +1,4 @@
-/** Gathers what the supervisor knows of its ensemble, for those who judge its health. */
+/** Collects the supervisor's state for the health rules. */
 import type { MemberView } from '../../api/ensemble.ts';
 import { needsRestart } from '../../api/settings.ts';
 import { isDirectoryLost, isDirectoryNobodys } from '../../supervisor/data-folder.ts';
@@ -11,12 +11,11 @@ import type { Seen } from './scene.ts';
 import { SteadyTime } from './steady-time.ts';
 import { WorkloadCleanup } from './workload-cleanup.ts';
 
-/** A check is this late on any machine. */
+/** Normal scheduling delay of a check. */
 const usualDelayMs = 150;
-/** A machine that was busy goes on being so for a while. */
+/** Lag is remembered for this long, because a busy machine tends to stay busy. */
 const heldUpKeptMs = 5_000;
 const heldUpMaxMs = 5_000;
-/** How often the members' directories are looked for. */
 const directoriesPeriodMs = 1_000;
 
 interface Sources {
@@ -42,9 +41,9 @@ export class StateCollector {
   }
 
   seen(members: readonly MemberView[]): Seen {
-    // Both at once: a process that is held up in between would take that for a clock that was set.
+    // Read both clocks together: a delay between them would be mistaken for a clock adjustment.
     const [wallMs, nowMs] = [Date.now(), performance.now()];
-    // On macOS and Windows the monotonic clock continues during system sleep. Members were not silent then.
+    // On macOS and Windows the monotonic clock runs during system sleep, which must not time out members.
     const gapMs = nowMs - (this.#lookedMs ?? nowMs);
     if (gapMs > heldUpMaxMs) this.#sleptMs += gapMs;
     const clockSetMs = this.#time.look({ wallMs, monotonicMs: nowMs - this.#sleptMs });
@@ -69,7 +68,7 @@ export class StateCollector {
     };
   }
 
-  /** The longest delay of this process lately: what did not run could hear nobody. */
+  /** The supervisor's largest recent delay, during which it could not receive reports. */
   #heldUpMs(nowMs: number): number {
     const sinceMs = nowMs - (this.#lookedMs ?? nowMs);
     this.#lookedMs = nowMs;

@@ -3,10 +3,10 @@ import { follows, leads, sampleMembers, sampleSeen } from '../../supervisor/test
 import { EnsembleWatch } from './ensemble-watch.ts';
 import { SteadyTime } from './steady-time.ts';
 
-it.each([-3_600_000, 3_600_000])('finds who falls silent when the clock is set by %i ms', (setMs) => {
+it.each([-3_600_000, 3_600_000])('detects an unresponsive member after a clock adjustment of %i ms', (setMs) => {
   const time = new SteadyTime();
   const watch = new EnsembleWatch();
-  /** Member 2 says nothing after the first second; the others do so all the time. */
+  /** Member 2 stops reporting after the first second. */
   const healthAfter = (afterMs: number) => {
     const wallMs = 9_000_000 + afterMs + (afterMs > 1_000 ? setMs : 0);
     const clockSetMs = time.look({ wallMs, monotonicMs: afterMs });

@@ -1,19 +1,16 @@
-/**
- * How far the wall clock was set since this process began to look. Health measures spans, so it looks at times as
- * they would be had nobody set the clock; what it says is in wall time.
- */
+/** Tracks wall-clock adjustments, so that they do not distort the durations that health rules measure. */
 import type { MemberView } from '../../api/ensemble.ts';
 
-/** Less is a clock that is kept in time, or a process that was held up between two readings. */
+/** Smaller differences come from time synchronization or a delay between the two clock readings. */
 const setMinMs = 1_000;
 
 export class SteadyTime {
   #firstLeadMs: number | null = null;
   #setMs = 0;
-  /** By member, its last report, and how far the clock had been set when it came. */
+  /** Each member's latest report time, with the adjustment in effect when it arrived. */
   readonly #reports = new Map<number, { readonly reportedAtMs: number; readonly setMs: number }>();
 
-  /** In whole milliseconds; below 0: back. `monotonicMs` goes on whatever happens to the clock. */
+  /** Returns the total adjustment in milliseconds, negative if the clock was set back. */
   look({ wallMs, monotonicMs }: { readonly wallMs: number; readonly monotonicMs: number }): number {
     const leadMs = wallMs - monotonicMs;
     this.#firstLeadMs ??= leadMs;
@@ -22,7 +19,7 @@ export class SteadyTime {
     return this.#setMs;
   }
 
-  /** Its report came when it came, whatever the clock says now. */
+  /** Removes the adjustment from the timestamps of the member's report. */
   steady(member: MemberView): MemberView {
     const { id, report, reportedAtMs } = member;
     if (report === null || reportedAtMs === null) return member;

@@ -28,7 +28,7 @@ const table: readonly {
   readonly reasons: readonly Partial<HealthReason>[];
 }[] = [
   {
-    name: 'all work',
+    name: 'three healthy members',
     members: [leads, follows, follows],
     level: 'healthy',
     working: 3,
@@ -36,7 +36,7 @@ const table: readonly {
     reasons: [],
   },
   {
-    name: 'five work',
+    name: 'five healthy members',
     members: [leads, follows, follows, follows, follows],
     level: 'healthy',
     working: 5,
@@ -44,7 +44,7 @@ const table: readonly {
     reasons: [],
   },
   {
-    name: 'one of one works',
+    name: 'a single healthy member',
     members: [leads],
     level: 'healthy',
     working: 1,
@@ -60,7 +60,7 @@ const table: readonly {
     reasons: [{ kind: 'memberDown', member: 3, state: 'stopped' }],
   },
   {
-    name: 'the leader crashed and nobody was elected yet',
+    name: 'the leader crashed and has no successor yet',
     members: [crashed, follows, follows],
     level: 'noQuorum',
     working: 0,
@@ -68,7 +68,7 @@ const table: readonly {
     reasons: [{ kind: 'noLeader' }, { kind: 'memberDown', member: 1, state: 'crashed' }],
   },
   {
-    name: 'the leader is paused: alive, and working is another word',
+    name: 'the leader is paused',
     members: [{ ...leads, ...paused }, follows, follows],
     level: 'noQuorum',
     working: 0,
@@ -88,7 +88,7 @@ const table: readonly {
     ],
   },
   {
-    name: 'everything is down',
+    name: 'all members are down',
     members: [stopped, crashed, stopped],
     level: 'stopped',
     working: 0,
@@ -101,7 +101,7 @@ const table: readonly {
     ],
   },
   {
-    name: 'everything starts',
+    name: 'all members are starting',
     members: [starting, starting, starting],
     level: 'noQuorum',
     working: 0,
@@ -114,7 +114,7 @@ const table: readonly {
     ],
   },
   {
-    name: 'a member has said nothing for over a second and a half',
+    name: 'a member has not reported for over 1.5 s',
     members: [leads, follows, silent],
     level: 'degraded',
     working: 2,
@@ -122,7 +122,7 @@ const table: readonly {
     reasons: [{ kind: 'memberSilent', member: 3, silentMs: 1_600 }],
   },
   {
-    name: 'a member said something just in time',
+    name: 'a member reported exactly at the timeout',
     members: [leads, follows, { ageMs: 1_500 }],
     level: 'healthy',
     working: 3,
@@ -130,7 +130,7 @@ const table: readonly {
     reasons: [],
   },
   {
-    name: 'an old leader, cut off, still believes in itself',
+    name: 'an isolated former leader still claims leadership',
     members: [
       { report: { role: 'leader', term: 4, leader: 1 } },
       { report: { role: 'leader', leader: 2 } },
@@ -142,7 +142,7 @@ const table: readonly {
     reasons: [],
   },
   {
-    name: 'a leader that nobody follows',
+    name: 'a leader has no followers',
     members: [leads, lost, lost],
     level: 'noQuorum',
     working: 1,
@@ -150,7 +150,7 @@ const table: readonly {
     reasons: [{ kind: 'noQuorum', working: 1, needed: 2 }],
   },
   {
-    name: 'a new leader that has not heard yet what its followers hold',
+    name: 'a new leader does not know the match indexes yet',
     members: [
       {
         report: {
@@ -169,7 +169,7 @@ const table: readonly {
     reasons: [],
   },
   {
-    name: 'a follower misses entries by the leader’s account',
+    name: 'the leader reports a lagging follower',
     members: [
       {
         report: {
@@ -188,7 +188,7 @@ const table: readonly {
     reasons: [{ kind: 'memberLagging', member: 3, behind: 8_900 }],
   },
   {
-    name: 'a follower has not applied what it has',
+    name: 'a follower has not applied its committed entries',
     members: [leads, { report: { commit: 9_000, applied: 100 } }, follows],
     level: 'degraded',
     working: 2,
@@ -196,7 +196,7 @@ const table: readonly {
     reasons: [{ kind: 'memberLagging', member: 2, behind: 8_900 }],
   },
   {
-    name: 'a member does not hear another that works',
+    name: 'a member receives nothing from a running peer',
     members: [
       leads,
       follows,
@@ -208,7 +208,7 @@ const table: readonly {
     reasons: [{ kind: 'linkCut', from: 2, to: 3 }],
   },
   {
-    name: 'not hearing a member that is down is no cut link',
+    name: 'a link to a stopped member is not reported as cut',
     members: [
       leads,
       stopped,
@@ -220,7 +220,7 @@ const table: readonly {
     reasons: [{ kind: 'memberDown', member: 2, state: 'stopped' }],
   },
   {
-    name: 'trees differ at one index',
+    name: 'digests differ at the same index',
     members: [leads, follows, { report: { digest: 'bb' } }],
     level: 'degraded',
     working: 3,
@@ -228,7 +228,7 @@ const table: readonly {
     reasons: [{ kind: 'diverged', member: 3, index: 100, majority: [1, 2] }],
   },
   {
-    name: 'trees at different indexes are not compared',
+    name: 'digests at different indexes are not compared',
     members: [leads, follows, { report: { digest: 'bb', applied: 99 } }],
     level: 'healthy',
     working: 3,
@@ -237,7 +237,7 @@ const table: readonly {
   },
 ];
 
-/** Looked at twice, as what may pass has to last, and a leader has to be confirmed. */
+/** Samples twice, to pass the debounce delays and the leader confirmation time. */
 function judge(members: readonly SampleMember[]): Health {
   const seen = sampleSeen(sampleMembers(members));
   const watch = new EnsembleWatch();
@@ -245,12 +245,12 @@ function judge(members: readonly SampleMember[]): Health {
   return watch.health(seen, nowMs);
 }
 
-describe('the verdict', () => {
+describe('overall health', () => {
   it.each(table)('$name', ({ members, level, working, tolerance, reasons }) => {
     expect(judge(members)).toMatchObject({ level, working, total: members.length, tolerance, reasons });
   });
 
-  it('remembers since when the level, and each trouble, is what it is', () => {
+  it('tracks when the level and each finding started', () => {
     const watch = new EnsembleWatch();
     const seen = sampleSeen(sampleMembers([leads, follows, stopped]));
     watch.look(seen, nowMs - 500);
@@ -262,8 +262,8 @@ describe('the verdict', () => {
   });
 });
 
-describe('the leader', () => {
-  it('is the one of the newest term', () => {
+describe('currentLeader', () => {
+  it('returns the leader with the highest term', () => {
     const members = sampleMembers([
       { report: { role: 'leader', term: 4 } },
       { report: { role: 'leader', term: 5 } },
@@ -272,10 +272,10 @@ describe('the leader', () => {
     expect(currentLeader(sampleSeen(members), nowMs)).toEqual({ id: 2, term: 5 });
   });
 
-  it('is nobody once it is silent', () => {
+  it('returns null once the leader stops reporting', () => {
     const members = sampleMembers([{ ...leads, ageMs: 1_600 }, follows, follows]);
     expect(currentLeader(sampleSeen(members), nowMs)).toBeNull();
-    // Whoever did not look for a second could not hear it either.
+    // Supervisor lag extends the timeout.
     expect(currentLeader(sampleSeen(members, { heldUpMs: 1_000 }), nowMs)).not.toBeNull();
   });
 });

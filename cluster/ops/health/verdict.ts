@@ -1,7 +1,6 @@
 /**
- * Whether the ensemble works, judged from outside: from what the processes do and what the members last reported,
- * and how long ago. "Alive" is not "working": a member works when it reported lately, follows the leader that the
- * ensemble has now, serves clients and keeps up.
+ * Computes the overall health level. A member counts as working if it reported recently, follows the current
+ * leader, serves clients and is not lagging.
  */
 import type { Finding, Health, HealthReason } from '../../api/health.ts';
 import { byWeight, suffersFrom } from '../../api/runbook.ts';
@@ -9,16 +8,15 @@ import { toleranceOf } from '../../api/tolerance.ts';
 import { newest, type Scene } from './scene.ts';
 
 export interface Verdict extends Omit<Health, 'sinceMs' | 'reasons'> {
-  /** Why nothing can be written; null: it can. */
+  /** Why writes are unavailable, or null if they are available. */
   readonly outage: HealthReason | null;
 }
 
-/** How the ensemble stands with what was found. */
 export function verdictOf(
   scene: Scene,
   known: {
     readonly findings: readonly HealthReason[];
-    /** The leader leads long enough for its followers to have said that they follow. */
+    /** Whether followers have had time to report the current leader. */
     readonly isConfirmed: boolean;
   },
 ): Verdict {
@@ -78,7 +76,6 @@ function outageOf(facts: {
   return working < needed ? { kind: 'noQuorum', working, needed } : null;
 }
 
-/** How many of them still hear each other. */
 function largestGroup(members: readonly number[], findings: readonly HealthReason[]): number {
   const parted = findings.find(({ kind }) => kind === 'partitioned');
   const groups = parted?.kind === 'partitioned' ? parted.groups : [members];
@@ -97,7 +94,6 @@ function levelOf(
   return facts.isTroubled || facts.working < voters.size ? 'degraded' : 'healthy';
 }
 
-/** Worst first; among equals as they were found. */
 export function sorted(findings: readonly Finding[]): Finding[] {
   return [...findings].sort(byWeight);
 }

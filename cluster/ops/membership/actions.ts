@@ -1,4 +1,4 @@
-/** What an operator asks of the members without changing who they are: hand over, campaign, take a snapshot. */
+/** Operator actions that leave the membership unchanged: transfer leadership, campaign and take a snapshot. */
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../../api/changes.ts';
 import type { EnsembleView, MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
@@ -19,18 +19,18 @@ import {
   refusedByMember,
 } from './refusals.ts';
 
-/** The target catches up, then an election; given up by the leader after an election timeout. */
+/** Covers the target's catch-up and an election. The leader aborts a transfer after one election timeout. */
 const leadTimeoutMs = 8_000;
 const campaignRetryMs = 2_000;
-/** A large store is written in slices between requests; the snapshot is taken even when nobody waits any more. */
+/** Large snapshots are written incrementally, and continue after this timeout. */
 const snapshotTimeoutMs = 12_000;
 
-/** An election was a moment ago: the leader has not heard from everybody yet. */
+/** Time for a newly elected leader to contact all members. */
 const settleMs = 2_000;
 
 type Environment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'onChange' | 'isClosing'>;
 
-/** Who it would be asked of, and what speaks against it. */
+/** Returns the members involved and any reasons to reject the action. */
 export function planAction(request: ActionRequest, view: EnsembleView): ActionPlan {
   const { leader } = view;
   switch (request.kind) {
@@ -63,7 +63,7 @@ export function planAction(request: ActionRequest, view: EnsembleView): ActionPl
   }
 }
 
-/** Does it, and settles when it has happened or did not in time. */
+/** Resolves when the action has taken effect or timed out. */
 export async function act(
   environment: Environment,
   request: ActionRequest,
@@ -82,7 +82,7 @@ export async function act(
   }
 }
 
-/** What speaks against it, also after the moment that a new leader takes to hear from the others. */
+/** Waits up to `settleMs` for transient refusals to clear. */
 async function refusalThatLasts(environment: Environment, request: ActionRequest): Promise<ApiError | null> {
   for (const startedMs = performance.now(); ; await nextLook(environment)) {
     const [refusal] = planAction(request, environment.view()).refusals;
@@ -92,7 +92,6 @@ async function refusalThatLasts(environment: Environment, request: ActionRequest
   }
 }
 
-/** Asks a member for a change of leader, and waits for it. */
 async function lead(
   environment: Environment,
   asked: { readonly ask: number; readonly to: number | null; readonly operation: MemberOperationRequest },
@@ -114,8 +113,8 @@ async function lead(
     if (tookMs > leadTimeoutMs) {
       const what =
         asked.to === null
-          ? membershipMessages.noOtherMember
-          : membershipMessages.memberDidNot({ to: asked.to });
+          ? membershipMessages.noNewLeader
+          : membershipMessages.notElected({ member: asked.to });
       return fail(actionLate(what, leadTimeoutMs));
     }
     // With manual elections a member does not repeat a campaign that timed out, on a slow disk for example.
@@ -138,13 +137,13 @@ async function takeSnapshots(
 ): Promise<Result<ActionOutcome, ApiError>> {
   const { members } = planAction({ kind: 'snapshot', member }, environment.view());
   const startedMs = performance.now();
-  /** The newest snapshot before, of those that take another. */
+  /** The previous snapshot index of each member that accepted the request. */
   const waiting = new Map<number, number>();
   for (const id of members) {
     const before = newestSnapshot(environment.view().members, id)?.index ?? 0;
     const answer = await ask(environment, { member: id, operation: { kind: 'snapshot' } });
     if (answer.ok) waiting.set(id, before);
-    // Its newest snapshot is as good as one taken now.
+    // `nothingApplied` means that the latest snapshot is already current.
     else if (answer.error.facts['reason'] !== 'nothingApplied') return answer;
   }
   for (;;) {
@@ -157,7 +156,7 @@ async function takeSnapshots(
       return ok({ kind: 'snapshots', taken: members.flatMap((id) => describe(view, id)) });
     if (performance.now() - startedMs > snapshotTimeoutMs) {
       const names = open.map(([id]) => id).join(', ');
-      return fail(actionLate(membershipMessages.snapshotMemberNot({ names }), snapshotTimeoutMs));
+      return fail(actionLate(membershipMessages.snapshotIncomplete({ members: names }), snapshotTimeoutMs));
     }
     await nextLook(environment);
   }
@@ -200,7 +199,7 @@ function againstCampaign(member: number, { members, leader }: EnsembleView): Api
   if (leader === member) return [refusedByMember({ asked: member, about: member }, 'alreadyLeader')];
   if (standing !== 'voter') return [refusedByMember({ asked: member, about: member }, 'notVoter')];
   const agreed = agreedOf({ members, leader });
-  // Then nobody grants another member a vote.
+  // Voters in contact with a leader do not grant votes.
   if (agreed !== null && isMajority(agreed.membership, agreed.heard))
     return [leaderWorks(member, agreed.leader)];
   const mayLead =

@@ -1,4 +1,4 @@
-/** Asks the leader, whoever it is at the moment, until the ensemble has agreed, or says why it did not. */
+/** Submits an operation to the current leader and retries until it takes effect, is rejected or times out. */
 import type { ApiError } from '../../api/errors.ts';
 import { concatText, type DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -9,12 +9,12 @@ import { type Agreed, agreedOf } from './agreed.ts';
 import { type ChangeEnvironment, nextLook } from './environment.ts';
 import { noLeader, refusedByMember, stepLate } from './refusals.ts';
 
-/** An election, a joint configuration and back, and a slow disk in between. */
+/** Allows for an election and both phases of joint consensus on a slow disk. */
 const agreeTimeoutMs = 15_000;
-/** A request that was taken and has not shown in a report is made again after this long: its leader may be gone. */
+/** An accepted request is repeated if it has no effect by then, because its leader may have failed. */
 const repeatAfterMs = 2_000;
 
-/** Refusals that pass by themselves, or only mean that the reports are older than the leader's knowledge. */
+/** Refusals that are temporary or caused by stale reports. */
 const passing: ReadonlySet<OperationRefusal> = new Set([
   'notLeader',
   'full',
@@ -25,19 +25,17 @@ const passing: ReadonlySet<OperationRefusal> = new Set([
   'alreadyMember',
   'notLearner',
 ]);
-/** A leader that was just elected refuses for want of a quorum until it has heard from the others. */
+/** A new leader responds with `wouldLoseQuorum` until it has contacted its followers. */
 const newLeaderMs = 3_000;
 
 export interface Agreement {
   readonly member: number;
-  /** What is asked of the leader. */
   readonly operation: MemberOperationRequest;
   readonly isDone: (agreed: Agreed) => boolean;
-  /** What did not happen, should it not: "Member 3 was not removed". */
+  /** For example "Member 3 was not removed". The elapsed time is appended. */
   readonly otherwise: DisplayText;
 }
 
-/** Settles when `isDone` holds, or with the reason why it does not. */
 export async function agree(
   environment: ChangeEnvironment,
   { member, operation, isDone, otherwise }: Agreement,

@@ -1,8 +1,8 @@
-/** What the ensemble agrees on about its members, as its leader reports it. */
+/** The membership and reachable members, as reported by the leader. */
 import type { EnsembleView, MemberReport } from '../../api/ensemble.ts';
 import type { MembershipView, SeatView } from '../../api/membership.ts';
 
-/** A follower that the leader has not heard for longer does not count: several heartbeats, and a slow machine. */
+/** Several heartbeat intervals, plus a margin for slow machines. */
 const heardMaxMs = 1_500;
 
 export interface Agreed {
@@ -10,21 +10,21 @@ export interface Agreed {
   readonly report: MemberReport;
   readonly membership: MembershipView;
   /**
-   * The membership is committed, no change of voters is half-way, and a majority follows: what a leader
-   * reports that was cut off may be out of date.
+   * The membership is committed, is not a joint configuration, and the leader reaches a majority. An isolated
+   * leader's report may be stale.
    */
   readonly settled: boolean;
-  /** Members that take part right now, the leader included. */
+  /** Includes the leader. */
   readonly heard: ReadonlySet<number>;
 }
 
-/** A seat as the supervisor's record has it. */
+/** The ensemble record stores incarnations as numbers; reports use hexadecimal strings. */
 export interface RecordedSeat {
   readonly id: number;
   readonly incarnation: number;
 }
 
-/** Null: no member leads. */
+/** Returns null if there is no leader. */
 export function agreedOf({ leader, members }: Pick<EnsembleView, 'leader' | 'members'>): Agreed | null {
   const report = members.find(({ id }) => id === leader)?.report ?? null;
   if (leader === null || report === null) return null;
@@ -41,17 +41,14 @@ export function agreedOf({ leader, members }: Pick<EnsembleView, 'leader' | 'mem
   };
 }
 
-/** Whether these members are a majority of the voters. */
 export function isMajority({ voters }: MembershipView, members: ReadonlySet<number>): boolean {
   return voters.filter(({ id }) => members.has(id)).length * 2 > voters.length;
 }
 
-/** Whether a list of seats has this very one. */
 export function has(seats: readonly SeatView[], { id, incarnation }: RecordedSeat): boolean {
   return seats.some((seat) => seat.id === id && seat.incarnation === incarnation.toString(16));
 }
 
-/** Whether a seat takes any part, also as one that is on its way out. */
 export function belongs({ voters, outgoing, learners }: MembershipView, seat: RecordedSeat): boolean {
   return has(voters, seat) || has(outgoing, seat) || has(learners, seat);
 }

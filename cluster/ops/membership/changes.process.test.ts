@@ -35,8 +35,8 @@ const incarnationOf = (supervisor: Supervisor, id: number) =>
 
 const recordOf = (folder: string) => JSON.parse(readFileSync(join(folder, 'ensemble.json'), 'utf8'));
 
-describe('a change of members', () => {
-  it('takes a new member in as a learner, promotes it, and lets it go with its directory archived', async () => {
+describe('a membership change', () => {
+  it('adds a learner, promotes it, then removes it and archives its directory', async () => {
     const supervisor = await ensembles.startHealthy();
     expect(await carryOut(supervisor, { kind: 'add', promote: false })).toMatchObject({
       kind: 'add',
@@ -59,7 +59,7 @@ describe('a change of members', () => {
       ok: false,
       error: { code: 'unknownMember', what: 'Member 4 was removed from the ensemble.' },
     });
-    // A number is not given to somebody else; under it, only a new directory comes back.
+    // A removed member's ID is reused only by replacing that member.
     expect(supervisor.changes.plan({ kind: 'add', promote: false })).toMatchObject({ value: { member: 5 } });
     expect((await carryOut(supervisor, { kind: 'replace', member: 4 })).state).toBe('done');
     expect(standings(supervisor)).toContainEqual([4, 'voter']);
@@ -88,7 +88,7 @@ describe('a change of members', () => {
     await eventually('healthy', () => supervisor.view().health.level === 'healthy');
   });
 
-  it('moves leadership away from a leader that is replaced', async () => {
+  it('transfers leadership before replacing the leader', async () => {
     const supervisor = await ensembles.startHealthy();
     expect(supervisor.view().leader).toBe(1);
     expect((await carryOut(supervisor, { kind: 'replace', member: 1 })).state).toBe('done');
@@ -96,7 +96,7 @@ describe('a change of members', () => {
     expect(standings(supervisor)).toContainEqual([1, 'voter']);
   });
 
-  it('is planned without touching anything', async () => {
+  it('is planned without side effects', async () => {
     const supervisor = await ensembles.startHealthy();
     const before = readFileSync(join(supervisor.dataFolder, 'ensemble.json'), 'utf8');
     const plan = supervisor.changes.plan({ kind: 'replace', member: 2 });
@@ -123,7 +123,7 @@ describe('a change of members', () => {
     expect(supervisor.changes.current).toBeNull();
   });
 
-  it('is refused when too few voters would work', async () => {
+  it('is rejected if it would lose quorum or names an ineligible member', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.operate(2, 'kill');
     await eventually('seen', () => supervisor.view().health.working === 2);
@@ -139,7 +139,7 @@ describe('a change of members', () => {
     });
   });
 
-  it('fails when the members refuse, says so, and can be given up', async () => {
+  it('fails when the leader rejects it, and can be abandoned', async () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--loses-quorum']) });
     expect(await carryOut(supervisor, { kind: 'remove', member: 2 })).toMatchObject({
       state: 'failed',
@@ -158,25 +158,25 @@ describe('a change of members', () => {
     expect(supervisor.view().health.level).toBe('healthy');
   });
 
-  it('does not hold up the end of the supervisor, and is known to the next one', async () => {
+  it('does not delay shutdown and stays recorded for the next supervisor', async () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--lags']) });
     supervisor.changes.begin({ kind: 'remove', member: 3 });
-    await eventually('it waits', () => supervisor.changes.current?.step === 'removeSeat');
+    await eventually('the change reaches the removal step', () => supervisor.changes.current?.step === 'removeSeat');
     const startedMs = performance.now();
     await supervisor.close();
-    // The step itself would be waited for half as long again.
+    // The step's own timeout is 15 s.
     expect(performance.now() - startedMs).toBeLessThan(10_000);
     expect(recordOf(supervisor.dataFolder).change).toMatchObject({ state: 'running', step: 'removeSeat' });
   });
 });
 
-describe('a change that was interrupted', () => {
+describe('an interrupted change', () => {
   it.each(['removeSeat', 'stopProcess', 'makeDirectory', 'addLearner', 'promote'] as const)(
-    'in the step %s is known to the next supervisor, and can be gone on with',
+    'can be resumed from step %s by the next supervisor',
     async (step) => {
       const supervisor = await ensembles.startHealthy();
       const folder = supervisor.dataFolder;
-      // What is on disk at that moment is what a killed supervisor leaves: no step may follow.
+      // Capture the record at this step to simulate a killed supervisor.
       let left: unknown = null;
       let closed: Promise<void> | null = null;
       supervisor.onChange(() => {
@@ -207,12 +207,12 @@ describe('a change that was interrupted', () => {
     },
   );
 
-  it('between moving the directory aside and putting that on record, goes on from there', async () => {
+  it('can be resumed if the directory was archived but the record was not updated', async () => {
     const supervisor = await ensembles.startHealthy();
     const { dataFolder } = supervisor;
     await supervisor.operate(3, 'kill');
     supervisor.changes.begin({ kind: 'replace', member: 3 });
-    await eventually('it is begun', () => recordOf(dataFolder).change !== null);
+    await eventually('the change is recorded', () => recordOf(dataFolder).change !== null);
     const left = recordOf(dataFolder);
     await supervisor.close();
     const archive = join(dataFolder, left.change.archive);

@@ -22,7 +22,7 @@ const [first, second] = [
   { id: 2, incarnation: '2' },
 ];
 
-/** A member that runs; the first leads, and the second follows it closely. */
+/** Member 1 is the leader; member 2 is caught up. */
 function member(id: number, { secondVotes }: { readonly secondVotes: boolean }): MemberView {
   return {
     id,
@@ -67,7 +67,7 @@ const record: EnsembleRecord = {
   autopilot: [],
 };
 
-/** The changes of an ensemble whose second member is a learner; `begun` is called when a change begins. */
+/** An ensemble in which member 2 is a learner. Calls `onStart` when a change starts. */
 function learnerEnsemble(begun: () => void) {
   const told: string[] = [];
   const state = { secondVotes: false, isBroken: false };
@@ -93,14 +93,14 @@ function learnerEnsemble(begun: () => void) {
 
 const promoteSecond = { kind: 'promote', member: 2 } as const;
 
-describe('a change whose step the operating system fails', () => {
-  it('ends as failed, stays on record, and can be gone on with', async () => {
+describe('a change that hits a system error', () => {
+  it('is recorded as failed and remains resumable', async () => {
     const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
       state.isBroken = true;
     });
     const ended = await changes.carryOut(promoteSecond);
     expect(ended).toMatchObject({ ok: true, value: { state: 'failed', step: 'catchUp' } });
-    expect(changes.current?.error?.what).toContain('EIO: i/o error');
+    expect(String(changes.current?.error?.what)).toContain('EIO: i/o error');
     expect(ensembleStore.record.change).toMatchObject({ kind: 'promote', state: 'failed' });
     expect(told).toEqual(['changeBegun', 'changeFailed']);
     expect(changes.unfinished).not.toBeNull();
@@ -108,10 +108,10 @@ describe('a change whose step the operating system fails', () => {
   });
 });
 
-describe('a change that cannot be recorded any more', () => {
+describe('a change whose record cannot be written', () => {
   const away = () => `${folder}-away`;
 
-  it('fails before the step that is not on record, and goes on once the disk takes it', async () => {
+  it('fails before the unrecorded step and resumes once the disk is writable', async () => {
     let isFull = true;
     const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
       if (isFull) renameSync(folder, away());
@@ -120,7 +120,7 @@ describe('a change that cannot be recorded any more', () => {
       ok: true,
       value: { state: 'failed', step: 'promote', error: { code: 'operationFailed', facts: { folder } } },
     });
-    expect(changes.current?.error?.what).toMatch(/^The step promote .* not begun\. .*ENOENT/);
+    expect(String(changes.current?.error?.what)).toMatch(/^Step promote .* not started\. .*ENOENT/);
     expect(changes.resume()).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
     renameSync(away(), folder);
     isFull = false;
@@ -132,14 +132,14 @@ describe('a change that cannot be recorded any more', () => {
     await changes.close();
   });
 
-  it('is not called done before its end is on record, and nothing is done twice', async () => {
+  it('is not done until its completion is recorded, and repeats no step', async () => {
     let isFull = true;
     const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
       state.secondVotes = true;
       if (isFull) renameSync(folder, away());
     });
     expect(await changes.carryOut(promoteSecond)).toMatchObject({ ok: true, value: { state: 'failed' } });
-    expect(changes.current?.error?.what).toMatch(/^Every step is done, .*ENOENT/);
+    expect(String(changes.current?.error?.what)).toMatch(/^All steps completed, .*ENOENT/);
     renameSync(away(), folder);
     isFull = false;
     expect(changes.resume().ok).toBe(true);

@@ -1,7 +1,7 @@
 /**
- * The change of members under way: at most one. Its intent is on record before anything is touched,
- * and every step looks at the facts first, so that after any interruption, the supervisor's own death
- * included, the same steps can be gone through again from the first.
+ * Runs membership changes, one at a time. A change is persisted before it starts, and each step first checks
+ * whether it is already done. After any interruption, including a supervisor crash, it can be rerun from the
+ * first step.
  */
 import type { ChangePlan, ChangeRequest, ChangeStep, EnsembleChange } from '../../api/changes.ts';
 import { ensembleChange } from '../../api/changes.ts';
@@ -23,7 +23,7 @@ import { endNotRecorded, mayPass, nothingToContinue, stepNotRecorded, stoppedInS
 import { isStepDone } from './step-done.ts';
 import { stepsOf } from './steps.ts';
 
-/** How long a refusal that may pass by itself is waited for. */
+/** How long to wait for transient refusals to clear. */
 const settleMs = 2_000;
 
 export interface ChangesOptions extends ChangeEnvironment {
@@ -33,12 +33,12 @@ export interface ChangesOptions extends ChangeEnvironment {
 
 export class Changes {
   readonly #options: ChangesOptions;
-  /** The one under way, or the last of this run. */
+  /** The running or most recent change. */
   #current: ChangeRecord | null;
   #running: Promise<void> | null = null;
   #closed = false;
 
-  /** A change on record that nobody carries out any more was interrupted. */
+  /** A change still recorded as running was interrupted when the previous supervisor exited. */
   constructor(options: ChangesOptions) {
     this.#options = options;
     const { change } = options.ensembleStore.record;
@@ -49,18 +49,18 @@ export class Changes {
     return this.#current === null ? null : ensembleChange.parse(this.#current);
   }
 
-  /** Not done and not under way: it waits for the operator. */
+  /** A change that must be resumed or abandoned. */
   get unfinished(): ChangeRecord | null {
     const state = this.#current?.state;
     return state === 'failed' || state === 'interrupted' ? this.#current : null;
   }
 
-  /** Says on the timeline that a change of an earlier run is unfinished. */
+  /** Emits a timeline event if a previous run left a change unfinished. */
   announce(): void {
     if (this.unfinished !== null) this.#tell(this.unfinished, 'changeInterrupted');
   }
 
-  /** What would happen; null: if the unfinished change were gone on with. */
+  /** With null, plans the remainder of the unfinished change. */
   plan(request: ChangeRequest | null): Result<ChangePlan, ApiError> {
     if (request !== null) return ok(planChange(request, this.#situation()).plan);
     const change = this.unfinished;
@@ -69,14 +69,14 @@ export class Changes {
     return ok({ kind, member, steps: plannedSteps(change, this.#situation()), refusals: [] });
   }
 
-  /** Puts the change on record and begins it. How it goes on shows in `current`. */
+  /** Persists and starts a change. Progress is available from `current`. */
   begin(request: ChangeRequest, by: ChangeRecord['by'] = 'operator'): Result<EnsembleChange, ApiError> {
     const { plan, change } = planChange(request, this.#situation());
     const [refusal] = plan.refusals;
-    return refusal === undefined ? this.#start({ ...change, by }, 'changeBegun') : fail(refusal);
+    return refusal === undefined ? this.#start({ ...change, by }) : fail(refusal);
   }
 
-  /** As `begin`, once the ensemble has settled: right after an election, or another change, it takes a moment. */
+  /** Like `start`, but first waits briefly for a recent election or change to complete. */
   async beginSoon(
     request: ChangeRequest,
     by: ChangeRecord['by'] = 'operator',
@@ -89,7 +89,7 @@ export class Changes {
     return this.begin(request, by);
   }
 
-  /** Begins a change and settles when it has ended, whatever came of it. */
+  /** Starts a change and resolves when it has completed or failed. */
   async carryOut(request: ChangeRequest): Promise<Result<EnsembleChange, ApiError>> {
     const begun = await this.beginSoon(request);
     if (!begun.ok) return begun;
@@ -97,14 +97,13 @@ export class Changes {
     return ok(this.current ?? begun.value);
   }
 
-  /** Goes on with the unfinished change. */
   resume(): Result<EnsembleChange, ApiError> {
     const change = this.unfinished;
     if (change === null) return fail(nothingToContinue());
-    return this.#start({ ...change, state: 'running', error: null }, 'changeBegun');
+    return this.#start({ ...change, state: 'running', error: null });
   }
 
-  /** Gives the unfinished change up where it stands. */
+  /** Completed steps are not rolled back. */
   abandon(): Result<EnsembleChange, ApiError> {
     const change = this.unfinished;
     if (change === null) return fail(nothingToContinue());
@@ -116,24 +115,24 @@ export class Changes {
     return ok(ensembleChange.parse(abandoned));
   }
 
-  /** A forced recovery made the unfinished change void: its member is lost, or the survivor. */
+  /** Discards the unfinished change after a forced recovery has replaced the membership. */
   forget(): void {
     this.#current = null;
     this.#options.changed();
   }
 
-  /** Begins nothing more, and settles when nothing is under way; the next supervisor can go on with it. */
+  /** Waits for the current step to return. The next supervisor can resume the change. */
   async close(): Promise<void> {
     this.#closed = true;
     await this.#running;
   }
 
-  #start(change: ChangeRecord, event: 'changeBegun'): Result<EnsembleChange, ApiError> {
+  #start(change: ChangeRecord): Result<EnsembleChange, ApiError> {
     if (this.#closed) return fail(closing());
     const saved = this.#options.ensembleStore.update({ change });
     if (!saved.ok) return fail(notRecorded(saved.error));
     this.#show(change);
-    this.#tell(change, event);
+    this.#tell(change, 'changeBegun');
     const earlier = this.#running ?? Promise.resolve();
     this.#running = earlier.then(() => this.#run(change)).catch((failure: unknown) => this.#broke(failure));
     return ok(ensembleChange.parse(change));
@@ -157,18 +156,18 @@ export class Changes {
     this.#finish({ ...change, state: 'done' });
   }
 
-  /** The operating system, or a defect, got in the way: the supervisor and its members go on all the same. */
+  /** An unexpected exception fails the change without stopping the supervisor. */
   #broke(failure: unknown): void {
     const change = this.#current;
     if (change?.state !== 'running' || this.#closed) return;
     const reason = errorText(failure);
-    const what = membershipMessages.stepCouldNot({ step: termText(change.step), reason });
+    const what = membershipMessages.stepFailed({ step: termText(change.step), reason });
     this.#finish({ ...change, state: 'failed', error: stoppedInStep(change.member, what) });
   }
 
   /**
-   * A failed change stays on record: it can be gone on with. So does one whose end cannot be recorded:
-   * the record still says that it is under way, and going on with it finds every step done.
+   * A failed change stays recorded so that it can be resumed. A change whose completion cannot be saved also
+   * fails; resuming it skips the completed steps.
    */
   #finish(change: ChangeRecord): void {
     const saved = this.#options.ensembleStore.update({ change: change.state === 'failed' ? change : null });

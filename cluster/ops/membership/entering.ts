@@ -1,4 +1,7 @@
-/** The steps by which a new seat is taken: directory made, introduced, learner, caught up, voter. */
+/**
+ * Steps that add a member: create its directory, announce its address, add it as a learner, catch up,
+ * promote.
+ */
 import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { termText } from '../../base/i18n/message.ts';
@@ -17,12 +20,12 @@ import { catchingUp, isStepDone } from './step-done.ts';
 
 type Outcome = Promise<Result<null, ApiError>>;
 
-/** A learner that gets nothing new for so long is stuck; loading a large snapshot takes less. */
+/** Longer than it takes to load a large snapshot. */
 const noProgressMs = 120_000;
-/** Heartbeats come many times as often. */
+/** Many heartbeat intervals. */
 const silentMsMin = 2_000;
 
-/** Puts the member on record, then starts its process, which makes the directory and waits to be taken in. */
+/** Records the member, then starts its process, which creates the directory and waits to be added. */
 export async function makeDirectory(environment: ChangeEnvironment, change: ChangeRecord): Outcome {
   const { ensembleStore, memberProcesses } = environment;
   const { member } = change;
@@ -33,7 +36,7 @@ export async function makeDirectory(environment: ChangeEnvironment, change: Chan
     clearUnfinishedMember(ensembleStore.path, ensembleStore.record, member);
     memberProcesses.mayMake(member);
   }
-  // Started with all others a moment ago; its own deadline ends the wait.
+  // The supervisor may already be starting it. The start timeout limits this wait.
   while (process.state.kind === 'starting') await nextLook(environment);
   const { kind } = process.state;
   if (kind === 'up') return ok(null);
@@ -43,8 +46,8 @@ export async function makeDirectory(environment: ChangeEnvironment, change: Chan
 }
 
 /**
- * ZooKeeper takes an observer in whether it runs or not. So does a client's `reconfig` here, once the
- * directory is made: if its ports are held, say, the member shows as crashed, with the reason.
+ * ZooKeeper's `reconfig` adds an observer even if it is not running. Muster does the same once the directory
+ * exists; a member that cannot start, for example because its port is in use, is shown as crashed.
  */
 function mayComeLater(ensembleStore: EnsembleStore, { member, place, promote }: ChangeRecord): boolean {
   return place !== null && !promote && ensembleStore.member(member)?.standing !== 'making';
@@ -84,7 +87,7 @@ async function recordMember(
   return saved.ok ? saved : fail(notRecorded(saved.error));
 }
 
-/** A member that does not answer now reads it when it wakes up; what counts is that the leader knows. */
+/** Sends the peer addresses to all members. Only the leader needs them now; others can read them later. */
 export async function introduce({ memberProcesses }: ChangeEnvironment): Outcome {
   await memberProcesses.introduce();
   return ok(null);
@@ -99,11 +102,11 @@ export function addLearner(
     member,
     operation: { kind: 'addLearner', seat: { member, incarnation } },
     isDone: ({ settled, membership }) => settled && belongs(membership, { id: member, incarnation }),
-    otherwise: membershipMessages.memberNotTaken({ member }),
+    otherwise: membershipMessages.learnerNotAdded({ member }),
   });
 }
 
-/** Waits as long as the learner gets on; tells how far it is, and what keeps it from anything. */
+/** Waits while the learner makes progress, and reports that progress and any broken link to the leader. */
 export async function catchUp(
   environment: ChangeEnvironment,
   change: ChangeRecord,
@@ -121,27 +124,24 @@ export async function catchUp(
     const learner = view.members.find(({ id }) => id === member);
     const state = learner?.process.kind ?? 'stopped';
     if (state === 'crashed' || state === 'stopped') {
-      return fail(stoppedInStep(member, membershipMessages.memberSoDoes({ member, state: termText(state) })));
+      return fail(stoppedInStep(member, membershipMessages.learnerDown({ member, state: termText(state) })));
     }
     const count = catchingUp(member, agreed);
     const cut = cutOff(member, { agreed, learner });
     if (count !== null || cut !== null) tell({ progress: count, cut });
-    // Whatever it receives counts: entries, or the parts of a snapshot.
+    // Both log entries and snapshots count as progress.
     const now = JSON.stringify([count?.done, learner?.report?.last, learner?.report?.snapshots.length]);
     if (now !== before) movedMs = performance.now();
     before = now;
     if (performance.now() - movedMs > noProgressMs) {
-      const why =
-        cut === null ? '' : ` from member ${cut.leader}, which leads: the link between them is cut, or was,`;
-      return fail(
-        stepLate(member, { what: `Member ${member} received nothing${why}`, waitedMs: noProgressMs }),
-      );
+      const what = cut === null ? membershipMessages.noProgress({ member }) : membershipMessages.noProgressLinkCut({ member, leader: cut.leader });
+return fail(stepLate(member, { what, waitedMs: noProgressMs }));
     }
     await nextLook(environment);
   }
 }
 
-/** Both ends tell: a link may carry one way only. */
+/** Checks both ends, because a link can fail in one direction. */
 function cutOff(
   member: number,
   { agreed, learner }: { readonly agreed: Agreed | null; readonly learner: MemberView | undefined },
@@ -160,6 +160,6 @@ export function promote(environment: ChangeEnvironment, { member, newIncarnation
     member,
     operation: { kind: 'promote', members: [member] },
     isDone: ({ settled, membership }) => settled && has(membership.voters, seat),
-    otherwise: membershipMessages.memberNotPromoted({ member }),
+    otherwise: membershipMessages.notPromoted({ member }),
   });
 }

@@ -1,4 +1,4 @@
-/** What the steps of a change work with. */
+/** Dependencies of the steps of a membership change. */
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { Stop } from '../../base/scope.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
@@ -10,14 +10,13 @@ export interface ChangeEnvironment {
   view(): EnsembleView;
   /** Calls back after each change of `view()`. */
   onChange(listener: () => void): Stop;
-  /** The supervisor is being closed: nothing is waited for any more. */
+  /** True during supervisor shutdown, when all waits must end. */
   isClosing(): boolean;
 }
 
-/** A wait is looked at again at least this often. */
 const lookAgainMs = 200;
 
-/** Settles at the next change of the ensemble, or a little later without one. */
+/** Resolves at the next change of the ensemble, or after the poll interval. */
 export function nextLook(environment: Pick<ChangeEnvironment, 'onChange'>): Promise<void> {
   return new Promise((settle) => {
     const finish = () => {

@@ -1,4 +1,4 @@
-/** The steps by which a seat is given up: leadership away, out of the membership, process ended, directory archived. */
+/** Steps that remove a member: transfer leadership, remove it, stop its process, archive its directory. */
 import type { ApiError } from '../../api/errors.ts';
 import { errorText } from '../../base/i18n/error.ts';
 import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
@@ -19,7 +19,7 @@ export function handOver(environment: ChangeEnvironment, { member }: ChangeRecor
     member,
     operation: { kind: 'transfer', to: null },
     isDone: ({ leader }) => leader !== member,
-    otherwise: membershipMessages.noOtherMember2({ member }),
+    otherwise: membershipMessages.leadershipNotTransferred({ member }),
   });
 }
 
@@ -32,17 +32,17 @@ export function removeSeat(
     member,
     operation: { kind: 'remove', members: [member] },
     isDone: ({ settled, membership }) => settled && !belongs(membership, seat),
-    otherwise: membershipMessages.memberNotRemoved({ member }),
+    otherwise: membershipMessages.notRemoved({ member }),
   });
 }
 
-/** The process of a seat that was given up ends by itself as well; whichever comes first. */
+/** A removed member may already have exited on its own. */
 export async function stopProcess({ memberProcesses }: ChangeEnvironment, { member }: ChangeRecord): Outcome {
   await memberProcesses.get(member)?.stop('removed');
   return ok(null);
 }
 
-/** Moves the directory aside, then puts on record that its seat is no more. */
+/** Archives the data directory, then records a tombstone for the old incarnation. */
 export async function archive(
   { ensembleStore, memberProcesses }: ChangeEnvironment,
   change: ChangeRecord,
@@ -67,7 +67,7 @@ function moveAside(path: string, { member, archive: target }: ChangeRecord): Res
     return ok(target !== null && archiveDirectory(path, member, target) ? target : null);
   } catch (failure) {
     const problem = errorText(failure);
-    const what = membershipMessages.dataDirectoryMember({ member, problem });
+    const what = membershipMessages.archiveFailed({ member, problem });
     return fail(stoppedInStep(member, what));
   }
 }

@@ -10,7 +10,6 @@ import { planChange, type Situation } from './plan-change.ts';
 
 interface Case {
   readonly standings?: readonly Standing[];
-  /** Members whose process does not run. */
   readonly down?: readonly number[];
   readonly report?: Partial<MemberReport>;
   readonly record?: Partial<EnsembleRecord>;
@@ -72,30 +71,30 @@ const reasonsOf = (request: ChangeRequest, given: Case) =>
 const openSteps = (request: ChangeRequest, given: Case) =>
   planChange(request, situationOf(given)).plan.steps.flatMap(({ step, done }) => (done ? [] : [step]));
 
-describe('what speaks against a change', () => {
+describe('change validation', () => {
   const table: readonly [string, ChangeRequest, Case, readonly unknown[]][] = [
-    ['nothing', { kind: 'remove', member: 2 }, {}, []],
-    ['an unknown member', { kind: 'remove', member: 9 }, {}, ['unknownMember']],
-    ['nobody leads', { kind: 'add', promote: false }, { leader: null }, ['noQuorum']],
-    ['the voters that remain do not work', { kind: 'remove', member: 2 }, { down: [3] }, ['wouldLoseQuorum']],
-    ['the one that is down goes', { kind: 'remove', member: 3 }, { down: [3] }, []],
-    ['the only voter', { kind: 'replace', member: 1 }, { standings: ['voter'] }, ['lastVoter']],
+    ['allows removing a follower', { kind: 'remove', member: 2 }, {}, []],
+    ['rejects an unknown member', { kind: 'remove', member: 9 }, {}, ['unknownMember']],
+    ['rejects a change without a leader', { kind: 'add', promote: false }, { leader: null }, ['noQuorum']],
+    ['rejects a removal that would lose quorum', { kind: 'remove', member: 2 }, { down: [3] }, ['wouldLoseQuorum']],
+    ['allows removing a member that is down', { kind: 'remove', member: 3 }, { down: [3] }, []],
+    ['rejects replacing the only voter', { kind: 'replace', member: 1 }, { standings: ['voter'] }, ['lastVoter']],
     [
-      'the only voter beside a learner',
+      'allows replacing a learner when there is one voter',
       { kind: 'replace', member: 2 },
       { standings: ['voter', 'learner'] },
       [],
     ],
-    ['a voter is no learner', { kind: 'promote', member: 2 }, {}, ['notLearner']],
-    ['one given up comes back', { kind: 'replace', member: 2 }, { standings: ['voter', 'lost'] }, []],
+    ['rejects promoting a voter', { kind: 'promote', member: 2 }, {}, ['notLearner']],
+    ['allows replacing a lost member', { kind: 'replace', member: 2 }, { standings: ['voter', 'lost'] }, []],
     [
-      'a change of voters is half-way',
+      'rejects a change while the previous one is uncommitted',
       { kind: 'remove', member: 2 },
       { report: { membershipIndex: 101 } },
       ['changing'],
     ],
     [
-      'as many members as there may be',
+      'rejects exceeding the member limit',
       { kind: 'add', promote: false },
       { standings: Array<Standing>(7).fill('voter') },
       ['tooManyMembers'],
@@ -105,7 +104,7 @@ describe('what speaks against a change', () => {
     expect(reasonsOf(request, given)).toEqual(reasons);
   });
 
-  it('a change that is unfinished', () => {
+  it('rejects a change while another is unfinished or running', () => {
     const { change } = planChange({ kind: 'remove', member: 2 }, situationOf({}));
     const failed = { record: { change: { ...change, state: 'failed' as const } } };
     expect(reasonsOf({ kind: 'add', promote: true }, failed)).toEqual(['changeUnfinished']);
@@ -114,8 +113,8 @@ describe('what speaks against a change', () => {
   });
 });
 
-describe('the steps that are left', () => {
-  it('begin with leadership for one that leads', () => {
+describe('change planning', () => {
+  it('transfers leadership first when removing the leader', () => {
     expect(openSteps({ kind: 'remove', member: 1 }, {})).toEqual([
       'handOver',
       'removeSeat',
@@ -124,7 +123,7 @@ describe('the steps that are left', () => {
     ]);
   });
 
-  it('leave a membership alone that has no such seat any more', () => {
+  it('skips removal for a member that is already removed', () => {
     expect(openSteps({ kind: 'replace', member: 2 }, { standings: ['voter', 'lost'], down: [2] })).toEqual([
       'archive',
       'makeDirectory',
@@ -135,12 +134,12 @@ describe('the steps that are left', () => {
     ]);
   });
 
-  it('end with a learner for one that was a learner', () => {
+  it('does not promote the replacement of a learner', () => {
     const steps = openSteps({ kind: 'replace', member: 2 }, { standings: ['voter', 'learner'] });
     expect(steps.at(-1)).toBe('addLearner');
   });
 
-  it('give a new member the next number that nobody ever had', () => {
+  it('gives a new member an ID that has never been used', () => {
     const removed = [{ member: 6, incarnation: 6, why: 'removed', atMs: 0, archive: null }] as const;
     const { change } = planChange(
       { kind: 'add', promote: false },

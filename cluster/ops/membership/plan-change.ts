@@ -1,4 +1,4 @@
-/** What a change would do, step by step, and everything that speaks against it. Changes nothing. */
+/** Plans and validates a membership change, without side effects. */
 import type { ChangePlan, ChangeRequest, ChangeStep, MemberPlace, PlannedStep } from '../../api/changes.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
@@ -34,7 +34,6 @@ export interface Situation {
   readonly nowMs: number;
 }
 
-/** A change as it would be put on record, and its plan. */
 export interface PlannedChange {
   readonly plan: ChangePlan;
   readonly change: ChangeRecord;
@@ -47,7 +46,6 @@ export function planChange(request: ChangeRequest, situation: Situation): Planne
   return { plan: { kind, member, steps: plannedSteps(change, situation), refusals }, change };
 }
 
-/** The steps of a change, with those that are done. */
 export function plannedSteps(change: ChangeRecord, situation: Situation): PlannedStep[] {
   const { record, view } = situation;
   const agreed = agreedOf(view);
@@ -93,14 +91,14 @@ function promotes(request: ChangeRequest, known: MemberRecord | null): boolean {
     case 'remove':
       return false;
     case 'replace':
-      // A learner comes back as one.
+      // A replaced learner remains a learner.
       return known?.standing !== 'learner';
     default:
       return unreachable(request);
   }
 }
 
-/** Numbers are not used twice: who was removed keeps its own, to come back under. */
+/** IDs of removed members stay reserved, so that those members can be replaced later. */
 function nextMember({ members, removed }: EnsembleRecord): number {
   return Math.max(0, ...members.map(({ id }) => id), ...removed.map(({ member }) => member)) + 1;
 }
@@ -149,7 +147,7 @@ function noRoom(place: MemberPlace | null, { members }: EnsembleRecord): ApiErro
   );
   return holder === undefined
     ? []
-    : [portInUse(place.member, membershipMessages.memberHasOne({ id: holder.id }))];
+    : [portInUse(place.member, membershipMessages.portUsedByMember({ member: holder.id }))];
 }
 
 function disagreements({ change }: Considered, agreed: Agreed): ApiError[] {

@@ -25,7 +25,7 @@ const membersOf = (supervisor: Supervisor) =>
   }));
 
 describe('a reconfig', () => {
-  it('takes members in under the number and ports asked for, and lets others go', async () => {
+  it('adds members with the requested IDs and ports, and removes others', async () => {
     const supervisor = await ensembles.startHealthy();
     const five = await place(5, 'observer');
     expect(await reconfigure(supervisor.changes, { ...nothing, joining: [five], leaving: [3] })).toEqual({
@@ -38,7 +38,7 @@ describe('a reconfig', () => {
     expect(membersOf(supervisor).at(-1)?.standing).toBe('voter');
   });
 
-  it('brings a member back that was taken out', async () => {
+  it('adds a previously removed member', async () => {
     const supervisor = await ensembles.startHealthy();
     expect(await reconfigure(supervisor.changes, { ...nothing, leaving: [3] })).toEqual({ kind: 'done' });
     const three = await place(3, 'participant');
@@ -46,7 +46,7 @@ describe('a reconfig', () => {
     expect(membersOf(supervisor).at(-1)).toMatchObject({ id: 3, standing: 'voter' });
   });
 
-  it('takes an observer in that cannot run yet', async () => {
+  it('adds an observer that cannot start yet', async () => {
     const supervisor = await ensembles.startHealthy();
     const nine = await place(9, 'observer');
     const holder = createServer().listen(nine.clientPort, '127.0.0.1');
@@ -58,7 +58,7 @@ describe('a reconfig', () => {
     holder.close();
   });
 
-  it('is refused where somebody else has the port', async () => {
+  it('is rejected if a port is in use', async () => {
     const supervisor = await ensembles.startHealthy();
     const four = await place(4, 'participant');
     const holder = createServer().listen(four.peerPort, '127.0.0.1');

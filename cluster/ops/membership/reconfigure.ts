@@ -1,6 +1,6 @@
 /**
- * Changes of members that a client asked for with `reconfig`: one after the other, those who come
- * first, so that the ensemble is never smaller than before or after.
+ * Runs a client's `reconfig` as a sequence of membership changes. Additions come first, so the ensemble is
+ * never smaller than both its initial and its final size.
  */
 import type { ChangeRequest } from '../../api/changes.ts';
 import type { ApiError } from '../../api/errors.ts';
@@ -10,7 +10,7 @@ import { isFree } from '../../supervisor/ports.ts';
 import type { Changes } from './changes.ts';
 import { portInUse } from './refusals.ts';
 
-/** Settles when all is done, or with the first change that was not. */
+/** Stops at the first change that fails. */
 export async function reconfigure(changes: Changes, plan: ReconfigPlan): Promise<ReconfigOutcome> {
   for (const place of plan.joining.filter(({ role }) => role === 'participant')) {
     for (const port of [place.clientPort, place.peerPort]) {
@@ -36,7 +36,7 @@ function requestsOf({ leaving, promoted, joining }: ReconfigPlan): readonly Chan
   ];
 }
 
-/** ZooKeeper's error for it; the reason goes to the member's log, since the protocol has no words. */
+/** The ZooKeeper protocol carries only an error code, so the member logs the reason. */
 function refusal({ code, what, facts }: ApiError): ReconfigOutcome {
   return { kind: 'refused', error: errorOf(code, facts['reason']), reason: what };
 }

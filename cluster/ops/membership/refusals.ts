@@ -1,72 +1,56 @@
-/** Why a change or an action is not done, in words (promise 10). */
+/** API errors for membership changes and leadership actions. */
 import type { EnsembleChange } from '../../api/changes.ts';
-import type { ApiError, ApiErrorCode } from '../../api/errors.ts';
+import type { ApiError } from '../../api/errors.ts';
 import { type DisplayText, termText } from '../../base/i18n/message.ts';
 import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import type { OperationRefusal } from '../../member/protocol/member-operations.ts';
 import type { StartError } from '../../supervisor/failures.ts';
 
-function refused(
-  reason: string,
-  words: Omit<ApiError, 'code' | 'facts'>,
-  facts: ApiError['facts'] = {},
-): ApiError {
-  return { code: 'refused', ...words, facts: { ...facts, reason } };
-}
-
-function failed(
-  code: ApiErrorCode,
-  words: Omit<ApiError, 'code' | 'facts'>,
-  facts: ApiError['facts'] = {},
-): ApiError {
-  return { code, ...words, facts };
+function refused(reason: string, { facts, ...text }: Omit<ApiError, 'code' | 'facts'> & Partial<Pick<ApiError, 'facts'>>): ApiError {
+return { code: 'refused', ...text, facts: { ...facts, reason } };
 }
 
 export function noLeader(): ApiError {
-  return failed('noQuorum', {
-    what: membershipMessages.noMemberLeads,
-    meaning: membershipMessages.whoBelongsEnsemble,
-    todo: membershipMessages.startOrResume,
-  });
+  return {
+code: 'noQuorum',
+    what: membershipMessages.noLeader,
+    meaning: membershipMessages.noLeaderDetail,
+    todo: membershipMessages.noLeaderHint,
+  facts: {},
+};
 }
 
 export function changeUnfinished(kind: string, member: number): ApiError {
-  return refused(
-    'changeUnfinished',
-    {
-      what: membershipMessages.changeNotFinished({ kind, member }),
-      meaning: membershipMessages.membersChangeOne,
-      todo: membershipMessages.goOnWith,
-    },
-    { kind, member },
-  );
+  return refused('changeUnfinished', {
+      what: membershipMessages.changeUnfinished({ kind: termText(kind), member }),
+      meaning: membershipMessages.oneChangeAtATime,
+      todo: membershipMessages.changeUnfinishedHint,
+facts: { kind, member },
+});
 }
 
 export function changeRunning(kind: string, member: number): ApiError {
-  return refused(
-    'changeRunning',
-    {
-      what: membershipMessages.changeUnderWay({ kind, member }),
-      meaning: membershipMessages.membersChangeOne2,
-      todo: membershipMessages.waitForMuster,
-    },
-    { kind, member },
-  );
+  return refused('changeRunning', {
+      what: membershipMessages.changeRunning({ kind: termText(kind), member }),
+      meaning: membershipMessages.oneChangeAtATime,
+      todo: membershipMessages.changeRunningHint,
+facts: { kind, member },
+});
 }
 
 export function nothingToContinue(): ApiError {
   return refused('noChange', {
-    what: membershipMessages.noChangeMembers,
-    meaning: membershipMessages.thereNothingGo,
-    todo: membershipMessages.lookAtMuster,
+    what: membershipMessages.noUnfinishedChange,
+    meaning: '',
+    todo: membershipMessages.checkStatusHint,
   });
 }
 
 export function notSettled(): ApiError {
   return refused('changing', {
-    what: membershipMessages.lastChangeVoters,
-    meaning: membershipMessages.membersChangeOne2,
-    todo: membershipMessages.waitMomentAnd,
+    what: membershipMessages.changeUncommitted,
+    meaning: membershipMessages.oneChangeAtATime,
+    todo: membershipMessages.changeUncommittedHint,
   });
 }
 
@@ -75,147 +59,117 @@ export function wouldLoseQuorum(
   facts: { readonly heard: number; readonly left: number },
 ): ApiError {
   const needed = Math.floor(facts.left / 2) + 1;
-  return refused(
-    'wouldLoseQuorum',
-    {
-      what: membershipMessages.withoutMemberRemaining({
+  return refused('wouldLoseQuorum', {
+      what: membershipMessages.wouldLoseQuorum({
         member,
-        heard: facts.heard,
-        left: facts.left,
+        available: facts.heard,
+        remaining: facts.left,
         needed,
       }),
-      meaning: membershipMessages.ensembleWouldStop,
-      todo: membershipMessages.bringAnotherVoter,
-    },
-    { member, ...facts, needed },
-  );
+      meaning: membershipMessages.wouldLoseQuorumDetail,
+      todo: membershipMessages.wouldLoseQuorumHint,
+facts: { member, ...facts, needed },
+});
 }
 
 export function lastVoter(member: number): ApiError {
-  return refused(
-    'lastVoter',
-    {
-      what: membershipMessages.memberOnlyVoter({ member }),
-      meaning: membershipMessages.withoutNobodyWould,
-      todo: membershipMessages.addAnotherVoter,
-    },
-    { member },
-  );
+  return refused('lastVoter', {
+      what: membershipMessages.lastVoter({ member }),
+      meaning: membershipMessages.lastVoterDetail,
+      todo: membershipMessages.lastVoterHint,
+facts: { member },
+});
 }
 
 export function notLearner(member: number, standing: string): ApiError {
-  return refused(
-    'notLearner',
-    {
-      what: membershipMessages.memberNoLearner({ member, standing }),
-      meaning: membershipMessages.onlyLearnerWhich,
+  return refused('notLearner', {
+      what: membershipMessages.notLearner({ member, status: termText(standing) }),
+      meaning: membershipMessages.notLearnerDetail,
       todo:
-        standing === 'voter' ? membershipMessages.thereNothingDo : membershipMessages.takeInFirst({ member }),
-    },
-    { member, standing },
-  );
+        standing === 'voter' ? membershipMessages.alreadyVoterHint : membershipMessages.replaceFirstHint({ member }),
+facts: { member, standing },
+});
 }
 
 export function tooManyMembers(most: number): ApiError {
-  return refused(
-    'tooManyMembers',
-    {
-      what: membershipMessages.ensembleHasMembers({ most }),
-      meaning: membershipMessages.everyMemberProcess,
-      todo: membershipMessages.removeOneFirst,
-    },
-    { most },
-  );
+  return refused('tooManyMembers', {
+      what: membershipMessages.tooManyMembers({ limit: most }),
+      meaning: membershipMessages.tooManyMembersDetail,
+      todo: membershipMessages.tooManyMembersHint,
+facts: { most },
+});
 }
 
 export function alreadyMember(member: number): ApiError {
-  return refused(
-    'alreadyMember',
-    {
-      what: membershipMessages.memberThereAlready({ member }),
-      meaning: membershipMessages.numberStandsFor,
-      todo: membershipMessages.chooseAnotherNumber({ member }),
-    },
-    { member },
-  );
+  return refused('alreadyMember', {
+      what: membershipMessages.alreadyMember({ member }),
+      meaning: '',
+      todo: membershipMessages.alreadyMemberHint({ member }),
+facts: { member },
+});
 }
 
 export function portInUse(member: number, reason: DisplayText): ApiError {
-  return refused(
-    'portInUse',
-    {
-      what: membershipMessages.memberCannotHave({ member, reason }),
-      meaning: membershipMessages.everyMemberNeeds,
-      todo: membershipMessages.chooseOtherPorts,
-    },
-    { member },
-  );
+  return refused('portInUse', {
+      what: membershipMessages.portsUnavailable({ member, reason }),
+      meaning: membershipMessages.portsUnavailableDetail,
+      todo: membershipMessages.portsUnavailableHint,
+facts: { member },
+});
 }
 
 export function nowhereToHandOver(member: number): ApiError {
-  return refused(
-    'nowhereToHandOver',
-    {
-      what: membershipMessages.memberLeadsAnd({ member }),
-      meaning: membershipMessages.leaderOnlyTaken,
-      todo: membershipMessages.startAnotherVoter,
-    },
-    { member },
-  );
+  return refused('nowhereToHandOver', {
+      what: membershipMessages.noSuccessor({ member }),
+      meaning: membershipMessages.noSuccessorDetail,
+      todo: membershipMessages.noSuccessorHint,
+facts: { member },
+});
 }
 
 export function leaderWorks(member: number, leader: number): ApiError {
-  return refused(
-    'leaderWorks',
-    {
-      what: membershipMessages.memberLeadsAnd2({ leader }),
-      meaning: membershipMessages.nobodyWouldVote({ member }),
-      todo: membershipMessages.handLeadershipOver({ member }),
-    },
-    { member, leader },
-  );
+  return refused('leaderWorks', {
+      what: membershipMessages.leaderActive({ leader }),
+      meaning: membershipMessages.leaderActiveDetail({ member }),
+      todo: membershipMessages.leaderActiveHint({ member }),
+facts: { member, leader },
+});
 }
 
 export function notRunning(member: number, state: string): ApiError {
-  return failed(
-    'wrongState',
-    {
-      what: membershipMessages.member({ member, state }),
-      meaning: membershipMessages.onlyRunningMember,
-      todo: membershipMessages.startFirstMuster({ member }),
-    },
-    { member, state },
-  );
+  return {
+code: 'wrongState',
+      what: membershipMessages.notRunning({ member, state: termText(state) }),
+      meaning: membershipMessages.notRunningDetail,
+      todo: membershipMessages.notRunningHint({ member }),
+facts: { member, state },
+};
 }
 
 export function stoppedInStep(member: number, what: DisplayText): ApiError {
-  return failed(
-    'operationFailed',
-    {
+  return {
+code: 'operationFailed',
       what,
-      meaning: membershipMessages.changeStoppedThere({ member }),
-      todo: membershipMessages.lookIntoCause,
-    },
-    { member },
-  );
+      meaning: membershipMessages.stepFailedDetail({ member }),
+      todo: membershipMessages.stepFailedHint,
+facts: { member },
+};
 }
 
 type RecordedChange = Pick<EnsembleChange, 'member' | 'step'>;
 
-/** The ensemble's record could not be written before a step, so the step was not begun. */
 export function stepNotRecorded({ member, step }: RecordedChange, cause: StartError): ApiError {
   return notSaved(member, {
-    what: membershipMessages.stepCouldNot2({ step: termText(step), what: cause.what }),
-    meaning: membershipMessages.whatDoneStays({ member }),
+    what: membershipMessages.stepNotRecorded({ step: termText(step), reason: cause.what }),
+    meaning: membershipMessages.stepFailedDetail({ member }),
     cause,
   });
 }
 
-/** All is done but for the ensemble's record, which could not be written. */
 export function endNotRecorded({ member }: RecordedChange, cause: StartError): ApiError {
   return notSaved(member, {
-    what: membershipMessages.everyStepDone({ what: cause.what }),
-    meaning: membershipMessages.membersHaveChanged,
+    what: membershipMessages.completionNotRecorded({ reason: cause.what }),
+    meaning: membershipMessages.completionNotRecordedDetail,
     cause,
   });
 }
@@ -225,80 +179,68 @@ function notSaved(
   words: { readonly what: DisplayText; readonly meaning: DisplayText; readonly cause: StartError },
 ): ApiError {
   const { what, meaning, cause } = words;
-  const todo = membershipMessages.checkPermissionsAnd;
-  return failed('operationFailed', { what, meaning, todo }, { ...cause.facts, member });
+  const todo = membershipMessages.notRecordedHint;
+  return { code: 'operationFailed', what, meaning, todo, facts: { ...cause.facts, member } };
 }
 
 export function stepLate(
   member: number,
   { what, waitedMs }: { readonly what: DisplayText; readonly waitedMs: number },
 ): ApiError {
-  return failed(
-    'deadline',
-    {
-      what: membershipMessages.withinS({ what, Math: Math.round(waitedMs / 1_000) }),
-      meaning: membershipMessages.mayStillHappen,
-      todo: membershipMessages.lookAtMuster2,
-    },
-    { member, waitedMs },
-  );
+  return {
+code: 'deadline',
+      what: membershipMessages.timedOut({ failure: what, seconds: Math.round(waitedMs / 1_000) }),
+      meaning: membershipMessages.timedOutDetail,
+      todo: membershipMessages.timedOutHint,
+facts: { member, waitedMs },
+};
 }
 
 const passing = new Set<unknown>(['changing', 'lagging', 'nowhereToHandOver', 'wouldLoseQuorum']);
 
-/** Whether it may be over in a moment: a leader was just elected, or has not heard from everybody yet. */
+/** Whether the error is expected to clear shortly, for example right after an election. */
 export function mayPass({ code, facts }: ApiError): boolean {
   return code === 'noQuorum' || passing.has(facts['reason']);
 }
 
 const refusalWords: Readonly<Record<OperationRefusal, DisplayText>> = {
-  notLeader: membershipMessages.doesNotLead,
-  full: membershipMessages.tooMuchWaiting,
-  handingOver: membershipMessages.leadershipBeingHanded,
-  changing: membershipMessages.lastChangeMembers,
-  unknownMember: membershipMessages.knowsNoSuch,
-  alreadyMember: membershipMessages.memberAlready,
-  notVoter: membershipMessages.noVoter,
-  notLearner: membershipMessages.noLearner,
-  lagging: membershipMessages.lagsTooFar,
-  wouldLoseQuorum: membershipMessages.votersWouldRemain,
-  lastVoter: membershipMessages.onlyVoter,
-  removedSeat: membershipMessages.seatGivenUp,
-  mayNotLead: membershipMessages.repairsLogFenced,
-  alreadyLeader: membershipMessages.leadsAlready,
-  snapshotUnderWay: membershipMessages.snapshotBeingTaken,
-  nothingApplied: membershipMessages.thereNothingNew,
+  notLeader: membershipMessages.reasonNotLeader,
+  full: membershipMessages.reasonBacklogFull,
+  handingOver: membershipMessages.reasonTransferring,
+  changing: membershipMessages.reasonChanging,
+  unknownMember: membershipMessages.reasonUnknownMember,
+  alreadyMember: membershipMessages.reasonAlreadyMember,
+  notVoter: membershipMessages.reasonNotVoter,
+  notLearner: membershipMessages.reasonNotLearner,
+  lagging: membershipMessages.reasonLagging,
+  wouldLoseQuorum: membershipMessages.reasonWouldLoseQuorum,
+  lastVoter: membershipMessages.reasonLastVoter,
+  removedSeat: membershipMessages.reasonRemoved,
+  mayNotLead: membershipMessages.reasonIneligible,
+  alreadyLeader: membershipMessages.reasonAlreadyLeader,
+  snapshotUnderWay: membershipMessages.reasonSnapshotRunning,
+  nothingApplied: membershipMessages.reasonNothingApplied,
 };
 
-/** What a member answered instead of doing what it was asked. */
 export function refusedByMember(
   { asked, about }: { readonly asked: number; readonly about: number },
   refusal: OperationRefusal,
 ): ApiError {
   if (refusal === 'alreadyLeader') return leadsAlready(about);
-  return refused(
-    refusal,
-    {
-      what: membershipMessages.memberRefused({
-        asked,
-        asked2: asked === about ? '' : membershipMessages.aboutMember({ about }),
-        refusalWords: refusalWords[refusal],
-      }),
-      meaning: membershipMessages.membersDecideThis,
-      todo: membershipMessages.lookAtMuster3,
-    },
-    { asked, member: about },
-  );
+const params = { responder: asked, reason: refusalWords[refusal] };
+  return refused(refusal, {
+      what: asked === about ? membershipMessages.rejected(params) : membershipMessages.rejectedForMember({ ...params, member: about }),
+      meaning: '',
+      todo: membershipMessages.rejectedHint,
+facts: { asked, member: about },
+});
 }
 
 function leadsAlready(member: number): ApiError {
-  return refused(
-    'alreadyLeader',
-    {
-      what: membershipMessages.memberLeadsAlready({ member }),
-      meaning: membershipMessages.thereNothingHand,
-      todo: membershipMessages.forAnotherLeader,
-    },
-    { asked: member, member },
-  );
+  return refused('alreadyLeader', {
+      what: membershipMessages.alreadyLeader({ member }),
+      meaning: '',
+      todo: membershipMessages.alreadyLeaderHint,
+facts: { asked: member, member },
+});
 }

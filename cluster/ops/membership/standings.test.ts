@@ -42,27 +42,27 @@ const agreed = (membership: Partial<MembershipView>, settled = true) => ({
 const standings = (record: EnsembleRecord, said: ReturnType<typeof agreed>) =>
   standingsAfter(record, said, nowMs)?.members.map(({ standing }) => standing) ?? null;
 
-describe('the standings on record', () => {
-  it('stay while nothing changed', () => {
+describe('membership status reconciliation', () => {
+  it('returns null if nothing changed', () => {
     expect(standings(recordOf('voter', 'voter'), agreed({ voters: seats(1, 2) }))).toBeNull();
   });
 
-  it('follow what the members agreed on', () => {
+  it('follows the committed membership', () => {
     const record = recordOf('voter', 'joining', 'learner');
     const said = agreed({ voters: seats(1, 3), learners: seats(2) });
     expect(standings(record, said)).toEqual(['voter', 'learner', 'voter']);
   });
 
-  it('wait until a change of voters is complete', () => {
+  it('waits until a membership change is complete', () => {
     expect(standings(recordOf('voter', 'learner'), agreed({ voters: seats(1, 2) }, false))).toBeNull();
   });
 
-  it('know a seat by its incarnation, not by its number', () => {
+  it('matches members by incarnation as well as ID', () => {
     const said = agreed({ voters: [...seats(1), { id: 2, incarnation: 'ffff' }] });
     expect(standings(recordOf('voter', 'joining'), said)).toBeNull();
   });
 
-  it('put a seat that was given up behind a tombstone', () => {
+  it('adds a tombstone for a removed member', () => {
     const said = agreed({ voters: seats(1), removed: seats(2) });
     expect(standingsAfter(recordOf('voter', 'voter'), said, nowMs)).toMatchObject({
       members: [{ standing: 'voter' }, { standing: 'lost' }],
@@ -70,7 +70,7 @@ describe('the standings on record', () => {
     });
   });
 
-  it('leave a directory alone that is being made', () => {
+  it('ignores a member whose directory is being created', () => {
     expect(standings(recordOf('voter', 'making'), agreed({ voters: seats(1, 2) }))).toBeNull();
   });
 });

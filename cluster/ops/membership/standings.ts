@@ -1,17 +1,17 @@
-/** Keeps the record's standings in step with what the ensemble agreed on. */
+/** Reconciles each member's recorded status (`standing`) with the committed membership. */
 import type { Standing } from '../../api/membership.ts';
 import { removedSeatsMax } from '../../base/membership.ts';
 import type { EnsembleRecord, MemberRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
 import { type Agreed, has } from './agreed.ts';
 
-/** The parts of the record that are out of step, corrected; null when nothing is. */
+/** Returns the updated fields of the record, or null if nothing changed. */
 export function standingsAfter(
   record: EnsembleRecord,
   { settled, membership }: Pick<Agreed, 'settled' | 'membership'>,
   nowMs: number,
 ): Pick<EnsembleRecord, 'members' | 'removed'> | null {
   if (!settled || record.state === 'creating') return null;
-  // A seat that the change under way gives up is that change's business.
+  // The current change records its own member's removal.
   const changing = record.change?.member ?? null;
   const buried: Tombstone[] = [];
   const members = record.members.map((member) => {
@@ -35,7 +35,7 @@ export function standingsAfter(
   }
 }
 
-/** The newest are kept, as many as the members remember; a seat is buried once. */
+/** Adds tombstones without duplicates, keeping the newest up to the limit that members use. */
 export function withTombstones(known: readonly Tombstone[], more: readonly Tombstone[]): Tombstone[] {
   const fresh = more.filter(
     ({ member, incarnation }) =>

@@ -1,17 +1,17 @@
-/** Whether a step of a change is done already: by facts, so that a change can be gone on with after any interruption. */
+/** Determines from the current state whether a step is complete, which makes changes resumable. */
 import type { ChangeStep } from '../../api/changes.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { ChangeRecord, EnsembleRecord } from '../../supervisor/ensemble-file.ts';
 import { type Agreed, belongs, has, type RecordedSeat } from './agreed.ts';
 
-/** A learner this close to the commit index may be promoted; the leader has the last word. Some milliseconds of heavy writing. */
+/** Maximum lag for promotion: a few milliseconds of heavy writing. The leader makes the final check. */
 const caughtUpEntriesMax = 500;
 
 export interface Facts {
   readonly change: ChangeRecord;
   readonly record: EnsembleRecord;
-  /** Null: no member leads. */
+  /** Null if there is no leader. */
   readonly agreed: Agreed | null;
   readonly view: Pick<EnsembleView, 'members'>;
 }
@@ -21,7 +21,7 @@ export function isStepDone(step: ChangeStep, facts: Facts): boolean {
   const oldSeat = seatOf(change.member, change.oldIncarnation);
   const newSeat = seatOf(change.member, change.newIncarnation);
   const known = record.members.find(({ id }) => id === change.member) ?? null;
-  // From here on the old directory is somewhere else, and whatever has this id is the new one.
+  // Once the new incarnation is recorded, the old directory has been archived.
   const isNew = newSeat !== null && known?.incarnation === newSeat.incarnation;
   const hasLeft = change.kind === 'remove' ? known === null : isNew;
   const state = view.members.find(({ id }) => id === change.member)?.process.kind ?? 'stopped';
@@ -37,7 +37,7 @@ export function isStepDone(step: ChangeStep, facts: Facts): boolean {
     case 'makeDirectory':
       return isNew && known?.standing !== 'making' && state === 'up';
     case 'introduce':
-      // Telling everyone again costs nothing.
+      // This step is cheap and idempotent.
       return false;
     case 'addLearner':
       return agreed?.settled === true && takesPart(newSeat, agreed);
@@ -50,7 +50,7 @@ export function isStepDone(step: ChangeStep, facts: Facts): boolean {
   }
 }
 
-/** How much of the log a learner has, by its leader; null when that is not known. */
+/** A learner's replication progress according to the leader, or null if unknown. */
 export function catchingUp(
   member: number,
   agreed: Agreed | null,

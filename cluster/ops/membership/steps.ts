@@ -1,10 +1,10 @@
-/** Which steps a change takes, in order. */
+/** The ordered steps of each kind of membership change. */
 import type { ChangeKind, ChangeStep } from '../../api/changes.ts';
 import { unreachable } from '../../base/assert.ts';
 
 export interface ChangeShape {
   readonly kind: ChangeKind;
-  /** Whether the member is to be a voter in the end. */
+  /** Whether the member ends up as a voter. */
   readonly promote: boolean;
 }
 

@@ -1,13 +1,13 @@
-/** There is always a recent backup that can be read: nobody misses one before the day it is needed. */
+/** Autopilot policy that maintains a recent, verified backup. */
 
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { spanText } from '../../../base/span-text.ts';
 import { type Advice, deedsOf, type Policy } from '../situation.ts';
 
-/** Where nobody set a schedule. */
+/** Interval of the default schedule. */
 const everyMs = 3_600_000;
-/** One that was read longer ago than this is read again: disks rot. */
+/** Periodic verification detects corruption at rest. */
 const checkAgainMs = 24 * 3_600_000;
 const retryMs = 60_000;
 
@@ -23,22 +23,21 @@ export const backups: Policy = (situation) => {
     return nowMs - lastMs < retryMs ? [] : [{ kind: 'act', act: { kind, member: null }, why }];
   };
   if (schedule.everyMs === null)
-    return advise('scheduleBackups', autopilotMessages.thereNoSchedule({ everyMs: spanText(everyMs) }));
+    return advise('scheduleBackups', autopilotMessages.noBackupSchedule({ interval: spanText(everyMs) }));
   if (newest === null) return [];
   const { verified, name, takenAtMs } = newest;
   const problem = verified?.problem ?? null;
-  if (problem !== null) return advise('takeBackup', autopilotMessages.cannotRead({ name, problem }));
+  if (problem !== null) return advise('takeBackup', autopilotMessages.backupUnreadable({ name, problem }));
   const readAtMs = verified?.atMs ?? 0;
-  if (nowMs - readAtMs > checkAgainMs) return advise('verifyBackup', autopilotMessages.notReadFor({ name }));
+  if (nowMs - readAtMs > checkAgainMs) return advise('verifyBackup', autopilotMessages.backupNotVerified({ name }));
   const ageMs = nowMs - takenAtMs;
   if (ageMs < 3 * schedule.everyMs) return [];
-  const what = autopilotMessages.newestBackupOld({
-    ageMs: spanText(ageMs),
-    everyMs: spanText(schedule.everyMs),
+  const what = autopilotMessages.backupOverdue({
+    age: spanText(ageMs),
+    interval: spanText(schedule.everyMs),
   });
-  const todo = autopilotMessages.musterBackupTake;
+  const todo = autopilotMessages.backupOverdueHint;
   return [{ kind: 'ask', member: null, what, todo, page: 'no-backup' }];
 };
 
-/** What the policy puts in place of no schedule. */
 export const usualSchedule = { everyMs, kept: 24 } as const;

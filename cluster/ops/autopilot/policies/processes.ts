@@ -1,18 +1,17 @@
-/** Members that ended, were paused, or do not move though their process is there. */
+/** Autopilot policies for crashed, paused and stalled members. */
 import { reasonSentence } from '../../../api/health-words.ts';
 import { pageOf } from '../../../api/runbook.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { type Advice, bearsLossOf, deedsOf, found, type Policy, type Situation } from '../situation.ts';
 
-/** Starts after which a member that ends again is left alone. */
 const startsMax = 6;
-/** Before the first start; it doubles with every further one. */
+/** Doubles after each start. */
 const startPauseMs = 1_000;
 const startPauseMaxMs = 60_000;
 const fullDiskPauseMs = 30_000;
 
-/** Never one whose directory is gone or refused: health calls that by another name, and it has its own policy. */
+/** A missing or rejected data directory is a different finding, which `replaceLost` handles. */
 export const restartCrashed: Policy = (situation) => {
   const { ensemble, nowMs } = situation;
   return found(situation, ['memberDown', 'crashLoop']).flatMap((finding): readonly Advice[] => {
@@ -23,23 +22,23 @@ export const restartCrashed: Policy = (situation) => {
     const isFull = process?.kind === 'crashed' && process.code === 'noSpace';
     if (isFull) return onFullDisk(situation, finding);
     if (starts.length >= startsMax) {
-      const what = autopilotMessages.memberEndedAgain({
+      const what = autopilotMessages.crashLoop({
         member,
-        startsMax,
-        words: words ?? autopilotMessages.saidNothing,
+        attempts: startsMax,
+        reason: words ?? autopilotMessages.noErrorMessage,
       });
-      const todo = autopilotMessages.readLogAnd({ member });
+      const todo = autopilotMessages.crashLoopHint({ member });
       return [{ kind: 'ask', member, what, todo, page: 'crash-loop' }];
     }
     const pauseMs = Math.min(startPauseMaxMs, startPauseMs * 2 ** starts.length);
     if (nowMs - Math.max(sinceMs, starts.at(-1)?.atMs ?? 0) < pauseMs) return [];
     const afterKill = process?.kind === 'crashed' && process.killed ? { afterKill: true as const } : {};
     const act = { kind: 'start', member, ...afterKill } as const;
-    return [{ kind: 'act', act, why: words ?? autopilotMessages.endedWithoutWord }];
+    return [{ kind: 'act', act, why: words ?? autopilotMessages.exitedWithoutError }];
   });
 };
 
-/** Only people make room; a start without it changes nothing, and is worth a try now and then. */
+/** Asks the operator to free space, and retries periodically because a failed start is harmless. */
 function onFullDisk(
   situation: Situation,
   {
@@ -48,15 +47,15 @@ function onFullDisk(
     words,
   }: { readonly member: number; readonly sinceMs: number; readonly words: DisplayText | null },
 ): readonly Advice[] {
-  const what = autopilotMessages.memberDoesNot({ member });
-  const todo = autopilotMessages.freeSpaceOn;
+  const what = autopilotMessages.diskFull({ member });
+  const todo = autopilotMessages.diskFullHint;
   const ask: Advice = { kind: 'ask', member, what, todo, page: 'full-disk' };
   const lastMs = deedsOf(situation, { kind: 'start', member }).at(-1)?.atMs ?? 0;
   if (situation.nowMs - Math.max(sinceMs, lastMs) < fullDiskPauseMs) return [ask];
-  return [ask, { kind: 'act', act: { kind: 'start', member }, why: words ?? autopilotMessages.thereMayRoom }];
+  return [ask, { kind: 'act', act: { kind: 'start', member }, why: words ?? autopilotMessages.spaceMayBeAvailable }];
 }
 
-/** Somebody may only be looking at it. */
+/** Grace period for an operator who pauses a member briefly. */
 const pausedMinMs = 2_000;
 
 export const resumePaused: Policy = (situation) =>
@@ -64,26 +63,26 @@ export const resumePaused: Policy = (situation) =>
     .filter(({ sinceMs }) => situation.nowMs - sinceMs >= pausedMinMs)
     .map(({ member }) => ({ kind: 'act', act: { kind: 'resume', member }, why: autopilotMessages.paused }));
 
-/** How long a member may stand still, and say nothing: a busy machine holds it up for seconds. */
+/** Grace periods: a busy machine can stall a process for several seconds. */
 const stalledMinMs = 5_000;
 const silentMinMs = 20_000;
 /**
- * A member under load is late, and starting anew only adds to the load. But one that stands still lets requests wait,
- * which looks the same until it has not moved at all for longer than any load explains.
+ * Restarting an overloaded member adds load. A stalled member also queues requests and so appears overloaded;
+ * only a long period without progress distinguishes the two.
  */
 const overloadedMinMs = 90_000;
 const restartsMax = 3;
 const restartPauseMs = 10_000;
 
 /**
- * While somebody leads, only as many as the others can do without; when nobody does, there is nothing left to
- * lose by one more that is away for a second. Restarts never overlap.
+ * While there is a leader, restarts a member only if the others form a quorum. Without a leader, a restart
+ * cannot reduce availability. Restarts never overlap.
  */
 export const restartStalled: Policy = (situation) =>
   found(situation, ['applyStalled', 'memberSilent']).flatMap((finding): readonly Advice[] => {
     const { member, sinceMs, kind } = finding;
     const { nowMs, ensemble } = situation;
-    // Those for its settings say nothing about it.
+    // Restarts that applied settings do not count towards the limit.
     const restarts = deedsOf(situation, { kind: 'restart', member }).filter(
       ({ policy }) => policy === 'restartStalled',
     );
@@ -93,8 +92,8 @@ export const restartStalled: Policy = (situation) =>
     if (nowMs - sinceMs < (isOverloaded ? overloadedMinMs : usualMs)) return [];
     if (nowMs - (restarts.at(-1)?.atMs ?? 0) < restartPauseMs) return [];
     if (restarts.length >= restartsMax) {
-      const what = autopilotMessages.afterRestarts({ restartsMax, why });
-      const todo = autopilotMessages.readLogIf({ member });
+      const what = autopilotMessages.restartsExhausted({ attempts: restartsMax, reason: why });
+      const todo = autopilotMessages.restartsExhaustedHint({ member });
       return [{ kind: 'ask', member, what, todo, page: pageOf(finding) }];
     }
     if (ensemble.leader !== null && !bearsLossOf(member, situation)) return [];

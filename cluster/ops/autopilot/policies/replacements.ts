@@ -1,6 +1,6 @@
 /**
- * Members whose directory is no good any more: given up, archived, and made anew by the others, who have to be a
- * quorum for that. Nothing is ever started empty under its old identity.
+ * Autopilot policies that replace members with unusable data directories. Replacement requires a quorum of
+ * the other voters. A member is never started with an empty directory under its old identity.
  */
 import type { EnsembleChange } from '../../../api/changes.ts';
 import { type Finding, isMixedUp } from '../../../api/health.ts';
@@ -17,7 +17,7 @@ import {
   type Situation,
 } from '../situation.ts';
 
-/** Somebody may be about to put the directory back. */
+/** Grace period in which an operator can restore the directory. */
 const lostMinMs = 10_000;
 const divergedMinMs = 3_000;
 const triesMax = 3;
@@ -30,7 +30,7 @@ export const replaceLost: Policy = (situation) => [
     .flatMap((finding) => replacement(situation, finding, lostMinMs)),
 ];
 
-/** The change hands leadership over first where it has to. Without a majority nobody knows who is right. */
+/** Requires a majority with matching digests to identify the diverged member. May replace the leader. */
 export const mendDiverged: Policy = (situation) => [
   ...unfinished(situation),
   ...found(situation, ['memberFenced', 'diverged'])
@@ -39,8 +39,8 @@ export const mendDiverged: Policy = (situation) => [
 ];
 
 /**
- * Goes on with a replacement that was begun here, by this supervisor or an earlier one: half-way through it the member
- * may have no seat any more, and health no word about it. Somebody else's is theirs to go on with.
+ * Resumes a replacement that the autopilot started, possibly under an earlier supervisor. This cannot rely on
+ * findings, because the member may already have been removed. Operator changes are not resumed.
  */
 function unfinished(situation: Situation): readonly Advice[] {
   const { nowMs, ensemble } = situation;
@@ -49,7 +49,7 @@ function unfinished(situation: Situation): readonly Advice[] {
   const { member, error } = change;
   const tries = triesFor(member, situation);
   if (tries.length >= triesMax || nowMs - (tries.at(-1)?.atMs ?? 0) < retryMs) return [];
-  const why = error?.what ?? autopilotMessages.musterEndedWhile;
+  const why = error?.what ?? autopilotMessages.replacementInterrupted;
   return [{ kind: 'act', act: { kind: 'continue', member }, why }];
 }
 
@@ -77,8 +77,8 @@ function replacement(
   if (nowMs - sinceMs < patienceMs || nowMs - lastMs < retryMs || change?.state === 'running') return [];
   const why = reasonSentence(finding);
   if (tries.length >= triesMax) {
-    const what = autopilotMessages.afterTriesReplace({ triesMax, member, why });
-    const todo = autopilotMessages.seeMusterStatus;
+    const what = autopilotMessages.replacementsExhausted({ attempts: triesMax, member, reason: why });
+    const todo = autopilotMessages.replacementsExhaustedHint;
     return [{ kind: 'ask', member, what, todo, page: pageOf(finding) }];
   }
   if (isUnfinished(change)) return [];

@@ -4,7 +4,7 @@ import { follows } from '../../../supervisor/testing/sample-ensemble.ts';
 import { leadsAll, situation } from '../testing/sample-situation.ts';
 import { applySettings } from './settings.ts';
 
-describe('settings that wait for a restart', () => {
+describe('applySettings', () => {
   const waits = (member: number): HealthReason => ({ kind: 'restartPending', member, settings: ['preVote'] });
   const health = (working: number) => ({
     health: {
@@ -18,13 +18,13 @@ describe('settings that wait for a restart', () => {
   });
   const members = [leadsAll, follows, follows];
 
-  it('come into force member by member, while all work', () => {
+  it('restarts one member at a time, only while all voters are working', () => {
     const advice = applySettings(situation(members, [], health(3)));
     expect(advice).toMatchObject([{ act: { kind: 'restart', member: 2 } }]);
     expect(applySettings(situation(members, [], health(2)))).toEqual([]);
   });
 
-  it('make the leader hand over before its turn', () => {
+  it('transfers leadership before restarting the leader', () => {
     const last = health(3);
     const only = { health: { ...last.health, reasons: [{ ...waits(1), sinceMs: 0 }] } };
     expect(applySettings(situation(members, [], only))).toMatchObject([{ act: { kind: 'transfer', to: 2 } }]);

@@ -1,21 +1,21 @@
-/** Settings that hold from a member's next start on: a restart of everybody, one after the other, that no client misses. */
+/** Autopilot policy that applies pending settings with a rolling restart. */
 
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { bearsLossOf, deedsOf, found, type Policy } from '../situation.ts';
 import { fittest } from '../successor.ts';
 
-/** Somebody may be changing more of them. */
+/** Waits for further changes to the settings. */
 const settledMs = 5_000;
-/** An election has ended and everybody has been heard again by then. */
+/** Long enough for an election and for the new leader to contact every member. */
 const transferPauseMs = 10_000;
 
-/** Only while all voters work; the leader comes last, and hands over first. */
+/** Runs only while all voters are working. The leader restarts last, after transferring leadership. */
 export const applySettings: Policy = (situation) => {
   const { nowMs, ensemble } = situation;
   const { leader, health } = ensemble;
   const waiting = found(situation, ['restartPending']).filter(({ sinceMs }) => nowMs - sinceMs >= settledMs);
   if (waiting.length === 0 || leader === null || health.working < health.total) return [];
-  const why = autopilotMessages.settingsWaitFor;
+  const why = autopilotMessages.restartPending;
   const follower = waiting.find(({ member }) => member !== leader);
   if (follower !== undefined) {
     const { member } = follower;
@@ -26,7 +26,7 @@ export const applySettings: Policy = (situation) => {
   const lastMs = deedsOf(situation, { kind: 'transfer', member: leader }).at(-1)?.atMs ?? 0;
   if (nowMs - lastMs < transferPauseMs) return [];
   if (isAlone) return [{ kind: 'act', act: { kind: 'restart', member: leader }, why }];
-  // It can wait until somebody is well enough to lead.
+  // Wait for a healthy successor.
   if (successor === null) return [];
   return [{ kind: 'act', act: { kind: 'transfer', member: leader, to: successor.id }, why }];
 };

@@ -1,4 +1,4 @@
-/** A situation for policies to judge, with as little said as a test needs. */
+/** Fixtures for autopilot policy tests. */
 import type { Finding, HealthReason } from '../../../api/health.ts';
 import { defaultSettings, showSettings } from '../../../api/settings.ts';
 import {
@@ -10,7 +10,7 @@ import type { Deed, Situation } from '../situation.ts';
 
 type Ensemble = Situation['ensemble'];
 
-/** Heard by the leader, as far as they run. */
+/** A leader in contact with members 2 and 3. */
 export const leadsAll: SampleMember = {
   report: {
     role: 'leader',
@@ -18,7 +18,7 @@ export const leadsAll: SampleMember = {
   },
 };
 
-/** What health has found for a minute. */
+/** Every finding is one minute old. */
 export function situation(
   members: readonly SampleMember[],
   reasons: readonly HealthReason[],
@@ -55,10 +55,8 @@ export function situation(
   };
 }
 
-/** Member 2 crashed. */
 export const down: HealthReason = { kind: 'memberDown', member: 2, state: 'crashed', words: 'Why.' };
 
-/** The directory of member 2 is gone. */
 export const refused = {
   kind: 'directoryRefused',
   member: 2,

@@ -1,4 +1,4 @@
-/** Finds a place in a stopped member's files for a fault to strike. */
+/** Worker job that chooses where to damage a stopped member's files. */
 import { ok } from '../../../base/result.ts';
 import { createSeededRandom } from '../../../base/seeded-random.ts';
 import { createDisk } from '../../../node/disk.ts';
