@@ -55,40 +55,75 @@ export function reasonSentence(reason: HealthReason): DisplayText {
     case 'evenVoters':
       return healthMessages.evenVoters({ voters: reason.voters, fewer: reason.voters - 1 });
     default:
-      return memberSentence(reason);
+      return describeMemberReason(reason);
   }
 }
 
 type MemberReason = Extract<HealthReason, { readonly member: number }>;
 
-function memberSentence(reason: Exclude<MemberReason, { kind: 'voterUnknown' | 'removedKnocks' }>): DisplayText {
-const { member } = reason;
-switch (reason.kind) {
-case 'memberDown': return reason.state === 'crashed' ? healthMessages.memberCrashed({ member }) : healthMessages.memberDown({ member, state: termText(reason.state) });
-case 'crashLoop': return healthMessages.crashLoop({ member, crashes: reason.crashes, duration: spanText(reason.withinMs) });
-case 'directoryRefused': return problems[reason.problem]({ member });
-case 'memberPaused': return healthMessages.memberPaused({ member });
-case 'memberSilent': return healthMessages.memberUnresponsive({ member, duration: spanText(reason.silentMs) });
-case 'starved': return healthMessages.starved({ member, lag: reason.loopLagMs, others: reason.othersMs });
-case 'memberLagging': return healthMessages.memberLagging({ member, count: reason.behind });
-case 'applyStalled': return healthMessages.applyStalled({ member, applied: reason.applied, behind: reason.behind });
-case 'diverged': return reason.majority.length === 0 ? healthMessages.divergedWithoutMajority({ member, index: reason.index }) : healthMessages.diverged({ member, index: reason.index, majority: joinText(reason.majority, ', ') });
-case 'memberLost': return healthMessages.memberLost({ member });
-case 'memberRepairing': return healthMessages.memberRepairing({ member });
-case 'memberFenced': return healthMessages.memberFenced({ member, reason: reason.reason });
-case 'diskTrouble': return reason.disk === 'full' ? healthMessages.diskFull({ member }) : healthMessages.diskFailing({ member });
-case 'slowDisk': return reason.othersMs === null ? healthMessages.slowDisk({ member, fsync: reason.fsyncP99Ms }) : healthMessages.slowDiskCompared({ member, fsync: reason.fsyncP99Ms, others: reason.othersMs });
-case 'clockOff': return reason.offsetMs > 0 ? healthMessages.clockAhead({ member, offset: spanText(reason.offsetMs) }) : healthMessages.clockBehind({ member, offset: spanText(-reason.offsetMs) });
-case 'overload': return healthMessages.overload({ member, waiting: reason.waiting, latency: reason.latencyP99Ms });
-case 'changeUnfinished': return healthMessages.changeUnfinished({ member, change: termText(reason.change) });
-case 'learnerWaits': return healthMessages.learnerNotPromoted({ member });
-case 'restartPending': return healthMessages.restartPending({ member, settings: joinText(reason.settings, ', ') });
-default:
+function describeMemberReason(
+  reason: Exclude<MemberReason, { kind: 'voterUnknown' | 'removedKnocks' }>,
+): DisplayText {
+  const { member } = reason;
+  switch (reason.kind) {
+    case 'memberDown':
+      return reason.state === 'crashed'
+        ? healthMessages.memberCrashed({ member })
+        : healthMessages.memberDown({ member, state: termText(reason.state) });
+    case 'crashLoop':
+      return healthMessages.crashLoop({
+        member,
+        crashes: reason.crashes,
+        duration: spanText(reason.withinMs),
+      });
+    case 'directoryRefused':
+      return directoryMessages[reason.problem]({ member });
+    case 'memberPaused':
+      return healthMessages.memberPaused({ member });
+    case 'memberSilent':
+      return healthMessages.memberUnresponsive({ member, duration: spanText(reason.silentMs) });
+    case 'starved':
+      return healthMessages.starved({ member, lag: reason.loopLagMs, others: reason.othersMs });
+    case 'memberLagging':
+      return healthMessages.memberLagging({ member, count: reason.behind });
+    case 'applyStalled':
+      return healthMessages.applyStalled({ member, applied: reason.applied, behind: reason.behind });
+    case 'diverged':
+      return reason.majority.length === 0
+        ? healthMessages.divergedWithoutMajority({ member, index: reason.index })
+        : healthMessages.diverged({ member, index: reason.index, majority: joinText(reason.majority, ', ') });
+    case 'memberLost':
+      return healthMessages.memberLost({ member });
+    case 'memberRepairing':
+      return healthMessages.memberRepairing({ member });
+    case 'memberFenced':
+      return healthMessages.memberFenced({ member, reason: reason.reason });
+    case 'diskTrouble':
+      return reason.disk === 'full'
+        ? healthMessages.diskFull({ member })
+        : healthMessages.diskFailing({ member });
+    case 'slowDisk':
+      return reason.othersMs === null
+        ? healthMessages.slowDisk({ member, fsync: reason.fsyncP99Ms })
+        : healthMessages.slowDiskCompared({ member, fsync: reason.fsyncP99Ms, others: reason.othersMs });
+    case 'clockOff':
+      return reason.offsetMs > 0
+        ? healthMessages.clockAhead({ member, offset: spanText(reason.offsetMs) })
+        : healthMessages.clockBehind({ member, offset: spanText(-reason.offsetMs) });
+    case 'overload':
+      return healthMessages.overload({ member, waiting: reason.waiting, latency: reason.latencyP99Ms });
+    case 'changeUnfinished':
+      return healthMessages.changeUnfinished({ member, change: termText(reason.change) });
+    case 'learnerWaits':
+      return healthMessages.learnerNotPromoted({ member });
+    case 'restartPending':
+      return healthMessages.restartPending({ member, settings: joinText(reason.settings, ', ') });
+    default:
       return unreachable(reason);
   }
 }
 
-const problems = {
+const directoryMessages = {
   missing: healthMessages.directoryMissing,
   elsewhere: healthMessages.directoryMisplaced,
   damaged: healthMessages.directoryDamaged,

@@ -8,7 +8,7 @@ describe('fault catalogue', () => {
   it('lists the API fault kinds in order, with consecutive codes', () => {
     expect(rows.map(([kind]) => kind)).toEqual(fault.options.map(({ shape }) => shape.kind.value));
     expect(rows.map(([, { code }]) => code)).toEqual(
-      rows.map((_, at) => `F${String(at + 1).padStart(2, '0')}`),
+      rows.map((_, index) => `F${String(index + 1).padStart(2, '0')}`),
     );
   });
 

@@ -39,7 +39,7 @@ class Connection {
   }
 }
 
-function world() {
+function setUp() {
   const scheduler = new Scheduler();
   const clients = new FaultyClients(new SimClock(scheduler));
   const run = (forMs: number): void => {
@@ -54,45 +54,45 @@ function world() {
       connection.toMember.length = 0;
       return connection;
     });
-  const heard = (connections: readonly Connection[], number: number): string => {
+  const deliveryPattern = (connections: readonly Connection[], number: number): string => {
     for (const connection of connections) connection.exchange(number);
     run(0);
     return connections.map(({ toMember }) => (toMember.includes(String(number)) ? 'x' : '-')).join('');
   };
-  return { clients, run, connect, heard };
+  return { clients, run, connect, heard: deliveryPattern };
 }
 
 describe('client link faults', () => {
   it('delivers immediately when no fault is set', () => {
-    const [connection] = world().connect(1);
+    const [connection] = setUp().connect(1);
     connection?.exchange(1);
     connection?.client.closed();
     expect(connection).toMatchObject({ toMember: ['1', 'closed'], toClient: ['1'] });
   });
 
   it('affects the requested share of existing and new connections', () => {
-    const { clients, connect, heard } = world();
-    const early = connect(4);
+    const { clients, connect, heard: deliveryPattern } = setUp();
+    const existing = connect(4);
     clients.setFaults({ share: 0.5, delayMs: null });
-    expect(heard(early, 1)).toBe('-x-x');
-    expect(heard(connect(4), 2)).toBe('---x');
+    expect(deliveryPattern(existing, 1)).toBe('-x-x');
+    expect(deliveryPattern(connect(4), 2)).toBe('---x');
     clients.setFaults({ share: 1, delayMs: null });
-    expect(heard(early, 3)).toBe('----');
+    expect(deliveryPattern(existing, 3)).toBe('----');
     clients.setFaults({ share: 0, delayMs: 0 });
-    expect(heard(early, 4)).toBe('xxxx');
+    expect(deliveryPattern(existing, 4)).toBe('xxxx');
   });
 
   it('affects a reconnecting client and spares the others', () => {
-    const { clients, connect, heard } = world();
+    const { clients, connect, heard: deliveryPattern } = setUp();
     const [first, second] = connect(2);
     clients.setFaults({ share: 0.5, delayMs: null });
     first?.client.closed();
-    const back = connect(1);
-    expect(heard([...back, ...(second === undefined ? [] : [second])], 1)).toBe('-x');
+    const reconnected = connect(1);
+    expect(deliveryPattern([...reconnected, ...(second === undefined ? [] : [second])], 1)).toBe('-x');
   });
 
   it('delays data and the close event, in order', () => {
-    const { clients, connect, run } = world();
+    const { clients, connect, run } = setUp();
     const [connection] = connect(1);
     clients.setFaults({ share: 1, delayMs: 5_000 });
     connection?.exchange(1);
@@ -108,7 +108,7 @@ describe('client link faults', () => {
   });
 
   it('delivers buffered data before new data after healing', () => {
-    const { clients, connect, run } = world();
+    const { clients, connect, run } = setUp();
     const [connection] = connect(1);
     clients.setFaults({ share: 1, delayMs: null });
     connection?.exchange(1);
@@ -116,12 +116,12 @@ describe('client link faults', () => {
     clients.setFaults({ share: 0, delayMs: 0 });
     connection?.exchange(2);
     run(0);
-    expect(connection?.toMember.filter((what) => what !== 'drained')).toEqual(['1', '2']);
+    expect(connection?.toMember.filter((event) => event !== 'drained')).toEqual(['1', '2']);
     expect(connection?.toClient).toEqual(['1', '2']);
   });
 
   it('hides a disconnect while the link is cut and drops the buffered data', () => {
-    const { clients, connect, run } = world();
+    const { clients, connect, run } = setUp();
     const [connection] = connect(1);
     clients.setFaults({ share: 1, delayMs: null });
     connection?.exchange(1);
@@ -134,7 +134,7 @@ describe('client link faults', () => {
   });
 
   it('stops reading from a client when the window is full', () => {
-    const { clients, connect, run } = world();
+    const { clients, connect, run } = setUp();
     clients.setFaults({ share: 1, delayMs: 10 });
     const [connection] = connect(1);
     connection?.client.received(new Uint8Array(200_000));

@@ -6,7 +6,7 @@
 
 import type { ClientHandler, ClientLink } from '../ports/client-link.ts';
 import type { Clock } from '../ports/clock.ts';
-import { DelayLine } from './delay-line.ts';
+import { DelayQueue } from './delay-line.ts';
 import { type ClientFaults, noMemberFaults } from './member-faults.ts';
 
 export type Accept = (link: ClientLink) => ClientHandler;
@@ -17,7 +17,7 @@ const windowBytes = 256 * 1024;
 export class FaultyClients {
   readonly #clock: Clock;
   /** In connection order. Includes clients whose disconnect has not reached the member yet. */
-  readonly #passages = new Set<Passage>();
+  readonly #proxies = new Set<ConnectionProxy>();
   #faults: ClientFaults = noMemberFaults.clients;
 
   constructor(clock: Clock) {
@@ -25,23 +25,23 @@ export class FaultyClients {
   }
 
   accept(link: ClientLink, serve: Accept): ClientHandler {
-    const passage = new Passage(link, {
+    const proxy = new ConnectionProxy(link, {
       clock: this.#clock,
-      greets: () => this.#arrived(passage),
-      over: () => this.#passages.delete(passage),
+      onHandshake: () => this.#register(proxy),
+      onClosed: () => this.#proxies.delete(proxy),
     });
-    passage.handler = serve(passage);
-    return passage;
+    proxy.handler = serve(proxy);
+    return proxy;
   }
 
   /** Applies the fault to the requested share of the existing connections. */
   setFaults(faults: ClientFaults): void {
     this.#faults = faults;
-    let struck = 0;
-    for (const [at, passage] of [...this.#passages].entries()) {
-      const isStruck = !passage.isGone && struck < this.#part(at + 1);
-      if (isStruck) struck += 1;
-      passage.setDelay(isStruck ? faults.delayMs : 0);
+    let affected = 0;
+    for (const [index, proxy] of [...this.#proxies].entries()) {
+      const isAffected = !proxy.isDisconnected && affected < this.#affectedCount(index + 1);
+      if (isAffected) affected += 1;
+      proxy.setDelay(isAffected ? faults.delayMs : 0);
     }
   }
 
@@ -49,34 +49,34 @@ export class FaultyClients {
    * A client that connects during the fault has usually just left a faulty link to another member. One
    * connection more than the requested share may be affected, so that reconnecting does not avoid the fault.
    */
-  #arrived(passage: Passage): void {
-    this.#passages.add(passage);
+  #register(proxy: ConnectionProxy): void {
+    this.#proxies.add(proxy);
     if (this.#faults.share === 0) return;
-    const here = [...this.#passages].filter(({ isGone }) => !isGone);
-    const struck = here.filter(({ delayMs }) => delayMs !== 0).length;
-    if (struck < this.#part(here.length) + 1) passage.setDelay(this.#faults.delayMs);
+    const connected = [...this.#proxies].filter(({ isDisconnected }) => !isDisconnected);
+    const affected = connected.filter(({ delayMs }) => delayMs !== 0).length;
+    if (affected < this.#affectedCount(connected.length) + 1) proxy.setDelay(this.#faults.delayMs);
   }
 
-  #part(connections: number): number {
+  #affectedCount(connections: number): number {
     return Math.round(this.#faults.share * connections);
   }
 }
 
 /** Sits between a client socket and the member. */
-class Passage implements ClientLink, ClientHandler {
+class ConnectionProxy implements ClientLink, ClientHandler {
   /** `send` and `received` bypass the delay queues until the first fault is set. */
   send: ClientLink['send'];
   received: ClientHandler['received'];
   handler: ClientHandler | null = null;
   /** Null means that the link is cut. */
   delayMs: number | null = 0;
-  isGone = false;
+  isDisconnected = false;
   readonly #link: ClientLink;
   readonly #clock: Clock;
-  readonly #greets: () => void;
-  readonly #over: () => void;
+  readonly #onHandshake: () => void;
+  readonly #onClosed: () => void;
   /** Created when the first fault is set. */
-  #lines: { readonly inbound: DelayLine; readonly outbound: DelayLine } | null = null;
+  #queues: { readonly inbound: DelayQueue; readonly outbound: DelayQueue } | null = null;
   #inboundBytes = 0;
   #outboundBytes = 0;
   /** Whether the member has paused reading. */
@@ -87,17 +87,17 @@ class Passage implements ClientLink, ClientHandler {
     host: {
       readonly clock: Clock;
       /** Called if the first bytes start a session handshake. */
-      readonly greets: () => void;
+      readonly onHandshake: () => void;
       /** Called when the disconnect reaches the member. */
-      readonly over: () => void;
+      readonly onClosed: () => void;
     },
   ) {
     this.#link = link;
     this.#clock = host.clock;
-    this.#greets = host.greets;
-    this.#over = host.over;
+    this.#onHandshake = host.onHandshake;
+    this.#onClosed = host.onClosed;
     this.send = (bytes) => link.send(bytes);
-    this.received = this.#greeted;
+    this.received = this.#receiveFirst;
   }
 
   get remoteAddress(): string {
@@ -120,29 +120,29 @@ class Passage implements ClientLink, ClientHandler {
   setDelay(delayMs: number | null): void {
     if (delayMs === this.delayMs) return;
     this.delayMs = delayMs;
-    this.#lines ??= { inbound: new DelayLine(this.#clock), outbound: new DelayLine(this.#clock) };
-    this.send = this.#sendLate;
-    this.received = this.#receivedLate;
-    this.#lines.inbound.release();
-    this.#lines.outbound.release();
+    this.#queues ??= { inbound: new DelayQueue(this.#clock), outbound: new DelayQueue(this.#clock) };
+    this.send = this.#sendDelayed;
+    this.received = this.#receiveDelayed;
+    this.#queues.inbound.release();
+    this.#queues.outbound.release();
   }
 
   /** A frame's length prefix starts with a zero byte; a four-letter word starts with a letter. */
-  readonly #greeted = (bytes: Uint8Array): void => {
+  readonly #receiveFirst = (bytes: Uint8Array): void => {
     this.received = (later) => this.handler?.received(later);
-    if (bytes[0] === 0) this.#greets();
+    if (bytes[0] === 0) this.#onHandshake();
     this.received(bytes);
   };
 
-  readonly #receivedLate = (bytes: Uint8Array): void => {
-    const line = this.#delaying('inbound');
-    if (line === null) {
+  readonly #receiveDelayed = (bytes: Uint8Array): void => {
+    const queue = this.#queueFor('inbound');
+    if (queue === null) {
       this.handler?.received(bytes);
       return;
     }
     this.#inboundBytes += bytes.length;
     if (this.#isFull) this.#link.pauseReading();
-    line.add(this.delayMs, () => {
+    queue.add(this.delayMs, () => {
       const wasFull = this.#isFull;
       this.#inboundBytes -= bytes.length;
       if (wasFull && !this.#isFull && !this.#isPaused) this.#link.resumeReading();
@@ -156,30 +156,30 @@ class Passage implements ClientLink, ClientHandler {
 
   /** On a cut link, data in flight is dropped and the member sees the disconnect only after healing. */
   closed(): void {
-    this.isGone = true;
-    const tell = (): void => {
-      this.#over();
+    this.isDisconnected = true;
+    const notifyClosed = (): void => {
+      this.#onClosed();
       this.handler?.closed();
     };
-    const line = this.#delaying('inbound');
-    if (line === null) {
-      tell();
+    const queue = this.#queueFor('inbound');
+    if (queue === null) {
+      notifyClosed();
       return;
     }
-    if (this.delayMs === null) line.drop();
-    this.#lines?.outbound.drop();
-    line.add(this.delayMs, tell);
+    if (this.delayMs === null) queue.drop();
+    this.#queues?.outbound.drop();
+    queue.add(this.delayMs, notifyClosed);
   }
 
-  readonly #sendLate = (bytes: Uint8Array): void => {
-    const line = this.#delaying('outbound');
-    if (line === null) {
+  readonly #sendDelayed = (bytes: Uint8Array): void => {
+    const queue = this.#queueFor('outbound');
+    if (queue === null) {
       this.#link.send(bytes);
       return;
     }
-    if (this.isGone) return;
+    if (this.isDisconnected) return;
     this.#outboundBytes += bytes.length;
-    line.add(this.delayMs, () => {
+    queue.add(this.delayMs, () => {
       this.#outboundBytes -= bytes.length;
       this.#link.send(bytes);
       // The socket emits `drain` only if its own buffer was full.
@@ -188,9 +188,9 @@ class Passage implements ClientLink, ClientHandler {
   };
 
   close(): void {
-    const line = this.#delaying('outbound');
-    if (line === null || this.isGone) this.#link.close();
-    else line.add(this.delayMs, () => this.#link.close());
+    const queue = this.#queueFor('outbound');
+    if (queue === null || this.isDisconnected) this.#link.close();
+    else queue.add(this.delayMs, () => this.#link.close());
   }
 
   pauseReading(): void {
@@ -208,8 +208,8 @@ class Passage implements ClientLink, ClientHandler {
   }
 
   /** Returns null if data can be delivered immediately. */
-  #delaying(way: 'inbound' | 'outbound'): DelayLine | null {
-    const line = this.#lines?.[way];
-    return line === undefined || (this.delayMs === 0 && line.isEmpty) ? null : line;
+  #queueFor(direction: 'inbound' | 'outbound'): DelayQueue | null {
+    const queue = this.#queues?.[direction];
+    return queue === undefined || (this.delayMs === 0 && queue.isEmpty) ? null : queue;
   }
 }

@@ -12,10 +12,10 @@ export function wrapClock(real: Clock): {
   readonly clock: Clock;
   readonly setFault: (fault: ClockFault) => void;
 } {
-  const trueTime = (): number => real.wallMs();
+  const realTime = (): number => real.wallMs();
   const clock = {
     monotonicMs: () => real.monotonicMs(),
-    wallMs: trueTime,
+    wallMs: realTime,
     soon: (callback: () => void) => real.soon(callback),
     after: (delayMs: number, callback: () => void) => real.after(delayMs, callback),
     every: (periodMs: number, callback: () => void) => real.every(periodMs, callback),
@@ -23,11 +23,11 @@ export function wrapClock(real: Clock): {
   return {
     clock,
     setFault: ({ offsetMs, rate, sinceMs }) => {
-      const shown = (): number => {
-        const trueMs = real.wallMs();
-        return Math.max(0, Math.floor(trueMs + offsetMs + (trueMs - sinceMs) * (rate - 1)));
+      const skewedTime = (): number => {
+        const realMs = real.wallMs();
+        return Math.max(0, Math.floor(realMs + offsetMs + (realMs - sinceMs) * (rate - 1)));
       };
-      clock.wallMs = offsetMs === 0 && rate === 1 ? trueTime : shown;
+      clock.wallMs = offsetMs === 0 && rate === 1 ? realTime : skewedTime;
     },
   };
 }

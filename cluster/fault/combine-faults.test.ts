@@ -10,7 +10,7 @@ it('returns no faults for empty input', () => {
 
 it('merges faults, adds delays and keeps the more severe value', () => {
   const links = [cutLinks({ to: [2], from: [] }), cutLinks({ to: [2, 3], from: [3] })] as const;
-  const both = combineFaults([
+  const combined = combineFaults([
     { links: links[0], disk: { ...noDiskFaults, syncDelayMs: 100, freeBytes: 50 } },
     { links: links[1], disk: { ...noDiskFaults, syncDelayMs: 200, sync: 'lying' } },
     { apply: { kind: 'skipping', writes: 1, path: '/' }, clients: { share: 0.5, delayMs: null } },
@@ -18,7 +18,7 @@ it('merges faults, adds delays and keeps the more severe value', () => {
     { crashAt: 'afterSave', starvation: { cpuShare: 0.5, memoryBytes: 10 } },
     { starvation: { cpuShare: 0.2, memoryBytes: 20 } },
   ]);
-  expect(both).toEqual({
+  expect(combined).toEqual({
     ...noMemberFaults,
     links: [...links[0], ...links[1]],
     disk: { freeBytes: 50, writes: 'working', syncDelayMs: 300, sync: 'lying' },
@@ -27,7 +27,7 @@ it('merges faults, adds delays and keeps the more severe value', () => {
     crashAt: 'afterSave',
     starvation: { cpuShare: 0.5, memoryBytes: 30 },
   });
-  expect(cutsAmong(both.links)).toEqual({ to: [2, 3], from: [3] });
+  expect(cutsAmong(combined.links)).toEqual({ to: [2, 3], from: [3] });
   const stalled = combineFaults([
     { apply: { kind: 'stalled' } },
     { apply: { kind: 'skipping', writes: 1, path: '/' } },
@@ -44,7 +44,7 @@ it('preserves accumulated drift when combining clock faults', () => {
 });
 
 it('keeps machine faults and drops process faults across a restart', () => {
-  const lasting = { links: cutLinks({ to: [2], from: [] }), clock: { offsetMs: 1, rate: 1, sinceMs: 0 } };
-  const all = combineFaults([lasting, { apply: { kind: 'stalled' }, crashAt: 'beforeSave' }]);
-  expect(outlivingProcess(all)).toEqual({ ...noMemberFaults, ...lasting });
+  const persistent = { links: cutLinks({ to: [2], from: [] }), clock: { offsetMs: 1, rate: 1, sinceMs: 0 } };
+  const all = combineFaults([persistent, { apply: { kind: 'stalled' }, crashAt: 'beforeSave' }]);
+  expect(outlivingProcess(all)).toEqual({ ...noMemberFaults, ...persistent });
 });

@@ -27,38 +27,38 @@ export function combineFaults(parts: readonly Partial<MemberFaults>[]): MemberFa
   }, noMemberFaults);
 }
 
-function combineClients(one: ClientFaults, other: ClientFaults): ClientFaults {
-  const isCut = one.delayMs === null || other.delayMs === null;
+function combineClients(first: ClientFaults, second: ClientFaults): ClientFaults {
+  const isCut = first.delayMs === null || second.delayMs === null;
   return {
-    share: Math.max(one.share, other.share),
-    delayMs: isCut ? null : Math.max(one.delayMs ?? 0, other.delayMs ?? 0),
+    share: Math.max(first.share, second.share),
+    delayMs: isCut ? null : Math.max(first.delayMs ?? 0, second.delayMs ?? 0),
   };
 }
 
-function combineDisks(one: DiskFaults, other: DiskFaults): DiskFaults {
-  const limits = [one.freeBytes, other.freeBytes].filter((bytes) => bytes !== null);
+function combineDisks(first: DiskFaults, second: DiskFaults): DiskFaults {
+  const limits = [first.freeBytes, second.freeBytes].filter((bytes) => bytes !== null);
   return {
     freeBytes: limits.length === 0 ? null : Math.min(...limits),
-    writes: one.writes === 'failing' ? 'failing' : other.writes,
-    syncDelayMs: one.syncDelayMs + other.syncDelayMs,
-    sync: one.sync === 'lying' ? 'lying' : other.sync,
+    writes: first.writes === 'failing' ? 'failing' : second.writes,
+    syncDelayMs: first.syncDelayMs + second.syncDelayMs,
+    sync: first.sync === 'lying' ? 'lying' : second.sync,
   };
 }
 
 /** Drift accumulated before the later fault started is added to the offset. */
-function combineClocks(one: ClockFault, other: ClockFault): ClockFault {
-  const [earlier, later] = one.sinceMs <= other.sinceMs ? [one, other] : [other, one];
-  const gainedMs = (later.sinceMs - earlier.sinceMs) * (earlier.rate - 1);
+function combineClocks(first: ClockFault, second: ClockFault): ClockFault {
+  const [earlier, later] = first.sinceMs <= second.sinceMs ? [first, second] : [second, first];
+  const driftMs = (later.sinceMs - earlier.sinceMs) * (earlier.rate - 1);
   return {
-    offsetMs: one.offsetMs + other.offsetMs + gainedMs,
-    rate: one.rate * other.rate,
+    offsetMs: first.offsetMs + second.offsetMs + driftMs,
+    rate: first.rate * second.rate,
     sinceMs: later.sinceMs,
   };
 }
 
-function combineApply(one: ApplyFault, other: ApplyFault): ApplyFault {
-  if (one.kind === 'stalled' || other.kind === 'sound') return one;
-  if (other.kind === 'stalled' || one.kind === 'sound') return other;
-  const path = one.path === other.path ? one.path : '/';
-  return { kind: 'skipping', writes: one.writes + other.writes, path };
+function combineApply(first: ApplyFault, second: ApplyFault): ApplyFault {
+  if (first.kind === 'stalled' || second.kind === 'sound') return first;
+  if (second.kind === 'stalled' || first.kind === 'sound') return second;
+  const path = first.path === second.path ? first.path : '/';
+  return { kind: 'skipping', writes: first.writes + second.writes, path };
 }

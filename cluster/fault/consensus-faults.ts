@@ -7,9 +7,9 @@ import type { Entry } from '../base/entry.ts';
 import type { LogIndex, MemberId } from '../base/ids.ts';
 import type { Consensus, ConsensusInput, Effects } from '../ports/consensus.ts';
 import type { ApplyFault, MemberFaults } from './member-faults.ts';
-import { withoutItsWrite } from './skipped-write.ts';
+import { skipWrite } from './skipped-write.ts';
 
-const nothing: readonly Entry[] = [];
+const noEntries: readonly Entry[] = [];
 
 export interface FaultyConsensus {
   readonly consensus: Consensus;
@@ -26,49 +26,49 @@ export function wrapConsensus(
   /** Committed entries not yet passed to the store. The engine retains them until they are applied. */
   let withheld: { readonly from: LogIndex; readonly count: number } | null = null;
 
-  const handedOn = (committed: readonly Entry[]): readonly Entry[] => {
+  const entriesToApply = (committed: readonly Entry[]): readonly Entry[] => {
     if (apply.kind === 'stalled') {
       const [first] = committed;
       if (first !== undefined)
         withheld = { from: withheld?.from ?? first.index, count: (withheld?.count ?? 0) + committed.length };
-      return nothing;
+      return noEntries;
     }
-    const late = withheld === null ? nothing : engine.entries(withheld.from, withheld.count);
+    const backlog = withheld === null ? noEntries : engine.entries(withheld.from, withheld.count);
     withheld = null;
-    return [...late, ...committed].map(skipped);
+    return [...backlog, ...committed].map(skipIfTargeted);
   };
-  const skipped = (entry: Entry): Entry => {
-    const without = apply.kind === 'skipping' ? withoutItsWrite(entry, { self, path: apply.path }) : null;
-    if (apply.kind !== 'skipping' || without === null) return entry;
+  const skipIfTargeted = (entry: Entry): Entry => {
+    const noOp = apply.kind === 'skipping' ? skipWrite(entry, { self, path: apply.path }) : null;
+    if (apply.kind !== 'skipping' || noOp === null) return entry;
     apply = apply.writes > 1 ? { ...apply, writes: apply.writes - 1 } : { kind: 'sound' };
-    return without;
+    return noOp;
   };
-  const spoilt = (input: ConsensusInput): Effects => {
+  const faultyStep = (input: ConsensusInput): Effects => {
     if (input.kind === 'applied' && crashAt === 'afterApply') crash();
     // The snapshot covers the withheld entries.
     if (input.kind === 'snapshotInstalled') withheld = null;
     const effects = engine.step(input);
-    const entries = handedOn(effects.apply);
+    const entries = entriesToApply(effects.apply);
     if (entries.length > 0 && crashAt === 'beforeApply') crash();
-    settle();
+    selectStep();
     return { ...effects, apply: entries };
   };
 
   const consensus = { ...engine };
-  const settle = (): void => {
-    const isSound = apply.kind === 'sound' && withheld === null;
+  const selectStep = (): void => {
+    const appliesNormally = apply.kind === 'sound' && withheld === null;
     const mayCrash = crashAt === 'beforeApply' || crashAt === 'afterApply';
-    consensus.step = isSound && !mayCrash ? engine.step : spoilt;
+    consensus.step = appliesNormally && !mayCrash ? engine.step : faultyStep;
   };
   return {
     consensus,
     setApply: (fault) => {
       apply = fault;
-      settle();
+      selectStep();
     },
     setCrash: (point) => {
       crashAt = point;
-      settle();
+      selectStep();
     },
   };
 }

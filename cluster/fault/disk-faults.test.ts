@@ -9,32 +9,32 @@ import { type DiskFaults, noDiskFaults, wrapDisk } from './disk-faults.ts';
 const file = 'log/1';
 
 /** A fault-injecting disk on top of a simulated one. */
-function wrapped() {
+function setUp() {
   const scheduler = new Scheduler();
   const clock = new SimClock(scheduler);
-  const below = new SimDisk({ scheduler, random: createSeededRandom('disk') });
+  const underlying = new SimDisk({ scheduler, random: createSeededRandom('disk') });
   const { disk, setFaults } = wrapDisk(
-    below.open((act) => act()),
+    underlying.open((operation) => operation()),
     clock,
   );
   const log = disk.openAppend(file);
   const append = (text: string): string[] => {
-    const ends: string[] = [];
-    log.append([new TextEncoder().encode(text)], (failure) => void ends.push(failure?.code ?? 'durable'));
-    return ends;
+    const results: string[] = [];
+    log.append([new TextEncoder().encode(text)], (failure) => void results.push(failure?.code ?? 'durable'));
+    return results;
   };
   const run = (forMs: number): void => {
     const untilMs = scheduler.nowMs + forMs;
     while (scheduler.runNext(untilMs));
   };
-  const appended = (text: string): string => {
-    const ends = append(text);
+  const appendAndWait = (text: string): string => {
+    const results = append(text);
     run(10);
-    return ends.join();
+    return results.join();
   };
   const set = (faults: Partial<DiskFaults>): void => setFaults({ ...noDiskFaults, ...faults });
-  const reallyThere = (): string => textOf(below.files().get(file) ?? new Uint8Array(0));
-  return { disk, set, append, appended, run, reallyThere, clock };
+  const durableText = (): string => textOf(underlying.files().get(file) ?? new Uint8Array(0));
+  return { disk, set, append, appendAndWait, run, durableText, clock };
 }
 
 function textOf(bytes: Uint8Array): string {
@@ -45,9 +45,9 @@ function readAll(disk: Disk): string {
   return textOf(disk.read(file, { offset: 0, length: disk.sizeBytes(file) }));
 }
 
-function codeOf(act: () => void): string {
+function codeOf(operation: () => void): string {
   try {
-    act();
+    operation();
     return 'done';
   } catch (failure) {
     return failure instanceof DiskFailure ? failure.code : 'thrown';
@@ -55,7 +55,7 @@ function codeOf(act: () => void): string {
 }
 
 /** Calls each mutating operation and returns the result codes. */
-function changes(disk: Disk): readonly string[] {
+function mutationResults(disk: Disk): readonly string[] {
   return [
     () => disk.replace('small', new Uint8Array(4)),
     () => disk.openAppend(`new ${disk.list('').length}`),
@@ -69,46 +69,46 @@ function changes(disk: Disk): readonly string[] {
 
 describe('a disk without faults', () => {
   it('passes operations through', () => {
-    const { disk, appended, reallyThere } = wrapped();
-    expect(appended('one')).toBe('durable');
-    expect(reallyThere()).toBe('one');
+    const { disk, appendAndWait, durableText } = setUp();
+    expect(appendAndWait('one')).toBe('durable');
+    expect(durableText()).toBe('one');
     expect(readAll(disk)).toBe('one');
-    expect(new Set(changes(disk))).toEqual(new Set(['done']));
-    expect(reallyThere()).toBe('');
+    expect(new Set(mutationResults(disk))).toEqual(new Set(['done']));
+    expect(durableText()).toBe('');
   });
 });
 
 describe('a full disk', () => {
   it('writes the part of an append that fits, then fails it', () => {
-    const { set, appended, reallyThere } = wrapped();
+    const { set, appendAndWait, durableText } = setUp();
     set({ freeBytes: 5 });
-    expect(appended('abcd')).toBe('durable');
-    expect(appended('efgh')).toBe('noSpace');
-    expect(reallyThere()).toBe('abcde');
+    expect(appendAndWait('abcd')).toBe('durable');
+    expect(appendAndWait('efgh')).toBe('noSpace');
+    expect(durableText()).toBe('abcde');
   });
 
   it('keeps its remaining free space when another fault changes', () => {
-    const { set, appended } = wrapped();
+    const { set, appendAndWait } = setUp();
     set({ freeBytes: 5 });
-    expect(appended('abcd')).toBe('durable');
+    expect(appendAndWait('abcd')).toBe('durable');
     set({ freeBytes: 5, syncDelayMs: 1 });
-    expect(appended('efgh')).toBe('noSpace');
+    expect(appendAndWait('efgh')).toBe('noSpace');
   });
 
   it('regains the space of removed data', () => {
-    const { disk, set, appended } = wrapped();
-    expect(appended('abcdef')).toBe('durable');
+    const { disk, set, appendAndWait } = setUp();
+    expect(appendAndWait('abcdef')).toBe('durable');
     set({ freeBytes: 0 });
     expect(codeOf(() => disk.replace('small', new Uint8Array(2)))).toBe('noSpace');
     disk.truncate(file, 3);
     expect(codeOf(() => disk.replace('small', new Uint8Array(2)))).toBe('done');
-    expect(appended('gh')).toBe('noSpace');
+    expect(appendAndWait('gh')).toBe('noSpace');
     disk.remove('small');
-    expect(appended('gh')).toBe('durable');
+    expect(appendAndWait('gh')).toBe('durable');
   });
 
   it('replaces a file only when the old and the new one fit together', () => {
-    const { disk, set } = wrapped();
+    const { disk, set } = setUp();
     disk.replace('small', new Uint8Array(4));
     set({ freeBytes: 3 });
     expect(codeOf(() => disk.replace('small', new Uint8Array(4)))).toBe('noSpace');
@@ -116,40 +116,40 @@ describe('a full disk', () => {
   });
 
   it('accepts writes again after healing', () => {
-    const { set, appended } = wrapped();
+    const { set, appendAndWait } = setUp();
     set({ freeBytes: 0 });
-    expect(appended('a')).toBe('noSpace');
+    expect(appendAndWait('a')).toBe('noSpace');
     set({});
-    expect(appended('b')).toBe('durable');
+    expect(appendAndWait('b')).toBe('durable');
   });
 });
 
 describe('a failing disk', () => {
   it('fails every write, tears appends and still serves reads', () => {
-    const { disk, set, appended, reallyThere } = wrapped();
-    expect(appended('whole')).toBe('durable');
+    const { disk, set, appendAndWait, durableText } = setUp();
+    expect(appendAndWait('whole')).toBe('durable');
     set({ writes: 'failing' });
-    expect(appended('half')).toBe('ioError');
-    expect(reallyThere()).toBe('wholeha');
+    expect(appendAndWait('half')).toBe('ioError');
+    expect(durableText()).toBe('wholeha');
     expect(readAll(disk)).toBe('wholeha');
-    expect(new Set(changes(disk))).toEqual(new Set(['ioError']));
+    expect(new Set(mutationResults(disk))).toEqual(new Set(['ioError']));
     set({});
-    expect(new Set(changes(disk))).toEqual(new Set(['done']));
+    expect(new Set(mutationResults(disk))).toEqual(new Set(['done']));
   });
 });
 
 describe('an in-place record write', () => {
   it('is torn on a failing disk, delayed on a slow one and succeeds on a full one', () => {
-    const { disk, set, run } = wrapped();
+    const { disk, set, run } = setUp();
     disk.replace('vote', new TextEncoder().encode('abcd'));
     const record = disk.openRecord('vote');
     const write = (text: string, waitMs = 10): string => {
-      let end = 'pending';
+      let result = 'pending';
       record.write(new TextEncoder().encode(text), (failure) => {
-        end = failure?.code ?? 'durable';
+        result = failure?.code ?? 'durable';
       });
       run(waitMs);
-      return `${end} ${textOf(disk.read('vote', { offset: 0, length: 4 }))}`;
+      return `${result} ${textOf(disk.read('vote', { offset: 0, length: 4 }))}`;
     };
     set({ writes: 'failing' });
     expect(write('efgh')).toBe('ioError efcd');
@@ -165,99 +165,99 @@ describe('an in-place record write', () => {
 
 describe('a slow disk', () => {
   it('delays each append by the configured time', () => {
-    const { set, append, run } = wrapped();
+    const { set, append, run } = setUp();
     set({ syncDelayMs: 500 });
-    const ends = append('a');
+    const results = append('a');
     run(499);
-    expect(ends).toEqual([]);
+    expect(results).toEqual([]);
     run(10);
-    expect(ends).toEqual(['durable']);
+    expect(results).toEqual(['durable']);
   });
 
   it('completes pending appends when healed', () => {
-    const { set, append, run } = wrapped();
+    const { set, append, run } = setUp();
     set({ syncDelayMs: 60_000 });
-    const ends = append('a');
+    const results = append('a');
     run(100);
     set({});
     run(0);
-    expect(ends).toEqual(['durable']);
+    expect(results).toEqual(['durable']);
     run(60_000);
-    expect(ends).toEqual(['durable']);
+    expect(results).toEqual(['durable']);
   });
 });
 
 describe('a slow disk in a paused process', () => {
   it('completes an append once if it is both due and healed during the pause', () => {
-    const { set, append, run, clock } = wrapped();
+    const { set, append, run, clock } = setUp();
     set({ syncDelayMs: 500 });
-    const ends = append('a');
+    const results = append('a');
     run(100);
     clock.pause();
     run(1_000);
     set({});
     clock.resume();
     run(1_000);
-    expect(ends).toEqual(['durable']);
+    expect(results).toEqual(['durable']);
   });
 });
 
 describe('a disk that skips fsync', () => {
   it('acknowledges unwritten data and serves it from memory', () => {
-    const { disk, set, appended, reallyThere } = wrapped();
-    appended('true ');
+    const { disk, set, appendAndWait, durableText } = setUp();
+    appendAndWait('true ');
     set({ sync: 'lying' });
-    expect(appended('lie')).toBe('durable');
-    expect(reallyThere()).toBe('true ');
+    expect(appendAndWait('lie')).toBe('durable');
+    expect(durableText()).toBe('true ');
     expect(readAll(disk)).toBe('true lie');
     expect(textOf(disk.read(file, { offset: 6, length: 9 }))).toBe('ie');
   });
 
   it('flushes cached data before new appends when healed', () => {
-    const { disk, set, append, run, reallyThere } = wrapped();
+    const { disk, set, append, run, durableText } = setUp();
     set({ sync: 'lying' });
     append('held ');
     run(10);
     set({});
-    const ends = append('next');
-    expect(ends).toEqual([]);
+    const results = append('next');
+    expect(results).toEqual([]);
     run(10);
-    expect(ends).toEqual(['durable']);
-    expect(reallyThere()).toBe('held next');
+    expect(results).toEqual(['durable']);
+    expect(durableText()).toBe('held next');
     expect(readAll(disk)).toBe('held next');
   });
 
   it('flushes when the cache exceeds 1 MiB', () => {
-    const { set, appended, reallyThere } = wrapped();
+    const { set, appendAndWait, durableText } = setUp();
     set({ sync: 'lying' });
-    appended('x'.repeat(600_000));
-    expect(reallyThere()).toHaveLength(0);
-    appended('x'.repeat(600_000));
-    expect(reallyThere()).toHaveLength(1_200_000);
+    appendAndWait('x'.repeat(600_000));
+    expect(durableText()).toHaveLength(0);
+    appendAndWait('x'.repeat(600_000));
+    expect(durableText()).toHaveLength(1_200_000);
   });
 
   it('keeps cached data across a rename', () => {
-    const { disk, set, appended, run, reallyThere } = wrapped();
+    const { disk, set, appendAndWait, run, durableText } = setUp();
     set({ sync: 'lying' });
-    appended('held');
+    appendAndWait('held');
     disk.rename(file, 'log/2');
     expect(disk.sizeBytes('log/2')).toBe(4);
     set({});
     run(10);
     expect(textOf(disk.read('log/2', { offset: 0, length: 4 }))).toBe('held');
-    expect(reallyThere()).toBe('');
+    expect(durableText()).toBe('');
   });
 
   it('truncates both cached and written data', () => {
-    const { disk, set, appended, reallyThere } = wrapped();
-    appended('real');
+    const { disk, set, appendAndWait, durableText } = setUp();
+    appendAndWait('real');
     set({ sync: 'lying' });
-    appended('held');
+    appendAndWait('held');
     disk.truncate(file, 6);
     expect(readAll(disk)).toBe('realhe');
     disk.truncate(file, 2);
-    expect([readAll(disk), reallyThere()]).toEqual(['re', 're']);
-    appended('more');
+    expect([readAll(disk), durableText()]).toEqual(['re', 're']);
+    appendAndWait('more');
     expect(readAll(disk)).toBe('remore');
   });
 });

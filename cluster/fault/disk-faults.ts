@@ -7,7 +7,7 @@ import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 import { type AppendFile, type Disk, DiskFailure, type RecordFile } from '../ports/disk.ts';
-import { createLyingDisk } from './lying-disk.ts';
+import { createVolatileCacheDisk } from './lying-disk.ts';
 
 export interface DiskFaults {
   /** Free space at the time this value is changed. Removing files frees space. Null means unlimited. */
@@ -32,12 +32,12 @@ export function wrapDisk(
   real: Disk,
   clock: Clock,
 ): { readonly disk: Disk; readonly setFaults: (faults: DiskFaults) => void } {
-  const below = createLyingDisk(real, clock);
-  const faulty = new FaultyDisk(below.disk, clock);
+  const cache = createVolatileCacheDisk(real, clock);
+  const faulty = new FaultyDisk(cache.disk, clock);
   return {
     disk: faulty.disk(),
     setFaults: (faults) => {
-      below.setSync(faults.sync);
+      cache.setSync(faults.sync);
       faulty.setFaults(faults);
     },
   };
@@ -61,9 +61,9 @@ class FaultyDisk {
     // Changing an unrelated fault must not reset the remaining space.
     if (faults.freeBytes !== this.#faults.freeBytes) this.#freeBytes = faults.freeBytes;
     this.#faults = faults;
-    for (const [act, stop] of this.#delayed) {
+    for (const [callback, stop] of this.#delayed) {
       stop();
-      this.#clock.soon(() => this.#finish(act));
+      this.#clock.soon(() => this.#finish(callback));
     }
   }
 
@@ -75,11 +75,11 @@ class FaultyDisk {
       sizeBytes: (path) => real.sizeBytes(path),
       read: (path, range) => real.read(path, range),
       makeFolder: (path) => {
-        this.#mayWrite(path);
+        this.#assertWritable(path);
         real.makeFolder(path);
       },
       openAppend: (path) => {
-        if (!real.exists(path)) this.#mayWrite(path);
+        if (!real.exists(path)) this.#assertWritable(path);
         return this.#faultyFile(path, real.openAppend(path));
       },
       replace: (path, bytes) => this.#replace(path, bytes),
@@ -87,7 +87,7 @@ class FaultyDisk {
         const note = real.openNote(path);
         return {
           write: (bytes) => {
-            this.#mayWrite(path);
+            this.#assertWritable(path);
             note.write(bytes);
           },
           close: () => note.close(),
@@ -95,41 +95,41 @@ class FaultyDisk {
       },
       openRecord: (path) => this.#faultyRecord(path, real.openRecord(path)),
       rename: (from, to) => {
-        this.#mayWrite(from);
+        this.#assertWritable(from);
         const replaced = this.#sizeBytes(to);
         real.rename(from, to);
-        this.#take(-replaced);
+        this.#consumeSpace(-replaced);
       },
       truncate: (path, length) => {
-        this.#mayWrite(path);
+        this.#assertWritable(path);
         const before = this.#sizeBytes(path);
         real.truncate(path, length);
-        this.#take(length - before);
+        this.#consumeSpace(length - before);
       },
       remove: (path) => {
-        this.#mayWrite(path);
+        this.#assertWritable(path);
         const before = this.#sizeBytes(path);
         real.remove(path);
-        this.#take(-before);
+        this.#consumeSpace(-before);
       },
     };
   }
 
   /** An atomic replace needs space for both the old and the new content. */
   #replace(path: string, bytes: Uint8Array): void {
-    this.#mayWrite(path);
+    this.#assertWritable(path);
     if (this.#freeBytes !== null && bytes.length > this.#freeBytes) throw noSpace(path);
     const before = this.#sizeBytes(path);
     this.#real.replace(path, bytes);
-    this.#take(bytes.length - before);
+    this.#consumeSpace(bytes.length - before);
   }
 
   #faultyFile(path: string, file: AppendFile): AppendFile {
     return {
       append: (chunks, done) => {
         const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-        const { taken, failure } = this.#accept(path, length);
-        this.#take(taken);
+        const { taken, failure } = this.#planAppend(path, length);
+        this.#consumeSpace(taken);
         file.append(firstBytes(chunks, taken), (real) => this.#afterDelay(() => done(real ?? failure)));
       },
       close: () => file.close(),
@@ -142,8 +142,8 @@ class FaultyDisk {
       write: (bytes, done) => {
         const isFailing = this.#faults.writes === 'failing';
         const half = bytes.length >> 1;
-        const failure = isFailing ? failed(path) : null;
-        const written = isFailing ? this.#halfOver(path, bytes.subarray(0, half)) : bytes;
+        const failure = isFailing ? ioError(path) : null;
+        const written = isFailing ? this.#withPrefix(path, bytes.subarray(0, half)) : bytes;
         file.write(written, (real) => this.#afterDelay(() => done(real ?? failure)));
       },
       close: () => file.close(),
@@ -151,42 +151,45 @@ class FaultyDisk {
   }
 
   /** The file's content with only its prefix overwritten. */
-  #halfOver(path: string, beginning: Uint8Array): Uint8Array {
+  #withPrefix(path: string, prefix: Uint8Array): Uint8Array {
     const bytes = this.#real.read(path, { offset: 0, length: this.#real.sizeBytes(path) }).slice();
-    bytes.set(beginning);
+    bytes.set(prefix);
     return bytes;
   }
 
   /** How many bytes of an append are written. As on a real disk, a failed append can be partial. */
-  #accept(path: string, length: number): { readonly taken: number; readonly failure: DiskFailure | null } {
-    if (this.#faults.writes === 'failing') return { taken: Math.floor(length / 2), failure: failed(path) };
+  #planAppend(
+    path: string,
+    length: number,
+  ): { readonly taken: number; readonly failure: DiskFailure | null } {
+    if (this.#faults.writes === 'failing') return { taken: Math.floor(length / 2), failure: ioError(path) };
     if (this.#freeBytes !== null && length > this.#freeBytes)
       return { taken: this.#freeBytes, failure: noSpace(path) };
     return { taken: length, failure: null };
   }
 
-  #afterDelay(act: () => void): void {
+  #afterDelay(callback: () => void): void {
     const { syncDelayMs } = this.#faults;
     if (syncDelayMs === 0) {
-      act();
+      callback();
       return;
     }
     this.#delayed.set(
-      act,
-      this.#clock.after(syncDelayMs, () => this.#finish(act)),
+      callback,
+      this.#clock.after(syncDelayMs, () => this.#finish(callback)),
     );
   }
 
   /** Calls back only once, even if the delay expires and is cancelled at the same time. */
-  #finish(act: () => void): void {
-    if (this.#delayed.delete(act)) act();
+  #finish(callback: () => void): void {
+    if (this.#delayed.delete(callback)) callback();
   }
 
-  #mayWrite(path: string): void {
-    if (this.#faults.writes === 'failing') throw failed(path);
+  #assertWritable(path: string): void {
+    if (this.#faults.writes === 'failing') throw ioError(path);
   }
 
-  #take(bytes: number): void {
+  #consumeSpace(bytes: number): void {
     if (this.#freeBytes !== null) this.#freeBytes = Math.max(0, this.#freeBytes - bytes);
   }
 
@@ -196,10 +199,10 @@ class FaultyDisk {
 }
 
 function firstBytes(chunks: readonly Uint8Array[], count: number): readonly Uint8Array[] {
-  let left = count;
+  let remaining = count;
   return chunks.flatMap((chunk) => {
-    const taken = chunk.subarray(0, left);
-    left -= taken.length;
+    const taken = chunk.subarray(0, remaining);
+    remaining -= taken.length;
     return taken.length === 0 ? [] : [taken];
   });
 }
@@ -208,6 +211,6 @@ function noSpace(path: string): DiskFailure {
   return new DiskFailure('noSpace', path, faultsMessages.diskFull({ path }));
 }
 
-function failed(path: string): DiskFailure {
+function ioError(path: string): DiskFailure {
   return new DiskFailure('ioError', path, faultsMessages.diskIoError({ path }));
 }

@@ -5,84 +5,84 @@
 import { peerUnsentBytesMax } from '../base/limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Random } from '../ports/random.ts';
-import { DelayLine } from './delay-line.ts';
+import { DelayQueue } from './delay-line.ts';
 import { type LinkFault, soundLink } from './member-faults.ts';
 
-export interface FaultWorld {
+export interface LinkDependencies {
   readonly clock: Clock;
   readonly random: Random;
 }
 
-type Passage = Omit<LinkFault, 'peer' | 'direction'>;
+type LinkEffects = Omit<LinkFault, 'peer' | 'direction'>;
 
 /** Long enough for several heartbeats to overtake a reordered frame. */
-const overtakenByMs = 200;
+const reorderDelayMs = 200;
 /** A throttled link drops frames once its backlog exceeds this, like a router with a full queue. */
 const queueMaxMs = 5_000;
 
 export class FaultyLink {
-  readonly #passage: Passage;
+  readonly #effects: LinkEffects;
   readonly #clock: Clock;
   readonly #random: Random;
-  readonly #line: DelayLine;
+  readonly #queue: DelayQueue;
   /** When the throttled backlog will have drained. */
   #freeAtMs = 0;
   /** Incremented on each reset, to discard reordered frames of the previous connection. */
   #connection = 0;
 
-  constructor(faults: readonly LinkFault[], { clock, random }: FaultWorld) {
-    this.#passage = faults.reduce<Passage>(together, soundLink);
+  constructor(faults: readonly LinkFault[], { clock, random }: LinkDependencies) {
+    this.#effects = faults.reduce<LinkEffects>(combineEffects, soundLink);
     this.#clock = clock;
     this.#random = random;
-    this.#line = new DelayLine(clock);
+    this.#queue = new DelayQueue(clock);
   }
 
   get isCut(): boolean {
-    return this.#passage.cut;
+    return this.#effects.cut;
   }
 
   get resetEveryMs(): number | null {
-    return this.#passage.resetEveryMs;
+    return this.#effects.resetEveryMs;
   }
 
   /** Calls `deliver` zero, one or two times, possibly synchronously. */
-  pass(frameBytes: number, deliver: () => void): void {
-    const { cut, loss, duplicate } = this.#passage;
+  transmit(frameBytes: number, deliver: () => void): void {
+    const { cut, loss, duplicate } = this.#effects;
     if (cut || this.#chance(loss)) return;
     const waitMs = this.#queueMs(frameBytes);
     if (waitMs === null) return;
-    this.#carry(waitMs, deliver);
-    if (this.#chance(duplicate)) this.#carry(waitMs, deliver);
+    this.#scheduleDelivery(waitMs, deliver);
+    if (this.#chance(duplicate)) this.#scheduleDelivery(waitMs, deliver);
   }
 
   /** Drops all frames in flight. */
   breakConnection(): void {
     this.#connection += 1;
-    this.#line.drop();
+    this.#queue.drop();
     this.#freeAtMs = 0;
   }
 
-  #carry(waitMs: number, deliver: () => void): void {
-    const { delayMs, jitterMs, reorder } = this.#passage;
-    const lateMs = waitMs + delayMs + this.#random.below(jitterMs + 1);
+  #scheduleDelivery(waitMs: number, deliver: () => void): void {
+    const { delayMs, jitterMs, reorder } = this.#effects;
+    const totalDelayMs = waitMs + delayMs + this.#random.below(jitterMs + 1);
     if (this.#chance(reorder)) {
       const connection = this.#connection;
-      this.#clock.after(lateMs + overtakenByMs, () => {
+      this.#clock.after(totalDelayMs + reorderDelayMs, () => {
         if (connection === this.#connection) deliver();
       });
-    } else if (lateMs === 0 && this.#line.isEmpty) deliver();
-    else this.#line.add(lateMs, deliver);
+    } else if (totalDelayMs === 0 && this.#queue.isEmpty) deliver();
+    else this.#queue.add(totalDelayMs, deliver);
   }
 
   /** Queueing plus transmission time on a throttled link, or null if the queue is full. */
   #queueMs(frameBytes: number): number | null {
-    const { bytesPerSecond } = this.#passage;
+    const { bytesPerSecond } = this.#effects;
     if (bytesPerSecond === null) return 0;
     const nowMs = this.#clock.monotonicMs();
-    const aheadMs = Math.max(0, this.#freeAtMs - nowMs);
-    const aheadBytes = (aheadMs * bytesPerSecond) / 1_000;
-    if (aheadMs > queueMaxMs || aheadBytes > peerUnsentBytesMax) return null;
-    this.#freeAtMs = nowMs + aheadMs + (frameBytes * 1_000) / bytesPerSecond;
+    const backlogMs = Math.max(0, this.#freeAtMs - nowMs);
+    const backlogBytes = (backlogMs * bytesPerSecond) / 1_000;
+    if (backlogMs > queueMaxMs || backlogBytes > peerUnsentBytesMax) return null;
+    this.#freeAtMs = nowMs + backlogMs + (frameBytes * 1_000) / bytesPerSecond;
     return this.#freeAtMs - nowMs;
   }
 
@@ -91,22 +91,22 @@ export class FaultyLink {
   }
 }
 
-function together(one: Passage, other: Passage): Passage {
+function combineEffects(left: LinkEffects, right: LinkEffects): LinkEffects {
   const either = (first: number, second: number): number => 1 - (1 - first) * (1 - second);
   return {
-    cut: one.cut || other.cut,
-    delayMs: one.delayMs + other.delayMs,
-    jitterMs: one.jitterMs + other.jitterMs,
-    loss: either(one.loss, other.loss),
-    duplicate: either(one.duplicate, other.duplicate),
-    reorder: either(one.reorder, other.reorder),
-    bytesPerSecond: least(one.bytesPerSecond, other.bytesPerSecond),
-    resetEveryMs: least(one.resetEveryMs, other.resetEveryMs),
+    cut: left.cut || right.cut,
+    delayMs: left.delayMs + right.delayMs,
+    jitterMs: left.jitterMs + right.jitterMs,
+    loss: either(left.loss, right.loss),
+    duplicate: either(left.duplicate, right.duplicate),
+    reorder: either(left.reorder, right.reorder),
+    bytesPerSecond: minLimit(left.bytesPerSecond, right.bytesPerSecond),
+    resetEveryMs: minLimit(left.resetEveryMs, right.resetEveryMs),
   };
 }
 
 /** Null means unlimited. */
-export function least(one: number | null, other: number | null): number | null {
-  if (one === null || other === null) return one ?? other;
-  return Math.min(one, other);
+export function minLimit(left: number | null, right: number | null): number | null {
+  if (left === null || right === null) return left ?? right;
+  return Math.min(left, right);
 }

@@ -27,20 +27,20 @@ export class FaultyPorts {
   readonly disk: Disk;
   readonly clients: FaultyClients;
   readonly #real: RealPorts;
-  readonly #wall: ReturnType<typeof wrapClock>;
+  readonly #wallClock: ReturnType<typeof wrapClock>;
   readonly #storage: ReturnType<typeof wrapDisk>;
-  readonly #crashing: ReturnType<typeof wrapDiskToCrash>;
+  readonly #crashDisk: ReturnType<typeof wrapDiskToCrash>;
   #links: ReturnType<typeof wrapNetwork> | null = null;
   #consensus: FaultyConsensus | null = null;
   #faults: MemberFaults = noMemberFaults;
 
   constructor(real: RealPorts, faults: MemberFaults) {
     this.#real = real;
-    this.#wall = wrapClock(real.clock);
+    this.#wallClock = wrapClock(real.clock);
     this.#storage = wrapDisk(real.disk, real.clock);
-    this.#crashing = wrapDiskToCrash(this.#storage.disk, real.crash);
-    this.clock = this.#wall.clock;
-    this.disk = this.#crashing.disk;
+    this.#crashDisk = wrapDiskToCrash(this.#storage.disk, real.crash);
+    this.clock = this.#wallClock.clock;
+    this.disk = this.#crashDisk.disk;
     this.clients = new FaultyClients(real.clock);
     this.setFaults(faults);
   }
@@ -65,15 +65,15 @@ export class FaultyPorts {
   setFaults(faults: MemberFaults): void {
     const before = this.#faults;
     this.#faults = faults;
-    const isNew = (part: keyof MemberFaults): boolean =>
+    const hasChanged = (part: keyof MemberFaults): boolean =>
       JSON.stringify(before[part]) !== JSON.stringify(faults[part]);
-    if (isNew('links')) this.#links?.setLinks(faults.links);
-    if (isNew('clients')) this.clients.setFaults(faults.clients);
-    if (isNew('disk')) this.#storage.setFaults(faults.disk);
-    if (isNew('clock')) this.#wall.setFault(faults.clock);
-    if (isNew('apply')) this.#consensus?.setApply(faults.apply);
-    if (isNew('crashAt')) {
-      this.#crashing.setCrash(faults.crashAt);
+    if (hasChanged('links')) this.#links?.setLinks(faults.links);
+    if (hasChanged('clients')) this.clients.setFaults(faults.clients);
+    if (hasChanged('disk')) this.#storage.setFaults(faults.disk);
+    if (hasChanged('clock')) this.#wallClock.setFault(faults.clock);
+    if (hasChanged('apply')) this.#consensus?.setApply(faults.apply);
+    if (hasChanged('crashAt')) {
+      this.#crashDisk.setCrash(faults.crashAt);
       this.#consensus?.setCrash(faults.crashAt);
     }
   }

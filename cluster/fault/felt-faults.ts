@@ -3,7 +3,7 @@ import type { Fault } from '../api/faults.ts';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
 import { type LinkFault, type MemberFaults, soundLink } from './member-faults.ts';
-import { struckLinks } from './struck-links.ts';
+import { affectedLinks } from './struck-links.ts';
 
 export interface ActiveFault {
   readonly fault: Fault;
@@ -18,33 +18,37 @@ export interface ActiveFault {
 }
 
 /** `all` lists every member of the ensemble. */
-export function feltBy(member: number, active: readonly ActiveFault[], all: readonly number[]): MemberFaults {
+export function effectiveFaults(
+  member: number,
+  active: readonly ActiveFault[],
+  all: readonly number[],
+): MemberFaults {
   return combineFaults(
-    active.map((one) => ({ ...linksFelt(member, one, all), ...conditionFelt(member, one) })),
+    active.map((fault) => ({ ...linkFaultsOn(member, fault, all), ...localFaultsOn(member, fault) })),
   );
 }
 
 /** Whether the fault still affects a member or link that has not been repaired. */
-export function isFelt(active: ActiveFault, all: readonly number[]): boolean {
+export function isInEffect(active: ActiveFault, all: readonly number[]): boolean {
   const { fault, members, mended } = active;
-  if ('peers' in fault || fault.kind === 'partition') return linksLeft(active, all).length > 0;
+  if ('peers' in fault || fault.kind === 'partition') return unrepairedLinks(active, all).length > 0;
   return members.some((id) => !mended.includes(id));
 }
 
-function linksLeft({ fault, members, peers, mended }: ActiveFault, all: readonly number[]) {
-  return struckLinks(fault, { all, members, peers }).filter(
+function unrepairedLinks({ fault, members, peers, mended }: ActiveFault, all: readonly number[]) {
+  return affectedLinks(fault, { all, members, peers }).filter(
     ({ from, to }) => !mended.includes(from) && !mended.includes(to),
   );
 }
 
 /** A cut applies at both ends of a link. Other effects apply only at the sender. */
-function linksFelt(member: number, active: ActiveFault, all: readonly number[]): Partial<MemberFaults> {
-  const wrong = linkEffect(active.fault);
-  if (wrong === null) return {};
+function linkFaultsOn(member: number, active: ActiveFault, all: readonly number[]): Partial<MemberFaults> {
+  const effect = linkEffect(active.fault);
+  if (effect === null) return {};
   return {
-    links: linksLeft(active, all).flatMap(({ from, to }): LinkFault[] => {
-      if (from === member) return [{ ...soundLink, ...wrong, peer: to, direction: 'to' }];
-      if (to === member && wrong.cut === true)
+    links: unrepairedLinks(active, all).flatMap(({ from, to }): LinkFault[] => {
+      if (from === member) return [{ ...soundLink, ...effect, peer: to, direction: 'to' }];
+      if (to === member && effect.cut === true)
         return [{ ...soundLink, cut: true, peer: from, direction: 'from' }];
       return [];
     }),
@@ -70,7 +74,7 @@ function linkEffect(fault: Fault): Partial<LinkFault> | null {
   }
 }
 
-function conditionFelt(
+function localFaultsOn(
   member: number,
   { fault, members, mended, sinceMs }: ActiveFault,
 ): Partial<MemberFaults> {

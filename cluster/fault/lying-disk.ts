@@ -10,10 +10,10 @@ import type { Clock } from '../ports/clock.ts';
 import { type AppendFile, type Disk, DiskFailure } from '../ports/disk.ts';
 
 /** Cache size per file. An arbitrary choice that holds a few thousand small writes. */
-const heldBytesMax = 1024 * 1024;
+const cachedBytesMax = 1024 * 1024;
 
 /** The part of a file that exists only in memory. */
-interface Held {
+interface CachedTail {
   readonly file: AppendFile;
   /** Length of the part on the real disk. */
   readonly realBytes: number;
@@ -24,18 +24,18 @@ interface Held {
   waiting: ((failure: DiskFailure | null) => void)[];
 }
 
-export function createLyingDisk(
+export function createVolatileCacheDisk(
   real: Disk,
   clock: Clock,
 ): { readonly disk: Disk; readonly setSync: (sync: 'honest' | 'lying') => void } {
-  const lying = new LyingDisk(real, clock);
-  return { disk: lying.disk(), setSync: (sync) => lying.setSync(sync) };
+  const cache = new VolatileCacheDisk(real, clock);
+  return { disk: cache.disk(), setSync: (sync) => cache.setSync(sync) };
 }
 
-class LyingDisk {
+class VolatileCacheDisk {
   readonly #real: Disk;
   readonly #clock: Clock;
-  readonly #held = new Map<string, Held>();
+  readonly #tails = new Map<string, CachedTail>();
   #sync: 'honest' | 'lying' = 'honest';
 
   constructor(real: Disk, clock: Clock) {
@@ -45,7 +45,7 @@ class LyingDisk {
 
   setSync(sync: 'honest' | 'lying'): void {
     this.#sync = sync;
-    if (sync === 'honest') for (const path of this.#held.keys()) this.#write(path);
+    if (sync === 'honest') for (const path of this.#tails.keys()) this.#flush(path);
   }
 
   disk(): Disk {
@@ -54,14 +54,14 @@ class LyingDisk {
       list: (folder) => real.list(folder),
       exists: (path) => real.exists(path),
       sizeBytes: (path) => {
-        const held = this.#held.get(path);
-        return held === undefined ? real.sizeBytes(path) : held.realBytes + lengthOf(held.bytes);
+        const tail = this.#tails.get(path);
+        return tail === undefined ? real.sizeBytes(path) : tail.realBytes + lengthOf(tail.bytes);
       },
       read: (path, range) => this.#read(path, range),
       makeFolder: (path) => real.makeFolder(path),
       openAppend: (path) => this.#openAppend(path),
       replace: (path, bytes) => {
-        this.#held.delete(path);
+        this.#tails.delete(path);
         real.replace(path, bytes);
       },
       openNote: (path) => real.openNote(path),
@@ -69,7 +69,7 @@ class LyingDisk {
       rename: (from, to) => this.#rename(from, to),
       truncate: (path, length) => this.#truncate(path, length),
       remove: (path) => {
-        this.#held.delete(path);
+        this.#tails.delete(path);
         real.remove(path);
       },
     };
@@ -79,98 +79,98 @@ class LyingDisk {
     const file = this.#real.openAppend(path);
     return {
       append: (chunks, done) => {
-        const held = this.#held.get(path);
-        if (this.#sync === 'honest' && held === undefined) file.append(chunks, done);
-        else this.#hold(path, held ?? this.#holding(path, file), { chunks, done });
+        const tail = this.#tails.get(path);
+        if (this.#sync === 'honest' && tail === undefined) file.append(chunks, done);
+        else this.#cacheAppend(path, tail ?? this.#createTail(path, file), { chunks, done });
       },
       close: () => {
-        const held = this.#held.get(path);
-        if (held?.file === file) held.closed = true;
+        const tail = this.#tails.get(path);
+        if (tail?.file === file) tail.closed = true;
         else file.close();
       },
     };
   }
 
-  #holding(path: string, file: AppendFile): Held {
+  #createTail(path: string, file: AppendFile): CachedTail {
     const realBytes = this.#real.sizeBytes(path);
-    const held: Held = { file, realBytes, bytes: [], writing: false, closed: false, waiting: [] };
-    this.#held.set(path, held);
-    return held;
+    const tail: CachedTail = { file, realBytes, bytes: [], writing: false, closed: false, waiting: [] };
+    this.#tails.set(path, tail);
+    return tail;
   }
 
-  #hold(
+  #cacheAppend(
     path: string,
-    held: Held,
+    tail: CachedTail,
     append: {
       readonly chunks: readonly Uint8Array[];
       readonly done: (failure: DiskFailure | null) => void;
     },
   ): void {
-    for (const chunk of append.chunks) held.bytes.push(chunk.slice());
-    if (this.#sync === 'honest') held.waiting.push(append.done);
+    for (const chunk of append.chunks) tail.bytes.push(chunk.slice());
+    if (this.#sync === 'honest') tail.waiting.push(append.done);
     else this.#clock.soon(() => append.done(null));
-    if (this.#sync === 'honest' || lengthOf(held.bytes) > heldBytesMax) this.#write(path);
+    if (this.#sync === 'honest' || lengthOf(tail.bytes) > cachedBytesMax) this.#flush(path);
   }
 
-  #write(path: string): void {
-    const held = this.#held.get(path);
-    if (held === undefined || held.writing) return;
-    held.writing = true;
-    const bytes = [...held.bytes];
-    const { waiting } = held;
-    held.waiting = [];
-    held.file.append(bytes, (failure) => {
-      if (this.#held.get(path) === held)
-        this.#settle(path, { ...held, bytes: held.bytes.slice(bytes.length) });
+  #flush(path: string): void {
+    const tail = this.#tails.get(path);
+    if (tail === undefined || tail.writing) return;
+    tail.writing = true;
+    const bytes = [...tail.bytes];
+    const { waiting } = tail;
+    tail.waiting = [];
+    tail.file.append(bytes, (failure) => {
+      if (this.#tails.get(path) === tail)
+        this.#finishFlush(path, { ...tail, bytes: tail.bytes.slice(bytes.length) });
       for (const done of waiting) done(failure);
     });
   }
 
   /** `remaining` holds the data appended during the flush. */
-  #settle(path: string, left: Held): void {
-    this.#held.delete(path);
-    if (left.bytes.length > 0 || left.waiting.length > 0) {
-      this.#held.set(path, { ...left, realBytes: this.#real.sizeBytes(path), writing: false });
-      if (this.#sync === 'honest') this.#write(path);
-    } else if (left.closed) left.file.close();
+  #finishFlush(path: string, remaining: CachedTail): void {
+    this.#tails.delete(path);
+    if (remaining.bytes.length > 0 || remaining.waiting.length > 0) {
+      this.#tails.set(path, { ...remaining, realBytes: this.#real.sizeBytes(path), writing: false });
+      if (this.#sync === 'honest') this.#flush(path);
+    } else if (remaining.closed) remaining.file.close();
   }
 
   #read(path: string, { offset, length }: { readonly offset: number; readonly length: number }): Uint8Array {
-    const held = this.#held.get(path);
-    if (held === undefined) return this.#real.read(path, { offset, length });
-    const fromReal = Math.max(0, Math.min(length, held.realBytes - offset));
+    const tail = this.#tails.get(path);
+    if (tail === undefined) return this.#real.read(path, { offset, length });
+    const fromReal = Math.max(0, Math.min(length, tail.realBytes - offset));
     const start = this.#real.read(path, { offset, length: fromReal });
-    const inHeld = Math.max(0, offset - held.realBytes);
-    const rest = joined(held.bytes).subarray(inHeld, inHeld + length - fromReal);
-    return joined([start, rest]);
+    const tailOffset = Math.max(0, offset - tail.realBytes);
+    const rest = concatChunks(tail.bytes).subarray(tailOffset, tailOffset + length - fromReal);
+    return concatChunks([start, rest]);
   }
 
   /** Files are closed before they are renamed, so no handle uses the old path. */
   #rename(from: string, to: string): void {
-    const held = this.#resting(from);
+    const tail = this.#idleTail(from);
     this.#real.rename(from, to);
-    this.#held.delete(from);
-    this.#held.delete(to);
-    if (held !== undefined) this.#held.set(to, held);
+    this.#tails.delete(from);
+    this.#tails.delete(to);
+    if (tail !== undefined) this.#tails.set(to, tail);
   }
 
   /** Throws during a flush, when the file must not be modified. */
-  #resting(path: string): Held | undefined {
-    const held = this.#held.get(path);
-    if (held?.writing === true) throw new DiskFailure('ioError', path, `${path} is busy`);
-    return held;
+  #idleTail(path: string): CachedTail | undefined {
+    const tail = this.#tails.get(path);
+    if (tail?.writing === true) throw new DiskFailure('ioError', path, `${path} is busy`);
+    return tail;
   }
 
   #truncate(path: string, length: number): void {
-    const held = this.#resting(path);
-    if (held === undefined) {
+    const tail = this.#idleTail(path);
+    if (tail === undefined) {
       this.#real.truncate(path, length);
       return;
     }
-    const kept = joined(held.bytes).slice(0, Math.max(0, length - held.realBytes));
-    if (length < held.realBytes) this.#real.truncate(path, length);
-    const realBytes = Math.min(length, held.realBytes);
-    this.#held.set(path, { ...held, realBytes, bytes: kept.length === 0 ? [] : [kept] });
+    const retained = concatChunks(tail.bytes).slice(0, Math.max(0, length - tail.realBytes));
+    if (length < tail.realBytes) this.#real.truncate(path, length);
+    const realBytes = Math.min(length, tail.realBytes);
+    this.#tails.set(path, { ...tail, realBytes, bytes: retained.length === 0 ? [] : [retained] });
   }
 }
 
@@ -178,12 +178,12 @@ function lengthOf(chunks: readonly Uint8Array[]): number {
   return chunks.reduce((sum, chunk) => sum + chunk.length, 0);
 }
 
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
+function concatChunks(chunks: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(lengthOf(chunks));
-  let at = 0;
+  let offset = 0;
   for (const chunk of chunks) {
-    bytes.set(chunk, at);
-    at += chunk.length;
+    bytes.set(chunk, offset);
+    offset += chunk.length;
   }
   return bytes;
 }

@@ -8,12 +8,12 @@ describe('a member with stalled apply', () => {
   it('responds to ruok, completes no writes and catches up after healing', () => {
     const ensemble = new VirtualEnsemble(3);
     const { leader, follower } = ensemble;
-    const elsewhere = ensemble.openSession(leader);
-    const here = ensemble.openSession(follower);
+    const leaderSession = ensemble.openSession(leader);
+    const followerSession = ensemble.openSession(follower);
     const { applied } = ensemble.replica(follower).status;
-    const mend = ensemble.member(follower).trouble({ apply: { kind: 'stalled' } });
-    for (let at = 0; at < 20; at += 1) elsewhere.ask(create(`/n-${at}`));
-    here.ask(create('/here'));
+    const heal = ensemble.member(follower).trouble({ apply: { kind: 'stalled' } });
+    for (let index = 0; index < 20; index += 1) leaderSession.ask(create(`/n-${index}`));
+    followerSession.ask(create('/here'));
     const word = ensemble.client(follower);
     word.send(new TextEncoder().encode('ruok'));
     ensemble.run(3_000);
@@ -22,11 +22,11 @@ describe('a member with stalled apply', () => {
       applied,
       isBehind: true,
     });
-    expect({ word: word.text, outcomes: here.outcomes }).toEqual({ word: 'imok', outcomes: [] });
-    mend();
+    expect({ word: word.text, outcomes: followerSession.outcomes }).toEqual({ word: 'imok', outcomes: [] });
+    heal();
     ensemble.until('it has caught up', () => ensemble.agreed);
     ensemble.run(200);
-    expect(here.outcomes).toEqual(['created']);
+    expect(followerSession.outcomes).toEqual(['created']);
   });
 
   it('applies again after a restart', () => {
@@ -43,19 +43,22 @@ describe('a member with stalled apply', () => {
 it('skips the requested number of writes from other members and diverges', () => {
   const ensemble = new VirtualEnsemble(3);
   const { leader, follower } = ensemble;
-  const elsewhere = ensemble.openSession(leader);
-  const here = ensemble.openSession(follower);
+  const leaderSession = ensemble.openSession(leader);
+  const followerSession = ensemble.openSession(follower);
   ensemble.member(follower).trouble({ apply: { kind: 'skipping', writes: 2, path: '/' } });
-  here.ask(create('/its-own'));
+  followerSession.ask(create('/its-own'));
   ensemble.run(100);
-  for (const path of ['/a', '/b', '/c']) elsewhere.ask(create(path));
+  for (const path of ['/a', '/b', '/c']) leaderSession.ask(create(path));
   ensemble.run(100);
   const { store } = ensemble.replica(follower);
   expect(['/its-own', '/a', '/b', '/c'].filter((path) => store.stat(path) !== null)).toEqual([
     '/its-own',
     '/c',
   ]);
-  expect([here.outcomes, elsewhere.outcomes]).toEqual([['created'], ['created', 'created', 'created']]);
+  expect([followerSession.outcomes, leaderSession.outcomes]).toEqual([
+    ['created'],
+    ['created', 'created', 'created'],
+  ]);
   ensemble.until('the member is fenced', () => ensemble.replica(follower).fenced !== null);
 });
 
@@ -89,8 +92,8 @@ describe('a crash point', () => {
     const member = ensemble.member(follower);
     const client = ensemble.openSession(ensemble.leader, { timeoutMs: 40_000 });
     member.trouble({ crashAt });
-    for (let at = 0; at < 30; at += 1) {
-      client.ask(create(`/n-${at}`));
+    for (let index = 0; index < 30; index += 1) {
+      client.ask(create(`/n-${index}`));
       ensemble.run(50);
     }
     expect(member.lives).toBe(2);

@@ -114,8 +114,8 @@ export function cutLinks({ to, from }: LinkEnds): readonly LinkFault[] {
 }
 
 export function cutsAmong(links: readonly LinkFault[]): { readonly to: number[]; readonly from: number[] } {
-  const ends = (wanted: LinkFault['direction']) => [
-    ...new Set(links.filter(({ cut, direction }) => cut && direction === wanted).map(({ peer }) => peer)),
+  const peersFor = (side: LinkFault['direction']) => [
+    ...new Set(links.filter(({ cut, direction }) => cut && direction === side).map(({ peer }) => peer)),
   ];
-  return { to: ends('to'), from: ends('from') };
+  return { to: peersFor('to'), from: peersFor('from') };
 }

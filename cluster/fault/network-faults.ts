@@ -5,13 +5,13 @@
 import { type MemberId, memberId } from '../base/ids.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Network, NetworkListener } from '../ports/network.ts';
-import { type FaultWorld, FaultyLink, least } from './faulty-link.ts';
+import { FaultyLink, type LinkDependencies, minLimit } from './faulty-link.ts';
 import type { LinkFault } from './member-faults.ts';
 
 /** Both directions of one link. */
-interface Pair {
+interface PeerLink {
   /** The faults as JSON. A link keeps its state as long as they are unchanged. */
-  readonly set: string;
+  readonly faultsJson: string;
   readonly to: FaultyLink;
   readonly from: FaultyLink;
   readonly stop: Stop;
@@ -20,42 +20,46 @@ interface Pair {
 /** `setLinks` replaces the previous faults. */
 export function wrapNetwork(
   real: Network,
-  world: FaultWorld,
+  dependencies: LinkDependencies,
 ): { readonly network: Network; readonly setLinks: (links: readonly LinkFault[]) => void } {
-  const network = new FaultyNetwork(real, world);
+  const network = new FaultyNetwork(real, dependencies);
   return { network, setLinks: (links) => network.setLinks(links) };
 }
 
-const deaf: NetworkListener = { received: () => undefined, peerGone: () => undefined };
+const noListener: NetworkListener = { received: () => undefined, peerGone: () => undefined };
 
 class FaultyNetwork implements Network {
   send: Network['send'];
   reply: Network['reply'];
   readonly #real: Network;
-  readonly #world: FaultWorld;
-  readonly #pairs = new Map<MemberId, Pair>();
-  #listener: NetworkListener = deaf;
+  readonly #dependencies: LinkDependencies;
+  readonly #peerLinks = new Map<MemberId, PeerLink>();
+  #listener: NetworkListener = noListener;
   /** The listener registered with the real network. */
-  readonly #ears: { received: NetworkListener['received']; readonly peerGone: NetworkListener['peerGone'] };
+  readonly #interceptor: {
+    received: NetworkListener['received'];
+    readonly peerGone: NetworkListener['peerGone'];
+  };
 
-  constructor(real: Network, world: FaultWorld) {
+  constructor(real: Network, dependencies: LinkDependencies) {
     this.#real = real;
-    this.#world = world;
-    this.send = this.#sendStraight;
-    this.reply = this.#replyStraight;
-    this.#ears = {
-      received: this.#hearStraight,
+    this.#dependencies = dependencies;
+    this.send = this.#sendDirect;
+    this.reply = this.#replyDirect;
+    this.#interceptor = {
+      received: this.#receiveDirect,
       // A peer's exit cannot be detected over a cut link.
       peerGone: (peer) => {
-        const pair = this.#pairs.get(peer);
-        if (pair === undefined || !(pair.to.isCut || pair.from.isCut)) this.#listener.peerGone(peer);
+        const peerLink = this.#peerLinks.get(peer);
+        if (peerLink === undefined || !(peerLink.to.isCut || peerLink.from.isCut))
+          this.#listener.peerGone(peer);
       },
     };
   }
 
   listen(listener: NetworkListener): Stop {
     this.#listener = listener;
-    const stop = this.#real.listen(this.#ears);
+    const stop = this.#real.listen(this.#interceptor);
     return () => {
       this.setLinks([]);
       stop();
@@ -68,62 +72,62 @@ class FaultyNetwork implements Network {
       const peer = memberId(link.peer);
       byPeer.set(peer, [...(byPeer.get(peer) ?? []), link]);
     }
-    for (const [peer, pair] of this.#pairs) {
-      if (JSON.stringify(byPeer.get(peer)) === pair.set) continue;
-      pair.stop();
-      this.#pairs.delete(peer);
+    for (const [peer, peerLink] of this.#peerLinks) {
+      if (JSON.stringify(byPeer.get(peer)) === peerLink.faultsJson) continue;
+      peerLink.stop();
+      this.#peerLinks.delete(peer);
     }
     for (const [peer, faults] of byPeer)
-      if (!this.#pairs.has(peer)) this.#pairs.set(peer, this.#breakLinks(peer, faults));
-    const isSound = this.#pairs.size === 0;
-    this.send = isSound ? this.#sendStraight : this.#sendOverFaults;
-    this.reply = isSound ? this.#replyStraight : this.#replyOverFaults;
-    this.#ears.received = isSound ? this.#hearStraight : this.#hearOverFaults;
+      if (!this.#peerLinks.has(peer)) this.#peerLinks.set(peer, this.#createPeerLink(peer, faults));
+    const isHealthy = this.#peerLinks.size === 0;
+    this.send = isHealthy ? this.#sendDirect : this.#sendWithFaults;
+    this.reply = isHealthy ? this.#replyDirect : this.#replyWithFaults;
+    this.#interceptor.received = isHealthy ? this.#receiveDirect : this.#receiveWithFaults;
   }
 
-  readonly #sendStraight: Network['send'] = (to, frame) => this.#real.send(to, frame);
-  readonly #replyStraight: Network['reply'] = (to, frame) => this.#real.reply(to, frame);
-  readonly #hearStraight: NetworkListener['received'] = (from, incarnation, frame) =>
+  readonly #sendDirect: Network['send'] = (to, frame) => this.#real.send(to, frame);
+  readonly #replyDirect: Network['reply'] = (to, frame) => this.#real.reply(to, frame);
+  readonly #receiveDirect: NetworkListener['received'] = (from, incarnation, frame) =>
     this.#listener.received(from, incarnation, frame);
 
-  readonly #sendOverFaults: Network['send'] = (to, frame) => {
-    const link = this.#pairs.get(to)?.to;
+  readonly #sendWithFaults: Network['send'] = (to, frame) => {
+    const link = this.#peerLinks.get(to)?.to;
     if (link === undefined) this.#real.send(to, frame);
-    else link.pass(frame.length, () => this.#real.send(to, frame));
+    else link.transmit(frame.length, () => this.#real.send(to, frame));
   };
-  readonly #replyOverFaults: Network['reply'] = (to, frame) => {
-    const link = this.#pairs.get(to.id)?.to;
+  readonly #replyWithFaults: Network['reply'] = (to, frame) => {
+    const link = this.#peerLinks.get(to.id)?.to;
     if (link === undefined) this.#real.reply(to, frame);
-    else link.pass(frame.length, () => this.#real.reply(to, frame));
+    else link.transmit(frame.length, () => this.#real.reply(to, frame));
   };
-  readonly #hearOverFaults: NetworkListener['received'] = (from, incarnation, frame) => {
-    const link = this.#pairs.get(from)?.from;
-    const hear = () => this.#listener.received(from, incarnation, frame);
-    if (link === undefined) hear();
-    else link.pass(frame.length, hear);
+  readonly #receiveWithFaults: NetworkListener['received'] = (from, incarnation, frame) => {
+    const link = this.#peerLinks.get(from)?.from;
+    const deliver = () => this.#listener.received(from, incarnation, frame);
+    if (link === undefined) deliver();
+    else link.transmit(frame.length, deliver);
   };
 
   /** Stopping the returned link drops its frames in flight. */
-  #breakLinks(peer: MemberId, faults: readonly LinkFault[]): Pair {
-    const only = (wanted: LinkFault['direction']) => faults.filter(({ direction }) => direction === wanted);
-    const to = new FaultyLink(only('to'), this.#world);
-    const from = new FaultyLink(only('from'), this.#world);
-    const lose = (): void => {
+  #createPeerLink(peer: MemberId, faults: readonly LinkFault[]): PeerLink {
+    const faultsFor = (side: LinkFault['direction']) => faults.filter(({ direction }) => direction === side);
+    const to = new FaultyLink(faultsFor('to'), this.#dependencies);
+    const from = new FaultyLink(faultsFor('from'), this.#dependencies);
+    const dropInFlight = (): void => {
       to.breakConnection();
       from.breakConnection();
     };
-    const everyMs = least(to.resetEveryMs, from.resetEveryMs);
-    const rest =
+    const everyMs = minLimit(to.resetEveryMs, from.resetEveryMs);
+    const stopResets =
       everyMs === null
         ? null
-        : this.#world.clock.every(everyMs, () => {
-            lose();
-            this.#ears.peerGone(peer);
+        : this.#dependencies.clock.every(everyMs, () => {
+            dropInFlight();
+            this.#interceptor.peerGone(peer);
           });
     const stop = (): void => {
-      rest?.();
-      lose();
+      stopResets?.();
+      dropInFlight();
     };
-    return { set: JSON.stringify(faults), to, from, stop };
+    return { faultsJson: JSON.stringify(faults), to, from, stop };
   }
 }

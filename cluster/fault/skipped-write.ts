@@ -4,38 +4,39 @@ import type { MemberId } from '../base/ids.ts';
 import { decodeCommand, encodeCommand, stampCommand } from '../zk/command-codec.ts';
 import type { TreeWrite, WriteRequest } from '../zk/requests.ts';
 
-const nothing: TreeWrite = { kind: 'check', path: '/', version: -1 };
+const noOp: TreeWrite = { kind: 'check', path: '/', version: -1 };
 
 /**
  * Returns the entry with its write replaced by a no-op. Returns null unless the entry is a write at or below
  * `path` that is certain to change data. Writes from clients of `self` are excluded, because the client would
  * receive the no-op's response.
  */
-export function withoutItsWrite(
+export function skipWrite(
   entry: Entry,
   { self, path }: { readonly self: MemberId; readonly path: string },
 ): Entry | null {
   if (entry.kind !== 'command') return null;
   const command = decodeCommand(entry.payload);
   const { body, origin, timeMs } = command;
-  if (body.kind !== 'write' || origin.member === self || !surelyChanges(body.request, path)) return null;
-  const emptied = encodeCommand({ ...command, body: { ...body, request: nothing } });
+  if (body.kind !== 'write' || origin.member === self || !changesUnconditionally(body.request, path))
+    return null;
+  const emptied = encodeCommand({ ...command, body: { ...body, request: noOp } });
   return { ...entry, payload: stampCommand(timeMs, emptied) };
 }
 
-function surelyChanges(request: WriteRequest, path: string): boolean {
+function changesUnconditionally(request: WriteRequest, path: string): boolean {
   switch (request.kind) {
     case 'create':
       return isWithin(request.path, path);
     case 'setData':
       return request.version === -1 && isWithin(request.path, path);
     case 'multi':
-      return request.parts.length > 0 && request.parts.every((part) => surelyChanges(part, path));
+      return request.parts.length > 0 && request.parts.every((part) => changesUnconditionally(part, path));
     default:
       return false;
   }
 }
 
-function isWithin(path: string, top: string): boolean {
-  return top === '/' || path === top || path.startsWith(`${top}/`);
+function isWithin(path: string, root: string): boolean {
+  return root === '/' || path === root || path.startsWith(`${root}/`);
 }

@@ -6,7 +6,7 @@ export interface Link {
   readonly to: number;
 }
 
-export interface Struck {
+export interface LinkTargets {
   /** All members of the ensemble, in ascending order. */
   readonly all: readonly number[];
   readonly members: readonly number[];
@@ -15,45 +15,45 @@ export interface Struck {
 }
 
 /** Empty for faults that do not involve peer links. */
-export function struckLinks(fault: Fault, { all, members, peers }: Struck): readonly Link[] {
+export function affectedLinks(fault: Fault, { all, members, peers }: LinkTargets): readonly Link[] {
   const others = peers ?? all;
-  const isStruck = (id: number): boolean => members.includes(id);
+  const isTarget = (id: number): boolean => members.includes(id);
   const links = all.flatMap((from) => all.filter((to) => to !== from).map((to) => ({ from, to })));
   switch (fault.kind) {
     case 'partition':
-      return links.filter(({ from, to }) => isStruck(from) !== isStruck(to));
+      return links.filter(({ from, to }) => isTarget(from) !== isTarget(to));
     case 'cutOneWay':
       return fault.direction === 'to'
-        ? links.filter(({ from, to }) => isStruck(to) && others.includes(from))
-        : links.filter(({ from, to }) => isStruck(from) && others.includes(to));
+        ? links.filter(({ from, to }) => isTarget(to) && others.includes(from))
+        : links.filter(({ from, to }) => isTarget(from) && others.includes(to));
     case 'cutPartly':
-      if (peers === null) return links.filter((link) => isFar(link, all) && touches(link, isStruck));
-      return links.filter((link) => joins(link, isStruck, others));
+      if (peers === null) return links.filter((link) => isCutInRing(link, all) && touches(link, isTarget));
+      return links.filter((link) => connects(link, isTarget, others));
     case 'delayLinks':
     case 'unreliableLinks':
     case 'throttleLinks':
     case 'breakConnections':
-      return links.filter((link) => joins(link, isStruck, others));
+      return links.filter((link) => connects(link, isTarget, others));
     default:
       return [];
   }
 }
 
-function touches({ from, to }: Link, isStruck: (id: number) => boolean): boolean {
-  return isStruck(from) || isStruck(to);
+function touches({ from, to }: Link, isTarget: (id: number) => boolean): boolean {
+  return isTarget(from) || isTarget(to);
 }
 
-function joins({ from, to }: Link, isStruck: (id: number) => boolean, others: readonly number[]): boolean {
-  return (isStruck(from) && others.includes(to)) || (isStruck(to) && others.includes(from));
+function connects({ from, to }: Link, isTarget: (id: number) => boolean, others: readonly number[]): boolean {
+  return (isTarget(from) && others.includes(to)) || (isTarget(to) && others.includes(from));
 }
 
 /**
  * In a majorities ring, each member reaches just enough neighbours for a majority, and all majorities differ.
  * Three members cannot form such a ring, so the first and the last are disconnected instead.
  */
-function isFar({ from, to }: Link, all: readonly number[]): boolean {
-  const apart = Math.abs(all.indexOf(from) - all.indexOf(to));
-  if (all.length <= 3) return apart === 2;
+function isCutInRing({ from, to }: Link, all: readonly number[]): boolean {
+  const distance = Math.abs(all.indexOf(from) - all.indexOf(to));
+  if (all.length <= 3) return distance === 2;
   const reach = Math.ceil(Math.floor(all.length / 2) / 2);
-  return Math.min(apart, all.length - apart) > reach;
+  return Math.min(distance, all.length - distance) > reach;
 }

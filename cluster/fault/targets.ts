@@ -5,7 +5,7 @@ import { faultsMessages } from '../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Random } from '../ports/random.ts';
 
-export interface Crowd {
+export interface TargetCandidates {
   readonly members: readonly number[];
   readonly voters: readonly number[];
   /** Random selection prefers these members. */
@@ -16,14 +16,15 @@ export interface Crowd {
 /** Returns at least one ID, in ascending order, or an error message. */
 export function resolveTarget(
   target: FaultTarget,
-  crowd: Crowd,
+  candidates: TargetCandidates,
   random: Pick<Random, 'below'>,
 ): Result<readonly number[], DisplayText> {
-  const { members, voters, leader } = crowd;
+  const { members, voters, leader } = candidates;
   const draw = (count: number, from: readonly number[]): Result<readonly number[], DisplayText> => {
-    if (from.length < count) return fail(faultsMessages.targetTooLarge({ target, count, available: from.length }));
-    const drawn = runningFirst(shuffled(from, random), crowd).slice(0, count);
-    return drawn.length === 0 ? fail(nobodyIs(target)) : ok(drawn.sort(ascending));
+    if (from.length < count)
+      return fail(faultsMessages.targetTooLarge({ target, count, available: from.length }));
+    const drawn = runningFirst(shuffled(from, random), candidates).slice(0, count);
+    return drawn.length === 0 ? fail(emptyTargetError(target)) : ok(drawn.sort(ascending));
   };
   const followers = voters.filter((id) => id !== leader);
   const quorum = Math.floor(voters.length / 2) + 1;
@@ -50,11 +51,11 @@ export function resolveTarget(
   }
 }
 
-function nobodyIs(target: FaultTarget): DisplayText {
+function emptyTargetError(target: FaultTarget): DisplayText {
   return faultsMessages.targetEmpty({ target });
 }
 
-function runningFirst(ids: readonly number[], { running }: Crowd): number[] {
+function runningFirst(ids: readonly number[], { running }: TargetCandidates): number[] {
   return [...ids.filter((id) => running.includes(id)), ...ids.filter((id) => !running.includes(id))];
 }
 
@@ -68,6 +69,6 @@ function shuffled(ids: readonly number[], random: Pick<Random, 'below'>): readon
   return order;
 }
 
-function ascending(one: number, other: number): number {
-  return one - other;
+function ascending(left: number, right: number): number {
+  return left - right;
 }

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { standInModule } from '../../supervisor/testing/stand-in-member.js';
 import { eventsOf, eventually, processOf, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
@@ -10,14 +11,14 @@ it('is disabled by default and keeps enabled policies across a restart', async (
   expect(supervisor.view().autopilot.policies.filter(({ on }) => on)).toEqual([]);
   expect(supervisor.autopilot.set({ policy: 'resumePaused', on: true })).toMatchObject({ ok: true });
   await supervisor.close();
-  const again = await ensembles.startHealthy({ dataFolder: supervisor.dataFolder });
-  const on = again.view().autopilot.policies.filter((policy) => policy.on);
+  const restarted = await ensembles.startHealthy({ dataFolder: supervisor.dataFolder });
+  const on = restarted.view().autopilot.policies.filter((policy) => policy.on);
   expect(on).toMatchObject([{ policy: 'resumePaused', last: null }]);
-  await again.operate(2, 'pause');
-  await eventually('member 2 is resumed', () => processOf(again.view(), 2).kind === 'up');
-  expect(eventsOf(again, 'autopilotActed')).toMatchObject([
+  await restarted.operate(2, 'pause');
+  await eventually('member 2 is resumed', () => processOf(restarted.view(), 2).kind === 'up');
+  expect(inEnglish(eventsOf(restarted, 'autopilotActed'))).toMatchObject([
     { member: 2, facts: { policy: 'resumePaused', act: 'resume', reason: 'it was paused' } },
   ]);
-  again.autopilot.set({ policy: null, on: false });
-  expect(again.view().autopilot.policies.filter((policy) => policy.on)).toEqual([]);
+  restarted.autopilot.set({ policy: null, on: false });
+  expect(restarted.view().autopilot.policies.filter((policy) => policy.on)).toEqual([]);
 });

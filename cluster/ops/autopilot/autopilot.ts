@@ -11,35 +11,35 @@ import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { closing, notRecorded } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import { conflict } from './conflict.ts';
-import { needsOf } from './needs.ts';
-import { actText, carryOut, type Operations } from './operations.ts';
+import { actionsConflict } from './conflict.ts';
+import { findEscalations } from './needs.ts';
+import { describeAction, executeAction, type Operations } from './operations.ts';
 import { backups } from './policies/backups.ts';
-import { leaveSickDisk, readOnlyWhenFull } from './policies/disks.ts';
+import { avoidSlowDisk, readOnlyWhenFull } from './policies/disks.ts';
 import { restartCrashed, restartStalled, resumePaused } from './policies/processes.ts';
-import { mendDiverged, replaceLost } from './policies/replacements.ts';
+import { replaceDiverged, replaceLost } from './policies/replacements.ts';
 import { applySettings } from './policies/settings.ts';
 import {
-  type Act,
+  type Action,
+  type ActionRecord,
   type Advice,
-  type Deed,
-  type Need,
+  type Escalation,
   type Policy,
-  remember,
-  type Situation,
+  type PolicyContext,
+  pruneHistory,
 } from './situation.ts';
 
-const lookPeriodMs = 500;
+const pollPeriodMs = 500;
 /** Listing backups reads their headers from disk, so it is done less often. */
 const backupsPeriodMs = 30_000;
 
 const policies = {
   restartCrashed,
   replaceLost,
-  leaveSickDisk,
+  leaveSickDisk: avoidSlowDisk,
   readOnlyWhenFull,
   backups,
-  mendDiverged,
+  mendDiverged: replaceDiverged,
   resumePaused,
   restartStalled,
   applySettings,
@@ -50,33 +50,33 @@ export interface AutopilotOptions extends Operations {
   readonly changed: () => void;
 }
 
-type Last = AutopilotView['policies'][number]['last'];
+type LastAction = AutopilotView['policies'][number]['last'];
 
 export class Autopilot {
   readonly #options: AutopilotOptions;
-  readonly #last = new Map<AutopilotPolicy, Last>();
-  readonly #underWay = new Set<Act>();
+  readonly #last = new Map<AutopilotPolicy, LastAction>();
+  readonly #running = new Set<Action>();
   /** Timestamps use `performance.now`, so that clock adjustments do not affect backoff. */
-  #deeds: readonly Deed[] = [];
-  #needs: AutopilotView['needsPerson'] = [];
-  #backups: Situation['backups'] = null;
+  #history: readonly ActionRecord[] = [];
+  #escalations: AutopilotView['needsPerson'] = [];
+  #backups: PolicyContext['backups'] = null;
   #backupsReadMs = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | null = null;
 
   constructor(options: AutopilotOptions) {
     this.#options = options;
-    this.#keepLooking();
+    this.#restartPolling();
   }
 
   get view(): AutopilotView {
-    const on = this.#on;
+    const on = this.#enabled;
     return {
       policies: autopilotPolicy.options.map((policy) => ({
         policy,
         on: on.has(policy),
         last: this.#last.get(policy) ?? null,
       })),
-      needsPerson: this.#needs,
+      needsPerson: this.#escalations,
     };
   }
 
@@ -90,16 +90,16 @@ export class Autopilot {
   }): Result<AutopilotView, ApiError> {
     const { ensembleStore, event, changed, isClosing } = this.#options;
     if (isClosing()) return fail(closing());
-    const before = this.#on;
-    const autopilot = autopilotPolicy.options.filter((one) =>
-      policy === null || one === policy ? on : before.has(one),
+    const before = this.#enabled;
+    const autopilot = autopilotPolicy.options.filter((name) =>
+      policy === null || name === policy ? on : before.has(name),
     );
-    if (autopilot.length === before.size && autopilot.every((one) => before.has(one))) return ok(this.view);
+    if (autopilot.length === before.size && autopilot.every((name) => before.has(name))) return ok(this.view);
     const saved = ensembleStore.update({ autopilot });
     if (!saved.ok) return fail(notRecorded(saved.error));
     const settings = `autopilot ${autopilot.length === 0 ? 'off' : autopilot.join(', ')}`;
     event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings } });
-    this.#keepLooking();
+    this.#restartPolling();
     changed();
     return ok(this.view);
   }
@@ -109,91 +109,101 @@ export class Autopilot {
     if (this.#timer !== null) clearInterval(this.#timer);
   }
 
-  get #on(): ReadonlySet<AutopilotPolicy> {
+  get #enabled(): ReadonlySet<AutopilotPolicy> {
     return new Set(this.#options.ensembleStore.record.autopilot);
   }
 
-  #keepLooking(): void {
+  #restartPolling(): void {
     this.close();
-    this.#timer = this.#on.size === 0 ? null : setInterval(() => this.#look(), lookPeriodMs);
-    if (this.#timer === null) this.#needs = [];
+    this.#timer = this.#enabled.size === 0 ? null : setInterval(() => this.#poll(), pollPeriodMs);
+    if (this.#timer === null) this.#escalations = [];
   }
 
-  #look(): void {
+  #poll(): void {
     const { view, isClosing, ensembleStore } = this.#options;
     if (isClosing()) return;
-    const [nowMs, steadyMs] = [Date.now(), performance.now()];
+    const [nowMs, monotonicMs] = [Date.now(), performance.now()];
     const ensemble = view();
-    this.#deeds = remember({ ensemble, deeds: this.#deeds, nowMs: steadyMs });
-    const situation: Situation = {
+    this.#history = pruneHistory({ ensemble, history: this.#history, nowMs: monotonicMs });
+    const context: PolicyContext = {
       ...{ ensemble, nowMs, backups: this.#backups },
-      deeds: this.#deeds.map((deed) => ({
-        ...deed,
-        atMs: nowMs - (steadyMs - deed.atMs),
-        endedMs: deed.endedMs === null ? null : nowMs - (steadyMs - deed.endedMs),
+      history: this.#history.map((record) => ({
+        ...record,
+        atMs: nowMs - (monotonicMs - record.atMs),
+        endedMs: record.endedMs === null ? null : nowMs - (monotonicMs - record.endedMs),
       })),
       readOnlyUntilRoom: ensembleStore.record.readOnlyUntilRoom === true,
     };
-    if (this.#on.has('backups') && steadyMs - this.#backupsReadMs > backupsPeriodMs)
-      void this.#readBackups(steadyMs);
-    const needs: Need[] = [];
-    for (const policy of this.#on) {
-      for (const advice of policies[policy](situation)) {
-        if (advice.kind === 'ask') needs.push(advice);
-        else if (![...this.#underWay].some((act) => conflict(act, advice.act)))
-          void this.#follow(policy, advice);
+    if (this.#enabled.has('backups') && monotonicMs - this.#backupsReadMs > backupsPeriodMs)
+      void this.#readBackups(monotonicMs);
+    const escalations: Escalation[] = [];
+    for (const policy of this.#enabled) {
+      for (const advice of policies[policy](context)) {
+        if (advice.kind === 'escalate') escalations.push(advice);
+        else if (![...this.#running].some((action) => actionsConflict(action, advice.action)))
+          void this.#execute(policy, advice);
       }
     }
-    this.#askFor([...needs, ...needsOf(situation, this.#on)], situation.nowMs);
+    this.#escalate([...escalations, ...findEscalations(context, this.#enabled)], context.nowMs);
   }
 
-  async #follow(policy: AutopilotPolicy, { act, why }: Extract<Advice, { kind: 'act' }>): Promise<void> {
+  async #execute(policy: AutopilotPolicy, { action, why }: Extract<Advice, { kind: 'act' }>): Promise<void> {
     const atMs = Date.now();
-    const tell = (level: NewEvent['level'], reason: DisplayText): void => {
-      this.#last.set(policy, { atMs, act: act.kind, member: act.member, what: actText(act), why: reason });
-      const facts = { policy, act: act.kind, reason };
-      this.#options.event({ kind: 'autopilotActed', level, member: act.member, facts });
+    const report = (level: NewEvent['level'], reason: DisplayText): void => {
+      this.#last.set(policy, {
+        atMs,
+        act: action.kind,
+        member: action.member,
+        what: describeAction(action),
+        why: reason,
+      });
+      const facts = { policy, act: action.kind, reason };
+      this.#options.event({ kind: 'autopilotActed', level, member: action.member, facts });
       this.#options.changed();
     };
-    const deed: Deed = { policy, act, atMs: performance.now(), endedMs: null };
-    this.#deeds = [...this.#deeds, deed];
-    this.#underWay.add(act);
-    tell('info', why);
+    const record: ActionRecord = { policy, action, atMs: performance.now(), endedMs: null };
+    this.#history = [...this.#history, record];
+    this.#running.add(action);
+    report('info', why);
     // An action can throw a system error, for example on a full disk.
-    const outcome = await carryOut(this.#options, act).catch((failure: unknown) =>
+    const outcome = await executeAction(this.#options, action).catch((failure: unknown) =>
       fail({ what: errorText(failure) }),
     );
-    this.#underWay.delete(act);
-    this.#deeds = this.#deeds.map((one) => (one === deed ? { ...deed, endedMs: performance.now() } : one));
+    this.#running.delete(action);
+    this.#history = this.#history.map((entry) =>
+      entry === record ? { ...record, endedMs: performance.now() } : entry,
+    );
     if (!outcome.ok && !this.#options.isClosing())
-      tell('warn', autopilotMessages.actionFailed({ reason: outcome.error.what }));
+      report('warn', autopilotMessages.actionFailed({ reason: outcome.error.what }));
   }
 
-  async #readBackups(steadyMs: number): Promise<void> {
-    this.#backupsReadMs = steadyMs;
+  async #readBackups(monotonicMs: number): Promise<void> {
+    this.#backupsReadMs = monotonicMs;
     const [list, schedule] = await Promise.all([
       this.#options.backups.list(),
       this.#options.backups.schedule(null),
     ]);
-    const known = list.ok && schedule.ok;
-    this.#backups = known ? { schedule: schedule.value, newest: list.value.backups.at(-1) ?? null } : null;
+    const existing = list.ok && schedule.ok;
+    this.#backups = existing ? { schedule: schedule.value, newest: list.value.backups.at(-1) ?? null } : null;
   }
 
-  #askFor(needs: readonly Need[], nowMs: number): void {
-    const known = new Map(this.#needs.map((need) => [`${need.page} ${need.member}`, need]));
-    const asked = new Map<string, AutopilotView['needsPerson'][number]>();
-    for (const { member, what, todo, page, finding } of needs) {
+  #escalate(escalations: readonly Escalation[], nowMs: number): void {
+    const existing = new Map(
+      this.#escalations.map((escalation) => [`${escalation.page} ${escalation.member}`, escalation]),
+    );
+    const current = new Map<string, AutopilotView['needsPerson'][number]>();
+    for (const { member, what, todo, page, finding } of escalations) {
       const key = `${page} ${member}`;
-      const sinceMs = known.get(key)?.sinceMs ?? nowMs;
-      const about = finding === undefined ? {} : { finding };
-      if (!asked.has(key)) asked.set(key, { sinceMs, member, what, todo, page, ...about });
+      const sinceMs = existing.get(key)?.sinceMs ?? nowMs;
+      const cause = finding === undefined ? {} : { finding };
+      if (!current.has(key)) current.set(key, { sinceMs, member, what, todo, page, ...cause });
     }
-    this.#needs = [...asked.values()];
-    for (const [key, { member, what: reason, todo, page, finding }] of asked) {
-      if (known.has(key)) continue;
+    this.#escalations = [...current.values()];
+    for (const [key, { member, what: reason, todo, page, finding }] of current) {
+      if (existing.has(key)) continue;
       const facts = { reason, todo, page };
-      const about = finding === undefined ? {} : { finding };
-      this.#options.event({ kind: 'autopilotNeedsPerson', level: 'warn', member, facts, ...about });
+      const cause = finding === undefined ? {} : { finding };
+      this.#options.event({ kind: 'autopilotNeedsPerson', level: 'warn', member, facts, ...cause });
     }
   }
 }

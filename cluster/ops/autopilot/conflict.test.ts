@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { conflict } from './conflict.ts';
-import type { Act } from './situation.ts';
+import { actionsConflict } from './conflict.ts';
+import type { Action } from './situation.ts';
 
-const readOnly: Act = { kind: 'readOnly', member: null, mode: 'on' };
-const takeBackup: Act = { kind: 'takeBackup', member: null };
-const start = (member: number): Act => ({ kind: 'start', member });
-const replace = (member: number): Act => ({ kind: 'replace', member });
+const readOnly: Action = { kind: 'readOnly', member: null, mode: 'on' };
+const takeBackup: Action = { kind: 'takeBackup', member: null };
+const start = (member: number): Action => ({ kind: 'start', member });
+const replace = (member: number): Action => ({ kind: 'replace', member });
 
 it('serializes disruptive actions and actions on the same subject', () => {
-  const pairs: readonly (readonly [Act, Act])[] = [
+  const pairs: readonly (readonly [Action, Action])[] = [
     [readOnly, takeBackup],
     [start(1), replace(2)],
     [readOnly, readOnly],
@@ -16,5 +16,12 @@ it('serializes disruptive actions and actions on the same subject', () => {
     [start(2), replace(2)],
     [replace(1), replace(2)],
   ];
-  expect(pairs.map(([one, other]) => conflict(one, other))).toEqual([false, false, true, true, true, true]);
+  expect(pairs.map(([first, second]) => actionsConflict(first, second))).toEqual([
+    false,
+    false,
+    true,
+    true,
+    true,
+    true,
+  ]);
 });

@@ -1,8 +1,8 @@
 /** Decides which autopilot actions must not run concurrently. */
-import type { Act } from './situation.ts';
+import type { Action } from './situation.ts';
 
 /** These conflict only with actions on the same subject. */
-const helps: ReadonlySet<Act['kind']> = new Set([
+const nonDisruptive: ReadonlySet<Action['kind']> = new Set([
   'start',
   'resume',
   'readOnly',
@@ -13,11 +13,14 @@ const helps: ReadonlySet<Act['kind']> = new Set([
   'verifyBackup',
 ]);
 
-export function conflict(one: Act, other: Act): boolean {
-  return subjectOf(one) === subjectOf(other) || (!helps.has(one.kind) && !helps.has(other.kind));
+export function actionsConflict(first: Action, second: Action): boolean {
+  return (
+    subjectOf(first) === subjectOf(second) ||
+    (!nonDisruptive.has(first.kind) && !nonDisruptive.has(second.kind))
+  );
 }
 
 /** Settings and backups are separate, so that a long backup cannot delay the response to a full disk. */
-function subjectOf({ member, kind }: Act): number | 'settings' | 'backups' {
+function subjectOf({ member, kind }: Action): number | 'settings' | 'backups' {
   return member ?? (kind === 'readOnly' ? 'settings' : 'backups');
 }

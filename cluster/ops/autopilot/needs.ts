@@ -9,9 +9,9 @@ import { reasonSentence } from '../../api/health-words.ts';
 import { pageOf } from '../../api/runbook.ts';
 import { asSentence } from '../../base/i18n/message.ts';
 import { autopilotMessages } from '../../base/i18n/messages/autopilot.en.ts';
-import { found, type Need, type Situation } from './situation.ts';
+import { type Escalation, findingsOfKind, type PolicyContext } from './situation.ts';
 
-const cures: Partial<Record<Finding['kind'], AutopilotPolicy>> = {
+const policyByFinding: Partial<Record<Finding['kind'], AutopilotPolicy>> = {
   memberDown: 'restartCrashed',
   crashLoop: 'restartCrashed',
   memberPaused: 'resumePaused',
@@ -24,7 +24,7 @@ const cures: Partial<Record<Finding['kind'], AutopilotPolicy>> = {
 };
 
 /** How long a finding must persist before it is escalated. Unlisted kinds are never escalated. */
-const patienceMs: Partial<Record<Finding['kind'], number>> = {
+const escalationDelayMs: Partial<Record<Finding['kind'], number>> = {
   diskTrouble: 0,
   clockOff: 5_000,
   removedKnocks: 5_000,
@@ -54,34 +54,38 @@ const patienceMs: Partial<Record<Finding['kind'], number>> = {
   diverged: 5_000,
 };
 
-export function needsOf(situation: Situation, on: ReadonlySet<AutopilotPolicy>): readonly Need[] {
-  const quorum = quorumNeed(situation);
-  const lasting = situation.ensemble.health.reasons.filter(
+export function findEscalations(
+  context: PolicyContext,
+  enabled: ReadonlySet<AutopilotPolicy>,
+): readonly Escalation[] {
+  const quorum = quorumEscalation(context);
+  const overdue = context.ensemble.health.reasons.filter(
     (finding) =>
-      isLeftToPeople(finding, on) && situation.nowMs - finding.sinceMs >= (patienceMs[finding.kind] ?? 0),
+      needsOperator(finding, enabled) &&
+      context.nowMs - finding.sinceMs >= (escalationDelayMs[finding.kind] ?? 0),
   );
-  const causes = lasting.filter(({ kind }) => !consequences.has(kind));
+  const causes = overdue.filter(({ kind }) => !symptoms.has(kind));
   // Report symptoms only if no root cause is known.
-  const told = quorum === null && causes.length === 0 ? lasting : causes;
+  const reported = quorum === null && causes.length === 0 ? overdue : causes;
   return [
     ...(quorum === null ? [] : [quorum]),
-    ...told.map((finding) => needFor(finding, situation.ensemble.health)),
+    ...reported.map((finding) => escalationFor(finding, context.ensemble.health)),
   ];
 }
 
-const consequences: ReadonlySet<Finding['kind']> = new Set(['noQuorum', 'noLeader', 'sessionsExpiring']);
+const symptoms: ReadonlySet<Finding['kind']> = new Set(['noQuorum', 'noLeader', 'sessionsExpiring']);
 
-function isLeftToPeople(finding: Finding, on: ReadonlySet<AutopilotPolicy>): boolean {
-  if (patienceMs[finding.kind] === undefined) return false;
+function needsOperator(finding: Finding, enabled: ReadonlySet<AutopilotPolicy>): boolean {
+  if (escalationDelayMs[finding.kind] === undefined) return false;
   // A stopped member was stopped deliberately.
   if (finding.kind === 'memberDown' && finding.state !== 'crashed') return false;
   if (finding.kind === 'diverged' && finding.majority.length === 0) return true;
   if (finding.kind === 'directoryRefused' && isMixedUp(finding)) return true;
-  const cure = cures[finding.kind];
-  return cure === undefined || !on.has(cure);
+  const policy = policyByFinding[finding.kind];
+  return policy === undefined || !enabled.has(policy);
 }
 
-function needFor(finding: Finding, health: Health): Need {
+function escalationFor(finding: Finding, health: Health): Escalation {
   const text = reasonSentence(finding);
   return {
     member: 'member' in finding ? finding.member : null,
@@ -93,12 +97,12 @@ function needFor(finding: Finding, health: Health): Need {
 }
 
 /** Returns an escalation if quorum cannot be restored without the operator. */
-function quorumNeed(situation: Situation): Need | null {
-  const { health, settings, members } = situation.ensemble;
+function quorumEscalation(context: PolicyContext): Escalation | null {
+  const { health, settings, members } = context.ensemble;
   if (health.level !== 'noQuorum' && health.level !== 'stopped') return null;
   const { gone, left, needed, aid } = lossesOf(health);
   if (aid !== null) {
-    const some = autopilotMessages.majorityLost({
+    const majorityLost = autopilotMessages.majorityLost({
       lost: gone.length,
       total: health.total,
       members: gone.join(', '),
@@ -106,30 +110,32 @@ function quorumNeed(situation: Situation): Need | null {
     });
     return {
       member: null,
-      what: left === 0 ? autopilotMessages.allDirectoriesLost : some,
+      what: left === 0 ? autopilotMessages.allDirectoriesLost : majorityLost,
       todo: aid,
       page: left === 0 ? 'older-backup' : 'lost-majority',
     };
   }
-  const stopped = found(situation, ['memberDown']).filter(({ state }) => state === 'stopped');
+  const stopped = findingsOfKind(context, ['memberDown']).filter(({ state }) => state === 'stopped');
   const [first] = stopped;
   if (first !== undefined && left - stopped.length < needed) {
     return {
       member: first.member,
-      what: autopilotMessages.quorumNeedsStoppedMembers({ members: stopped.map(({ member }) => member).join(', ') }),
+      what: autopilotMessages.quorumNeedsStoppedMembers({
+        members: stopped.map(({ member }) => member).join(', '),
+      }),
       todo: autopilotMessages.startMemberHint({ member: first.member }),
       page: 'no-quorum',
     };
   }
-  const isLeaderless = found(situation, ['noLeader']).length > 0;
+  const isLeaderless = findingsOfKind(context, ['noLeader']).length > 0;
   if (!isLeaderless || settings.elections === 'automatic') return null;
-  const furthest = members
+  const candidate = members
     .filter(({ standing, process }) => standing === 'voter' && process.kind === 'up')
     .sort((a, b) => (b.report?.last ?? 0) - (a.report?.last ?? 0))[0];
   return {
-    member: furthest?.id ?? null,
+    member: candidate?.id ?? null,
     what: autopilotMessages.manualElectionNeeded,
-    todo: autopilotMessages.campaignHint({ member: furthest?.id ?? 'N' }),
+    todo: autopilotMessages.campaignHint({ member: candidate?.id ?? 'N' }),
     page: 'no-leader',
   };
 }

@@ -8,13 +8,13 @@ import { isDirectoryLost } from '../../supervisor/data-folder.ts';
 import { notRecorded, unknownMember } from '../../supervisor/failures.ts';
 import { requestOf } from '../../supervisor/member-asks.ts';
 import type { BackupService } from '../backup/backup-service.ts';
-import { act as ask } from '../membership/actions.ts';
+import { act } from '../membership/actions.ts';
 import type { Changes } from '../membership/changes.ts';
 import { type ChangeEnvironment, nextLook } from '../membership/environment.ts';
 import type { SettingsService } from '../settings/settings-service.ts';
-import { usualSchedule } from './policies/backups.ts';
-import { awayMs } from './policies/disks.ts';
-import type { Act } from './situation.ts';
+import { defaultSchedule } from './policies/backups.ts';
+import { drainMs } from './policies/disks.ts';
+import type { Action } from './situation.ts';
 
 export interface Operations extends ChangeEnvironment {
   readonly changes: Changes;
@@ -22,60 +22,63 @@ export interface Operations extends ChangeEnvironment {
   readonly backups: BackupService;
 }
 
-export async function carryOut(operations: Operations, act: Act): Promise<Result<unknown, ApiError>> {
-  if (act.kind === 'readOnly') return serveReadOnly(operations, act.mode);
-  if (act.member === null) return lookAfterBackups(operations.backups, act.kind);
+export async function executeAction(
+  operations: Operations,
+  action: Action,
+): Promise<Result<unknown, ApiError>> {
+  if (action.kind === 'readOnly') return setReadOnlyMode(operations, action.mode);
+  if (action.member === null) return runBackupAction(operations.backups, action.kind);
   const { memberProcesses, ensembleStore, changes } = operations;
-  const member = memberProcesses.get(act.member);
-  if (member === null) return fail(unknownMember(act.member));
-  switch (act.kind) {
+  const member = memberProcesses.get(action.member);
+  if (member === null) return fail(unknownMember(action.member));
+  switch (action.kind) {
     case 'start':
       // The directory may have just disappeared, and in a drill no other safeguard stops an empty voter.
-      if (isDirectoryLost(ensembleStore.path, act.member)) return ok(null);
+      if (isDirectoryLost(ensembleStore.path, action.member)) return ok(null);
       return member.start();
     case 'resume':
       return member.resume();
     case 'restart':
       return member.restart();
     case 'transfer':
-      return ask(operations, { kind: 'transfer', to: act.to });
+      return act(operations, { kind: 'transfer', to: action.to });
     case 'replace': {
-      const begun = await changes.beginSoon({ kind: 'replace', member: act.member }, 'autopilot');
-      return begun.ok ? untilEnded(operations) : begun;
+      const started = await changes.beginSoon({ kind: 'replace', member: action.member }, 'autopilot');
+      return started.ok ? waitForChange(operations) : started;
     }
     case 'continue': {
-      const begun = changes.resume();
-      return begun.ok ? untilEnded(operations) : begun;
+      const started = changes.resume();
+      return started.ok ? waitForChange(operations) : started;
     }
     case 'sendClientsAway':
-      return requestOf(member, { kind: 'sendClientsAway', forMs: awayMs });
+      return requestOf(member, { kind: 'sendClientsAway', forMs: drainMs });
     case 'letClientsBack':
       return requestOf(member, { kind: 'sendClientsAway', forMs: 0 });
     default:
-      return unreachable(act);
+      return unreachable(action);
   }
 }
 
 /** Persists `readOnlyUntilRoom` before changing the setting, so that a later supervisor can revert it. */
-async function serveReadOnly(
+async function setReadOnlyMode(
   { ensembleStore, settings }: Operations,
   mode: 'on' | 'off',
 ): Promise<Result<null, ApiError>> {
-  const noted = mode === 'on' ? ensembleStore.update({ readOnlyUntilRoom: true }) : ok(null);
-  if (!noted.ok) return fail(notRecorded(noted.error));
+  const recorded = mode === 'on' ? ensembleStore.update({ readOnlyUntilRoom: true }) : ok(null);
+  if (!recorded.ok) return fail(notRecorded(recorded.error));
   const changed = await settings.change({ clients: { readOnlyMode: mode } });
   if (!changed.ok || mode === 'on') return changed;
   const done = ensembleStore.update({ readOnlyUntilRoom: false });
   return done.ok ? done : fail(notRecorded(done.error));
 }
 
-async function lookAfterBackups(
+async function runBackupAction(
   backups: BackupService,
-  kind: Exclude<Extract<Act, { readonly member: null }>['kind'], 'readOnly'>,
+  kind: Exclude<Extract<Action, { readonly member: null }>['kind'], 'readOnly'>,
 ): Promise<Result<unknown, ApiError>> {
   switch (kind) {
     case 'scheduleBackups':
-      return backups.schedule(usualSchedule);
+      return backups.schedule(defaultSchedule);
     case 'takeBackup':
       return backups.take({ why: 'scheduled' });
     case 'verifyBackup': {
@@ -89,30 +92,30 @@ async function lookAfterBackups(
 }
 
 /** Needs no timeout, because each step of a change has its own. */
-async function untilEnded(operations: Operations): Promise<Result<null, ApiError>> {
+async function waitForChange(operations: Operations): Promise<Result<null, ApiError>> {
   const { changes } = operations;
   while (changes.current?.state === 'running' && !operations.isClosing()) await nextLook(operations);
   const error = changes.current?.error ?? null;
   return error === null ? ok(null) : fail(error);
 }
 
-export function actText(act: Act): DisplayText {
-  switch (act.kind) {
+export function describeAction(action: Action): DisplayText {
+  switch (action.kind) {
     case 'start':
     case 'resume':
     case 'restart':
     case 'replace':
-      return autopilotMessages.memberAction({ action: termText(act.kind), member: act.member });
+      return autopilotMessages.memberAction({ action: termText(action.kind), member: action.member });
     case 'transfer':
-      return autopilotMessages.transferLeadership({ member: act.member, to: act.to });
+      return autopilotMessages.transferLeadership({ member: action.member, to: action.to });
     case 'continue':
-      return autopilotMessages.continueReplacement({ member: act.member });
+      return autopilotMessages.continueReplacement({ member: action.member });
     case 'sendClientsAway':
-      return autopilotMessages.drainClients({ member: act.member });
+      return autopilotMessages.drainClients({ member: action.member });
     case 'letClientsBack':
-      return autopilotMessages.acceptClients({ member: act.member });
+      return autopilotMessages.acceptClients({ member: action.member });
     case 'readOnly':
-      return autopilotMessages.setReadOnlyMode({ mode: termText(act.mode) });
+      return autopilotMessages.setReadOnlyMode({ mode: termText(action.mode) });
     case 'scheduleBackups':
       return autopilotMessages.scheduleBackups;
     case 'takeBackup':
@@ -120,6 +123,6 @@ export function actText(act: Act): DisplayText {
     case 'verifyBackup':
       return autopilotMessages.verifyLatestBackup;
     default:
-      return unreachable(act);
+      return unreachable(action);
   }
 }

@@ -7,7 +7,7 @@ import type { PageName } from '../../api/runbook.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { agreedOf, isMajority } from '../membership/agreed.ts';
 
-export type Act =
+export type Action =
   /** `afterKill`: the member was killed deliberately, so this start does not indicate a crash loop. */
   | { readonly kind: 'start'; readonly member: number; readonly afterKill?: true }
   | { readonly kind: 'resume'; readonly member: number }
@@ -22,16 +22,16 @@ export type Act =
   | { readonly kind: 'readOnly'; readonly member: null; readonly mode: 'on' | 'off' }
   | { readonly kind: 'scheduleBackups' | 'takeBackup' | 'verifyBackup'; readonly member: null };
 
-export interface Deed {
+export interface ActionRecord {
   readonly policy: AutopilotPolicy;
-  readonly act: Act;
+  readonly action: Action;
   /** Wall-clock time when passed to a policy. */
   readonly atMs: number;
   /** Null while the action is running. */
   readonly endedMs: number | null;
 }
 
-export interface Situation {
+export interface PolicyContext {
   readonly nowMs: number;
   readonly ensemble: Omit<EnsembleView, 'autopilot'>;
   /** Null if the backups have not been listed. */
@@ -39,11 +39,11 @@ export interface Situation {
   /** The autopilot enabled read-only mode and must disable it once disk space is available. */
   readonly readOnlyUntilRoom: boolean;
   /** Oldest first. */
-  readonly deeds: readonly Deed[];
+  readonly history: readonly ActionRecord[];
 }
 
 /** A problem that requires an operator. */
-export interface Need {
+export interface Escalation {
   readonly member: number | null;
   readonly what: DisplayText;
   readonly todo: DisplayText;
@@ -52,76 +52,77 @@ export interface Need {
 }
 
 export type Advice =
-  | { readonly kind: 'act'; readonly act: Act; readonly why: DisplayText }
-  | ({ readonly kind: 'ask' } & Need);
+  | { readonly kind: 'act'; readonly action: Action; readonly why: DisplayText }
+  | ({ readonly kind: 'escalate' } & Escalation);
 
 /** Must be a pure function. */
-export type Policy = (situation: Situation) => readonly Advice[];
+export type Policy = (context: PolicyContext) => readonly Advice[];
 
 type FindingOf<Kind extends Finding['kind']> = Extract<Finding, { readonly kind: Kind }>;
 
-export function found<Kind extends Finding['kind']>(
-  { ensemble }: Pick<Situation, 'ensemble'>,
+export function findingsOfKind<Kind extends Finding['kind']>(
+  { ensemble }: Pick<PolicyContext, 'ensemble'>,
   kinds: readonly Kind[],
 ): readonly FindingOf<Kind>[] {
-  const wanted = new Set<string>(kinds);
-  return ensemble.health.reasons.filter((finding): finding is FindingOf<Kind> => wanted.has(finding.kind));
+  const kindSet = new Set<string>(kinds);
+  return ensemble.health.reasons.filter((finding): finding is FindingOf<Kind> => kindSet.has(finding.kind));
 }
 
-export function deedsOf(
-  { deeds }: Situation,
-  { kind, member }: { readonly kind: Act['kind']; readonly member: number | null },
-): readonly Deed[] {
-  return deeds.filter(({ act }) => act.kind === kind && act.member === member);
+export function pastActions(
+  { history }: PolicyContext,
+  { kind, member }: { readonly kind: Action['kind']; readonly member: number | null },
+): readonly ActionRecord[] {
+  return history.filter(({ action }) => action.kind === kind && action.member === member);
 }
 
 /** Whether the leader would still reach a majority of the voters without this member. */
-export function bearsLossOf(member: number, { ensemble }: Situation): boolean {
-  const agreed = agreedOf(ensemble);
-  if (agreed === null) return false;
-  return isMajority(agreed.membership, new Set([...agreed.heard].filter((id) => id !== member)));
+export function hasQuorumWithout(member: number, { ensemble }: PolicyContext): boolean {
+  const leaderView = agreedOf(ensemble);
+  if (leaderView === null) return false;
+  return isMajority(leaderView.membership, new Set([...leaderView.reachable].filter((id) => id !== member)));
 }
 
 /** Uptime after which a member counts as recovered. Long enough to detect crashes minutes apart. */
-const wellAfterMs = 10 * 60_000;
+const recoveredAfterMs = 10 * 60_000;
 /** A replaced member counts as recovered sooner, because it has a new data directory. */
 const replacedAfterMs = 2 * 60_000;
 /** How stale the uptime reported by a busy member can be. */
 const reportAgeMaxMs = 5_000;
-const deedsKeptMs = 3_600_000;
+const historyRetentionMs = 3_600_000;
 
 /** Drops old actions and those of recovered members, which resets their retry limits. */
-export function remember({
-  deeds,
+export function pruneHistory({
+  history,
   ensemble,
   nowMs,
-}: Pick<Situation, 'deeds' | 'ensemble' | 'nowMs'>): readonly Deed[] {
-  return deeds.filter(({ act, atMs }) => {
+}: Pick<PolicyContext, 'history' | 'ensemble' | 'nowMs'>): readonly ActionRecord[] {
+  return history.filter(({ action, atMs }) => {
     const ageMs = nowMs - atMs;
-    const upMs = uptimeMs(act.member, ensemble);
-    const isWell = Math.min(ageMs, upMs) >= wellAfterMs;
+    const upMs = uptimeMs(action.member, ensemble);
+    const hasRecovered = Math.min(ageMs, upMs) >= recoveredAfterMs;
     // The process must be newer than the action: a rejected replacement leaves the old process running.
-    const isNew = upMs >= replacedAfterMs && upMs < ageMs && isSound(act.member, ensemble);
-    const isReplacement = act.kind === 'replace' || act.kind === 'continue';
-    const isOver = (isReplacement && isNew) || (act.kind === 'start' && begins(act.member));
-    return ageMs < deedsKeptMs && !isWell && !isOver;
+    const isReplaced = upMs >= replacedAfterMs && upMs < ageMs && isHealthyVoter(action.member, ensemble);
+    const isReplacement = action.kind === 'replace' || action.kind === 'continue';
+    const isObsolete =
+      (isReplacement && isReplaced) || (action.kind === 'start' && wasStartedManually(action.member));
+    return ageMs < historyRetentionMs && !hasRecovered && !isObsolete;
   });
 
   /** Whether the process is newer than the autopilot's last start of this member. */
-  function begins(member: number): boolean {
+  function wasStartedManually(member: number): boolean {
     const endedMs =
-      deeds.findLast(({ act }) => act.kind === 'start' && act.member === member)?.endedMs ?? null;
+      history.findLast(({ action }) => action.kind === 'start' && action.member === member)?.endedMs ?? null;
     const upMs = uptimeMs(member, ensemble);
     return endedMs !== null && upMs > 0 && upMs + reportAgeMaxMs < nowMs - endedMs;
   }
 }
 
-function uptimeMs(member: number | null, { members }: Situation['ensemble']): number {
+function uptimeMs(member: number | null, { members }: PolicyContext['ensemble']): number {
   const view = members.find(({ id }) => id === member);
   return view?.process.kind === 'up' ? (view.report?.uptimeMs ?? 0) : 0;
 }
 
-function isSound(member: number | null, { members, health }: Situation['ensemble']): boolean {
-  const votes = members.some(({ id, standing }) => id === member && standing === 'voter');
-  return votes && !health.reasons.some((finding) => 'member' in finding && finding.member === member);
+function isHealthyVoter(member: number | null, { members, health }: PolicyContext['ensemble']): boolean {
+  const isVoter = members.some(({ id, standing }) => id === member && standing === 'voter');
+  return isVoter && !health.reasons.some((finding) => 'member' in finding && finding.member === member);
 }

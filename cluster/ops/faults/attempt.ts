@@ -4,11 +4,11 @@ import { errorText } from '../../base/i18n/error.ts';
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, type Result } from '../../base/result.ts';
 
-export async function attempt<Value>(
-  act: () => Promise<Result<Value, ApiError>>,
+export async function catchSystemError<Value>(
+  action: () => Promise<Result<Value, ApiError>>,
 ): Promise<Result<Value, ApiError>> {
   try {
-    return await act();
+    return await action();
   } catch (failure) {
     const problem = errorText(failure);
     return fail({

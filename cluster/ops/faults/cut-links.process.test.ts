@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { faultRequest } from '../../api/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { standInModule } from '../../supervisor/testing/stand-in-member.js';
@@ -9,7 +10,7 @@ afterEach(() => ensembles.cleanUp());
 
 const blockedOf = (supervisor: Supervisor) =>
   supervisor.view().members.map(({ blocked }) => `${blocked.to.join()}|${blocked.from.join()}`);
-const openOf = (supervisor: Supervisor) =>
+const activeIds = (supervisor: Supervisor) =>
   supervisor.faults.list().flatMap(({ id, state }) => (state === 'active' ? [id] : []));
 
 it('cuts exactly the requested directions and keeps unchanged cuts in place', async () => {
@@ -19,10 +20,10 @@ it('cuts exactly the requested directions and keeps unchanged cuts in place', as
   const oneWay = [{ from: 1, to: 2 }];
   expect(await supervisor.faults.cutLinks(oneWay)).toEqual({ ok: true, value: null });
   expect(blockedOf(supervisor)).toEqual(['2|', '|1', '|']);
-  expect(openOf(supervisor)).toEqual(['f2']);
+  expect(activeIds(supervisor)).toEqual(['f2']);
   await supervisor.faults.cutLinks([...oneWay, { from: 2, to: 3 }]);
   expect(blockedOf(supervisor)).toEqual(['2|', '3|1', '|2']);
-  expect(openOf(supervisor)).toEqual(['f2', 'f3']);
+  expect(activeIds(supervisor)).toEqual(['f2', 'f3']);
   await supervisor.faults.cutLinks([]);
   expect(blockedOf(supervisor)).toEqual(['|', '|', '|']);
   expect(await supervisor.faults.cutLinks([{ from: 1, to: 9 }])).toMatchObject({ ok: false });
@@ -38,8 +39,8 @@ it('previews the same targets that injection selects with the same seed', async 
     ok: true,
     value: { members: plan.members },
   });
-  const nobody = supervisor.faults.plan({ ...request, target: '9' });
-  expect(nobody).toMatchObject({ members: [], refusal: { what: 'There is no member 9.' } });
+  const rejected = supervisor.faults.plan({ ...request, target: '9' });
+  expect(inEnglish(rejected)).toMatchObject({ members: [], refusal: { what: 'There is no member 9.' } });
 });
 
 it('closes a stuck fault once its member has been removed', async () => {

@@ -1,25 +1,27 @@
 /** The simulated power failure that ends a `lieAboutSync` fault and loses the unsynced writes. */
 
 import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
-import { endProcess, startAgain } from './strike-processes.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
+import { restartAfterInjection, terminateProcess } from './strike-processes.ts';
 
 /** Kills the members that are still affected, then clears their disk fault through `propagate`. */
 export async function cutPower(
-  site: FaultSite,
-  hand: FaultInHand,
-  spread: () => Promise<unknown>,
+  context: FaultContext,
+  handle: FaultHandle,
+  propagate: () => Promise<unknown>,
 ): Promise<void> {
-  const { fault } = hand.entry.record.request;
-  const lying = site.memberProcesses.members.filter(
-    ({ id }) => hand.members.includes(id) && !hand.entry.mended.includes(id),
+  const { fault } = handle.entry.record.request;
+  const affected = context.memberProcesses.members.filter(
+    ({ id }) => handle.members.includes(id) && !handle.entry.mended.includes(id),
   );
-  const ended = await Promise.all(lying.map((member) => endProcess(site, hand, { member, how: 'kill' })));
-  for (const outcome of ended)
-    if (!outcome.ok) hand.did(faultsMessages.powerCutFailed({ reason: outcome.error.what }));
-  hand.mend(lying.map(({ id }) => id));
-  await spread();
+  const outcomes = await Promise.all(
+    affected.map((member) => terminateProcess(context, handle, { member, how: 'kill' })),
+  );
+  for (const outcome of outcomes)
+    if (!outcome.ok) handle.log(faultsMessages.powerCutFailed({ reason: outcome.error.what }));
+  handle.markRepaired(affected.map(({ id }) => id));
+  await propagate();
   if (fault.kind !== 'lieAboutSync' || fault.leave === 'down') return;
-  await Promise.all(lying.map((member) => startAgain(hand, member)));
+  await Promise.all(affected.map((member) => restartAfterInjection(handle, member)));
 }

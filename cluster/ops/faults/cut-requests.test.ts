@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { LinkWay } from '../../api/fault-plans.ts';
 import type { FaultRequest } from '../../api/faults.ts';
-import { struckLinks } from '../../fault/struck-links.ts';
+import { affectedLinks } from '../../fault/struck-links.ts';
 import { cutRequests } from './cut-requests.ts';
 
 const all = [1, 2, 3];
 
 function cutBy({ fault, target }: FaultRequest): readonly LinkWay[] {
   const peers = 'peers' in fault && fault.peers !== null ? fault.peers.split(',').map(Number) : null;
-  return struckLinks(fault, { all, members: target.split(',').map(Number), peers });
+  return affectedLinks(fault, { all, members: target.split(',').map(Number), peers });
 }
 
 it.each<{ readonly links: readonly LinkWay[] }>([

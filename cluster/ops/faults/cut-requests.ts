@@ -7,10 +7,10 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { FaultEntry } from './fault-entry.ts';
 
-const cuts: readonly FaultKind[] = ['partition', 'cutOneWay', 'cutPartly'];
+const cutKinds: readonly FaultKind[] = ['partition', 'cutOneWay', 'cutPartly'];
 
 export function isCut({ record }: FaultEntry): boolean {
-  return cuts.includes(record.request.fault.kind);
+  return cutKinds.includes(record.request.fault.kind);
 }
 
 /** Returns one `cutOneWay` request per receiving member. */
@@ -18,11 +18,13 @@ export function cutRequests(
   links: readonly LinkWay[],
   members: readonly number[],
 ): Result<readonly FaultRequest[], DisplayText> {
-  const wrong = links.find(({ from, to }) => from === to || !members.includes(from) || !members.includes(to));
-  if (wrong !== undefined) return fail(faultsMessages.unknownLink({ from: wrong.from, to: wrong.to }));
-  const deaf = members.filter((id) => links.some(({ to }) => to === id));
+  const invalid = links.find(
+    ({ from, to }) => from === to || !members.includes(from) || !members.includes(to),
+  );
+  if (invalid !== undefined) return fail(faultsMessages.unknownLink({ from: invalid.from, to: invalid.to }));
+  const receivers = members.filter((id) => links.some(({ to }) => to === id));
   return ok(
-    deaf.map((id) => {
+    receivers.map((id) => {
       const peers = members.filter((other) => links.some(({ from, to }) => from === other && to === id));
       return faultRequest.parse({
         fault: { kind: 'cutOneWay', direction: 'to', peers: peers.join(',') },
@@ -38,7 +40,7 @@ export function sideRequest(side: readonly number[]): FaultRequest {
 }
 
 /** Whether the entry is active, has no partial repairs and matches the request apart from the seed. */
-export function isInForce(request: FaultRequest, { record, mended }: FaultEntry): boolean {
+export function matchesActiveFault(request: FaultRequest, { record, mended }: FaultEntry): boolean {
   const { fault, target, probability, durationMs } = record.request;
   return (
     record.state === 'active' &&

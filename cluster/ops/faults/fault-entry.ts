@@ -54,6 +54,6 @@ export function activeFaultOf({ record, peers, mended }: FaultEntry): ActiveFaul
   return { fault: request.fault, members, peers, sinceMs, mended };
 }
 
-export function rowOf({ record }: Pick<FaultEntry, 'record'>) {
+export function metadataOf({ record }: Pick<FaultEntry, 'record'>) {
   return faultCatalogue[record.request.fault.kind];
 }

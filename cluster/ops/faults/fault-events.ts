@@ -5,13 +5,13 @@ import type { NewEvent } from '../../supervisor/timeline.ts';
 export function faultEvent(
   kind: 'faultInjected' | 'faultHealed' | 'faultStuck',
   { id, members, request }: FaultRecord,
-  more: NewEvent['facts'] = {},
+  extraFacts: NewEvent['facts'] = {},
 ): NewEvent {
   const [first, ...others] = members;
   return {
     kind,
     level: kind === 'faultHealed' ? 'info' : 'warn',
     member: others.length === 0 ? (first ?? null) : null,
-    facts: { id, fault: request.fault.kind, struck: members.join(','), ...more },
+    facts: { id, fault: request.fault.kind, struck: members.join(','), ...extraFacts },
   };
 }

@@ -8,10 +8,10 @@ import { type MemberFolders, memberFolders } from '../../supervisor/data-folder.
 import type { FaultEntry, UndoStep } from './fault-entry.ts';
 import type { FaultJournal } from './fault-journal.ts';
 
-export class FaultInHand {
+export class FaultHandle {
   readonly id: string;
   /** Set when healing starts; the remaining injection steps are skipped. */
-  isCalledOff = false;
+  isCancelled = false;
   readonly #journal: FaultJournal;
 
   constructor(id: string, journal: FaultJournal) {
@@ -30,42 +30,42 @@ export class FaultInHand {
   }
 
   /** Persists an undo step. If this fails, the caller must not perform the action. */
-  owe(step: UndoStep): Result<null, ApiError> {
-    return this.prepare({ owed: [...this.entry.owed, step] });
+  addUndoStep(step: UndoStep): Result<null, ApiError> {
+    return this.writeAhead({ owed: [...this.entry.owed, step] });
   }
 
   /** Like `addUndoStep`, for any change to the entry. */
-  prepare(changed: Partial<FaultEntry>): Result<null, ApiError> {
-    return this.#journal.keep({ ...this.entry, ...changed });
+  writeAhead(changes: Partial<FaultEntry>): Result<null, ApiError> {
+    return this.#journal.writeAhead({ ...this.entry, ...changes });
   }
 
   /** Records something that has already happened. Takes effect even if the journal cannot be written. */
-  update(changed: Partial<FaultEntry>): void {
-    this.#journal.hold({ ...this.entry, ...changed });
+  update(changes: Partial<FaultEntry>): void {
+    this.#journal.update({ ...this.entry, ...changes });
   }
 
-  settle(...steps: readonly UndoStep[]): void {
+  removeUndoSteps(...steps: readonly UndoStep[]): void {
     this.update({ owed: this.entry.owed.filter((other) => !steps.includes(other)) });
   }
 
-  mend(members: readonly number[]): void {
+  markRepaired(members: readonly number[]): void {
     this.update({ mended: [...new Set([...this.entry.mended, ...members])] });
   }
 
-  close(): void {
+  markHealed(): void {
     this.update({ record: { ...this.entry.record, state: 'healed', healedAtMs: Date.now() } });
   }
 
   /** Every later `heal` retries a stuck fault. */
-  stick(reason: DisplayText): void {
-    this.did(faultsMessages.undoFailed({ reason }));
-    this.#journal.note(this.id, { state: 'stuck' });
+  markStuck(reason: DisplayText): void {
+    this.log(faultsMessages.undoFailed({ reason }));
+    this.#journal.annotate(this.id, { state: 'stuck' });
   }
 
   /** Adds a line to the fault's activity log. */
-  did(what: DisplayText, member: number | null = null): void {
+  log(what: DisplayText, member: number | null = null): void {
     const line = { atMs: Date.now(), member, what };
-    this.#journal.note(this.id, { done: [...this.entry.record.done, line] });
+    this.#journal.annotate(this.id, { done: [...this.entry.record.done, line] });
   }
 
   /** Scratch folder with the layout of a data folder. Deleted when the fault is healed. */

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { faultRequest } from '../../api/faults.ts';
 import type { FaultEntry } from './fault-entry.ts';
 import { FaultJournal } from './fault-journal.ts';
@@ -23,16 +24,16 @@ function entry(id: string, state: 'active' | 'healed' = 'active'): FaultEntry {
 
 it('persists active faults and deletes its folder when all are healed', () => {
   const journal = new FaultJournal(folder);
-  journal.keep(entry(journal.nextId()));
-  journal.keep(entry(journal.nextId()));
+  journal.writeAhead(entry(journal.nextId()));
+  journal.writeAhead(entry(journal.nextId()));
   for (const id of ['f1', 'f2']) mkdirSync(journal.folderOf(id));
-  journal.keep(entry('f1', 'healed'));
+  journal.writeAhead(entry('f1', 'healed'));
   expect(readdirSync(join(folder, 'faults')).sort()).toEqual(['f2', 'faults.json']);
   const next = new FaultJournal(folder);
   expect(next.load()).toEqual({ ok: true, value: null });
   expect(next.open).toEqual([entry('f2')]);
   expect(next.nextId()).toBe('f3');
-  next.keep(entry('f2', 'healed'));
+  next.writeAhead(entry('f2', 'healed'));
   expect(next.isEmpty).toBe(true);
 });
 
@@ -40,22 +41,22 @@ it('archives an unreadable journal, which may contain member files', () => {
   mkdirSync(join(folder, 'faults/f1'), { recursive: true });
   writeFileSync(join(folder, 'faults/faults.json'), 'nonsense');
   const read = new FaultJournal(folder).load();
-  expect(read).toMatchObject({ ok: false, error: expect.stringContaining('moved to archive/') });
+  expect(inEnglish(read)).toMatchObject({ ok: false, error: expect.stringContaining('moved to archive/') });
   const [archived = ''] = readdirSync(join(folder, 'archive'));
   expect(existsSync(join(folder, 'archive', archived, 'f1'))).toBe(true);
 });
 
 it('applies an update in memory when the write fails, and flushes it later', () => {
   const journal = new FaultJournal(folder);
-  journal.keep(entry(journal.nextId()));
-  journal.keep(entry(journal.nextId()));
+  journal.writeAhead(entry(journal.nextId()));
+  journal.writeAhead(entry(journal.nextId()));
   const file = join(folder, 'faults/faults.json');
   rmSync(file);
   mkdirSync(file);
-  journal.hold(entry('f1', 'healed'));
+  journal.update(entry('f1', 'healed'));
   expect(journal.open).toEqual([entry('f2')]);
   rmSync(file, { recursive: true });
-  journal.catchUp();
+  journal.flush();
   const next = new FaultJournal(folder);
   next.load();
   expect(next.open).toEqual([entry('f2')]);
@@ -64,7 +65,7 @@ it('applies an update in memory when the write fails, and flushes it later', () 
 it('rejects an entry that cannot be persisted', () => {
   const journal = new FaultJournal(join(folder, 'file'));
   writeFileSync(join(folder, 'file'), 'not a directory');
-  expect(journal.keep(entry('f1'))).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
+  expect(journal.writeAhead(entry('f1'))).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
   expect(journal.all).toEqual([]);
 });
 
@@ -72,9 +73,9 @@ it('evicts entries in the order in which they were healed', () => {
   // An unwritable path avoids 500 slow disk writes.
   const journal = new FaultJournal(join(folder, 'file'));
   writeFileSync(join(folder, 'file'), 'not a directory');
-  journal.hold(entry('f1'));
-  for (let at = 2; at <= 501; at += 1) journal.hold(entry(`f${at}`, 'healed'));
-  journal.hold(entry('f1', 'healed'));
+  journal.update(entry('f1'));
+  for (let index = 2; index <= 501; index += 1) journal.update(entry(`f${index}`, 'healed'));
+  journal.update(entry('f1', 'healed'));
   expect(journal.get('f1')).toEqual(entry('f1', 'healed'));
   expect(journal.get('f2')).toBe(null);
   expect(journal.all).toHaveLength(500);

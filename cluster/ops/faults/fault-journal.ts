@@ -18,9 +18,9 @@ import { makeFolder } from '../../supervisor/make-folder.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
 import { type FaultEntry, faultEntry } from './fault-entry.ts';
 
-const healedKeptMax = 500;
+const healedEntriesMax = 500;
 const fileName = 'faults.json';
-const bookFile = z.object({ format: z.literal(1), entries: z.array(faultEntry) });
+const journalFile = z.object({ format: z.literal(1), entries: z.array(faultEntry) });
 
 export class FaultJournal {
   readonly #dataFolder: string;
@@ -29,8 +29,8 @@ export class FaultJournal {
   readonly #entries = new Map<string, FaultEntry>();
   /** Evicted in healing order, because the caller that has just healed an old fault still reads its entry. */
   readonly #healed = new Set<string>();
-  #last = 0;
-  #isBehind = false;
+  #lastId = 0;
+  #isDirty = false;
 
   constructor(dataFolder: string) {
     this.#dataFolder = dataFolder;
@@ -51,8 +51,8 @@ export class FaultJournal {
   }
 
   nextId(): string {
-    this.#last += 1;
-    return `f${this.#last}`;
+    this.#lastId += 1;
+    return `f${this.#lastId}`;
   }
 
   /** Scratch folder of a fault, containing `members/N/…` like a data folder. */
@@ -65,12 +65,12 @@ export class FaultJournal {
   }
 
   /** Persists an intended action. On failure, the previous entry is restored. */
-  keep(entry: FaultEntry): Result<null, ApiError> {
+  writeAhead(entry: FaultEntry): Result<null, ApiError> {
     const { id } = entry.record;
     const before = this.#entries.get(id);
     this.#entries.set(id, entry);
     const written = this.#write();
-    if (written.ok) this.#remember(entry);
+    if (written.ok) this.#trackHealed(entry);
     else if (before === undefined) this.#entries.delete(id);
     else this.#entries.set(id, before);
     return written;
@@ -80,20 +80,20 @@ export class FaultJournal {
    * Records a completed action, in memory only if the write fails (on a full disk, for example). After a
    * crash an undo step may then run twice, which is safe.
    */
-  hold(entry: FaultEntry): void {
+  update(entry: FaultEntry): void {
     this.#entries.set(entry.record.id, entry);
-    this.#isBehind = true;
-    this.catchUp();
-    this.#remember(entry);
+    this.#isDirty = true;
+    this.flush();
+    this.#trackHealed(entry);
   }
 
   /** Retries a failed write. */
-  catchUp(): void {
-    if (this.#isBehind) this.#isBehind = !this.#write().ok;
+  flush(): void {
+    if (this.#isDirty) this.#isDirty = !this.#write().ok;
   }
 
   /** In-memory update for fields that crash recovery does not need. */
-  note(id: string, changed: Partial<FaultEntry['record']>): void {
+  annotate(id: string, changed: Partial<FaultEntry['record']>): void {
     const entry = this.#entries.get(id);
     assert(entry !== undefined, 'fault is missing from the journal', { id });
     this.#entries.set(id, { ...entry, record: { ...entry.record, ...changed } });
@@ -103,16 +103,16 @@ export class FaultJournal {
   load(): Result<null, DisplayText> {
     if (this.isEmpty) return ok(null);
     const read = this.#read();
-    if (!read.ok) return fail(this.#setAside(read.error));
+    if (!read.ok) return fail(this.#archive(read.error));
     for (const entry of read.value) this.#entries.set(entry.record.id, entry);
-    this.#last = Math.max(0, ...this.all.map(({ record }) => Number(record.id.slice(1))));
+    this.#lastId = Math.max(0, ...this.all.map(({ record }) => Number(record.id.slice(1))));
     return ok(null);
   }
 
   #read(): Result<readonly FaultEntry[], DisplayText> {
     try {
       const text = readFileSync(join(this.#folder, fileName), 'utf8');
-      const parsed = bookFile.safeParse(restoreMessages(JSON.parse(text)));
+      const parsed = journalFile.safeParse(restoreMessages(JSON.parse(text)));
       return parsed.success ? ok(parsed.data.entries) : fail(z.prettifyError(parsed.error));
     } catch (failure) {
       return fail(errorText(failure));
@@ -120,13 +120,17 @@ export class FaultJournal {
   }
 
   /** The folder may contain member files, so it must not be deleted. */
-  #setAside(problem: DisplayText): DisplayText {
+  #archive(problem: DisplayText): DisplayText {
     const archive = archivePath('faults', Date.now());
     try {
       makeFolder(dirname(join(this.#dataFolder, archive)));
       renameSync(this.#folder, join(this.#dataFolder, archive));
     } catch (failure) {
-      return faultsMessages.journalArchiveFailed({ folder: this.#folder, problem, failure: errorText(failure) });
+      return faultsMessages.journalArchiveFailed({
+        folder: this.#folder,
+        problem,
+        failure: errorText(failure),
+      });
     }
     return faultsMessages.journalArchived({ archive, problem });
   }
@@ -140,19 +144,19 @@ export class FaultJournal {
       }
       makeFolder(this.#folder);
       writeJson(join(this.#folder, fileName), { format: 1, entries });
-      const kept = new Set([fileName, ...entries.map(({ record }) => record.id)]);
+      const inUse = new Set([fileName, ...entries.map(({ record }) => record.id)]);
       for (const name of readdirSync(this.#folder))
-        if (!kept.has(name)) rmSync(join(this.#folder, name), { recursive: true, force: true });
+        if (!inUse.has(name)) rmSync(join(this.#folder, name), { recursive: true, force: true });
       return ok(null);
     } catch (failure) {
       return fail(notRecorded(folderUnusable(this.#folder, errorText(failure))));
     }
   }
 
-  #remember({ record: { id, state } }: FaultEntry): void {
+  #trackHealed({ record: { id, state } }: FaultEntry): void {
     if (state === 'healed') this.#healed.add(id);
     const [first] = this.#healed;
-    if (first === undefined || this.#healed.size <= healedKeptMax) return;
+    if (first === undefined || this.#healed.size <= healedEntriesMax) return;
     this.#healed.delete(first);
     this.#entries.delete(first);
   }

@@ -2,6 +2,7 @@ import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { type Fault, type FaultRecord, faultRequest, safeguards } from '../../api/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { fail } from '../../base/result.ts';
@@ -22,14 +23,14 @@ import {
 const ensembles = new TestEnsembles({ memberModule: standInModule });
 afterEach(() => ensembles.cleanUp());
 
-type Wanted = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
+type FaultSpec = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
 
 async function inject(
   supervisor: Supervisor,
-  fault: Wanted,
-  rest: { readonly target: string; readonly durationMs?: number },
+  fault: FaultSpec,
+  options: { readonly target: string; readonly durationMs?: number },
 ): Promise<FaultRecord> {
-  const injected = await supervisor.faults.inject(faultRequest.parse({ fault, ...rest }));
+  const injected = await supervisor.faults.inject(faultRequest.parse({ fault, ...options }));
   if (!injected.ok) throw new Error(String(injected.error.what));
   return injected.value;
 }
@@ -38,11 +39,11 @@ async function healAll(supervisor: Supervisor) {
   const healed = await supervisor.faults.heal(null);
   if (!healed.ok) throw new Error(String(healed.error.what));
   const { probes, ...report } = healed.value;
-  return { ...report, stillFelt: probes.filter(({ ok }) => !ok), looked: probes.length > 0 };
+  return { ...report, failedProbes: probes.filter(({ ok }) => !ok), probed: probes.length > 0 };
 }
 
 const kindOf = (supervisor: Supervisor, member: number) => processOf(supervisor.view(), member).kind;
-const told = (supervisor: Supervisor, member: number): unknown =>
+const receivedFaults = (supervisor: Supervisor, member: number): unknown =>
   JSON.parse(readFileSync(join(supervisor.dataFolder, `members/${member}/data/faults`), 'utf8'));
 
 describe('healing all faults', () => {
@@ -56,13 +57,13 @@ describe('healing all faults', () => {
     expect(await healAll(supervisor)).toEqual({
       healed: ['f1', 'f2', 'f3'],
       stuck: [],
-      stillFelt: [],
-      looked: true,
+      failedProbes: [],
+      probed: true,
     });
     expect([1, 2, 3].map((id) => kindOf(supervisor, id))).toEqual(['up', 'up', 'up']);
-    expect(told(supervisor, 3)).toEqual(noMemberFaults);
+    expect(receivedFaults(supervisor, 3)).toEqual(noMemberFaults);
     expect(existsSync(join(supervisor.dataFolder, 'faults'))).toBe(false);
-    expect(await healAll(supervisor)).toMatchObject({ healed: [], stillFelt: [] });
+    expect(await healAll(supervisor)).toMatchObject({ healed: [], failedProbes: [] });
   });
 
   it('clears link faults without waiting for a slow injection', async () => {
@@ -71,10 +72,12 @@ describe('healing all faults', () => {
     const stopping = inject(supervisor, { kind: 'stop' }, { target: '2' });
     await eventually('member 2 is stopping', () => kindOf(supervisor, 2) === 'stopping');
     const healing = healAll(supervisor);
-    await eventually('the links are restored', () => isDeepStrictEqual(told(supervisor, 3), noMemberFaults));
+    await eventually('the links are restored', () =>
+      isDeepStrictEqual(receivedFaults(supervisor, 3), noMemberFaults),
+    );
     expect(kindOf(supervisor, 2)).toBe('stopping');
     await stopping;
-    expect(await healing).toMatchObject({ healed: ['f1', 'f2'], stuck: [], stillFelt: [] });
+    expect(await healing).toMatchObject({ healed: ['f1', 'f2'], stuck: [], failedProbes: [] });
   });
 
   it('starts members that crashed during a fault, but not those stopped earlier', async () => {
@@ -84,17 +87,17 @@ describe('healing all faults', () => {
     await inject(supervisor, { kind: 'writeErrors' }, { target: '2' });
     process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
     await eventually('member 2 has crashed', () => kindOf(supervisor, 2) === 'crashed');
-    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1', 'f2'], stuck: [], stillFelt: [] });
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1', 'f2'], stuck: [], failedProbes: [] });
     expect([2, 3].map((id) => kindOf(supervisor, id))).toEqual(['up', 'stopped']);
   });
 
   it('ignores crashes that occur after healing', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'kill' }, { target: '2' });
-    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stillFelt: [] });
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], failedProbes: [] });
     process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
     await eventually('member 2 has crashed', () => kindOf(supervisor, 2) === 'crashed');
-    expect(await healAll(supervisor)).toMatchObject({ healed: [], stillFelt: [] });
+    expect(await healAll(supervisor)).toMatchObject({ healed: [], failedProbes: [] });
   });
 
   it('starts a member that it stopped, even if an undo step fails', async () => {
@@ -113,14 +116,14 @@ describe('healing all faults', () => {
       value: { healed: [], stuck: [{ id: 'f1' }] },
     });
     expect(kindOf(supervisor, 2)).toBe('up');
-    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], stillFelt: [] });
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], failedProbes: [] });
   });
 
   it('cancels an injection in progress', async () => {
     const supervisor = await ensembles.startHealthy();
     const request = faultRequest.parse({ fault: { kind: 'misuseMembership' }, target: '1' });
     const injecting = supervisor.faults.inject(request);
-    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], stillFelt: [] });
+    expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], failedProbes: [] });
     expect(await injecting).toMatchObject({ ok: true, value: { state: 'healed' } });
     expect(supervisor.view().members).toHaveLength(3);
   });
@@ -135,7 +138,7 @@ describe('a fault', () => {
     await eventually('both faults are healed', () =>
       supervisor.faults.list().every(({ state }) => state === 'healed'),
     );
-    expect(told(supervisor, 3)).toEqual(noMemberFaults);
+    expect(receivedFaults(supervisor, 3)).toEqual(noMemberFaults);
   });
 
   it('also affects links to members added later', async () => {
@@ -143,7 +146,7 @@ describe('a fault', () => {
     await inject(supervisor, { kind: 'partition' }, { target: '3' });
     await supervisor.changes.carryOut({ kind: 'add', promote: false });
     await eventually('the link from member 3 to member 4 is cut', () =>
-      JSON.stringify(told(supervisor, 3)).includes('"peer":4'),
+      JSON.stringify(receivedFaults(supervisor, 3)).includes('"peer":4'),
     );
     expect(supervisor.view().members.find(({ id }) => id === 4)?.blocked).toEqual({ to: [3], from: [3] });
   });
@@ -172,9 +175,9 @@ describe('a fault', () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'writeErrors' }, { target: '1,2' });
     const repair = (member: number | null) => supervisor.faults.repair({ what: 'disk', member });
-    expect(await repair(3)).toEqual({ ok: true, value: { mended: [] } });
-    expect(await repair(1)).toEqual({ ok: true, value: { mended: ['disk of member 1'] } });
-    expect(await repair(null)).toEqual({ ok: true, value: { mended: ['disk of member 2'] } });
+    expect(inEnglish(await repair(3))).toEqual({ ok: true, value: { mended: [] } });
+    expect(inEnglish(await repair(1))).toEqual({ ok: true, value: { mended: ['disk of member 1'] } });
+    expect(inEnglish(await repair(null))).toEqual({ ok: true, value: { mended: ['disk of member 2'] } });
     await eventually('the fault is healed', () => supervisor.faults.list()[0]?.state === 'healed');
   });
 
@@ -183,7 +186,7 @@ describe('a fault', () => {
     const processOf = () => supervisor.view().members[1]?.process.kind;
     await inject(supervisor, { kind: 'misconfigure', what: 'dataFolder' }, { target: '2' });
     await eventually('member 2 fails to start', () => processOf() === 'crashed');
-    expect(await supervisor.faults.repair({ what: 'configuration', member: 2 })).toMatchObject({
+    expect(inEnglish(await supervisor.faults.repair({ what: 'configuration', member: 2 }))).toMatchObject({
       ok: true,
       value: { mended: ['configuration of member 2'] },
     });
@@ -226,7 +229,7 @@ describe('faults left by a killed supervisor', () => {
     expect(existsSync(join(supervisor.dataFolder, 'members/3/data'))).toBe(true);
     expect(existsSync(join(folder, 'members/3/data'))).toBe(false);
     const next = await ensembles.startHealthy({ dataFolder: folder });
-    expect(eventsOf(next, 'faultsCleared')).toMatchObject([
+    expect(inEnglish(eventsOf(next, 'faultsCleared'))).toMatchObject([
       { facts: { done: expect.stringContaining('member 3: files restored') } },
     ]);
     expect(existsSync(join(folder, 'faults'))).toBe(false);

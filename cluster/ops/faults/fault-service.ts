@@ -12,29 +12,29 @@ import { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 import { closing, invalidInput } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { nextLook } from '../membership/environment.ts';
-import { cutRequests, isCut, isInForce, sideRequest } from './cut-requests.ts';
+import { cutRequests, isCut, matchesActiveFault, sideRequest } from './cut-requests.ts';
 import { FaultJournal } from './fault-journal.ts';
 import { FaultLifecycle } from './fault-lifecycle.ts';
-import type { FaultSite } from './fault-site.ts';
-import { foreseeFault } from './foresee-fault.ts';
-import { endLoad, HarmfulLoads } from './harmful-loads.ts';
+import type { FaultContext } from './fault-site.ts';
+import { previewFault } from './foresee-fault.ts';
+import { LoadFaults, stopLoad } from './harmful-loads.ts';
 import { clearLeftovers } from './leftovers.ts';
-import { sidesOf } from './partition.ts';
+import { sidesToIsolate } from './partition.ts';
 import { planFault } from './plan-fault.ts';
-import { proveHealed, verdictOf } from './prove.ts';
+import { checkHealReport, verifyHealed } from './prove.ts';
 import { repairSite } from './repair-site.ts';
 import { ScheduledFaults } from './scheduled-faults.ts';
-import { type Graveyard, Zombies } from './zombie.ts';
+import { type RemovedMemberOptions, RemovedMemberProcesses } from './zombie.ts';
 
 /** Time allowed for members to load their data and elect a leader after startup. */
 const leaderTimeoutMs = 60_000;
 
-export interface FaultServiceOptions extends Omit<FaultSite, 'zombies' | 'loads'>, Graveyard {
+export interface FaultServiceOptions extends Omit<FaultContext, 'removedMembers' | 'loads'>, RemovedMemberOptions {
   readonly event: (event: NewEvent) => void;
 }
 
 export class FaultService {
-  readonly #site: FaultSite;
+  readonly #context: FaultContext;
   readonly #event: FaultServiceOptions['event'];
   readonly #journal: FaultJournal;
   readonly #lifecycle: FaultLifecycle;
@@ -43,15 +43,19 @@ export class FaultService {
 
   constructor(options: FaultServiceOptions) {
     const dataFolder = options.ensembleStore.path;
-    this.#site = {
+    this.#context = {
       ...options,
-      zombies: new Zombies(options),
-      loads: new HarmfulLoads({ ...options, dataFolder }),
+      removedMembers: new RemovedMemberProcesses(options),
+      loads: new LoadFaults({ ...options, dataFolder }),
     };
     this.#event = options.event;
     this.#journal = new FaultJournal(dataFolder);
     this.#backgroundTasks = new BackgroundTasks(options.event);
-this.#lifecycle = new FaultLifecycle(this.#site, { journal: this.#journal, backgroundTasks: this.#backgroundTasks, emit: (event) => this.#tell(event) });
+    this.#lifecycle = new FaultLifecycle(this.#context, {
+      journal: this.#journal,
+      backgroundTasks: this.#backgroundTasks,
+      emit: (event) => this.#emitUnlessDrill(event),
+    });
     this.schedule = new ScheduledFaults(this, this.#backgroundTasks);
     options.onChange(() => this.#lifecycle.reconcile());
   }
@@ -59,7 +63,7 @@ this.#lifecycle = new FaultLifecycle(this.#site, { journal: this.#journal, backg
   /** Undoes the faults left by a killed supervisor. Call before starting any member. */
   async begin(): Promise<void> {
     const read = this.#journal.load();
-    const lines = read.ok ? await clearLeftovers(this.#journal, this.#site.ensembleStore) : [read.error];
+    const lines = read.ok ? await clearLeftovers(this.#journal, this.#context.ensembleStore) : [read.error];
     if (lines.length === 0) return;
     this.#event({
       kind: 'faultsCleared',
@@ -67,7 +71,7 @@ this.#lifecycle = new FaultLifecycle(this.#site, { journal: this.#journal, backg
       member: null,
       facts: { done: joinText(lines, '; ') },
     });
-    if (this.#journal.open.length > 0) void this.#backgroundTasks.run(() => this.#healWhenLed());
+    if (this.#journal.open.length > 0) void this.#backgroundTasks.run(() => this.#healAfterElection());
   }
 
   /** All faults of this run, including healed ones, oldest first. */
@@ -76,99 +80,108 @@ this.#lifecycle = new FaultLifecycle(this.#site, { journal: this.#journal, backg
   }
 
   plan(request: FaultRequest): FaultPlan {
-    return foreseeFault(this.#site, request);
+    return previewFault(this.#context, request);
   }
 
   /** Resolves once the fault is in effect. A failed injection is rolled back. */
   async inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>> {
-    if (this.#site.isClosing()) return fail(closing());
-    const planned = planFault(this.#site, { request, id: this.#journal.nextId(), nowMs: Date.now() });
+    if (this.#context.isClosing()) return fail(closing());
+    const planned = planFault(this.#context, { request, id: this.#journal.nextId(), nowMs: Date.now() });
     return planned.ok ? this.#lifecycle.inject(planned.value) : planned;
   }
 
   /** Heals one fault. With null, heals all faults and probes for remaining effects. */
   async heal(id: string | null): Promise<Result<HealReport, ApiError>> {
-    if (this.#site.isClosing()) return fail(closing());
+    if (this.#context.isClosing()) return fail(closing());
     if (id !== null && this.#journal.get(id) === null)
       return fail(invalidInput(faultsMessages.unknownFault({ id })));
     if (id === null) this.schedule.halt();
     this.#lifecycle.allowRetries();
-    this.#journal.catchUp();
-    const hands = this.#lifecycle.openFaults.filter((hand) => id === null || hand.id === id);
-    const stuck = await this.#lifecycle.undo(hands);
+    this.#journal.flush();
+    const handles = this.#lifecycle.openFaults.filter((handle) => id === null || handle.id === id);
+    const stuck = await this.#lifecycle.undo(handles);
     if (id === null) {
-      const facts = { faults: hands.length - stuck.size };
-      this.#tell({ kind: 'healed', level: 'info', member: null, facts });
+      const facts = { faults: handles.length - stuck.size };
+      this.#emitUnlessDrill({ kind: 'healed', level: 'info', member: null, facts });
     }
     return ok({
-      healed: hands.flatMap((hand) => (stuck.has(hand.id) ? [] : [hand.id])),
+      healed: handles.flatMap((handle) => (stuck.has(handle.id) ? [] : [handle.id])),
       stuck: [...stuck].map(([fault, reason]) => ({ id: fault, reason })),
-      probes: id === null ? [...(await proveHealed(this.#site, this.#journal))] : [],
+      probes: id === null ? [...(await verifyHealed(this.#context, this.#journal))] : [],
     });
   }
 
   /** Like `heal(null)`, but fails if any fault is stuck or any probe fails. */
   async healAll(): Promise<Result<null, ApiError>> {
     const report = await this.heal(null);
-    return report.ok ? verdictOf(report.value) : report;
+    return report.ok ? checkHealReport(report.value) : report;
   }
 
   async repair(request: SiteRepair): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
-    const hands = this.#lifecycle.openFaults;
-    const mended = await repairSite(this.#site, { request, hands, spread: () => this.#lifecycle.propagate() });
+    const handles = this.#lifecycle.openFaults;
+    const result = await repairSite(this.#context, {
+      request,
+      handles,
+      propagate: () => this.#lifecycle.propagate(),
+    });
     this.#lifecycle.reconcile();
-    return mended;
+    return result;
   }
 
   /** Cuts exactly the links between different groups. Unlisted members are isolated. */
   async partition(groups: readonly (readonly number[])[]): Promise<Result<null, ApiError>> {
-    const sides = sidesOf(this.#site.memberProcesses.ids, groups);
+    const sides = sidesToIsolate(this.#context.memberProcesses.ids, groups);
     if (!sides.ok) return fail(invalidInput(sides.error));
-    return this.#cut(sides.value.map(sideRequest));
+    return this.#replaceCuts(sides.value.map(sideRequest));
   }
 
   async cutLinks(links: readonly LinkWay[]): Promise<Result<null, ApiError>> {
-    const wanted = cutRequests(links, this.#site.memberProcesses.ids);
-    return wanted.ok ? this.#cut(wanted.value) : fail(invalidInput(wanted.error));
+    const requests = cutRequests(links, this.#context.memberProcesses.ids);
+    return requests.ok ? this.#replaceCuts(requests.value) : fail(invalidInput(requests.error));
   }
 
   /** Injects new cuts before healing old ones, so that a link in both sets never reconnects. */
-  async #cut(requests: readonly FaultRequest[]): Promise<Result<null, ApiError>> {
+  async #replaceCuts(requests: readonly FaultRequest[]): Promise<Result<null, ApiError>> {
     const before = this.#lifecycle.openFaults.filter(({ entry }) => isCut(entry));
-    const kept = before.filter(({ entry }) => requests.some((request) => isInForce(request, entry)));
+    const unchanged = before.filter(({ entry }) =>
+      requests.some((request) => matchesActiveFault(request, entry)),
+    );
     for (const request of requests) {
-      if (kept.some(({ entry }) => isInForce(request, entry))) continue;
+      if (unchanged.some(({ entry }) => matchesActiveFault(request, entry))) continue;
       const injected = await this.inject(request);
       if (!injected.ok) return injected;
     }
-    await this.#lifecycle.undo(before.filter((hand) => !kept.includes(hand)));
+    await this.#lifecycle.undo(before.filter((handle) => !unchanged.includes(handle)));
     return ok(null);
   }
 
   /** Stops all load clients and, if there is a leader, deletes their znodes. */
   async endLoads(): Promise<void> {
-    const hands = this.#lifecycle.openFaults.filter(({ entry }) => entry.record.request.fault.kind === 'load');
-    await Promise.all(hands.map((hand) => endLoad(this.#site, hand)));
+    const handles = this.#lifecycle.openFaults.filter(
+      ({ entry }) => entry.record.request.fault.kind === 'load',
+    );
+    await Promise.all(handles.map((handle) => stopLoad(this.#context, handle)));
   }
 
   /** Call after all members have stopped. */
   async close(): Promise<void> {
     this.schedule.halt();
-await this.#lifecycle.close();
-    await Promise.all([this.#site.zombies.close(), this.endLoads()]);
-    await clearLeftovers(this.#journal, this.#site.ensembleStore);
+    await this.#lifecycle.close();
+    await Promise.all([this.#context.removedMembers.close(), this.endLoads()]);
+    await clearLeftovers(this.#journal, this.#context.ensembleStore);
   }
 
   /** Undoes leftover faults that require a quorum. */
-  async #healWhenLed(): Promise<void> {
-    const { view, isClosing } = this.#site;
+  async #healAfterElection(): Promise<void> {
+    const { view, isClosing } = this.#context;
     const untilMs = performance.now() + leaderTimeoutMs;
-    while (view().leader === null && !isClosing() && performance.now() < untilMs) await nextLook(this.#site);
+    while (view().leader === null && !isClosing() && performance.now() < untilMs)
+      await nextLook(this.#context);
     if (!isClosing()) await this.#lifecycle.undo(this.#lifecycle.openFaults);
   }
 
   /** Drills hide fault events from the operator. */
-  #tell(event: NewEvent): void {
-    if (this.#site.drill === null) this.#event(event);
+  #emitUnlessDrill(event: NewEvent): void {
+    if (this.#context.drill === null) this.#event(event);
   }
 }

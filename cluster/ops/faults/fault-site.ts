@@ -4,14 +4,14 @@ import type { DrillOptions } from '../../supervisor/supervisor-options.ts';
 import type { OfflineWork } from '../jobs/offline-work.ts';
 import type { Changes } from '../membership/changes.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
-import type { HarmfulLoads } from './harmful-loads.ts';
-import type { Zombies } from './zombie.ts';
+import type { LoadFaults } from './harmful-loads.ts';
+import type { RemovedMemberProcesses } from './zombie.ts';
 
-export interface FaultSite extends ChangeEnvironment {
+export interface FaultContext extends ChangeEnvironment {
   readonly changes: Changes;
   readonly offline: OfflineWork;
   /** Set during a drill, when injected faults must be hidden. */
   readonly drill: DrillOptions | null;
-  readonly zombies: Zombies;
-  readonly loads: HarmfulLoads;
+  readonly removedMembers: RemovedMemberProcesses;
+  readonly loads: LoadFaults;
 }

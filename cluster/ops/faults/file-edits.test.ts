@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type FileEdit, logFiles, makeEdits, undoEdits } from './file-edits.ts';
+import { applyEdits, type FileEdit, logFiles, undoEdits } from './file-edits.ts';
 
 let root = '';
 beforeEach(() => {
@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-const folder = () => ({ data: join(root, 'data'), kept: join(root, 'kept') });
+const folder = () => ({ data: join(root, 'data'), stash: join(root, 'stash') });
 const files = () =>
   readdirSync(folder().data, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -30,30 +30,30 @@ const edits: readonly FileEdit[] = [
 it('restores the original bytes, even after partial edits', () => {
   const before = files();
   const log = logFiles(folder().data);
-  makeEdits(folder(), edits);
+  applyEdits(folder(), edits);
   expect(files()).toEqual(['1=girst', '2=sec']);
-  for (const made of [edits, edits.slice(0, 1), []]) {
+  for (const applied of [edits, edits.slice(0, 1), []]) {
     expect(undoEdits(folder(), { edits, log })).toBe('undone');
     expect(files()).toEqual(before);
-    makeEdits(folder(), made);
+    applyEdits(folder(), applied);
   }
 });
 
 it('leaves the files alone if the member has run since', () => {
   const log = logFiles(folder().data);
-  makeEdits(folder(), edits);
+  applyEdits(folder(), edits);
   writeFileSync(join(root, 'data/log/3'), 'third');
   expect(undoEdits(folder(), { edits, log })).toBe('superseded');
   expect(files()).toEqual(['1=girst', '2=sec', '3=third']);
 });
 
 it('restores a directory unless a non-empty one has replaced it', () => {
-  const whole: readonly FileEdit[] = [{ kind: 'remove', file: '' }];
+  const removeAll: readonly FileEdit[] = [{ kind: 'remove', file: '' }];
   const log = logFiles(folder().data);
-  makeEdits(folder(), whole);
+  applyEdits(folder(), removeAll);
   mkdirSync(folder().data);
-  expect(undoEdits(folder(), { edits: whole, log })).toBe('undone');
-  makeEdits(folder(), whole);
+  expect(undoEdits(folder(), { edits: removeAll, log })).toBe('undone');
+  applyEdits(folder(), removeAll);
   mkdirSync(join(folder().data, 'log'), { recursive: true });
-  expect(undoEdits(folder(), { edits: whole, log })).toBe('superseded');
+  expect(undoEdits(folder(), { edits: removeAll, log })).toBe('superseded');
 });

@@ -46,7 +46,7 @@ export type FileDamage = z.infer<typeof fileDamage>;
 export interface EditedFolder {
   readonly data: string;
   /** Holds the files removed from `data`. */
-  readonly kept: string;
+  readonly stash: string;
 }
 
 /** Each start of a member creates a new log segment. */
@@ -56,7 +56,7 @@ export function logFiles(data: string): readonly string[] {
 }
 
 /** Throws file system errors. */
-export function makeEdits({ data, kept }: EditedFolder, edits: readonly FileEdit[]): void {
+export function applyEdits({ data, stash }: EditedFolder, edits: readonly FileEdit[]): void {
   for (const edit of edits) {
     const path = join(data, edit.file);
     switch (edit.kind) {
@@ -67,8 +67,8 @@ export function makeEdits({ data, kept }: EditedFolder, edits: readonly FileEdit
         truncateSync(path, edit.lengthBytes);
         break;
       case 'remove':
-        makeFolder(dirname(join(kept, edit.file)));
-        renameSync(path, join(kept, edit.file));
+        makeFolder(dirname(join(stash, edit.file)));
+        renameSync(path, join(stash, edit.file));
         break;
       default:
         unreachable(edit);
@@ -84,16 +84,16 @@ export function undoEdits(
   folder: EditedFolder,
   { edits, log }: { readonly edits: readonly FileEdit[]; readonly log: readonly string[] },
 ): 'undone' | 'superseded' {
-  const { data, kept } = folder;
+  const { data, stash } = folder;
   const hasNewLog = logFiles(data).some((name) => !log.includes(name));
   const isReplaced = ({ kind, file }: FileEdit): boolean =>
-    kind === 'remove' && existsSync(join(kept, file)) && isInUse(join(data, file));
+    kind === 'remove' && existsSync(join(stash, file)) && isInUse(join(data, file));
   if (hasNewLog || edits.some(isReplaced)) return 'superseded';
   for (const edit of edits.toReversed()) undoEdit(folder, edit);
   return 'undone';
 }
 
-function undoEdit({ data, kept }: EditedFolder, edit: FileEdit): void {
+function undoEdit({ data, stash }: EditedFolder, edit: FileEdit): void {
   const path = join(data, edit.file);
   switch (edit.kind) {
     case 'change':
@@ -105,11 +105,11 @@ function undoEdit({ data, kept }: EditedFolder, edit: FileEdit): void {
         overwrite(path, { offset: edit.lengthBytes, bytes: Buffer.from(edit.before, 'base64') });
       break;
     case 'remove':
-      if (!existsSync(join(kept, edit.file))) break;
+      if (!existsSync(join(stash, edit.file))) break;
       // An empty directory may have been created at this path.
       if (existsSync(path)) rmdirSync(path);
       makeFolder(dirname(path));
-      renameSync(join(kept, edit.file), path);
+      renameSync(join(stash, edit.file), path);
       break;
     default:
       unreachable(edit);
@@ -117,8 +117,8 @@ function undoEdit({ data, kept }: EditedFolder, edit: FileEdit): void {
 }
 
 function isInUse(path: string): boolean {
-  const found = statSync(path, { throwIfNoEntry: false });
-  return found !== undefined && (!found.isDirectory() || readdirSync(path).length > 0);
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats !== undefined && (!stats.isDirectory() || readdirSync(path).length > 0);
 }
 
 function byteAt(path: string, offset: number): number | undefined {

@@ -8,9 +8,9 @@ import { faultRequest } from '../../api/faults.ts';
 import { Scope } from '../../base/scope.ts';
 import { type Script, startScriptedServer } from '../../client/testing/scripted-server.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
-import { FaultInHand } from './fault-in-hand.ts';
+import { FaultHandle } from './fault-in-hand.ts';
 import { FaultJournal } from './fault-journal.ts';
-import { HarmfulLoads } from './harmful-loads.ts';
+import { LoadFaults } from './harmful-loads.ts';
 
 let scope = new Scope();
 afterEach(async () => {
@@ -27,19 +27,19 @@ async function clear(path: string, script: Script) {
   const journal = new FaultJournal(dataFolder);
   const request = faultRequest.parse({ fault: { kind: 'load', how: 'watchStorm', path }, target: '1' });
   const times = { injectedAtMs: 1, endsAtMs: null, healedAtMs: null };
-  journal.hold({
+  journal.update({
     record: { id: 'f1', request, members: [1], state: 'active', done: [], undo: [], ...times },
     ...{ peers: null, mended: [], struck: [], owed: [] },
   });
-  const loads = new HarmfulLoads({
+  const loads = new LoadFaults({
     spawn: childProcessSpawn,
     memberModule: '/nowhere/member.js',
     dataFolder,
   });
   const view = () => ({ connect: server.servers }) as EnsembleView;
-  const cleared = await loads.clear(new FaultInHand('f1', journal), { view, isClosing: () => false });
-  const deleted = server.requests.flatMap(({ request: one }) => (one.kind === 'delete' ? [one.path] : []));
-  return { done: cleared.ok ? cleared.value : cleared.error.code, deleted };
+  const cleared = await loads.clear(new FaultHandle('f1', journal), { view, isClosing: () => false });
+  const deleted = server.requests.flatMap(({ request: sent }) => (sent.kind === 'delete' ? [sent.path] : []));
+  return { done: cleared.ok ? String(cleared.value) : cleared.error.code, deleted };
 }
 
 it('does not retry deletions that an ACL denies', async () => {
@@ -59,7 +59,7 @@ it('never deletes the root', async () => {
 });
 
 it('fails on a transient error so that cleanup is retried', async () => {
-  const unable: Script = ({ request }) =>
+  const failing: Script = ({ request }) =>
     request.kind === 'delete' ? { kind: 'error', error: 'systemError' } : { kind: 'empty' };
-  expect(await clear('/a', unable)).toMatchObject({ done: 'operationFailed' });
+  expect(await clear('/a', failing)).toMatchObject({ done: 'operationFailed' });
 });

@@ -12,75 +12,75 @@ import { operationFailed } from '../../supervisor/failures.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import type { ClientsHost } from '../workload/clients-process.ts';
 import { startLoad } from '../workload/load.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
 
 /** Allows members that were just started to elect a leader. */
 const clearTimeoutMs = 15_000;
 /** Other faults may still be active at shutdown. Unfinished cleanup stays in the journal. */
-const clearAtEndTimeoutMs = 1_000;
+const shutdownClearTimeoutMs = 1_000;
 
 /** Errors that a retry cannot fix: unrelated children, an ACL or an invalid path. */
-const finalCodes: ReadonlySet<ZkFailureCode> = new Set(['notEmpty', 'noAuth', 'badArguments']);
+const permanentErrors: ReadonlySet<ZkFailureCode> = new Set(['notEmpty', 'noAuth', 'badArguments']);
 
 type Ensemble = Pick<ChangeEnvironment, 'view' | 'isClosing'>;
 
-export class HarmfulLoads {
+export class LoadFaults {
   readonly #host: ClientsHost;
-  readonly #ends = new Map<string, StopAsync>();
+  readonly #stopById = new Map<string, StopAsync>();
 
   constructor(host: ClientsHost) {
     this.#host = host;
   }
 
   /** `servers` is the connect string of the target members. */
-  async begin(
-    hand: FaultInHand,
+  async start(
+    handle: FaultHandle,
     { load, servers }: { readonly load: LoadFault; readonly servers: string },
   ): Promise<Result<null, ApiError>> {
-    const [member = 1] = hand.members;
-    const { owed } = hand.entry;
+    const [member = 1] = handle.members;
+    const { owed } = handle.entry;
     const steps = [{ kind: 'clearLoad', member } as const, { kind: 'endLoad', member } as const];
-    const prepared = hand.prepare({ owed: [...owed, ...steps] });
+    const prepared = handle.writeAhead({ owed: [...owed, ...steps] });
     if (!prepared.ok) return prepared;
-    const started = await startLoad(this.#host, { name: `load-${hand.id}`, load, servers });
-    if (!started.ok) return fail(notBegun(member, started.error));
-    this.#ends.set(hand.id, started.value);
-    hand.did(faultsMessages.loadStarted({ clients: load.clients, pattern: termText(load.how), servers }));
+    const started = await startLoad(this.#host, { name: `load-${handle.id}`, load, servers });
+    if (!started.ok) return fail(startFailed(member, started.error));
+    this.#stopById.set(handle.id, started.value);
+    handle.log(faultsMessages.loadStarted({ clients: load.clients, pattern: termText(load.how), servers }));
     return ok(null);
   }
 
   /** Returns whether the load was running. */
-  async end(hand: FaultInHand): Promise<boolean> {
-    const end = this.#ends.get(hand.id);
-    this.#ends.delete(hand.id);
-    await end?.();
-    return end !== undefined;
+  async stop(handle: FaultHandle): Promise<boolean> {
+    const stop = this.#stopById.get(handle.id);
+    this.#stopById.delete(handle.id);
+    await stop?.();
+    return stop !== undefined;
   }
 
   /** Deletes only the load's own znodes. Call after its clients have stopped. */
   async clear(
-    hand: FaultInHand,
+    handle: FaultHandle,
     { view, isClosing }: Ensemble,
   ): Promise<Result<DisplayText | null, ApiError>> {
-    const { fault } = hand.entry.record.request;
+    const { fault } = handle.entry.record.request;
     const znodes = fault.kind === 'load' ? znodesOfLoad(fault).filter((path) => path !== '/') : [];
     if (znodes.length === 0) return ok(null);
-    const requestTimeoutMs = isClosing() ? clearAtEndTimeoutMs : clearTimeoutMs;
+    const requestTimeoutMs = isClosing() ? shutdownClearTimeoutMs : clearTimeoutMs;
     const client = createZkClient({ servers: view().connect, requestTimeoutMs });
     try {
       // Requests are processed in order, so the parent is deleted last.
       const deleted = await Promise.all(znodes.toReversed().map((path) => client.delete({ path })));
-      const refused = deleted.flatMap((answer) =>
-        answer.ok || answer.error.code === 'noNode' ? [] : [answer.error],
+      const failures = deleted.flatMap((response) =>
+        response.ok || response.error.code === 'noNode' ? [] : [response.error],
       );
-      const notYet = refused.find(({ code }) => !finalCodes.has(code));
-      if (notYet !== undefined) return fail(notCleared(hand.members[0] ?? 1, notYet.what));
-      const left = joinText(
-        refused.map(({ what }) => what),
+      const transient = failures.find(({ code }) => !permanentErrors.has(code));
+      if (transient !== undefined) return fail(cleanupFailed(handle.members[0] ?? 1, transient.what));
+      const errors = joinText(
+        failures.map(({ what }) => what),
         '; ',
       );
       return ok(
-        left === '' ? faultsMessages.loadCleaned : faultsMessages.loadPartlyCleaned({ errors: left })
+        errors === '' ? faultsMessages.loadCleaned : faultsMessages.loadPartlyCleaned({ errors: errors }),
       );
     } finally {
       await client.close();
@@ -89,19 +89,19 @@ export class HarmfulLoads {
 }
 
 /** Stops the clients and deletes their znodes if possible. Returns whether the load was running. */
-export async function endLoad(
-  site: Ensemble & { readonly loads: HarmfulLoads },
-  hand: FaultInHand,
+export async function stopLoad(
+  context: Ensemble & { readonly loads: LoadFaults },
+  handle: FaultHandle,
 ): Promise<boolean> {
-  const wasThere = await site.loads.end(hand);
-  const isCleared = site.view().leader !== null && (await site.loads.clear(hand, site)).ok;
-  hand.settle(
-    ...hand.entry.owed.filter(({ kind }) => kind === 'endLoad' || (isCleared && kind === 'clearLoad')),
+  const wasRunning = await context.loads.stop(handle);
+  const isCleared = context.view().leader !== null && (await context.loads.clear(handle, context)).ok;
+  handle.removeUndoSteps(
+    ...handle.entry.owed.filter(({ kind }) => kind === 'endLoad' || (isCleared && kind === 'clearLoad')),
   );
-  return wasThere;
+  return wasRunning;
 }
 
-function notBegun(member: number, problem: DisplayText): ApiError {
+function startFailed(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
     what: faultsMessages.loadFailed({ problem }),
     meaning: faultsMessages.loadFailedDetail,
@@ -109,7 +109,7 @@ function notBegun(member: number, problem: DisplayText): ApiError {
   });
 }
 
-function notCleared(member: number, problem: DisplayText): ApiError {
+function cleanupFailed(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
     what: faultsMessages.loadCleanupFailed({ problem }),
     meaning: faultsMessages.loadCleanupFailedDetail,

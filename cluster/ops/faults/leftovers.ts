@@ -10,9 +10,9 @@ import { memberFolders } from '../../supervisor/data-folder.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { endOrphan } from '../../supervisor/process-record.ts';
 import type { UndoStep } from './fault-entry.ts';
-import { FaultInHand } from './fault-in-hand.ts';
+import { FaultHandle } from './fault-in-hand.ts';
 import type { FaultJournal } from './fault-journal.ts';
-import { putBack } from './put-back.ts';
+import { restoreFiles } from './put-back.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 
 type Folders = Pick<EnsembleStore, 'path' | 'member'>;
@@ -25,41 +25,43 @@ export async function clearLeftovers(
   const lines: DisplayText[] = [];
   for (const { record } of journal.open.toReversed()) {
     const { kind } = record.request.fault;
-    const hand = new FaultInHand(record.id, journal);
-    for (const step of hand.entry.owed.toReversed()) {
-      const later = whenLed(step);
-      if (later !== null) {
-        lines.push(later);
+    const handle = new FaultHandle(record.id, journal);
+    for (const step of handle.entry.owed.toReversed()) {
+      const deferred = deferredMessage(step);
+      if (deferred !== null) {
+        lines.push(deferred);
         continue;
       }
       try {
-        const done = await undoAtRest(ensembleStore, hand, step);
-        if (done !== null) lines.push(faultsMessages.leftoverUndone({ member: step.member, result: done }));
-        hand.settle(step);
+        const result = await undoOffline(ensembleStore, handle, step);
+        if (result !== null)
+          lines.push(faultsMessages.leftoverUndone({ member: step.member, result: result }));
+        handle.removeUndoSteps(step);
       } catch (failure) {
         const problem = errorText(failure);
         lines.push(faultsMessages.leftoverUndoFailed({ member: step.member, kind: termText(kind), problem }));
       }
     }
-    const isOver = hand.entry.owed.length === 0;
-    const state = isOver ? 'healed' : 'stuck';
-    const healedAtMs = isOver ? Date.now() : null;
-    hand.update({ mended: [...record.members], record: { ...hand.entry.record, state, healedAtMs } });
-    if (isOver) lines.push(faultsMessages.leftoverHealed({ kind: termText(kind), members: record.members.join(',') }));
+    const isHealed = handle.entry.owed.length === 0;
+    const state = isHealed ? 'healed' : 'stuck';
+    const healedAtMs = isHealed ? Date.now() : null;
+    handle.update({ mended: [...record.members], record: { ...handle.entry.record, state, healedAtMs } });
+    if (isHealed)
+      lines.push(faultsMessages.leftoverHealed({ kind: termText(kind), members: record.members.join(',') }));
   }
   return lines;
 }
 
 /** Returns null unless the step requires a quorum. */
-function whenLed({ kind, member }: UndoStep): DisplayText | null {
+function deferredMessage({ kind, member }: UndoStep): DisplayText | null {
   if (kind === 'takeOut') return faultsMessages.removalDeferred({ member });
   return kind === 'clearLoad' ? faultsMessages.loadCleanupDeferred : null;
 }
 
 /** Returns null if there is nothing to report: startup launches every member with a correct configuration. */
-async function undoAtRest(
+async function undoOffline(
   ensembleStore: Folders,
-  hand: FaultInHand,
+  handle: FaultHandle,
   step: UndoStep,
 ): Promise<DisplayText | null> {
   switch (step.kind) {
@@ -71,12 +73,12 @@ async function undoAtRest(
     case 'endLoad':
       return null;
     case 'files':
-      return putBack(ensembleStore, { kept: hand.foldersOf(step.member).data, step });
+      return restoreFiles(ensembleStore, { stash: handle.foldersOf(step.member).data, step });
     case 'correct':
       clearStrayFolder(memberFolders(ensembleStore.path, step.member).data);
       return null;
     case 'endZombie':
-      if ((await endOrphan(hand.foldersOf(step.member).processFile)) === null)
+      if ((await endOrphan(handle.foldersOf(step.member).processFile)) === null)
         return faultsMessages.zombieStopped;
       throw new LocalizedError(faultsMessages.processMayBeRunning);
     default:

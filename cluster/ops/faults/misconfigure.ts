@@ -7,26 +7,26 @@ import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
 import type { MistakeKind } from '../../supervisor/mistake.ts';
 import { planPorts } from '../../supervisor/ports.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
-import { endProcess, startAgain } from './strike-processes.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
+import { restartAfterInjection, terminateProcess } from './strike-processes.ts';
 
 /** Restarts a running member with the error. A stopped member gets it at its next start. */
 export async function misconfigure(
-  site: FaultSite,
-  hand: FaultInHand,
+  context: FaultContext,
+  handle: FaultHandle,
   { member, what }: { readonly member: Member; readonly what: MistakeKind },
 ): Promise<Result<null, ApiError>> {
   const { id } = member;
   const [port] = (await planPorts([0])) ?? [];
   if (port === undefined) return fail(noPort(id));
-  const owed = hand.owe({ kind: 'correct', member: id });
-  if (!owed.ok) return owed;
-  const ended = await endProcess(site, hand, { member, how: 'stop' });
-  if (!ended.ok) return ended;
-  site.memberProcesses.mislead(id, hand.id, { what, port });
-  hand.did(faultsMessages.misconfigured({ setting: termText(what) }), id);
-  if (ended.value === 'ended') await startAgain(hand, member);
+  const recorded = handle.addUndoStep({ kind: 'correct', member: id });
+  if (!recorded.ok) return recorded;
+  const stopped = await terminateProcess(context, handle, { member, how: 'stop' });
+  if (!stopped.ok) return stopped;
+  context.memberProcesses.mislead(id, handle.id, { what, port });
+  handle.log(faultsMessages.misconfigured({ setting: termText(what) }), id);
+  if (stopped.value === 'ended') await restartAfterInjection(handle, member);
   return ok(null);
 }
 

@@ -8,16 +8,16 @@ import { fail, ok, type Result } from '../../base/result.ts';
  * Returns the sides to isolate. The largest is omitted, because isolating the others also isolates it. Each
  * unlisted member forms its own side.
  */
-export function sidesOf(
+export function sidesToIsolate(
   members: readonly number[],
   groups: readonly (readonly number[])[],
 ): Result<readonly (readonly number[])[], DisplayText> {
-  const named = groups.flat();
-  const unknown = named.find((id) => !members.includes(id));
+  const listed = groups.flat();
+  const unknown = listed.find((id) => !members.includes(id));
   if (unknown !== undefined) return fail(faultsMessages.unknownMember({ member: unknown }));
-  const twice = named.find((id, at) => named.indexOf(id) !== at);
-  if (twice !== undefined) return fail(faultsMessages.duplicateMember({ member: twice }));
-  const alone = members.filter((id) => !named.includes(id)).map((id) => [id]);
-  const sides = [...groups, ...alone].sort((one, other) => one.length - other.length);
+  const duplicate = listed.find((id, index) => listed.indexOf(id) !== index);
+  if (duplicate !== undefined) return fail(faultsMessages.duplicateMember({ member: duplicate }));
+  const unlisted = members.filter((id) => !listed.includes(id)).map((id) => [id]);
+  const sides = [...groups, ...unlisted].sort((left, right) => left.length - right.length);
   return ok(sides.slice(0, -1));
 }

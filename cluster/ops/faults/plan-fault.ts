@@ -7,75 +7,83 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import { faultCatalogue, isFaultSupported } from '../../fault/catalogue.ts';
-import { isFelt } from '../../fault/felt-faults.ts';
-import { type Crowd, resolveTarget } from '../../fault/targets.ts';
+import { isInEffect } from '../../fault/felt-faults.ts';
+import { resolveTarget, type TargetCandidates } from '../../fault/targets.ts';
 import { invalidInput } from '../../supervisor/failures.ts';
-import { activeFaultOf, type FaultEntry, rowOf } from './fault-entry.ts';
-import type { FaultSite } from './fault-site.ts';
-import { buried, nobodyBuried } from './zombie.ts';
+import { activeFaultOf, type FaultEntry, metadataOf } from './fault-entry.ts';
+import type { FaultContext } from './fault-site.ts';
+import { archivedMembers, noArchive } from './zombie.ts';
 
-export interface Asked {
+export interface PlanInput {
   readonly request: FaultRequest;
   readonly id: string;
   readonly nowMs: number;
 }
 
 /** Returns the journal entry to persist before injection. */
-export function planFault(site: FaultSite, { request, id, nowMs }: Asked): Result<FaultEntry, ApiError> {
+export function planFault(
+  context: FaultContext,
+  { request, id, nowMs }: PlanInput,
+): Result<FaultEntry, ApiError> {
   const { fault, target } = request;
-  const row = faultCatalogue[fault.kind];
+  const metadata = faultCatalogue[fault.kind];
   if (!isFaultSupported(fault.kind, process.platform))
     return fail(
       invalidInput(
         faultsMessages.unsupportedPlatform({
           platform: process.platform,
           kind: termText(fault.kind),
-          description: row.what,
+          description: metadata.what,
         }),
       ),
     );
   const seed = request.seed ?? String(randomInt(2 ** 32));
   const random = createSeededRandom(seed);
-  const crowd = crowdOf(site, fault.kind);
-  if (crowd.members.length === 0) return fail(nobodyBuried([]));
-  const members = resolveTarget(target, crowd, random.fork('target'));
+  const candidates = candidatesFor(context, fault.kind);
+  if (candidates.members.length === 0) return fail(noArchive([]));
+  const members = resolveTarget(target, candidates, random.fork('target'));
   if (!members.ok)
-    return fail(fault.kind === 'zombie' ? nobodyBuried(crowd.members) : invalidInput(members.error));
-  const peers = peersOf(fault, crowd, random.fork('peers'));
+    return fail(fault.kind === 'zombie' ? noArchive(candidates.members) : invalidInput(members.error));
+  const peers = peersOf(fault, candidates, random.fork('peers'));
   if (!peers.ok) return fail(invalidInput(peers.error));
   const chance = random.fork('chance');
-  const struck = members.value.filter(() => chance.chance(request.probability));
+  const affected = members.value.filter(() => chance.chance(request.probability));
   const entry: FaultEntry = {
     record: {
       id,
       request: { ...request, seed },
-      members: struck,
+      members: affected,
       state: 'active',
       injectedAtMs: nowMs,
-      endsAtMs: endOf(request, nowMs),
+      endsAtMs: expiryOf(request, nowMs),
       healedAtMs: null,
       done: [],
-      undo: [String(row.undo)],
+      undo: [String(metadata.undo)],
     },
     peers: peers.value === null ? null : [...peers.value],
     mended: [],
-    struck: struck.map((member) => ({ member, launch: site.memberProcesses.get(member)?.launches ?? 0 })),
+    struck: affected.map((member) => ({
+      member,
+      launch: context.memberProcesses.get(member)?.launches ?? 0,
+    })),
     owed: [],
   };
-  const strikesNothing =
-    rowOf(entry).layer === 'links' && struck.length > 0 && !isFelt(activeFaultOf(entry), crowd.members);
-  return strikesNothing
+  const affectsNoLink =
+    metadataOf(entry).layer === 'links' &&
+    affected.length > 0 &&
+    !isInEffect(activeFaultOf(entry), candidates.members);
+  return affectsNoLink
     ? fail(invalidInput(faultsMessages.noLinksAffected({ target, kind: termText(fault.kind) })))
     : ok(entry);
 }
 
-function crowdOf(
-  { memberProcesses, ensembleStore, view }: FaultSite,
+function candidatesFor(
+  { memberProcesses, ensembleStore, view }: FaultContext,
   kind: FaultRequest['fault']['kind'],
-): Crowd {
+): TargetCandidates {
   if (kind === 'zombie') {
-    const members = [...buried(ensembleStore.path, ensembleStore.record).keys()].sort(
-      (one, other) => one - other,
+    const members = [...archivedMembers(ensembleStore.path, ensembleStore.record).keys()].sort(
+      (left, right) => left - right,
     );
     return { members, voters: members, running: [], leader: null };
   }
@@ -92,15 +100,15 @@ function crowdOf(
 
 function peersOf(
   fault: FaultRequest['fault'],
-  crowd: Crowd,
+  candidates: TargetCandidates,
   random: SeededRandom,
 ): Result<readonly number[] | null, DisplayText> {
-  const wanted: FaultTarget | null = 'peers' in fault ? fault.peers : null;
-  return wanted === null ? ok(null) : resolveTarget(wanted, crowd, random);
+  const target: FaultTarget | null = 'peers' in fault ? fault.peers : null;
+  return target === null ? ok(null) : resolveTarget(target, candidates, random);
 }
 
-function endOf({ fault, durationMs }: FaultRequest, nowMs: number): number | null {
+function expiryOf({ fault, durationMs }: FaultRequest, nowMs: number): number | null {
   const restartAfterMs = fault.kind === 'stop' ? fault.restartAfterMs : null;
-  const ends = [durationMs, restartAfterMs].filter((ms) => ms !== null);
-  return ends.length === 0 ? null : nowMs + Math.min(...ends);
+  const durations = [durationMs, restartAfterMs].filter((ms) => ms !== null);
+  return durations.length === 0 ? null : nowMs + Math.min(...durations);
 }

@@ -13,19 +13,20 @@ import { undoEdits } from './file-edits.ts';
  * Returns a description of the result. `stash` holds the removed files. A complete data directory that can no
  * longer be restored is archived. Throws file system errors.
  */
-export function putBack(
+export function restoreFiles(
   ensembleStore: Pick<EnsembleStore, 'path' | 'member'>,
-  { kept, step }: { readonly kept: string; readonly step: Extract<UndoStep, { readonly kind: 'files' }> },
+  { stash, step }: { readonly stash: string; readonly step: Extract<UndoStep, { readonly kind: 'files' }> },
 ): DisplayText {
   const { member, incarnation } = step;
   const { path } = ensembleStore;
   const { data } = memberFolders(path, member);
-  const isStillOurs = ensembleStore.member(member)?.incarnation === incarnation;
-  if (isStillOurs && undoEdits({ data, kept }, step) === 'undone') return faultsMessages.filesRestored;
-  const isWhole = step.edits.some(({ kind, file }) => kind === 'remove' && file === '') && existsSync(kept);
-  if (!isWhole) return faultsMessages.filesNotRestored;
+  const isSameIncarnation = ensembleStore.member(member)?.incarnation === incarnation;
+  if (isSameIncarnation && undoEdits({ data, stash }, step) === 'undone') return faultsMessages.filesRestored;
+  const hasFullDirectory =
+    step.edits.some(({ kind, file }) => kind === 'remove' && file === '') && existsSync(stash);
+  if (!hasFullDirectory) return faultsMessages.filesNotRestored;
   const archive = archiveName(member, Date.now());
   makeFolder(dirname(join(path, archive)));
-  renameSync(kept, join(path, archive));
+  renameSync(stash, join(path, archive));
   return faultsMessages.directoryArchived({ archive });
 }

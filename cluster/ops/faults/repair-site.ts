@@ -9,14 +9,14 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberFaults } from '../../fault/member-faults.ts';
 import { unknownMember } from '../../supervisor/failures.ts';
-import { rowOf } from './fault-entry.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
-import { endLoad } from './harmful-loads.ts';
-import { correct, start } from './undo.ts';
+import { metadataOf } from './fault-entry.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
+import { stopLoad } from './harmful-loads.ts';
+import { restoreConfiguration, startMember } from './undo.ts';
 
 /** Each component's display name and its `MemberFaults` field, if it has one. */
-const places: Readonly<
+const components: Readonly<
   Record<SiteRepair['what'], { readonly name: DisplayText; readonly part: keyof MemberFaults | null }>
 > = {
   links: { name: termText('links'), part: 'links' },
@@ -30,89 +30,91 @@ const places: Readonly<
 
 interface Repair {
   readonly request: SiteRepair;
-  readonly hands: readonly FaultInHand[];
+  readonly handles: readonly FaultHandle[];
   /** Sends the updated faults to the members. */
-  readonly spread: () => Promise<void>;
+  readonly propagate: () => Promise<void>;
 }
 
 /** Returns the repaired components without revealing the faults. */
 export async function repairSite(
-  site: FaultSite,
-  { request: { what, member }, hands, spread }: Repair,
+  context: FaultContext,
+  { request: { what, member }, handles, propagate }: Repair,
 ): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
-  const { memberProcesses } = site;
-  const concerned = hands.filter(({ entry }) => rowOf(entry).site === what);
+  const { memberProcesses } = context;
+  const matching = handles.filter(({ entry }) => metadataOf(entry).site === what);
   // A stray process can have the ID of a removed member.
   const all = new Set([
     ...memberProcesses.ids,
-    ...(what === 'strays' ? concerned.flatMap(({ members }) => members) : []),
+    ...(what === 'strays' ? matching.flatMap(({ members }) => members) : []),
   ]);
   if (member !== null && !all.has(member)) return fail(unknownMember(member));
   const ids = member === null ? [...all] : [member];
-  const { name, part } = places[what];
-  const felt = (id: number): string =>
+  const { name, part } = components[what];
+  const faultState = (id: number): string =>
     part === null ? '' : JSON.stringify(memberProcesses.faultsOf(id)[part]);
-  const before = new Map(ids.map((id) => [id, felt(id)]));
+  const before = new Map(ids.map((id) => [id, faultState(id)]));
   const corrected = new Set<number>();
-  for (const hand of concerned) {
-    const outcome = await mendByHand(site, hand, { what, ids });
+  for (const handle of matching) {
+    const outcome = await repairDirectly(context, handle, { what, ids });
     if (!outcome.ok) return outcome;
     for (const id of outcome.value) corrected.add(id);
-    hand.mend(ids);
+    handle.markRepaired(ids);
   }
-  await spread();
-  const wrong = ids.filter((id) => corrected.has(id) || felt(id) !== before.get(id));
-  return ok({ mended: wrong.map((id) => faultsMessages.repairedComponent({ name, id })) });
+  await propagate();
+  const repaired = ids.filter((id) => corrected.has(id) || faultState(id) !== before.get(id));
+  return ok({ mended: repaired.map((id) => faultsMessages.repairedComponent({ name, id })) });
 }
 
 /** Repairs the faults that `MemberFaults` does not represent. Returns the repaired members. */
-async function mendByHand(
-  site: FaultSite,
-  hand: FaultInHand,
+async function repairDirectly(
+  context: FaultContext,
+  handle: FaultHandle,
   { what, ids }: { readonly what: SiteRepair['what']; readonly ids: readonly number[] },
 ): Promise<Result<readonly number[], ApiError>> {
-  if (what === 'configuration') return correctAll(site, hand, ids);
-  if (what === 'strays') return endStrays(site, hand, ids);
-  if (what !== 'load' || !hand.members.some((id) => ids.includes(id))) return ok([]);
-  return ok((await endLoad(site, hand)) ? hand.members : []);
+  if (what === 'configuration') return restoreConfigurations(context, handle, ids);
+  if (what === 'strays') return stopStrays(context, handle, ids);
+  if (what !== 'load' || !handle.members.some((id) => ids.includes(id))) return ok([]);
+  return ok((await stopLoad(context, handle)) ? handle.members : []);
 }
 
 /** Returns the members that were misconfigured. */
-async function correctAll(
-  site: FaultSite,
-  hand: FaultInHand,
+async function restoreConfigurations(
+  context: FaultContext,
+  handle: FaultHandle,
   ids: readonly number[],
 ): Promise<Result<readonly number[], ApiError>> {
-  const found: number[] = [];
-  const mistakes = hand.entry.owed.filter(({ kind, member }) => kind === 'correct' && ids.includes(member));
+  const repaired: number[] = [];
+  const mistakes = handle.entry.owed.filter(({ kind, member }) => kind === 'correct' && ids.includes(member));
   for (const step of mistakes) {
-    const corrected = await correct(site, hand, step.member);
+    const corrected = await restoreConfiguration(context, handle, step.member);
     if (!corrected.ok) return corrected;
-    if (corrected.value !== null) found.push(step.member);
+    if (corrected.value !== null) repaired.push(step.member);
     // Once it is reachable, a member that the fault added stays in the ensemble.
-    const added = hand.entry.owed.filter(({ kind, member }) => kind === 'takeOut' && member === step.member);
-    hand.settle(step, ...added);
+    const added = handle.entry.owed.filter(
+      ({ kind, member }) => kind === 'takeOut' && member === step.member,
+    );
+    handle.removeUndoSteps(step, ...added);
     // Start the member if the misconfiguration prevented that.
-    for (const due of hand.entry.owed.filter(({ member }) => member === step.member)) {
-      if (due.kind !== 'start') continue;
-      const started = await start(site.memberProcesses, due);
+    for (const pending of handle.entry.owed.filter(({ member }) => member === step.member)) {
+      if (pending.kind !== 'start') continue;
+      const started = await startMember(context.memberProcesses, pending);
       if (!started.ok) return started;
-      hand.settle(due);
+      handle.removeUndoSteps(pending);
     }
   }
-  return ok(found);
+  return ok(repaired);
 }
 
 /** Returns the member IDs of the stopped processes. */
-async function endStrays(
-  { zombies }: FaultSite,
-  hand: FaultInHand,
+async function stopStrays(
+  { removedMembers }: FaultContext,
+  handle: FaultHandle,
   ids: readonly number[],
 ): Promise<Result<readonly number[], ApiError>> {
-  const strays = hand.entry.owed.filter(({ kind, member }) => kind === 'endZombie' && ids.includes(member));
+  const strays = handle.entry.owed.filter(({ kind, member }) => kind === 'endZombie' && ids.includes(member));
   for (const step of strays) {
-    await zombies.end(hand, step.member);
-    hand.settle(step);
+    await removedMembers.stop(handle, step.member);
+    handle.removeUndoSteps(step);
   }
   return ok(strays.map(({ member }) => member));
 }

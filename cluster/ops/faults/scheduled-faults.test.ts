@@ -5,13 +5,13 @@ import { fail, ok } from '../../base/result.ts';
 import { invalidInput } from '../../supervisor/failures.ts';
 import { ScheduledFaults } from './scheduled-faults.ts';
 
-class PeerDispatcher {
+class FakeFaultService {
   readonly records: FaultRecord[] = [];
-  ends: FaultRecord['state'] = 'healed';
-  refuses = false;
+  finalState: FaultRecord['state'] = 'healed';
+  rejects = false;
 
   async inject(request: FaultRequest) {
-    if (this.refuses) return fail(invalidInput('There is no leader.'));
+    if (this.rejects) return fail(invalidInput('There is no leader.'));
     const nowMs = Date.now();
     const times = { injectedAtMs: nowMs, endsAtMs: nowMs + (request.durationMs ?? 0), healedAtMs: null };
     const id = `f${this.records.length + 1}`;
@@ -25,7 +25,7 @@ class PeerDispatcher {
 
   list() {
     for (const record of this.records)
-      if (record.state === 'active' && Date.now() >= (record.endsAtMs ?? 0)) record.state = this.ends;
+      if (record.state === 'active' && Date.now() >= (record.endsAtMs ?? 0)) record.state = this.finalState;
     return this.records;
   }
 }
@@ -39,19 +39,19 @@ const schedule = faultSchedule.parse({
   rounds: 2,
 });
 
-let service: PeerDispatcher;
+let service: FakeFaultService;
 let faults: ScheduledFaults;
 beforeEach(() => {
-  service = new PeerDispatcher();
-  faults = new ScheduledFaults(service, { run: async (act) => void (await act()) });
+  service = new FakeFaultService();
+  faults = new ScheduledFaults(service, { run: async (action) => void (await action()) });
 });
 
-const end = () => expect.poll(() => faults.view()?.state, { timeout: 10_000 }).not.toBe('running');
+const waitForEnd = () => expect.poll(() => faults.view()?.state, { timeout: 10_000 }).not.toBe('running');
 
 it('injects the faults in order in each round', async () => {
   expect(faults.start(schedule)).toMatchObject({ ok: true, value: { state: 'running', injected: 0 } });
   expect(faults.start(schedule)).toMatchObject({ ok: false, error: { code: 'wrongState' } });
-  await end();
+  await waitForEnd();
   const kinds = service.records.map(({ request }) => request.fault.kind);
   expect(kinds).toEqual(['kill', 'slowDisk', 'kill', 'slowDisk']);
   expect(faults.view()).toMatchObject({ state: 'done', injected: 4, skipped: 0, round: 1, step: 1 });
@@ -65,16 +65,16 @@ it('heals the active fault when stopped and injects no more', async () => {
 });
 
 it('ends when a fault cannot be undone', async () => {
-  service.ends = 'stuck';
+  service.finalState = 'stuck';
   faults.start(schedule);
-  await end();
+  await waitForEnd();
   expect(faults.view()).toMatchObject({ state: 'stuck', injected: 1 });
 });
 
 it('skips rejected faults and reports the reason', async () => {
-  service.refuses = true;
+  service.rejects = true;
   faults.start(schedule);
-  await end();
+  await waitForEnd();
   expect(faults.view()).toMatchObject({ state: 'done', skipped: 4, problem: 'There is no leader.' });
 });
 

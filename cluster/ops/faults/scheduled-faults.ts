@@ -11,22 +11,22 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { BackgroundTasks } from '../../supervisor/background-tasks.ts';
 
-const lookMs = 200;
+const pollPeriodMs = 200;
 
-interface PeerDispatcher {
+interface FaultInjector {
   inject(request: FaultRequest): Promise<Result<FaultRecord, ApiError>>;
   heal(id: string): Promise<unknown>;
   list(): readonly FaultRecord[];
 }
 
 export class ScheduledFaults {
-  readonly #service: PeerDispatcher;
+  readonly #service: FaultInjector;
   readonly #backgroundTasks: Pick<BackgroundTasks, 'run'>;
   #view: ScheduleView | null = null;
-  #halt = new AbortController();
+  #abort = new AbortController();
   #ended: Promise<void> = Promise.resolve();
 
-  constructor(service: PeerDispatcher, backgroundTasks: Pick<BackgroundTasks, 'run'>) {
+  constructor(service: FaultInjector, backgroundTasks: Pick<BackgroundTasks, 'run'>) {
     this.#service = service;
     this.#backgroundTasks = backgroundTasks;
   }
@@ -36,7 +36,7 @@ export class ScheduledFaults {
   }
 
   start(schedule: FaultSchedule): Result<ScheduleView, ApiError> {
-    if (this.#view?.state === 'running') return fail(runsAlready());
+    if (this.#view?.state === 'running') return fail(alreadyRunning());
     const view: ScheduleView = {
       schedule,
       state: 'running',
@@ -50,8 +50,8 @@ export class ScheduledFaults {
       problem: null,
     };
     this.#view = view;
-    this.#halt = new AbortController();
-    this.#ended = this.#backgroundTasks.run(() => this.#follow(schedule, this.#halt.signal));
+    this.#abort = new AbortController();
+    this.#ended = this.#backgroundTasks.run(() => this.#run(schedule, this.#abort.signal));
     return ok(view);
   }
 
@@ -65,19 +65,19 @@ export class ScheduledFaults {
   /** Like `stop`, without waiting. */
   halt(): void {
     if (this.#view?.state === 'running') this.#end('halted');
-    this.#halt.abort();
+    this.#abort.abort();
   }
 
-  async #follow({ steps, rounds, pauseMs }: FaultSchedule, signal: AbortSignal): Promise<void> {
+  async #run({ steps, rounds, pauseMs }: FaultSchedule, signal: AbortSignal): Promise<void> {
     for (let round = 0; round < rounds; round += 1) {
       for (const [step, request] of steps.entries()) {
         if (round + step > 0) {
-          this.#change({ step, round, nextAtMs: Date.now() + pauseMs });
+          this.#updateView({ step, round, nextAtMs: Date.now() + pauseMs });
           await pause(pauseMs, signal);
         }
         if (signal.aborted) return;
-        this.#change({ step, round, nextAtMs: null });
-        const isHealed = await this.#strike(request, signal);
+        this.#updateView({ step, round, nextAtMs: null });
+        const isHealed = await this.#runStep(request, signal);
         if (signal.aborted) return;
         if (!isHealed) return this.#end('stuck');
       }
@@ -86,15 +86,15 @@ export class ScheduledFaults {
   }
 
   /** Returns false if the fault is stuck. A rejected fault is skipped. */
-  async #strike(request: FaultRequest, signal: AbortSignal): Promise<boolean> {
+  async #runStep(request: FaultRequest, signal: AbortSignal): Promise<boolean> {
     const injected = await this.#service.inject(request);
     if (!injected.ok) {
-      this.#change({ skipped: (this.#view?.skipped ?? 0) + 1, problem: injected.error.what });
+      this.#updateView({ skipped: (this.#view?.skipped ?? 0) + 1, problem: injected.error.what });
       return true;
     }
-    this.#change({ injected: (this.#view?.injected ?? 0) + 1 });
+    this.#updateView({ injected: (this.#view?.injected ?? 0) + 1 });
     const { id } = injected.value;
-    while (this.#stateOf(id) === 'active' && !signal.aborted) await pause(lookMs, signal);
+    while (this.#stateOf(id) === 'active' && !signal.aborted) await pause(pollPeriodMs, signal);
     if (signal.aborted) await this.#service.heal(id);
     return this.#stateOf(id) !== 'stuck';
   }
@@ -105,10 +105,10 @@ export class ScheduledFaults {
   }
 
   #end(state: ScheduleView['state']): void {
-    this.#change({ state, endedAtMs: Date.now(), nextAtMs: null });
+    this.#updateView({ state, endedAtMs: Date.now(), nextAtMs: null });
   }
 
-  #change(changed: Partial<ScheduleView>): void {
+  #updateView(changed: Partial<ScheduleView>): void {
     if (this.#view?.state === 'running') this.#view = { ...this.#view, ...changed };
   }
 }
@@ -118,7 +118,7 @@ async function pause(delayMs: number, signal: AbortSignal): Promise<void> {
   await sleep(delayMs, null, { signal }).catch(() => null);
 }
 
-function runsAlready(): ApiError {
+function alreadyRunning(): ApiError {
   return {
     code: 'wrongState',
     what: faultsMessages.scheduleRunning,

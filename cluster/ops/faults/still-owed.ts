@@ -1,29 +1,30 @@
 /** Detects faults that ended without a heal command, for example because an operator restarted the member. */
 import { unreachable } from '../../base/assert.ts';
-import { isFelt } from '../../fault/felt-faults.ts';
-import { activeFaultOf, type FaultEntry, rowOf, type UndoStep } from './fault-entry.ts';
-import type { FaultSite } from './fault-site.ts';
+import { isInEffect } from '../../fault/felt-faults.ts';
+import { activeFaultOf, type FaultEntry, metadataOf, type UndoStep } from './fault-entry.ts';
+import type { FaultContext } from './fault-site.ts';
 
-type FaultContext = Pick<FaultSite, 'memberProcesses' | 'ensembleStore' | 'zombies'>;
+type Dependencies = Pick<FaultContext, 'memberProcesses' | 'ensembleStore' | 'removedMembers'>;
 
 /**
  * Whether an open fault has no effect and nothing to undo. A stuck fault qualifies once its member is
  * replaced.
  */
-export function isOver(site: FaultContext, entry: FaultEntry): boolean {
-  const isDone = rowOf(entry).lasts === 'deed' || !isFelt(activeFaultOf(entry), site.memberProcesses.ids);
+export function isFaultResolved(context: Dependencies, entry: FaultEntry): boolean {
+  const hasNoEffect =
+    metadataOf(entry).lasts === 'deed' || !isInEffect(activeFaultOf(entry), context.memberProcesses.ids);
   return (
     entry.record.state !== 'healed' &&
-    isDone &&
-    entry.owed.every((step) => isMoot(site, { fault: entry.record.id, step }))
+    hasNoEffect &&
+    entry.owed.every((step) => isStepObsolete(context, { fault: entry.record.id, step }))
   );
 }
 
-function isMoot(
-  { memberProcesses, ensembleStore, zombies }: FaultContext,
+function isStepObsolete(
+  { memberProcesses, ensembleStore, removedMembers }: Dependencies,
   { fault, step }: { readonly fault: string; readonly step: UndoStep },
 ): boolean {
-  if (step.kind === 'endZombie') return !zombies.isWalking(fault, step.member);
+  if (step.kind === 'endZombie') return !removedMembers.isRunning(fault, step.member);
   const member = memberProcesses.get(step.member);
   if (member === null) return !['endLoad', 'clearLoad'].includes(step.kind);
   const isUp = member.state.kind === 'up';

@@ -9,8 +9,9 @@ import { strayFolder } from '../../supervisor/mistake.ts';
  */
 export function clearStrayFolder(data: string): void {
   const stray = strayFolder(data);
-  const isOfNoUse = directoryState(data) === 'present' || ['absent', 'empty'].includes(directoryState(stray));
-  if (isOfNoUse) {
+  const isDisposable =
+    directoryState(data) === 'present' || ['absent', 'empty'].includes(directoryState(stray));
+  if (isDisposable) {
     rmSync(stray, { recursive: true, force: true });
     return;
   }

@@ -7,10 +7,10 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
-import { type FileDamage, type FileEdit, logFiles, makeEdits } from './file-edits.ts';
-import { endProcess, startAgain, strikeEach } from './strike-processes.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
+import { applyEdits, type FileDamage, type FileEdit, logFiles } from './file-edits.ts';
+import { forEachTarget, restartAfterInjection, terminateProcess } from './strike-processes.ts';
 
 type FileFault = Extract<Fault, { readonly kind: 'tearTail' | 'flipBits' | 'deleteFiles' }>;
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
@@ -19,50 +19,57 @@ type Outcome<Value> = Promise<Result<Value, ApiError>>;
 const planTimeoutMs = 60_000;
 
 /** All targets are down at the same time, as in a shared power failure. */
-export async function strikeFiles(site: FaultSite, hand: FaultInHand, fault: FileFault): Outcome<null> {
+export async function injectFileFault(
+  context: FaultContext,
+  handle: FaultHandle,
+  fault: FileFault,
+): Outcome<null> {
   const how = fault.kind === 'tearTail' ? 'kill' : 'stop';
-  const wereUp: Member[] = [];
-  const ended = await strikeEach(site, hand, async (member) => {
-    const outcome = await endProcess(site, hand, { member, how });
-    if (outcome.ok && outcome.value === 'ended') wereUp.push(member);
+  const wereRunning: Member[] = [];
+  const stopped = await forEachTarget(context, handle, async (member) => {
+    const outcome = await terminateProcess(context, handle, { member, how });
+    if (outcome.ok && outcome.value === 'ended') wereRunning.push(member);
     return outcome;
   });
-  if (!ended.ok) return ended;
-  for (const member of site.memberProcesses.members.filter(({ id }) => hand.members.includes(id))) {
-    const struck = await site.memberProcesses.whileDown(member.id, () => edit(site, hand, { member, fault }));
-    if (!struck.ok) return struck;
+  if (!stopped.ok) return stopped;
+  for (const member of context.memberProcesses.members.filter(({ id }) => handle.members.includes(id))) {
+    const damaged = await context.memberProcesses.whileDown(member.id, () =>
+      damageFiles(context, handle, { member, fault }),
+    );
+    if (!damaged.ok) return damaged;
   }
-  if (fault.leave === 'running') await Promise.all(wereUp.map((member) => startAgain(hand, member)));
+  if (fault.leave === 'running')
+    await Promise.all(wereRunning.map((member) => restartAfterInjection(handle, member)));
   return ok(null);
 }
 
-async function edit(
-  site: FaultSite,
-  hand: FaultInHand,
+async function damageFiles(
+  context: FaultContext,
+  handle: FaultHandle,
   { member, fault }: { readonly member: Member; readonly fault: FileFault },
 ): Outcome<null> {
   const { id, folders } = member;
-  const planned = await planEdits(site, hand, { member, fault });
+  const planned = await planEdits(context, handle, { member, fault });
   if (!planned.ok) return planned;
   const edits = planned.value;
-  const incarnation = site.ensembleStore.member(id)?.incarnation ?? 0;
+  const incarnation = context.ensembleStore.member(id)?.incarnation ?? 0;
   const log = [...logFiles(folders.data)];
-  const owed = hand.owe({ kind: 'files', member: id, incarnation, log, edits });
-  if (!owed.ok) return owed;
-  makeEdits({ data: folders.data, kept: hand.foldersOf(id).data }, edits);
-  for (const line of describeEdits(edits)) hand.did(line, id);
+  const recorded = handle.addUndoStep({ kind: 'files', member: id, incarnation, log, edits });
+  if (!recorded.ok) return recorded;
+  applyEdits({ data: folders.data, stash: handle.foldersOf(id).data }, edits);
+  for (const line of describeEdits(edits)) handle.log(line, id);
   return ok(null);
 }
 
 async function planEdits(
-  site: FaultSite,
-  hand: FaultInHand,
+  context: FaultContext,
+  handle: FaultHandle,
   { member: { id, folders }, fault }: { readonly member: Member; readonly fault: FileFault },
 ): Outcome<FileEdit[]> {
-  const damage = damageOf(site, fault);
+  const damage = damageOf(context, fault);
   if (damage === null) return ok([{ kind: 'remove', file: '' }]);
-  const seed = `${hand.entry.record.request.seed}/files ${id}`;
-  const planned = await site.offline.run(
+  const seed = `${handle.entry.record.request.seed}/files ${id}`;
+  const planned = await context.offline.run(
     'planDamage',
     { folder: folders.data, damage, seed },
     { timeoutMs: planTimeoutMs },
@@ -70,11 +77,11 @@ async function planEdits(
   if (!planned.ok) return planned;
   return planned.value.problem === null
     ? ok(planned.value.edits)
-    : fail(notChanged(id, planned.value.problem));
+    : fail(damageFailed(id, planned.value.problem));
 }
 
 /** Null means that the entire directory is removed. */
-function damageOf({ view }: FaultSite, fault: FileFault): FileDamage | null {
+function damageOf({ view }: FaultContext, fault: FileFault): FileDamage | null {
   switch (fault.kind) {
     case 'tearTail':
       return { kind: fault.kind };
@@ -94,18 +101,21 @@ function damageOf({ view }: FaultSite, fault: FileFault): FileDamage | null {
 function describeEdits(edits: readonly FileEdit[]): readonly DisplayText[] {
   const files = [...new Set(edits.map(({ file }) => file))];
   return files.map((file) => {
-    const own = edits.filter((one) => one.file === file);
-    const [first] = own;
+    const fileEdits = edits.filter((item) => item.file === file);
+    const [first] = fileEdits;
     if (first?.kind === 'remove')
       return file === '' ? faultsMessages.directoryRemoved : faultsMessages.fileRemoved({ file });
     if (first?.kind === 'cut') return faultsMessages.fileTruncated({ file, lengthBytes: first.lengthBytes });
-    const places = own.flatMap((one) => (one.kind === 'change' ? [one.offset] : []));
-    return faultsMessages.bitsFlipped({ count: places.length, file, offsets: places.slice(0, 5).join(', '),
+    const offsets = fileEdits.flatMap((item) => (item.kind === 'change' ? [item.offset] : []));
+    return faultsMessages.bitsFlipped({
+      count: offsets.length,
+      file,
+      offsets: offsets.slice(0, 5).join(', '),
     });
   });
 }
 
-function notChanged(member: number, problem: DisplayText): ApiError {
+function damageFailed(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
     what: faultsMessages.damageFailed({ member, problem }),
     meaning: faultsMessages.rolledBack,

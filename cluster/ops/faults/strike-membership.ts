@@ -6,8 +6,8 @@ import { operationFailed } from '../../supervisor/failures.ts';
 import { requestOf } from '../../supervisor/member-asks.ts';
 import { drawIncarnation } from '../../supervisor/plan.ts';
 import { noLeader } from '../membership/refusals.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
 import { misconfigure } from './misconfigure.ts';
 
 type Outcome = Promise<Result<null, ApiError>>;
@@ -16,48 +16,48 @@ type Outcome = Promise<Result<null, ApiError>>;
  * Adds a voter, then restarts it on the wrong address. It has to join normally first, because an unreachable
  * learner is never promoted.
  */
-export async function addUnreachable(site: FaultSite, hand: FaultInHand): Outcome {
+export async function addUnreachable(context: FaultContext, handle: FaultHandle): Outcome {
   const request = { kind: 'add', promote: true } as const;
-  const planned = site.changes.plan(request);
+  const planned = context.changes.plan(request);
   if (!planned.ok) return planned;
   const { member } = planned.value;
   // The fault affects the new member, regardless of the requested target.
-  const { record } = hand.entry;
-  const owed = hand.prepare({
+  const { record } = handle.entry;
+  const recorded = handle.writeAhead({
     record: { ...record, members: [member] },
     owed: [{ kind: 'takeOut', member }],
   });
-  if (!owed.ok) return owed;
-  const added = await site.changes.carryOut(request);
+  if (!recorded.ok) return recorded;
+  const added = await context.changes.carryOut(request);
   if (!added.ok) return added;
   const { state, error, member: id } = added.value;
-  if (state !== 'done') return fail(error ?? notAdded(id));
-  hand.did(faultsMessages.voterAdded, id);
-  const joined = site.memberProcesses.get(id);
+  if (state !== 'done') return fail(error ?? addFailed(id));
+  handle.log(faultsMessages.voterAdded, id);
+  const joined = context.memberProcesses.get(id);
   return joined === null
-    ? fail(notAdded(id))
-    : misconfigure(site, hand, { member: joined, what: 'ownAddress' });
+    ? fail(addFailed(id))
+    : misconfigure(context, handle, { member: joined, what: 'ownAddress' });
 }
 
 /** Asks the leader to add existing members, which it is expected to reject. */
-export async function addTwice(site: FaultSite, hand: FaultInHand): Outcome {
-  const leader = site.memberProcesses.get(site.view().leader ?? 0);
+export async function addTwice(context: FaultContext, handle: FaultHandle): Outcome {
+  const leader = context.memberProcesses.get(context.view().leader ?? 0);
   if (leader === null) return fail(noLeader());
-  for (const member of hand.members) {
-    const seat = { member, incarnation: drawIncarnation() };
-    const answer = await requestOf(leader, { kind: 'addLearner', seat });
-    if (!answer.ok) return answer;
-    hand.did(
-      answer.value === null
+  for (const member of handle.members) {
+    const identity = { member, incarnation: drawIncarnation() };
+    const response = await requestOf(leader, { kind: 'addLearner', seat: identity });
+    if (!response.ok) return response;
+    handle.log(
+      response.value === null
         ? faultsMessages.duplicateAdded
-        : faultsMessages.duplicateRejected({ reason: answer.value }),
+        : faultsMessages.duplicateRejected({ reason: response.value }),
       member,
     );
   }
   return ok(null);
 }
 
-function notAdded(member: number): ApiError {
+function addFailed(member: number): ApiError {
   return operationFailed(member, {
     what: faultsMessages.addFailed({ member }),
     meaning: faultsMessages.addFailedDetail,

@@ -4,66 +4,70 @@ import { faultsMessages } from '../../base/i18n/messages/faults.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { unknownMember } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 
 /** Runs concurrently on all targets and returns the first failure. */
-export async function strikeEach(
-  site: FaultSite,
-  hand: FaultInHand,
-  strike: (member: Member) => Outcome<unknown>,
+export async function forEachTarget(
+  context: FaultContext,
+  handle: FaultHandle,
+  inject: (member: Member) => Outcome<unknown>,
 ): Outcome<null> {
   const outcomes = await Promise.all(
-    hand.members.map((id) => {
-      const member = site.memberProcesses.get(id);
-      return member === null ? Promise.resolve(fail(unknownMember(id))) : strike(member);
+    handle.members.map((id) => {
+      const member = context.memberProcesses.get(id);
+      return member === null ? Promise.resolve(fail(unknownMember(id))) : inject(member);
     }),
   );
   return outcomes.find((outcome) => !outcome.ok) ?? ok(null);
 }
 
 /** Kills or stops a running member, after recording an undo step that starts it. */
-export async function endProcess(
-  site: FaultSite,
-  hand: FaultInHand,
+export async function terminateProcess(
+  context: FaultContext,
+  handle: FaultHandle,
   { member, how }: { readonly member: Member; readonly how: 'kill' | 'stop' },
 ): Outcome<'ended' | 'wasDown'> {
   const { id, launches: launch } = member;
   if (member.isDown) {
-    hand.did(faultsMessages.alreadyDown, id);
+    handle.log(faultsMessages.alreadyDown, id);
     return ok('wasDown');
   }
-  const owed = hand.owe({ kind: 'start', member: id, launch });
-  if (!owed.ok) return owed;
-  const unseen = site.drill === null ? 'asked' : 'unseen';
-  const ended = how === 'kill' ? await member.kill(unseen) : await member.stop();
+  const recorded = handle.addUndoStep({ kind: 'start', member: id, launch });
+  if (!recorded.ok) return recorded;
+  const visibility = context.drill === null ? 'asked' : 'unseen';
+  const ended = how === 'kill' ? await member.kill(visibility) : await member.stop();
   // Ignore the error if the process exited on its own in the meantime.
   if (!ended.ok && !member.isDown) return ended;
-  hand.did(how === 'kill' ? faultsMessages.killed : faultsMessages.stopped, id);
+  handle.log(how === 'kill' ? faultsMessages.killed : faultsMessages.stopped, id);
   return ok('ended');
 }
 
 /** A failed start is only logged, because it may be the intended effect of the fault. */
-export async function startAgain(hand: FaultInHand, member: Member): Promise<void> {
-  if (hand.isCalledOff || !member.isDown) return;
+export async function restartAfterInjection(handle: FaultHandle, member: Member): Promise<void> {
+  if (handle.isCancelled || !member.isDown) return;
   const started = await member.start();
-  hand.did(
+  handle.log(
     started.ok ? faultsMessages.restarted : faultsMessages.startFailed({ reason: started.error.what }),
     member.id,
   );
 }
 
-export function pauseProcess(site: FaultSite, hand: FaultInHand, member: Member): Result<null, ApiError> {
+export function pauseProcess(
+  context: FaultContext,
+  handle: FaultHandle,
+  member: Member,
+): Result<null, ApiError> {
   const { id, launches: launch } = member;
   if (member.isDown || member.isStill) {
-    hand.did(member.isDown ? faultsMessages.alreadyDown : faultsMessages.alreadyPaused, id);
+    handle.log(member.isDown ? faultsMessages.alreadyDown : faultsMessages.alreadyPaused, id);
     return ok(null);
   }
-  const owed = hand.owe({ kind: 'resume', member: id, launch });
-  if (!owed.ok) return owed;
-  const paused = member.pause(site.drill === null ? 'asked' : 'unseen');
-  if (paused.ok) hand.did(faultsMessages.paused, id);
+  const recorded = handle.addUndoStep({ kind: 'resume', member: id, launch });
+  if (!recorded.ok) return recorded;
+  const paused = member.pause(context.drill === null ? 'asked' : 'unseen');
+  if (paused.ok) handle.log(faultsMessages.paused, id);
   return paused;
 }

@@ -2,33 +2,40 @@
 import type { ApiError } from '../../api/errors.ts';
 import { unreachable } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
 import { misconfigure } from './misconfigure.ts';
-import { strikeFiles } from './strike-files.ts';
+import { injectFileFault } from './strike-files.ts';
 import { addTwice, addUnreachable } from './strike-membership.ts';
-import { endProcess, pauseProcess, strikeEach } from './strike-processes.ts';
+import { forEachTarget, pauseProcess, terminateProcess } from './strike-processes.ts';
 
-export async function strike(site: FaultSite, hand: FaultInHand): Promise<Result<null, ApiError>> {
-  const { fault } = hand.entry.record.request;
+export async function applyFault(
+  context: FaultContext,
+  handle: FaultHandle,
+): Promise<Result<null, ApiError>> {
+  const { fault } = handle.entry.record.request;
   switch (fault.kind) {
     case 'kill':
     case 'stop':
-      return strikeEach(site, hand, (member) => endProcess(site, hand, { member, how: fault.kind }));
+      return forEachTarget(context, handle, (member) =>
+        terminateProcess(context, handle, { member, how: fault.kind }),
+      );
     case 'pause':
-      return strikeEach(site, hand, async (member) => pauseProcess(site, hand, member));
+      return forEachTarget(context, handle, async (member) => pauseProcess(context, handle, member));
     case 'tearTail':
     case 'flipBits':
     case 'deleteFiles':
-      return strikeFiles(site, hand, fault);
+      return injectFileFault(context, handle, fault);
     case 'misconfigure':
-      return strikeEach(site, hand, (member) => misconfigure(site, hand, { member, what: fault.what }));
+      return forEachTarget(context, handle, (member) =>
+        misconfigure(context, handle, { member, what: fault.what }),
+      );
     case 'misuseMembership':
-      return fault.how === 'twice' ? addTwice(site, hand) : addUnreachable(site, hand);
+      return fault.how === 'twice' ? addTwice(context, handle) : addUnreachable(context, handle);
     case 'zombie':
-      return raiseAll(site, hand);
+      return startRemovedMembers(context, handle);
     case 'load':
-      return site.loads.begin(hand, { load: fault, servers: serversOf(site, hand) });
+      return context.loads.start(handle, { load: fault, servers: connectStringOf(context, handle) });
     case 'starve':
     case 'crashAt':
     case 'partition':
@@ -50,15 +57,18 @@ export async function strike(site: FaultSite, hand: FaultInHand): Promise<Result
   }
 }
 
-function serversOf({ view }: FaultSite, { members }: FaultInHand): string {
-  const struck = view().members.filter(({ id }) => members.includes(id));
-  return struck.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
+function connectStringOf({ view }: FaultContext, { members }: FaultHandle): string {
+  const targets = view().members.filter(({ id }) => members.includes(id));
+  return targets.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
 }
 
-async function raiseAll({ zombies }: FaultSite, hand: FaultInHand): Promise<Result<null, ApiError>> {
-  for (const id of hand.members) {
-    const raised = await zombies.raise(hand, id);
-    if (!raised.ok) return raised;
+async function startRemovedMembers(
+  { removedMembers }: FaultContext,
+  handle: FaultHandle,
+): Promise<Result<null, ApiError>> {
+  for (const id of handle.members) {
+    const started = await removedMembers.start(handle, id);
+    if (!started.ok) return started;
   }
   return ok(null);
 }

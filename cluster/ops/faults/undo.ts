@@ -9,16 +9,16 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { operationFailed } from '../../supervisor/failures.ts';
 import type { Member } from '../../supervisor/member.ts';
 import type { MemberProcesses } from '../../supervisor/member-processes.ts';
-import { attempt } from './attempt.ts';
+import { catchSystemError } from './attempt.ts';
 import type { UndoStep } from './fault-entry.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
-import type { FaultSite } from './fault-site.ts';
-import { putBack } from './put-back.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
+import type { FaultContext } from './fault-site.ts';
+import { restoreFiles } from './put-back.ts';
 import { clearStrayFolder } from './stray-folder.ts';
 
 type StepOf<Kind extends UndoStep['kind']> = Extract<UndoStep, { readonly kind: Kind }>;
 /** A description of what was done, or null if nothing was needed. */
-type Undone = Promise<Result<DisplayText | null, ApiError>>;
+type UndoResult = Promise<Result<DisplayText | null, ApiError>>;
 
 /** Files are restored before members start. Steps that require a quorum run last. */
 const phases: readonly (readonly UndoStep['kind'][])[] = [
@@ -29,65 +29,67 @@ const phases: readonly (readonly UndoStep['kind'][])[] = [
 ];
 
 /** Expects the newest fault first. Returns errors by fault ID; failed steps remain pending. */
-export async function undoDeeds(
-  site: FaultSite,
-  hands: readonly FaultInHand[],
+export async function runUndoSteps(
+  context: FaultContext,
+  handles: readonly FaultHandle[],
 ): Promise<ReadonlyMap<string, DisplayText>> {
   const stuck = new Map<string, DisplayText>();
   for (const kinds of phases) {
-    const undo = async (hand: FaultInHand, step: UndoStep): Promise<void> => {
-      const undone = await attempt(() => undoStep(site, hand, step));
+    const undo = async (handle: FaultHandle, step: UndoStep): Promise<void> => {
+      const undone = await catchSystemError(() => undoStep(context, handle, step));
       if (!undone.ok) {
-        stuck.set(hand.id, undone.error.what);
+        stuck.set(handle.id, undone.error.what);
         return;
       }
-      if (undone.value !== null) hand.did(undone.value, step.member);
-      hand.settle(step);
+      if (undone.value !== null) handle.log(undone.value, step.member);
+      handle.removeUndoSteps(step);
     };
-    const steps = hands.flatMap((hand) =>
-      hand.entry.owed
+    const steps = handles.flatMap((handle) =>
+      handle.entry.owed
         .toReversed()
         .filter(({ kind }) => kinds.includes(kind))
-        .map((step) => ({ hand, step })),
+        .map((step) => ({ handle, step })),
     );
-    if (kinds.includes('start')) await Promise.all(steps.map(({ hand, step }) => undo(hand, step)));
-    else for (const { hand, step } of steps) await undo(hand, step);
+    if (kinds.includes('start')) await Promise.all(steps.map(({ handle, step }) => undo(handle, step)));
+    else for (const { handle, step } of steps) await undo(handle, step);
   }
   return stuck;
 }
 
-function undoStep(site: FaultSite, hand: FaultInHand, step: UndoStep): Undone {
+function undoStep(context: FaultContext, handle: FaultHandle, step: UndoStep): UndoResult {
   switch (step.kind) {
     case 'start':
-      return start(site.memberProcesses, step);
+      return startMember(context.memberProcesses, step);
     case 'resume':
-      return resume(site.memberProcesses.get(step.member), step);
+      return resumeMember(context.memberProcesses.get(step.member), step);
     case 'files':
-      return putFilesBack(site, hand, step);
+      return undoFileFault(context, handle, step);
     case 'correct':
-      return correct(site, hand, step.member);
+      return restoreConfiguration(context, handle, step.member);
     case 'takeOut':
-      return takeOut(site, step.member);
+      return removeAddedMember(context, step.member);
     case 'endZombie':
-      return site.zombies.end(hand, step.member).then(() => ok(faultsMessages.zombieStopped));
+      return context.removedMembers.stop(handle, step.member).then(() => ok(faultsMessages.zombieStopped));
     case 'endLoad':
-      return site.loads.end(hand).then((was) => ok(was ? faultsMessages.loadStopped : null));
+      return context.loads
+        .stop(handle)
+        .then((wasRunning) => ok(wasRunning ? faultsMessages.loadStopped : null));
     case 'clearLoad':
-      return site.loads.clear(hand, site);
+      return context.loads.clear(handle, context);
     default:
       return unreachable(step);
   }
 }
 
-export async function start(
+export async function startMember(
   memberProcesses: MemberProcesses,
   { member: id, launch }: StepOf<'start'>,
-): Undone {
+): UndoResult {
   const member = memberProcesses.get(id);
   if (member === null || !member.isDown) return ok(null);
   // The fault is responsible if the member has not been started since, or was started and crashed.
-  const isOurs = member.launches === launch || member.fellAtMs !== null;
-  if (!isOurs) return ok(faultsMessages.leftStopped);
+  const isCausedByFault = member.launches === launch || member.fellAtMs !== null;
+  if (!isCausedByFault) return ok(faultsMessages.leftStopped);
   const started = await member.start();
   // A concurrent start also counts as success.
   if (started.ok || !member.isDown) return ok(faultsMessages.started);
@@ -95,51 +97,56 @@ export async function start(
   return memberProcesses.mistakeOf(id) === null ? started : ok(faultsMessages.startBlocked);
 }
 
-async function resume(member: Member | null, { launch }: StepOf<'resume'>): Undone {
+async function resumeMember(member: Member | null, { launch }: StepOf<'resume'>): UndoResult {
   if (member === null || member.launches !== launch || !member.isStill) return ok(null);
   const resumed = member.resume();
   return resumed.ok || !member.isStill ? ok(faultsMessages.resumed) : resumed;
 }
 
-async function putFilesBack(site: FaultSite, hand: FaultInHand, step: StepOf<'files'>): Undone {
+async function undoFileFault(context: FaultContext, handle: FaultHandle, step: StepOf<'files'>): UndoResult {
   const { member: id } = step;
-  const member = site.memberProcesses.get(id);
-  const act = async (): Undone => ok(putBack(site.ensembleStore, { kept: hand.foldersOf(id).data, step }));
+  const member = context.memberProcesses.get(id);
+  const restore = async (): UndoResult =>
+    ok(restoreFiles(context.ensembleStore, { stash: handle.foldersOf(id).data, step }));
   // For a running member, `restoreFiles` leaves the data directory unchanged.
-  return member === null || !member.isDown ? act() : site.memberProcesses.whileDown(id, act);
+  return member === null || !member.isDown ? restore() : context.memberProcesses.whileDown(id, restore);
 }
 
 /** Restarts a running member with the corrected configuration. A stopped member is left to the `start` step. */
-export async function correct({ memberProcesses }: FaultSite, hand: FaultInHand, id: number): Undone {
-  const isNews = memberProcesses.correct(id, hand.id);
+export async function restoreConfiguration(
+  { memberProcesses }: FaultContext,
+  handle: FaultHandle,
+  id: number,
+): UndoResult {
+  const hasChanged = memberProcesses.correct(id, handle.id);
   const member = memberProcesses.get(id);
   if (member === null) return ok(null);
-  const wasUp = isNews && !member.isDown;
+  const wasUp = hasChanged && !member.isDown;
   // Stop the member first: it may be using the directory that is about to be removed.
-  if (wasUp) await stopForNow(hand, member);
-  const isRight = memberProcesses.mistakeOf(id) === null;
-  if (isRight) clearStrayFolder(member.folders.data);
-  if (!isNews) return ok(null);
+  if (wasUp) await stopForRestart(handle, member);
+  const isCorrect = memberProcesses.mistakeOf(id) === null;
+  if (isCorrect) clearStrayFolder(member.folders.data);
+  if (!hasChanged) return ok(null);
   const started = wasUp ? await member.start() : ok(null);
   // A failed start is expected while another misconfiguration remains.
-  return started.ok || !isRight ? ok(faultsMessages.configurationRestored) : started;
+  return started.ok || !isCorrect ? ok(faultsMessages.configurationRestored) : started;
 }
 
 /** Records a `start` step first, so that a later failure cannot leave the member down. */
-async function stopForNow(hand: FaultInHand, member: Member): Promise<void> {
+async function stopForRestart(handle: FaultHandle, member: Member): Promise<void> {
   const { id, launches: launch } = member;
-  const others = hand.entry.owed.filter((step) => step.kind !== 'start' || step.member !== id);
-  hand.update({ owed: [...others, { kind: 'start', member: id, launch }] });
+  const others = handle.entry.owed.filter((step) => step.kind !== 'start' || step.member !== id);
+  handle.update({ owed: [...others, { kind: 'start', member: id, launch }] });
   await member.stop();
 }
 
-async function takeOut({ ensembleStore, changes }: FaultSite, member: number): Undone {
+async function removeAddedMember({ ensembleStore, changes }: FaultContext, member: number): UndoResult {
   if (ensembleStore.member(member) === null) return ok(null);
   if (changes.unfinished?.member === member) changes.abandon();
   const removed = await changes.carryOut({ kind: 'remove', member });
   if (!removed.ok) return removed;
   const { state, error, archive } = removed.value;
-  if (state !== 'done') return fail(error ?? notTakenOut(member));
+  if (state !== 'done') return fail(error ?? removeFailed(member));
   if (archive !== null) removeArchived(join(ensembleStore.path, archive));
   return ok(faultsMessages.memberRemoved);
 }
@@ -150,7 +157,7 @@ function removeArchived(folder: string): void {
   if (readdirSync(dirname(folder)).length === 0) rmdirSync(dirname(folder));
 }
 
-function notTakenOut(member: number): ApiError {
+function removeFailed(member: number): ApiError {
   return operationFailed(member, {
     what: faultsMessages.removeFailed({ member }),
     meaning: faultsMessages.removeFailedDetail,

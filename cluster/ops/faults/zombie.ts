@@ -17,60 +17,63 @@ import { planPorts } from '../../supervisor/ports.ts';
 import { ReportOrder } from '../../supervisor/report-order.ts';
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
 import type { DrillOptions } from '../../supervisor/supervisor-options.ts';
-import type { FaultInHand } from './fault-in-hand.ts';
+import type { FaultHandle } from './fault-in-hand.ts';
 
-type Buried = Tombstone & { readonly archive: string };
+type ArchivedMember = Tombstone & { readonly archive: string };
 
 /** The latest archived incarnation of each removed member, by member ID. */
-export function buried(dataFolder: string, { removed }: EnsembleRecord): ReadonlyMap<number, Buried> {
-  const found = new Map<number, Buried>();
+export function archivedMembers(
+  dataFolder: string,
+  { removed }: EnsembleRecord,
+): ReadonlyMap<number, ArchivedMember> {
+  const byId = new Map<number, ArchivedMember>();
   for (const { archive, ...tombstone } of removed) {
     if (archive !== null && existsSync(join(dataFolder, archive)))
-      found.set(tombstone.member, { ...tombstone, archive });
+      byId.set(tombstone.member, { ...tombstone, archive });
   }
-  return found;
+  return byId;
 }
 
-export interface Graveyard {
+export interface RemovedMemberOptions {
   readonly ensembleStore: EnsembleStore;
   readonly spawn: SpawnPort;
   readonly memberModule: string;
   readonly drill: DrillOptions | null;
 }
 
-export class Zombies {
-  readonly #graveyard: Graveyard;
-  readonly #walking = new Map<string, Member>();
+export class RemovedMemberProcesses {
+  readonly #options: RemovedMemberOptions;
+  readonly #processes = new Map<string, Member>();
 
-  constructor(graveyard: Graveyard) {
-    this.#graveyard = graveyard;
+  constructor(options: RemovedMemberOptions) {
+    this.#options = options;
   }
 
   /** Runs on a copy, so that the archive is not modified. */
-  async raise(hand: FaultInHand, id: number): Promise<Result<null, ApiError>> {
-    const { ensembleStore, spawn, memberModule, drill } = this.#graveyard;
-    const graves = buried(ensembleStore.path, ensembleStore.record);
-    const grave = graves.get(id);
-    if (grave === undefined) return fail(nobodyBuried([...graves.keys()]));
-    const owed = hand.owe({ kind: 'endZombie', member: id });
-    if (!owed.ok) return owed;
-    const folders = hand.foldersOf(id);
-    const ports = await planPorts([grave.place?.clientPort ?? 0, grave.place?.peerPort ?? 0]);
+  async start(handle: FaultHandle, id: number): Promise<Result<null, ApiError>> {
+    const { ensembleStore, spawn, memberModule, drill } = this.#options;
+    const archives = archivedMembers(ensembleStore.path, ensembleStore.record);
+    const archived = archives.get(id);
+    if (archived === undefined) return fail(noArchive([...archives.keys()]));
+    const recorded = handle.addUndoStep({ kind: 'endZombie', member: id });
+    if (!recorded.ok) return recorded;
+    const folders = handle.foldersOf(id);
+    const ports = await planPorts([archived.place?.clientPort ?? 0, archived.place?.peerPort ?? 0]);
     const [clientPort, peerPort] = ports ?? [];
     if (clientPort === undefined || peerPort === undefined)
-      return fail(notRaised(id, faultsMessages.noFreePort));
+      return fail(startFailed(id, faultsMessages.noFreePort));
     try {
-      await cp(join(ensembleStore.path, grave.archive), folders.data, { recursive: true });
+      await cp(join(ensembleStore.path, archived.archive), folders.data, { recursive: true });
     } catch (failure) {
-      return fail(notRaised(id, errorText(failure)));
+      return fail(startFailed(id, errorText(failure)));
     }
-    const record = asItWas(ensembleStore.record, grave, { clientPort, peerPort });
+    const record = recordBeforeRemoval(ensembleStore.record, archived, { clientPort, peerPort });
     const member = new Member(id, folders, {
       reportOrder: new ReportOrder(),
       spawn,
       memberModule,
       configuration: () =>
-        configurationOf(id, { dataFolder: hand.folder, record, faults: noMemberFaults, drill }),
+        configurationOf(id, { dataFolder: handle.folder, record, faults: noMemberFaults, drill }),
       refusal: () => null,
       created: () => undefined,
       changed: () => undefined,
@@ -81,33 +84,33 @@ export class Zombies {
         reason: faultsMessages.zombieReconfigRejected,
       }),
     });
-    this.#walking.set(nameOf(hand, id), member);
+    this.#processes.set(keyOf(handle, id), member);
     const started = await member.start();
     const what = faultsMessages.zombieStarted({ clientPort });
-    hand.did(started.ok ? what : faultsMessages.startFailed({ reason: started.error.what }), id);
+    handle.log(started.ok ? what : faultsMessages.startFailed({ reason: started.error.what }), id);
     return ok(null);
   }
 
   /** A process exits on its own once it learns that its member was removed. */
-  isWalking(fault: string, id: number): boolean {
-    return this.#walking.get(nameOf({ id: fault }, id))?.isDown === false;
+  isRunning(fault: string, id: number): boolean {
+    return this.#processes.get(keyOf({ id: fault }, id))?.isDown === false;
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#walking.values()].map((member) => member.close()));
+    await Promise.all([...this.#processes.values()].map((member) => member.close()));
   }
 
-  async end(hand: FaultInHand, id: number): Promise<void> {
-    await this.#walking.get(nameOf(hand, id))?.close();
-    this.#walking.delete(nameOf(hand, id));
+  async stop(handle: FaultHandle, id: number): Promise<void> {
+    await this.#processes.get(keyOf(handle, id))?.close();
+    this.#processes.delete(keyOf(handle, id));
   }
 }
 
-function nameOf(hand: Pick<FaultInHand, 'id'>, id: number): string {
-  return `${hand.id} ${id}`;
+function keyOf(handle: Pick<FaultHandle, 'id'>, id: number): string {
+  return `${handle.id} ${id}`;
 }
 
-function asItWas(
+function recordBeforeRemoval(
   record: EnsembleRecord,
   { member: id, incarnation }: Tombstone,
   ports: { readonly clientPort: number; readonly peerPort: number },
@@ -123,7 +126,7 @@ function asItWas(
 }
 
 /** `members` lists the members that do have an archive. */
-export function nobodyBuried(members: readonly number[]): ApiError {
+export function noArchive(members: readonly number[]): ApiError {
   return {
     code: 'refused',
     what:
@@ -136,7 +139,7 @@ export function nobodyBuried(members: readonly number[]): ApiError {
   };
 }
 
-function notRaised(member: number, problem: DisplayText): ApiError {
+function startFailed(member: number, problem: DisplayText): ApiError {
   return operationFailed(member, {
     what: faultsMessages.zombieFailed({ member, problem }),
     meaning: faultsMessages.zombieFailedDetail,

@@ -1,17 +1,17 @@
 /** Health rules for client overload and mass session expiry. */
-import { atSight, type Judge } from './judge.ts';
+import { type Judge, statelessRule } from './judge.ts';
 import { isLossy } from './links.ts';
 
 /**
  * Threshold for queued requests × p99 latency in seconds. Either factor alone is normal, with high throughput
  * or large writes. For comparison, 12 clients with 32 requests in flight each score about 12.
  */
-const burdenMin = 100;
+const overloadScoreMin = 100;
 const latencyMinMs = 500;
 const waitingMin = 20;
 
 /** Requires a leader: without one, requests queue at any load, and `noLeader` is reported instead. */
-export const load = atSight(({ reporting, leader }) =>
+export const overloadRule = statelessRule(({ reporting, leader }) =>
   reporting.flatMap((member) => {
     const { id, report } = member;
     const { unanswered, outstanding, latencyP99Ms, requestsPerSecond, busiest } = report;
@@ -20,7 +20,7 @@ export const load = atSight(({ reporting, leader }) =>
     if (leader === null || report.leader !== leader.id || latencyP99Ms === null) return [];
     // A lossy link to the leader delays requests at any load.
     if (isLossy(member, leader.id)) return [];
-    const isHeavy = waiting >= waitingMin && (waiting * latencyP99Ms) / 1_000 >= burdenMin;
+    const isHeavy = waiting >= waitingMin && (waiting * latencyP99Ms) / 1_000 >= overloadScoreMin;
     if (latencyP99Ms < latencyMinMs || !isHeavy) return [];
     return [
       {
@@ -47,17 +47,17 @@ interface Expiry {
 }
 
 /** Each member counts only the sessions that it expired as leader, so the increments are summed. */
-export const sessions: Judge<Expiry> = {
-  start: { counted: new Map(), recent: [] },
-  remember: ({ counted, recent }, { reporting, nowMs }) => {
-    const now = new Map(reporting.map(({ id, report }) => [id, report.sessionsExpired]));
-    let more = 0;
+export const sessionExpiryRule: Judge<Expiry> = {
+  initialState: { counted: new Map(), recent: [] },
+  nextState: ({ counted, recent }, { reporting, nowMs }) => {
+    const current = new Map(reporting.map(({ id, report }) => [id, report.sessionsExpired]));
+    let newlyExpired = 0;
     // A member's first sample, or a counter reset by a restart, only sets the baseline.
-    for (const [id, count] of now) more += Math.max(0, count - (counted.get(id) ?? count));
-    const kept = recent.filter(({ atMs }) => nowMs - atMs < expiryWindowMs);
+    for (const [id, count] of current) newlyExpired += Math.max(0, count - (counted.get(id) ?? count));
+    const inWindow = recent.filter(({ atMs }) => nowMs - atMs < expiryWindowMs);
     return {
-      counted: new Map([...counted, ...now]),
-      recent: more > 0 ? [...kept, { atMs: nowMs, sessions: more }] : kept,
+      counted: new Map([...counted, ...current]),
+      recent: newlyExpired > 0 ? [...inWindow, { atMs: nowMs, sessions: newlyExpired }] : inWindow,
     };
   },
   reasons: ({ leader, nowMs }, { recent }) => {

@@ -15,23 +15,23 @@ interface Sample {
 }
 type Samples = ReadonlyMap<number, readonly Sample[]>;
 
-export const clocks: Judge<Samples> = {
-  start: new Map(),
-  remember: (before, { reporting }) =>
+export const clockSkewRule: Judge<Samples> = {
+  initialState: new Map(),
+  nextState: (before, { reporting }) =>
     new Map(
       reporting.map(({ id, atMs, report }) => {
-        const known = (before.get(id) ?? []).filter((sample) => atMs - sample.atMs < windowMs);
-        if (known.at(-1)?.atMs === atMs) return [id, known];
-        return [id, [...known, { atMs, offsetMs: report.wallMs - atMs }]];
+        const recent = (before.get(id) ?? []).filter((sample) => atMs - sample.atMs < windowMs);
+        if (recent.at(-1)?.atMs === atMs) return [id, recent];
+        return [id, [...recent, { atMs, offsetMs: report.wallMs - atMs }]];
       }),
     ),
   reasons: ({ reporting }, samples) =>
     reporting.flatMap(({ id }) => {
-      const known = samples.get(id) ?? [];
-      const offsetMs = Math.round(Math.max(...known.map((sample) => sample.offsetMs)));
+      const recent = samples.get(id) ?? [];
+      const offsetMs = Math.round(Math.max(...recent.map((sample) => sample.offsetMs)));
       // Clear the finding as soon as the clock is corrected.
-      const isOffNow = Math.abs(known.at(-1)?.offsetMs ?? 0) >= offsetMinMs;
-      const isOff = known.length >= samplesMin && isOffNow && Math.abs(offsetMs) >= offsetMinMs;
-      return isOff ? [{ kind: 'clockOff', member: id, offsetMs }] : [];
+      const isSkewedNow = Math.abs(recent.at(-1)?.offsetMs ?? 0) >= offsetMinMs;
+      const isSkewed = recent.length >= samplesMin && isSkewedNow && Math.abs(offsetMs) >= offsetMinMs;
+      return isSkewed ? [{ kind: 'clockOff', member: id, offsetMs }] : [];
     }),
 };

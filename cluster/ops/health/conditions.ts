@@ -1,11 +1,11 @@
 /** Health rule for problems that members report about themselves. */
 import type { HealthReason } from '../../api/health.ts';
-import { atSight } from './judge.ts';
-import type { Reporting } from './scene.ts';
+import { statelessRule } from './judge.ts';
+import type { ReportingMember } from './scene.ts';
 
-export const conditions = atSight(({ reporting }) => reporting.flatMap(conditionsOf));
+export const selfReportedRule = statelessRule(({ reporting }) => reporting.flatMap(reportedProblems));
 
-function conditionsOf({ id, report }: Reporting): readonly HealthReason[] {
+function reportedProblems({ id, report }: ReportingMember): readonly HealthReason[] {
   const reasons: HealthReason[] = [];
   if (report.fenced !== null) reasons.push({ kind: 'memberFenced', member: id, reason: report.fenced });
   if (report.repairing) reasons.push({ kind: 'memberRepairing', member: id });

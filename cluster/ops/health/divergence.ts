@@ -4,7 +4,7 @@
  * majority again or is replaced by a new incarnation.
  */
 import type { Judge } from './judge.ts';
-import type { Reporting, Scene } from './scene.ts';
+import type { HealthContext, ReportingMember } from './scene.ts';
 
 interface Difference {
   readonly incarnation: string;
@@ -13,12 +13,12 @@ interface Difference {
 }
 type Differences = ReadonlyMap<number, Difference>;
 
-export const divergence: Judge<Differences> = {
-  start: new Map(),
-  remember: differencesAfter,
-  reasons: (scene, before) => {
-    const differences = differencesAfter(before, scene);
-    return scene.reporting.flatMap(({ id, report }) => {
+export const divergenceRule: Judge<Differences> = {
+  initialState: new Map(),
+  nextState: differencesAfter,
+  reasons: (context, before) => {
+    const differences = differencesAfter(before, context);
+    return context.reporting.flatMap(({ id, report }) => {
       const difference = differences.get(id);
       // A fenced member is already reported as `memberFenced`.
       if (difference === undefined || report.fenced !== null) return [];
@@ -28,56 +28,63 @@ export const divergence: Judge<Differences> = {
   },
 };
 
-function differencesAfter(before: Differences, scene: Scene): Differences {
+function differencesAfter(before: Differences, context: HealthContext): Differences {
   const differences = new Map(before);
-  const known = new Map(scene.members.map(({ id, report }) => [id, report?.incarnation ?? null]));
+  const incarnations = new Map(context.members.map(({ id, report }) => [id, report?.incarnation ?? null]));
   for (const [id, { incarnation }] of before) {
-    const now = known.get(id);
+    const current = incarnations.get(id);
     // A member that is down keeps its store; one that was replaced does not.
-    if (now === undefined || (now !== null && now !== incarnation)) differences.delete(id);
+    if (current === undefined || (current !== null && current !== incarnation)) differences.delete(id);
   }
-  for (const [index, digests] of [...digestsByIndex(scene.reporting)].sort(([a], [b]) => a - b)) {
-    compare(differences, { index, sides: [...digests.values()], scene });
+  for (const [index, digests] of [...digestsByIndex(context.reporting)].sort(([a], [b]) => a - b)) {
+    compare(differences, { index, sides: [...digests.values()], context });
   }
   return differences;
 }
 
 function compare(
   differences: Map<number, Difference>,
-  at: { readonly index: number; readonly sides: readonly (readonly Reporting[])[]; readonly scene: Scene },
+  comparison: {
+    readonly index: number;
+    readonly sides: readonly (readonly ReportingMember[])[];
+    readonly context: HealthContext;
+  },
 ): void {
-  const { index, sides, scene } = at;
-  const right = sides.find((side) => isMajority(side, scene)) ?? [];
-  for (const { id } of right) if ((differences.get(id)?.index ?? index) <= index) differences.delete(id);
+  const { index, sides, context } = comparison;
+  const majoritySide = sides.find((side) => isMajority(side, context)) ?? [];
+  for (const { id } of majoritySide)
+    if ((differences.get(id)?.index ?? index) <= index) differences.delete(id);
   // A member known to have diverged is not evidence against others.
-  const witnesses = sides.map((side) => side.filter(({ id }) => !isWrong(differences.get(id))));
-  if (witnesses.filter((side) => side.length > 0).length < 2) return;
-  const majority = right.map(({ id }) => id).sort((a, b) => a - b);
-  for (const { id, report } of witnesses.flat()) {
+  const trusted = sides.map((side) => side.filter(({ id }) => !isConfirmed(differences.get(id))));
+  if (trusted.filter((side) => side.length > 0).length < 2) return;
+  const majority = majoritySide.map(({ id }) => id).sort((a, b) => a - b);
+  for (const { id, report } of trusted.flat()) {
     // Keep the earliest index, unless this comparison identifies a majority.
     if (majority.includes(id) || (differences.has(id) && majority.length === 0)) continue;
     differences.set(id, { incarnation: report.incarnation, index, majority });
   }
 }
 
-function isWrong(difference: Difference | undefined): boolean {
+function isConfirmed(difference: Difference | undefined): boolean {
   return difference !== undefined && difference.majority.length > 0;
 }
 
-function isMajority(side: readonly Reporting[], { voters }: Scene): boolean {
+function isMajority(side: readonly ReportingMember[], { voters }: HealthContext): boolean {
   return side.filter(({ id }) => voters.has(id)).length * 2 > voters.size;
 }
 
 /** Groups members by index and digest, using both their last checkpoint and their current state. */
-function digestsByIndex(reporting: readonly Reporting[]): ReadonlyMap<number, Map<string, Reporting[]>> {
-  const byIndex = new Map<number, Map<string, Reporting[]>>();
+function digestsByIndex(
+  reporting: readonly ReportingMember[],
+): ReadonlyMap<number, Map<string, ReportingMember[]>> {
+  const byIndex = new Map<number, Map<string, ReportingMember[]>>();
   for (const member of reporting) {
     const { applied, digest, checkpoint } = member.report;
     const points = new Map([[applied, digest]]);
     if (checkpoint !== null) points.set(checkpoint.index, checkpoint.digest);
-    for (const [index, held] of points) {
-      const digests = byIndex.get(index) ?? new Map<string, Reporting[]>();
-      digests.set(held, [...(digests.get(held) ?? []), member]);
+    for (const [index, value] of points) {
+      const digests = byIndex.get(index) ?? new Map<string, ReportingMember[]>();
+      digests.set(value, [...(digests.get(value) ?? []), member]);
       byIndex.set(index, digests);
     }
   }

@@ -5,23 +5,25 @@ import type { Judge } from './judge.ts';
 const termsMin = 6;
 const windowMs = 15_000;
 
-interface Seen {
+interface TermSample {
   readonly term: number;
   readonly atMs: number;
 }
 
 /** Counts observed increases, not the difference in terms, so a member returning from an old term counts once. */
-export const elections: Judge<readonly Seen[]> = {
-  start: [],
-  remember: (seen, { reporting, nowMs }) => {
+export const electionStormRule: Judge<readonly TermSample[]> = {
+  initialState: [],
+  nextState: (samples, { reporting, nowMs }) => {
     const term = Math.max(0, ...reporting.map(({ report }) => report.term));
-    const recent = seen.filter(({ atMs }, at) => nowMs - atMs < windowMs || at === seen.length - 1);
-    return term > (seen.at(-1)?.term ?? 0) ? [...recent, { term, atMs: nowMs }] : recent;
+    const recent = samples.filter(
+      ({ atMs }, index) => nowMs - atMs < windowMs || index === samples.length - 1,
+    );
+    return term > (samples.at(-1)?.term ?? 0) ? [...recent, { term, atMs: nowMs }] : recent;
   },
-  reasons: ({ nowMs }, seen) => {
-    const begun = seen.filter(({ atMs }) => nowMs - atMs < windowMs).length;
-    if (begun < termsMin) return [];
-    const termsPerMinute = Math.round((begun * 60_000) / windowMs);
-    return [{ kind: 'electionStorm', termsPerMinute, term: seen.at(-1)?.term ?? 0 }];
+  reasons: ({ nowMs }, samples) => {
+    const count = samples.filter(({ atMs }) => nowMs - atMs < windowMs).length;
+    if (count < termsMin) return [];
+    const termsPerMinute = Math.round((count * 60_000) / windowMs);
+    return [{ kind: 'electionStorm', termsPerMinute, term: samples.at(-1)?.term ?? 0 }];
   },
 };

@@ -3,22 +3,22 @@ import { type Health, lacksLeader, membersOf, reasonKey } from '../../api/health
 import { reasonSentence } from '../../api/health-words.ts';
 import { isToldElsewhere, pageOf } from '../../api/runbook.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import { findingsOf, type Holdings, hold } from './calm.ts';
-import { load, sessions } from './clients.ts';
-import { clocks } from './clocks.ts';
-import { conditions } from './conditions.ts';
-import { deletions } from './deletions.ts';
-import { disks } from './disks.ts';
-import { divergence } from './divergence.ts';
-import { elections } from './elections.ts';
-import { type Seat, seated } from './judge.ts';
-import { links } from './links.ts';
-import { membership, removedMembers } from './membership.ts';
-import { pace } from './pace.ts';
-import { processes } from './processes.ts';
-import { progress } from './progress.ts';
-import { type Scene, type Seen, sceneOf } from './scene.ts';
-import { sorted, verdictOf } from './verdict.ts';
+import { reportedFindings, type TrackedFindings, trackFindings } from './calm.ts';
+import { overloadRule, sessionExpiryRule } from './clients.ts';
+import { clockSkewRule } from './clocks.ts';
+import { selfReportedRule } from './conditions.ts';
+import { massDeletionRule } from './deletions.ts';
+import { slowDiskRule } from './disks.ts';
+import { divergenceRule } from './divergence.ts';
+import { electionStormRule } from './elections.ts';
+import { type RuleInstance, seated } from './judge.ts';
+import { linkRule } from './links.ts';
+import { membershipRule, removedMemberRule } from './membership.ts';
+import { starvationRule } from './pace.ts';
+import { processRule } from './processes.ts';
+import { progressRule } from './progress.ts';
+import { type HealthContext, type Seen, sceneOf } from './scene.ts';
+import { sortBySeverity, summarizeHealth } from './verdict.ts';
 
 interface Leader {
   readonly id: number;
@@ -27,68 +27,68 @@ interface Leader {
 }
 
 /** Time for followers to report a new leader. Reports arrive every 200 ms. */
-const confirmedMs = 1_000;
+const leaderGraceMs = 1_000;
 /** An ensemble that has not been healthy yet emits no `healthChanged` event for this long. */
-const startedMs = 10_000;
+const startupGraceMs = 10_000;
 
 export class EnsembleWatch {
-  readonly #judges: readonly Seat[] = [
-    seated(processes),
-    conditions,
-    seated(progress),
-    links,
-    seated(divergence),
-    seated(disks),
-    seated(clocks),
-    seated(elections),
-    seated(pace),
-    load,
-    seated(sessions),
-    seated(deletions),
-    membership,
-    seated(removedMembers),
+  readonly #rules: readonly RuleInstance[] = [
+    seated(processRule),
+    selfReportedRule,
+    seated(progressRule),
+    linkRule,
+    seated(divergenceRule),
+    seated(slowDiskRule),
+    seated(clockSkewRule),
+    seated(electionStormRule),
+    seated(starvationRule),
+    overloadRule,
+    seated(sessionExpiryRule),
+    seated(massDeletionRule),
+    membershipRule,
+    seated(removedMemberRule),
   ];
-  #held: Holdings = new Map();
+  #tracked: TrackedFindings = new Map();
   #health: Health | null = null;
   #leader: Leader | null = null;
   #leaderlessSinceMs: number | null = null;
-  #firstLookMs: number | null = null;
-  #told: Told | null = null;
+  #firstSampleMs: number | null = null;
+  #lastEmitted: EmittedHealth | null = null;
 
   /** The current health, with wall-clock timestamps. Does not update the monitor's state. */
-  health(seen: Seen, wallMs: number): Health {
-    const { sinceMs, reasons, ...health } = this.#judge(sceneOf(seen, wallMs)).health;
-    const { clockSetMs } = seen;
+  health(observed: Seen, wallMs: number): Health {
+    const { sinceMs, reasons, ...health } = this.#evaluate(sceneOf(observed, wallMs)).health;
+    const { clockSetMs: clockShiftMs } = observed;
     return {
       ...health,
-      sinceMs: sinceMs + clockSetMs,
-      reasons: reasons.map((reason) => ({ ...reason, sinceMs: reason.sinceMs + clockSetMs })),
+      sinceMs: sinceMs + clockShiftMs,
+      reasons: reasons.map((reason) => ({ ...reason, sinceMs: reason.sinceMs + clockShiftMs })),
     };
   }
 
   /** Records a sample and returns the resulting events in order. */
-  look(seen: Seen, wallMs: number): readonly NewEvent[] {
-    const scene = sceneOf(seen, wallMs);
-    for (const judge of this.#judges) judge.look(scene);
-    this.#firstLookMs ??= scene.nowMs;
-    const aboutLeader = this.#lookForLeader(scene);
-    const { health, held } = this.#judge(scene);
-    this.#held = held;
-    return [...aboutLeader, ...this.#lookAtHealth(health, scene.nowMs - this.#firstLookMs)];
+  look(observed: Seen, wallMs: number): readonly NewEvent[] {
+    const context = sceneOf(observed, wallMs);
+    for (const rule of this.#rules) rule.look(context);
+    this.#firstSampleMs ??= context.nowMs;
+    const leaderEvents = this.#trackLeader(context);
+    const { health, tracked } = this.#evaluate(context);
+    this.#tracked = tracked;
+    return [...leaderEvents, ...this.#trackHealth(health, context.nowMs - this.#firstSampleMs)];
   }
 
-  #judge(scene: Scene): { readonly health: Health; readonly held: Holdings } {
-    const { nowMs } = scene;
-    const seen = this.#judges.flatMap((judge) => judge.reasons(scene));
-    const isConfirmed = this.#leader === null || nowMs - this.#leader.sinceMs >= confirmedMs;
-    const findings = findingsOf(hold(this.#held, seen, nowMs));
-    const { outage, ...verdict } = verdictOf(scene, { findings, isConfirmed });
-    const held = hold(this.#held, outage === null ? seen : [outage, ...seen], nowMs);
+  #evaluate(context: HealthContext): { readonly health: Health; readonly tracked: TrackedFindings } {
+    const { nowMs } = context;
+    const reasons = this.#rules.flatMap((rule) => rule.reasons(context));
+    const isConfirmed = this.#leader === null || nowMs - this.#leader.sinceMs >= leaderGraceMs;
+    const findings = reportedFindings(trackFindings(this.#tracked, reasons, nowMs));
+    const { outage, ...verdict } = summarizeHealth(context, { findings, isConfirmed });
+    const tracked = trackFindings(this.#tracked, outage === null ? reasons : [outage, ...reasons], nowMs);
     const sinceMs = this.#health?.level === verdict.level ? this.#health.sinceMs : nowMs;
-    return { health: { ...verdict, sinceMs, reasons: sorted(findingsOf(held)) }, held };
+    return { health: { ...verdict, sinceMs, reasons: sortBySeverity(reportedFindings(tracked)) }, tracked };
   }
 
-  #lookForLeader({ leader: current, nowMs }: Scene): readonly NewEvent[] {
+  #trackLeader({ leader: current, nowMs }: HealthContext): readonly NewEvent[] {
     const before = this.#leader;
     const leader = current === null ? null : { id: current.id, term: current.report.term, sinceMs: nowMs };
     if (leader?.id === before?.id && leader?.term === before?.term) return [];
@@ -99,33 +99,33 @@ export class EnsembleWatch {
         { kind: 'leaderLost', level: 'warn', member: before?.id ?? null, facts: { term: before?.term ?? 0 } },
       ];
     }
-    const withoutMs = this.#leaderlessSinceMs === null ? null : nowMs - this.#leaderlessSinceMs;
+    const leaderlessMs = this.#leaderlessSinceMs === null ? null : nowMs - this.#leaderlessSinceMs;
     this.#leaderlessSinceMs = null;
-    const facts = { term: leader.term, withoutLeaderMs: withoutMs, before: before?.id ?? null };
+    const facts = { term: leader.term, withoutLeaderMs: leaderlessMs, before: before?.id ?? null };
     return [{ kind: 'leaderElected', level: 'info', member: leader.id, facts }];
   }
 
-  #lookAtHealth(health: Health, watchedMs: number): readonly NewEvent[] {
-    const known = new Set(this.#health?.reasons.map(reasonKey));
+  #trackHealth(health: Health, elapsedMs: number): readonly NewEvent[] {
+    const previous = new Set(this.#health?.reasons.map(reasonKey));
     this.#health = health;
-    const found = health.reasons
-      .filter((reason) => !known.has(reasonKey(reason)) && !isToldElsewhere(reason))
+    const findingEvents = health.reasons
+      .filter((reason) => !previous.has(reasonKey(reason)) && !isToldElsewhere(reason))
       .map((reason): NewEvent => {
         const [member = null, ...others] = membersOf(reason);
         const facts = { trouble: reason.kind, reason: reasonSentence(reason), page: pageOf(reason) };
-        const about = others.length === 0 ? member : null;
-        return { kind: 'troubleFound', level: 'warn', member: about, facts, finding: reason };
+        const subject = others.length === 0 ? member : null;
+        return { kind: 'troubleFound', level: 'warn', member: subject, facts, finding: reason };
       });
-    return [...this.#tellHealth(health, watchedMs), ...found];
+    return [...this.#levelEvents(health, elapsedMs), ...findingEvents];
   }
 
-  #tellHealth(health: Health, watchedMs: number): readonly NewEvent[] {
-    const before = this.#told;
+  #levelEvents(health: Health, elapsedMs: number): readonly NewEvent[] {
+    const before = this.#lastEmitted;
     const { level } = health;
     const isLeaderless = lacksLeader(health);
     if (level === before?.level && isLeaderless === before.isLeaderless) return [];
-    if (before === null && level !== 'healthy' && watchedMs < startedMs) return [];
-    this.#told = { level, isLeaderless };
+    if (before === null && level !== 'healthy' && elapsedMs < startupGraceMs) return [];
+    this.#lastEmitted = { level, isLeaderless };
     const facts = {
       level,
       before: before?.level ?? null,
@@ -137,7 +137,7 @@ export class EnsembleWatch {
   }
 }
 
-interface Told {
+interface EmittedHealth {
   readonly level: Health['level'];
   readonly isLeaderless: boolean;
 }

@@ -1,30 +1,30 @@
 /** Interfaces for health rules. Each rule detects one class of problem. */
 import type { HealthReason } from '../../api/health.ts';
-import type { Scene } from './scene.ts';
+import type { HealthContext } from './scene.ts';
 
 /** Both functions must be pure. */
-export interface Judge<Memory> {
-  readonly start: Memory;
-  remember(memory: Memory, scene: Scene): Memory;
-  reasons(scene: Scene, memory: Memory): readonly HealthReason[];
+export interface Judge<State> {
+  readonly initialState: State;
+  nextState(state: State, context: HealthContext): State;
+  reasons(context: HealthContext, state: State): readonly HealthReason[];
 }
 
 /** A rule together with its state for one ensemble. */
-export interface Seat {
-  look(scene: Scene): void;
-  reasons(scene: Scene): readonly HealthReason[];
+export interface RuleInstance {
+  look(context: HealthContext): void;
+  reasons(context: HealthContext): readonly HealthReason[];
 }
 
-export function seated<Memory>(judge: Judge<Memory>): Seat {
-  let memory = judge.start;
+export function seated<State>(rule: Judge<State>): RuleInstance {
+  let state = rule.initialState;
   return {
-    look: (scene) => {
-      memory = judge.remember(memory, scene);
+    look: (context) => {
+      state = rule.nextState(state, context);
     },
-    reasons: (scene) => judge.reasons(scene, memory),
+    reasons: (context) => rule.reasons(context, state),
   };
 }
 
-export function atSight(reasons: (scene: Scene) => readonly HealthReason[]): Seat {
+export function statelessRule(reasons: (context: HealthContext) => readonly HealthReason[]): RuleInstance {
   return { look: () => undefined, reasons };
 }

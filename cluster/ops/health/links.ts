@@ -4,69 +4,84 @@
  * partition.
  */
 import type { HealthReason } from '../../api/health.ts';
-import { atSight } from './judge.ts';
-import type { Reporting, Scene } from './scene.ts';
+import { statelessRule } from './judge.ts';
+import type { HealthContext, ReportingMember } from './scene.ts';
 
-const silenceMaxMs = 2_000;
+const idleMaxMs = 2_000;
 /** Event loop lag of this size explains missing messages without a link failure. */
-const heldUpMs = 500;
+const loopLagMaxMs = 500;
 /**
  * A link is slow from this round trip if it is also `slowFactor` times the fastest, and always from
  * `absoluteLimitMs`.
  */
 const slowRoundTripMs = 60;
 const slowFactor = 10;
-const slowForAllMs = 250;
+const absoluteLimitMs = 250;
 /** A single reconnect causes one loss. */
 const lossesMin = 3;
 
 interface Pair {
-  readonly a: Reporting;
-  readonly b: Reporting;
+  readonly a: ReportingMember;
+  readonly b: ReportingMember;
   /** Time since `b` last received from `a`, or null if that is within the timeout. */
   readonly silentAtB: number | null;
   readonly silentAtA: number | null;
 }
 
-export const links = atSight((scene) => {
-  const pairs = pairsOf(scene);
-  const groups = groupsOf(scene.reporting, pairs);
+export const linkRule = statelessRule((context) => {
+  const pairs = pairsOf(context);
+  const groups = connectedGroups(context.reporting, pairs);
   const sides = new Map(groups.flatMap((group, side) => group.map((id) => [id, side] as const)));
   const within = pairs.filter(({ a, b }) => sides.get(a.id) === sides.get(b.id));
-  const parted: HealthReason[] = groups.length > 1 ? [{ kind: 'partitioned', groups }] : [];
-  return [...parted, ...within.flatMap(brokenLink), ...lossyLinks(pairs), ...slowLinks(pairs)];
+  const partitions: HealthReason[] = groups.length > 1 ? [{ kind: 'partitioned', groups }] : [];
+  return [...partitions, ...within.flatMap(brokenLink), ...lossyLinks(pairs), ...slowLinks(pairs)];
 });
 
-function pairsOf({ reporting }: Scene): readonly Pair[] {
-  return reporting.flatMap((a, at) =>
+function pairsOf({ reporting }: HealthContext): readonly Pair[] {
+  return reporting.flatMap((a, index) =>
     reporting
-      .slice(at + 1)
-      .map((b) => ({ a, b, silentAtB: silence({ of: a, at: b }), silentAtA: silence({ of: b, at: a }) })),
+      .slice(index + 1)
+      .map((b) => ({
+        a,
+        b,
+        silentAtB: idleTime({ sender: a, receiver: b }),
+        silentAtA: idleTime({ sender: b, receiver: a }),
+      })),
   );
 }
 
 /** Capped by both members' uptimes, because a member that was down could not send or receive. */
-function silence({ of, at }: { readonly of: Reporting; readonly at: Reporting }): number | null {
-  const link = at.report.links.find(({ id }) => id === of.id);
+function idleTime({
+  sender,
+  receiver,
+}: {
+  readonly sender: ReportingMember;
+  readonly receiver: ReportingMember;
+}): number | null {
+  const link = receiver.report.links.find(({ id }) => id === sender.id);
   if (link === undefined) return null;
-  if (at.report.loopLagMs >= heldUpMs || of.report.loopLagMs >= heldUpMs) return null;
-  const silentMs = Math.min(link.heardMsAgo ?? at.report.uptimeMs, at.report.uptimeMs, of.report.uptimeMs);
-  return silentMs > silenceMaxMs ? silentMs : null;
+  if (receiver.report.loopLagMs >= loopLagMaxMs || sender.report.loopLagMs >= loopLagMaxMs) return null;
+  const silentMs = Math.min(
+    link.heardMsAgo ?? receiver.report.uptimeMs,
+    receiver.report.uptimeMs,
+    sender.report.uptimeMs,
+  );
+  return silentMs > idleMaxMs ? silentMs : null;
 }
 
 /** Connected components, ordered by member ID. A link that works in either direction connects its ends. */
-function groupsOf(reporting: readonly Reporting[], pairs: readonly Pair[]): number[][] {
+function connectedGroups(reporting: readonly ReportingMember[], pairs: readonly Pair[]): number[][] {
   const groups: number[][] = [];
-  const joined = new Map<number, number[]>();
+  const groupById = new Map<number, number[]>();
   for (const { id } of reporting) {
-    if (joined.has(id)) continue;
+    if (groupById.has(id)) continue;
     const group = [id];
     groups.push(group);
-    joined.set(id, group);
+    groupById.set(id, group);
     for (const reached of group) {
       for (const other of neighbours(reached, pairs)) {
-        if (joined.has(other)) continue;
-        joined.set(other, group);
+        if (groupById.has(other)) continue;
+        groupById.set(other, group);
         group.push(other);
       }
     }
@@ -95,11 +110,11 @@ function lossyLinks(pairs: readonly Pair[]): readonly HealthReason[] {
   });
 }
 
-export function isLossy(from: Reporting, to: number): boolean {
+export function isLossy(from: ReportingMember, to: number): boolean {
   return lossesOf(from, to) >= lossesMin;
 }
 
-function lossesOf({ report }: Reporting, to: number): number {
+function lossesOf({ report }: ReportingMember, to: number): number {
   return report.links.find(({ id }) => id === to)?.losses ?? 0;
 }
 
@@ -115,8 +130,8 @@ function slowLinks(pairs: readonly Pair[]): readonly HealthReason[] {
       // Event loop lag inflates round trips even on a fast link.
       const lagMs = Math.max(a.report.loopLagMs, b.report.loopLagMs);
       // With a single link, only the absolute limit applies.
-      const besideMs = measured.length > 1 ? slowFactor * fastestMs : slowForAllMs;
-      const limitMs = Math.min(slowForAllMs, Math.max(slowRoundTripMs, besideMs));
+      const relativeLimitMs = measured.length > 1 ? slowFactor * fastestMs : absoluteLimitMs;
+      const limitMs = Math.min(absoluteLimitMs, Math.max(slowRoundTripMs, relativeLimitMs));
       return roundTripMs >= Math.max(limitMs, 4 * lagMs);
     })
     .map(({ a, b, roundTripMs }) => ({
@@ -127,6 +142,6 @@ function slowLinks(pairs: readonly Pair[]): readonly HealthReason[] {
     }));
 }
 
-function roundTrip(from: Reporting, to: Reporting): number {
+function roundTrip(from: ReportingMember, to: ReportingMember): number {
   return from.report.links.find(({ id }) => id === to.id)?.roundTripMs ?? 0;
 }

@@ -1,10 +1,10 @@
 /** Health rules for membership problems and for removed members that are still running. */
 import type { HealthReason } from '../../api/health.ts';
-import { atSight, type Judge } from './judge.ts';
-import type { Scene } from './scene.ts';
+import { type Judge, statelessRule } from './judge.ts';
+import type { HealthContext } from './scene.ts';
 
-export const membership = atSight((scene) => {
-  const { unknownVoters, voters, unfinished, pending, changing, members } = scene;
+export const membershipRule = statelessRule((context) => {
+  const { unknownVoters, voters, unfinished, pending, changing, members } = context;
   const reasons: HealthReason[] = unknownVoters.map((member) => ({
     kind: 'voterUnknown',
     member,
@@ -22,32 +22,33 @@ export const membership = atSight((scene) => {
 });
 
 /** A member can keep sending for this long after its removal. */
-const farewellMs = 5_000;
-const knockMaxMs = 10_000;
+const removalGraceMs = 5_000;
+const contactAgeMaxMs = 10_000;
 
 /** For each member, when a membership change was last seen in progress. */
-type Changed = ReadonlyMap<number, number>;
+type ChangeTimes = ReadonlyMap<number, number>;
 
-export const removedMembers: Judge<Changed> = {
-  start: new Map(),
-  remember: (changed, { changing, nowMs }) =>
-    changing === null ? changed : new Map([...changed, [changing, nowMs]]),
-  reasons: (scene, changed) => {
+export const removedMemberRule: Judge<ChangeTimes> = {
+  initialState: new Map(),
+  nextState: (changeTimes, { changing, nowMs }) =>
+    changing === null ? changeTimes : new Map([...changeTimes, [changing, nowMs]]),
+  reasons: (context, changeTimes) => {
     const heardBy = new Map<number, number[]>();
-    for (const { id, report } of scene.reporting) {
-      for (const knock of report.knocks) {
-        if (isNews(knock, scene, changed)) heardBy.set(knock.id, [...(heardBy.get(knock.id) ?? []), id]);
+    for (const { id, report } of context.reporting) {
+      for (const contact of report.knocks) {
+        if (isUnexpectedContact(contact, context, changeTimes))
+          heardBy.set(contact.id, [...(heardBy.get(contact.id) ?? []), id]);
       }
     }
-    return [...heardBy].map(([member, by]) => ({ kind: 'removedKnocks', member, heardBy: by }));
+    return [...heardBy].map(([member, peers]) => ({ kind: 'removedKnocks', member, heardBy: peers }));
   },
 };
 
-function isNews(
+function isUnexpectedContact(
   { id, heardMsAgo }: { readonly id: number; readonly heardMsAgo: number },
-  { nowMs, changing }: Scene,
-  changed: Changed,
+  { nowMs, changing }: HealthContext,
+  changeTimes: ChangeTimes,
 ): boolean {
-  if (heardMsAgo > knockMaxMs || id === changing) return false;
-  return nowMs - heardMsAgo > (changed.get(id) ?? 0) + farewellMs;
+  if (heardMsAgo > contactAgeMaxMs || id === changing) return false;
+  return nowMs - heardMsAgo > (changeTimes.get(id) ?? 0) + removalGraceMs;
 }

@@ -5,7 +5,7 @@ import type { Judge } from './judge.ts';
 const lagMinMs = 50;
 const lagFactor = 5;
 /** About four seconds of reports. */
-const samplesKept = 20;
+const samplesMax = 20;
 const samplesMin = 10;
 
 interface Sample {
@@ -14,23 +14,23 @@ interface Sample {
 }
 type Samples = ReadonlyMap<number, readonly Sample[]>;
 
-export const pace: Judge<Samples> = {
-  start: new Map(),
-  remember: (before, { reporting }) =>
+export const starvationRule: Judge<Samples> = {
+  initialState: new Map(),
+  nextState: (before, { reporting }) =>
     new Map(
       reporting.map(({ id, atMs, report }) => {
-        const known = before.get(id) ?? [];
-        if (known.at(-1)?.atMs === atMs) return [id, known];
-        return [id, [...known, { atMs, lagMs: report.loopLagMs }].slice(-samplesKept)];
+        const previous = before.get(id) ?? [];
+        if (previous.at(-1)?.atMs === atMs) return [id, previous];
+        return [id, [...previous, { atMs, lagMs: report.loopLagMs }].slice(-samplesMax)];
       }),
     ),
   reasons: ({ reporting }, samples) => {
-    const typical = reporting.flatMap(({ id }) => {
+    const medians = reporting.flatMap(({ id }) => {
       const lagMs = median(samples.get(id) ?? []);
       return lagMs === null ? [] : [{ id, lagMs }];
     });
-    return typical.flatMap(({ id, lagMs }) => {
-      const others = typical.filter((other) => other.id !== id).map((other) => other.lagMs);
+    return medians.flatMap(({ id, lagMs }) => {
+      const others = medians.filter((other) => other.id !== id).map((other) => other.lagMs);
       const othersMs = Math.min(...others);
       if (others.length === 0 || lagMs < Math.max(lagMinMs, lagFactor * othersMs)) return [];
       return [{ kind: 'starved', member: id, loopLagMs: Math.round(lagMs), othersMs: Math.round(othersMs) }];

@@ -2,7 +2,7 @@
 import { agreedUpTo } from '../../api/agreed-log.ts';
 import type { HealthReason } from '../../api/health.ts';
 import type { Judge } from './judge.ts';
-import type { Reporting, Scene } from './scene.ts';
+import type { HealthContext, ReportingMember } from './scene.ts';
 
 /** A few seconds of heavy writing. */
 const laggingEntriesMin = 5_000;
@@ -10,60 +10,63 @@ const laggingEntriesMin = 5_000;
 const stuckAfterMs = 2_000;
 
 /** For each member that is behind, its applied index and when that last advanced. */
-type Standing = ReadonlyMap<number, { readonly applied: number; readonly sinceMs: number }>;
+type Positions = ReadonlyMap<number, { readonly applied: number; readonly sinceMs: number }>;
 
-export const progress: Judge<Standing> = {
-  start: new Map(),
-  remember: (before, scene) => {
-    const standing = new Map<number, { readonly applied: number; readonly sinceMs: number }>();
-    for (const member of scene.reporting) {
-      if (behind(member, scene) <= 0) continue;
+export const progressRule: Judge<Positions> = {
+  initialState: new Map(),
+  nextState: (before, context) => {
+    const positions = new Map<number, { readonly applied: number; readonly sinceMs: number }>();
+    for (const member of context.reporting) {
+      if (totalLag(member, context) <= 0) continue;
       const { applied } = member.report;
-      const known = before.get(member.id);
-      standing.set(member.id, known?.applied === applied ? known : { applied, sinceMs: scene.nowMs });
+      const previous = before.get(member.id);
+      positions.set(
+        member.id,
+        previous?.applied === applied ? previous : { applied, sinceMs: context.nowMs },
+      );
     }
-    return standing;
+    return positions;
   },
-  reasons: (scene, standing) =>
-    scene.reporting.flatMap((member) => {
-      const known = standing.get(member.id);
+  reasons: (context, positions) =>
+    context.reporting.flatMap((member) => {
+      const previous = positions.get(member.id);
       const isStuck =
-        known?.applied === member.report.applied &&
-        scene.nowMs - known.sinceMs >= stuckAfterMs &&
-        behind(member, scene) > 0;
-      return reasonOf(member, { scene, isStuck });
+        previous?.applied === member.report.applied &&
+        context.nowMs - previous.sinceMs >= stuckAfterMs &&
+        totalLag(member, context) > 0;
+      return reasonOf(member, { context, isStuck });
     }),
 };
 
 function reasonOf(
-  member: Reporting,
-  { scene, isStuck }: { readonly scene: Scene; readonly isStuck: boolean },
+  member: ReportingMember,
+  { context, isStuck }: { readonly context: HealthContext; readonly isStuck: boolean },
 ): readonly HealthReason[] {
   const { applied } = member.report;
-  const count = behind(member, scene);
-  if (isStuck && notApplied(member) > 0)
+  const count = totalLag(member, context);
+  if (isStuck && applyBacklog(member) > 0)
     return [{ kind: 'applyStalled', member: member.id, applied, behind: count }];
-  const lags = isStuck || missing(member, scene) >= laggingEntriesMin;
+  const lags = isStuck || reportedLag(member, context) >= laggingEntriesMin;
   return lags ? [{ kind: 'memberLagging', member: member.id, behind: count }] : [];
 }
 
-function notApplied({ report }: Reporting): number {
+function applyBacklog({ report }: ReportingMember): number {
   return Math.min(report.commit, report.persisted) - report.applied;
 }
 
 /** The larger of the replication lag seen by the leader and the member's own apply lag. */
-function missing(member: Reporting, { leader, following }: Scene): number {
+function reportedLag(member: ReportingMember, { leader, following }: HealthContext): number {
   const { id, report } = member;
-  const own = report.commit - report.applied;
-  if (leader === null || !following.some((member) => member.id === id)) return own;
+  const applyLag = report.commit - report.applied;
+  if (leader === null || !following.some((member) => member.id === id)) return applyLag;
   const { commit } = leader.report;
-  return Math.max(commit - (agreedUpTo(member, leader.report) ?? commit), own);
+  return Math.max(commit - (agreedUpTo(member, leader.report) ?? commit), applyLag);
 }
 
 /** Also compares with the leader's commit index, so it includes entries committed between the two reports. */
-function behind(member: Reporting, scene: Scene): number {
-  const { leader, following } = scene;
+function totalLag(member: ReportingMember, context: HealthContext): number {
+  const { leader, following } = context;
   const isFollowing = leader !== null && following.some(({ id }) => id === member.id);
   const committed = isFollowing ? leader.report.commit - member.report.applied : 0;
-  return Math.max(missing(member, scene), committed);
+  return Math.max(reportedLag(member, context), committed);
 }

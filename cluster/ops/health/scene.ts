@@ -25,39 +25,39 @@ export interface Seen {
 }
 
 /** A running member with a recent report. */
-export interface Reporting {
+export interface ReportingMember {
   readonly id: number;
   readonly report: MemberReport;
   /** Wall-clock time of the report, excluding clock adjustments. */
   readonly atMs: number;
 }
 
-export interface Scene extends Seen {
-  readonly silenceMaxMs: number;
+export interface HealthContext extends Seen {
+  readonly reportTimeoutMs: number;
   /** Wall-clock time, excluding clock adjustments. */
   readonly nowMs: number;
   readonly voters: ReadonlySet<number>;
   /** Voters in the reported membership that this supervisor does not manage. */
   readonly unknownVoters: readonly number[];
-  readonly reporting: readonly Reporting[];
+  readonly reporting: readonly ReportingMember[];
   /** The leader with the highest term. */
-  readonly leader: Reporting | null;
+  readonly leader: ReportingMember | null;
   /** Members that follow the leader in its current term, including the leader. */
-  readonly following: readonly Reporting[];
+  readonly following: readonly ReportingMember[];
 }
 
-export function sceneOf(seen: Seen, wallMs: number): Scene {
-  const nowMs = wallMs - seen.clockSetMs;
-  const silenceMaxMs = silenceMax(seen);
-  const reporting = reportingMembers(seen, nowMs);
+export function sceneOf(observed: Seen, wallMs: number): HealthContext {
+  const nowMs = wallMs - observed.clockSetMs;
+  const reportTimeoutMs = reportTimeout(observed);
+  const reporting = reportingMembers(observed, nowMs);
   const leader = leaderAmong(reporting);
-  const unknownVoters = unknownAmong(seen.members, leader ?? newest(reporting));
+  const unknownVoters = unknownAmong(observed.members, leader ?? withLatestMembership(reporting));
   return {
-    ...seen,
+    ...observed,
     nowMs,
-    silenceMaxMs,
+    reportTimeoutMs,
     voters: new Set([
-      ...votersAmong(seen.members).filter((id) => !isGivenUp(id, seen, leader)),
+      ...votersAmong(observed.members).filter((id) => !isAlreadyRemoved(id, observed, leader)),
       ...unknownVoters,
     ]),
     unknownVoters,
@@ -69,10 +69,10 @@ export function sceneOf(seen: Seen, wallMs: number): Scene {
 
 /** The leader with the highest term among the members that reported recently. */
 export function currentLeader(
-  seen: Pick<Seen, 'members' | 'heldUpMs' | 'clockSetMs'>,
+  observed: Pick<Seen, 'members' | 'heldUpMs' | 'clockSetMs'>,
   wallMs: number,
 ): { readonly id: number; readonly term: number } | null {
-  const leader = leaderAmong(reportingMembers(seen, wallMs - seen.clockSetMs));
+  const leader = leaderAmong(reportingMembers(observed, wallMs - observed.clockSetMs));
   return leader === null ? null : { id: leader.id, term: leader.report.term };
 }
 
@@ -83,38 +83,41 @@ function votersAmong(members: readonly MemberView[]): readonly number[] {
 }
 
 /** An unfinished change may have removed the member without updating the ensemble record yet. */
-function isGivenUp(id: number, { unfinished }: Seen, leader: Reporting | null): boolean {
+function isAlreadyRemoved(id: number, { unfinished }: Seen, leader: ReportingMember | null): boolean {
   if (leader === null || unfinished?.member !== id) return false;
   const { voters, outgoing } = leader.report.membership;
-  return ![...voters, ...outgoing].some((seat) => seat.id === id);
+  return ![...voters, ...outgoing].some((voter) => voter.id === id);
 }
 
-function unknownAmong(members: readonly MemberView[], source: Reporting | null): readonly number[] {
-  const known = new Set(members.map(({ id }) => id));
+function unknownAmong(members: readonly MemberView[], source: ReportingMember | null): readonly number[] {
+  const managed = new Set(members.map(({ id }) => id));
   const voters = source?.report.membership.voters ?? [];
-  return voters.map(({ id }) => id).filter((id) => !known.has(id));
+  return voters.map(({ id }) => id).filter((id) => !managed.has(id));
 }
 
-export function newest(reporting: readonly Reporting[]): Reporting | null {
+export function withLatestMembership(reporting: readonly ReportingMember[]): ReportingMember | null {
   const byMembership = [...reporting].sort((a, b) => b.report.membershipIndex - a.report.membershipIndex);
   return byMembership[0] ?? null;
 }
 
-function silenceMax({ heldUpMs }: Pick<Seen, 'heldUpMs'>): number {
-  return reportAgeMaxMs + 2 * heldUpMs;
+function reportTimeout({ heldUpMs: supervisorLagMs }: Pick<Seen, 'heldUpMs'>): number {
+  return reportAgeMaxMs + 2 * supervisorLagMs;
 }
 
-function reportingMembers(seen: Pick<Seen, 'members' | 'heldUpMs'>, nowMs: number): readonly Reporting[] {
-  const reporting: Reporting[] = [];
-  for (const { id, process, report, reportedAtMs } of seen.members) {
+function reportingMembers(
+  observed: Pick<Seen, 'members' | 'heldUpMs'>,
+  nowMs: number,
+): readonly ReportingMember[] {
+  const reporting: ReportingMember[] = [];
+  for (const { id, process, report, reportedAtMs } of observed.members) {
     if (process.kind !== 'up' || report === null || reportedAtMs === null) continue;
-    if (nowMs - reportedAtMs <= silenceMax(seen)) reporting.push({ id, report, atMs: reportedAtMs });
+    if (nowMs - reportedAtMs <= reportTimeout(observed)) reporting.push({ id, report, atMs: reportedAtMs });
   }
   return reporting;
 }
 
-function leaderAmong(reporting: readonly Reporting[]): Reporting | null {
-  let leader: Reporting | null = null;
+function leaderAmong(reporting: readonly ReportingMember[]): ReportingMember | null {
+  let leader: ReportingMember | null = null;
   for (const member of reporting) {
     if (member.report.role !== 'leader') continue;
     if (leader === null || member.report.term > leader.report.term) leader = member;
@@ -122,7 +125,7 @@ function leaderAmong(reporting: readonly Reporting[]): Reporting | null {
   return leader;
 }
 
-function follows(report: MemberReport, leader: Reporting): boolean {
+function follows(report: MemberReport, leader: ReportingMember): boolean {
   // A member whose clients are drained still replicates and votes.
   const serves = report.serving || report.clientsAway;
   return serves && report.leader === leader.id && report.term === leader.report.term;

@@ -14,19 +14,19 @@ import type { Seen } from './scene.ts';
 function ensembleOf(
   ...members: readonly (readonly [standing: Standing, report?: Partial<MemberReport> | null])[]
 ): readonly SampleMember[] {
-  return members.map(([standing, report = {}], at) => ({
+  return members.map(([standing, report = {}], index) => ({
     standing,
     ...(report === null ? { process: { kind: 'stopped' } } : {}),
-    report: report === null ? null : { ...(at === 0 ? { role: 'leader' } : {}), ...report },
+    report: report === null ? null : { ...(index === 0 ? { role: 'leader' } : {}), ...report },
   }));
 }
 
-const judge = (members: readonly SampleMember[], changes: Partial<Seen> = {}) =>
+const evaluate = (members: readonly SampleMember[], changes: Partial<Seen> = {}) =>
   new EnsembleWatch().health(sampleSeen(sampleMembers(members), changes), nowMs);
 
 describe('health by membership status', () => {
   it('counts voters, not learners', () => {
-    expect(judge(ensembleOf(['voter'], ['learner'], ['learner']))).toMatchObject({
+    expect(evaluate(ensembleOf(['voter'], ['learner'], ['learner']))).toMatchObject({
       level: 'healthy',
       working: 1,
       total: 1,
@@ -35,7 +35,7 @@ describe('health by membership status', () => {
   });
 
   it('is stopped when only learners are running', () => {
-    expect(judge(ensembleOf(['voter', null], ['learner'], ['voter', null]))).toMatchObject({
+    expect(evaluate(ensembleOf(['voter', null], ['learner'], ['voter', null]))).toMatchObject({
       level: 'stopped',
       working: 0,
       total: 2,
@@ -43,7 +43,7 @@ describe('health by membership status', () => {
   });
 
   it('is degraded after a forced recovery until lost members are replaced', () => {
-    expect(judge(ensembleOf(['voter'], ['lost', null]))).toMatchObject({
+    expect(evaluate(ensembleOf(['voter'], ['lost', null]))).toMatchObject({
       level: 'degraded',
       working: 1,
       total: 1,
@@ -52,16 +52,24 @@ describe('health by membership status', () => {
   });
 
   it('excludes a voter that an unfinished change has already removed', () => {
-    const seat = { id: 1, incarnation: '1' };
-    const membership = { voters: [seat], outgoing: [], learners: [], removed: [{ id: 2, incarnation: '2' }] };
+    const identity = { id: 1, incarnation: '1' };
+    const membership = {
+      voters: [identity],
+      outgoing: [],
+      learners: [],
+      removed: [{ id: 2, incarnation: '2' }],
+    };
     const members = ensembleOf(['voter', { membership }], ['voter', null]);
-    expect(judge(members)).toMatchObject({ level: 'noQuorum', total: 2 });
+    expect(evaluate(members)).toMatchObject({ level: 'noQuorum', total: 2 });
     const unfinished = { kind: 'replace', member: 2 };
-    expect(judge(members, { unfinished })).toMatchObject({ level: 'degraded', working: 1, total: 1 });
+    expect(evaluate(members, { unfinished })).toMatchObject({ level: 'degraded', working: 1, total: 1 });
   });
 
   it('ignores a joining member', () => {
-    expect(judge(ensembleOf(['voter'], ['making', null]))).toMatchObject({ level: 'healthy', reasons: [] });
+    expect(evaluate(ensembleOf(['voter'], ['making', null]))).toMatchObject({
+      level: 'healthy',
+      reasons: [],
+    });
   });
 
   it('lists self-reported problems, most severe first', () => {
@@ -70,7 +78,7 @@ describe('health by membership status', () => {
       ['voter', { repairing: true, disk: { kind: 'full', sinceMs: 1 } }],
       ['voter', { fenced: 'it differed at entry 7', serving: false }],
     );
-    expect(judge(members)).toMatchObject({
+    expect(evaluate(members)).toMatchObject({
       level: 'degraded',
       working: 2,
       reasons: [
@@ -83,7 +91,7 @@ describe('health by membership status', () => {
 
   it('is degraded while a change waits for the operator', () => {
     const unfinished = { kind: 'replace', member: 2 };
-    expect(judge(ensembleOf(['voter'], ['voter'], ['voter']), { unfinished })).toMatchObject({
+    expect(evaluate(ensembleOf(['voter'], ['voter'], ['voter']), { unfinished })).toMatchObject({
       level: 'degraded',
       reasons: [{ kind: 'changeUnfinished', change: 'replace', member: 2 }],
     });
@@ -93,7 +101,7 @@ describe('health by membership status', () => {
     const voters = [1, 2, 3, 4].map((id) => ({ id, incarnation: String(id) }));
     const membership = { voters, outgoing: [], learners: [], removed: [] };
     const members = ensembleOf(['voter', { membership }], ['voter', { membership }], ['voter', null]);
-    expect(judge(members)).toMatchObject({
+    expect(evaluate(members)).toMatchObject({
       level: 'noQuorum',
       working: 2,
       total: 4,
@@ -106,7 +114,7 @@ describe('health by membership status', () => {
 
   it('stays healthy with informational findings', () => {
     const pending = [{ member: 2, settings: ['preVote'] }];
-    expect(judge(ensembleOf(['voter'], ['voter'], ['voter']), { pending })).toMatchObject({
+    expect(evaluate(ensembleOf(['voter'], ['voter'], ['voter']), { pending })).toMatchObject({
       level: 'healthy',
       reasons: [{ kind: 'restartPending', member: 2, settings: ['preVote'] }],
     });

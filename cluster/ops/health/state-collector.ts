@@ -8,14 +8,14 @@ import type { Changes } from '../membership/changes.ts';
 import { settingsThatDiffer } from '../settings/settings-service.ts';
 import type { WorkloadService } from '../workload/workload-service.ts';
 import type { Seen } from './scene.ts';
-import { SteadyTime } from './steady-time.ts';
+import { ClockShiftTracker } from './steady-time.ts';
 import { WorkloadCleanup } from './workload-cleanup.ts';
 
 /** Normal scheduling delay of a check. */
-const usualDelayMs = 150;
+const normalDelayMs = 150;
 /** Lag is remembered for this long, because a busy machine tends to stay busy. */
-const heldUpKeptMs = 5_000;
-const heldUpMaxMs = 5_000;
+const lagRetentionMs = 5_000;
+const lagMaxMs = 5_000;
 const directoriesPeriodMs = 1_000;
 
 interface Sources {
@@ -28,13 +28,13 @@ interface Sources {
 
 export class StateCollector {
   readonly #sources: Sources;
-  readonly #time = new SteadyTime();
+  readonly #time = new ClockShiftTracker();
   readonly #cleanup = new WorkloadCleanup();
-  #vanished: readonly number[] = [];
+  #missingDirectories: readonly number[] = [];
   #directoriesMs = Number.NEGATIVE_INFINITY;
-  #lookedMs: number | null = null;
+  #collectedMs: number | null = null;
   #sleptMs = 0;
-  #heldUp = { ms: 0, atMs: 0 };
+  #lag = { ms: 0, atMs: 0 };
 
   constructor(sources: Sources) {
     this.#sources = sources;
@@ -44,47 +44,47 @@ export class StateCollector {
     // Read both clocks together: a delay between them would be mistaken for a clock adjustment.
     const [wallMs, nowMs] = [Date.now(), performance.now()];
     // On macOS and Windows the monotonic clock runs during system sleep, which must not time out members.
-    const gapMs = nowMs - (this.#lookedMs ?? nowMs);
-    if (gapMs > heldUpMaxMs) this.#sleptMs += gapMs;
-    const clockSetMs = this.#time.look({ wallMs, monotonicMs: nowMs - this.#sleptMs });
+    const gapMs = nowMs - (this.#collectedMs ?? nowMs);
+    if (gapMs > lagMaxMs) this.#sleptMs += gapMs;
+    const clockShiftMs = this.#time.update({ wallMs, monotonicMs: nowMs - this.#sleptMs });
     const { changes, memberProcesses, ensembleStore, workload } = this.#sources;
     const { settings } = ensembleStore.record;
     const { current, unfinished } = changes;
     const pending = members.flatMap(({ id, process }) => {
-      const known = process.kind === 'up' ? memberProcesses.startedWith(id) : null;
-      const names = known === null ? [] : settingsThatDiffer(known, settings).filter(needsRestart);
+      const inUse = process.kind === 'up' ? memberProcesses.startedWith(id) : null;
+      const names = inUse === null ? [] : settingsThatDiffer(inUse, settings).filter(needsRestart);
       return names.length === 0 ? [] : [{ member: id, settings: names }];
     });
     return {
-      clockSetMs,
-      members: members.map((member) => this.#time.steady(member)),
+      clockSetMs: clockShiftMs,
+      members: members.map((member) => this.#time.normalize(member)),
       unfinished,
       changing: current?.state === 'running' ? current.member : null,
       pending,
-      vanished: this.#vanishedOf(members, nowMs),
+      vanished: this.#findMissingDirectories(members, nowMs),
       clearing: this.#cleanup.observe(workload.view().state, nowMs),
-      heldUpMs: this.#heldUpMs(nowMs),
+      heldUpMs: this.#measureLag(nowMs),
       slowDiskMs: settings.slowDiskMs,
     };
   }
 
   /** The supervisor's largest recent delay, during which it could not receive reports. */
-  #heldUpMs(nowMs: number): number {
-    const sinceMs = nowMs - (this.#lookedMs ?? nowMs);
-    this.#lookedMs = nowMs;
-    const ms = Math.min(heldUpMaxMs, Math.max(0, sinceMs - this.#sources.checks.periodMs - usualDelayMs));
-    if (ms >= this.#heldUp.ms || nowMs - this.#heldUp.atMs > heldUpKeptMs) this.#heldUp = { ms, atMs: nowMs };
-    return this.#heldUp.ms;
+  #measureLag(nowMs: number): number {
+    const sinceMs = nowMs - (this.#collectedMs ?? nowMs);
+    this.#collectedMs = nowMs;
+    const ms = Math.min(lagMaxMs, Math.max(0, sinceMs - this.#sources.checks.periodMs - normalDelayMs));
+    if (ms >= this.#lag.ms || nowMs - this.#lag.atMs > lagRetentionMs) this.#lag = { ms, atMs: nowMs };
+    return this.#lag.ms;
   }
 
-  #vanishedOf(members: readonly MemberView[], nowMs: number): readonly number[] {
-    if (nowMs - this.#directoriesMs < directoriesPeriodMs) return this.#vanished;
+  #findMissingDirectories(members: readonly MemberView[], nowMs: number): readonly number[] {
+    if (nowMs - this.#directoriesMs < directoriesPeriodMs) return this.#missingDirectories;
     this.#directoriesMs = nowMs;
-    const settled = members.filter(({ standing }) => standing === 'voter' || standing === 'learner');
+    const joined = members.filter(({ standing }) => standing === 'voter' || standing === 'learner');
     const { path } = this.#sources.ensembleStore;
-    this.#vanished = settled
+    this.#missingDirectories = joined
       .map(({ id }) => id)
       .filter((id) => isDirectoryLost(path, id) || isDirectoryNobodys(path, id));
-    return this.#vanished;
+    return this.#missingDirectories;
   }
 }

@@ -14,10 +14,10 @@ import {
 import { EnsembleWatch } from './ensemble-watch.ts';
 import { currentLeader } from './scene.ts';
 
-const lost: SampleMember = { report: { leader: null, serving: false } };
+const leaderless: SampleMember = { report: { leader: null, serving: false } };
 const crashed = crashedWith();
 const starting: SampleMember = { process: { kind: 'starting', pid: 1 } };
-const silent: SampleMember = { ageMs: 1_600 };
+const unresponsive: SampleMember = { ageMs: 1_600 };
 
 const table: readonly {
   readonly name: string;
@@ -115,7 +115,7 @@ const table: readonly {
   },
   {
     name: 'a member has not reported for over 1.5 s',
-    members: [leads, follows, silent],
+    members: [leads, follows, unresponsive],
     level: 'degraded',
     working: 2,
     tolerance: 0,
@@ -143,7 +143,7 @@ const table: readonly {
   },
   {
     name: 'a leader has no followers',
-    members: [leads, lost, lost],
+    members: [leads, leaderless, leaderless],
     level: 'noQuorum',
     working: 1,
     tolerance: 0,
@@ -238,27 +238,27 @@ const table: readonly {
 ];
 
 /** Samples twice, to pass the debounce delays and the leader confirmation time. */
-function judge(members: readonly SampleMember[]): Health {
-  const seen = sampleSeen(sampleMembers(members));
-  const watch = new EnsembleWatch();
-  watch.look(seen, nowMs - 1_000);
-  return watch.health(seen, nowMs);
+function evaluate(members: readonly SampleMember[]): Health {
+  const observed = sampleSeen(sampleMembers(members));
+  const monitor = new EnsembleWatch();
+  monitor.look(observed, nowMs - 1_000);
+  return monitor.health(observed, nowMs);
 }
 
 describe('overall health', () => {
   it.each(table)('$name', ({ members, level, working, tolerance, reasons }) => {
-    expect(judge(members)).toMatchObject({ level, working, total: members.length, tolerance, reasons });
+    expect(evaluate(members)).toMatchObject({ level, working, total: members.length, tolerance, reasons });
   });
 
   it('tracks when the level and each finding started', () => {
-    const watch = new EnsembleWatch();
-    const seen = sampleSeen(sampleMembers([leads, follows, stopped]));
-    watch.look(seen, nowMs - 500);
-    expect(watch.health(seen, nowMs)).toMatchObject({
+    const monitor = new EnsembleWatch();
+    const observed = sampleSeen(sampleMembers([leads, follows, stopped]));
+    monitor.look(observed, nowMs - 500);
+    expect(monitor.health(observed, nowMs)).toMatchObject({
       sinceMs: nowMs - 500,
       reasons: [{ kind: 'memberDown', sinceMs: nowMs - 500 }],
     });
-    expect(watch.health(sampleSeen(sampleMembers([leads, follows, follows])), nowMs).sinceMs).toBe(nowMs);
+    expect(monitor.health(sampleSeen(sampleMembers([leads, follows, follows])), nowMs).sinceMs).toBe(nowMs);
   });
 });
 
@@ -267,7 +267,7 @@ describe('currentLeader', () => {
     const members = sampleMembers([
       { report: { role: 'leader', term: 4 } },
       { report: { role: 'leader', term: 5 } },
-      lost,
+      leaderless,
     ]);
     expect(currentLeader(sampleSeen(members), nowMs)).toEqual({ id: 2, term: 5 });
   });
@@ -283,7 +283,7 @@ describe('currentLeader', () => {
 it('reports no quorum when only the old voters of a membership change have a majority', () => {
   const outgoing = [1, 2, 3].map((id) => ({ id, incarnation: String(id) }));
   const membership = { voters: outgoing.slice(1), outgoing, learners: [], removed: [] };
-  const joint = { report: { ...lost.report, membership } };
+  const joint = { report: { ...leaderless.report, membership } };
   const { reasons } = new EnsembleWatch().health(sampleSeen(sampleMembers([joint, joint, crashed])), nowMs);
   expect(reasons).toContainEqual(expect.objectContaining({ kind: 'noQuorum', working: 1, needed: 2 }));
 });

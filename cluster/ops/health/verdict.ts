@@ -5,54 +5,54 @@
 import type { Finding, Health, HealthReason } from '../../api/health.ts';
 import { byWeight, suffersFrom } from '../../api/runbook.ts';
 import { toleranceOf } from '../../api/tolerance.ts';
-import { newest, type Scene } from './scene.ts';
+import { type HealthContext, withLatestMembership } from './scene.ts';
 
-export interface Verdict extends Omit<Health, 'sinceMs' | 'reasons'> {
+export interface HealthSummary extends Omit<Health, 'sinceMs' | 'reasons'> {
   /** Why writes are unavailable, or null if they are available. */
   readonly outage: HealthReason | null;
 }
 
-export function verdictOf(
-  scene: Scene,
-  known: {
+export function summarizeHealth(
+  context: HealthContext,
+  input: {
     readonly findings: readonly HealthReason[];
     /** Whether followers have had time to report the current leader. */
     readonly isConfirmed: boolean;
   },
-): Verdict {
-  const { findings, isConfirmed } = known;
-  const { voters, reporting, following, leader } = scene;
+): HealthSummary {
+  const { findings, isConfirmed } = input;
+  const { voters, reporting, following, leader } = context;
   const behind = new Set(
-    findings.flatMap((found) =>
-      found.kind === 'memberLagging' || found.kind === 'applyStalled' ? [found.member] : [],
+    findings.flatMap((finding) =>
+      finding.kind === 'memberLagging' || finding.kind === 'applyStalled' ? [finding.member] : [],
     ),
   );
-  const atWork = following.flatMap(({ id }) => (voters.has(id) && !behind.has(id) ? [id] : []));
-  const working = atWork.length;
+  const workingVoters = following.flatMap(({ id }) => (voters.has(id) && !behind.has(id) ? [id] : []));
+  const working = workingVoters.length;
   const needed = Math.floor(voters.size / 2) + 1;
   const reportingVoters = reporting.flatMap(({ id }) => (voters.has(id) ? [id] : []));
-  const isTroubled = findings.some((found) => suffersFrom(found) === 'members');
+  const hasProblems = findings.some((finding) => suffersFrom(finding) === 'members');
   const outage =
-    jointOutageOf(scene) ??
+    jointOutageOf(context) ??
     outageOf({
       reportingVoters,
       findings,
       working,
       needed,
-      isLed: leader !== null && (isConfirmed || working >= needed),
+      hasLeader: leader !== null && (isConfirmed || working >= needed),
     });
   return {
-    level: levelOf(scene, { working, needed, isTroubled }),
+    level: levelOf(context, { working, needed, hasProblems }),
     working: outage?.kind === 'noQuorum' ? outage.working : working,
     total: voters.size,
-    tolerance: Math.max(0, toleranceOf({ working: atWork, needed, reasons: findings })),
+    tolerance: Math.max(0, toleranceOf({ working: workingVoters, needed, reasons: findings })),
     outage,
   };
 }
 
 /** During a membership change an election needs a majority of the new voters and a majority of the old ones. */
-function jointOutageOf({ leader, reporting }: Scene): HealthReason | null {
-  const membership = newest(reporting)?.report.membership;
+function jointOutageOf({ leader, reporting }: HealthContext): HealthReason | null {
+  const membership = withLatestMembership(reporting)?.report.membership;
   if (leader !== null || membership === undefined || membership.outgoing.length === 0) return null;
   for (const voters of [membership.voters, membership.outgoing]) {
     const working = voters.filter((voter) => reporting.some(({ id }) => id === voter.id)).length;
@@ -67,33 +67,33 @@ function outageOf(facts: {
   readonly findings: readonly HealthReason[];
   readonly working: number;
   readonly needed: number;
-  readonly isLed: boolean;
+  readonly hasLeader: boolean;
 }): HealthReason | null {
-  const { reportingVoters, findings, working, needed, isLed } = facts;
+  const { reportingVoters, findings, working, needed, hasLeader } = facts;
   if (reportingVoters.length < needed)
     return { kind: 'noQuorum', working: largestGroup(reportingVoters, findings), needed };
-  if (!isLed) return { kind: 'noLeader' };
+  if (!hasLeader) return { kind: 'noLeader' };
   return working < needed ? { kind: 'noQuorum', working, needed } : null;
 }
 
 function largestGroup(members: readonly number[], findings: readonly HealthReason[]): number {
-  const parted = findings.find(({ kind }) => kind === 'partitioned');
-  const groups = parted?.kind === 'partitioned' ? parted.groups : [members];
+  const partition = findings.find(({ kind }) => kind === 'partitioned');
+  const groups = partition?.kind === 'partitioned' ? partition.groups : [members];
   return Math.max(0, ...groups.map((group) => group.filter((id) => members.includes(id)).length));
 }
 
 function levelOf(
-  { members, voters }: Scene,
-  facts: { readonly working: number; readonly needed: number; readonly isTroubled: boolean },
+  { members, voters }: HealthContext,
+  facts: { readonly working: number; readonly needed: number; readonly hasProblems: boolean },
 ): Health['level'] {
   const isDown = members
     .filter(({ id }) => voters.has(id))
     .every(({ process }) => process.kind === 'stopped' || process.kind === 'crashed');
   if (isDown) return 'stopped';
   if (facts.working < facts.needed) return 'noQuorum';
-  return facts.isTroubled || facts.working < voters.size ? 'degraded' : 'healthy';
+  return facts.hasProblems || facts.working < voters.size ? 'degraded' : 'healthy';
 }
 
-export function sorted(findings: readonly Finding[]): Finding[] {
+export function sortBySeverity(findings: readonly Finding[]): Finding[] {
   return [...findings].sort(byWeight);
 }

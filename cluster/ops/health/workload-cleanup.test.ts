@@ -4,7 +4,12 @@ import { WorkloadCleanup } from './workload-cleanup.ts';
 it('expects deletions while a workload starts or stops', () => {
   const cleanup = new WorkloadCleanup();
   const states = ['off', 'starting', 'running', 'stopping'] as const;
-  expect(states.map((state, at) => cleanup.observe(state, at * 100))).toEqual([false, true, false, true]);
+  expect(states.map((state, index) => cleanup.observe(state, index * 100))).toEqual([
+    false,
+    true,
+    false,
+    true,
+  ]);
 });
 
 it('expects deletions after a stop that fell between two checks', () => {

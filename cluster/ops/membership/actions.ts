@@ -10,17 +10,10 @@ import { actionLate, closing, nobodyRuns, unknownMember } from '../../supervisor
 import { requestOf } from '../../supervisor/member-asks.ts';
 import { agreedOf, isMajority } from './agreed.ts';
 import { type ChangeEnvironment, nextLook } from './environment.ts';
-import {
-  leaderWorks,
-  mayPass,
-  noLeader,
-  notRunning,
-  nowhereToHandOver,
-  refusedByMember,
-} from './refusals.ts';
+import { leaderActive, mayPass, noLeader, noSuccessor, notRunning, refusedByMember } from './refusals.ts';
 
 /** Covers the target's catch-up and an election. The leader aborts a transfer after one election timeout. */
-const leadTimeoutMs = 8_000;
+const leaderTimeoutMs = 8_000;
 const campaignRetryMs = 2_000;
 /** Large snapshots are written incrementally, and continue after this timeout. */
 const snapshotTimeoutMs = 12_000;
@@ -37,16 +30,16 @@ export function planAction(request: ActionRequest, view: EnsembleView): ActionPl
     case 'transfer':
       return {
         kind: 'transfer',
-        members: named(request.to),
+        members: toList(request.to),
         leader,
-        refusals: againstTransfer(request.to, view),
+        refusals: validateTransfer(request.to, view),
       };
     case 'campaign':
       return {
         kind: 'campaign',
         members: [request.member],
         leader,
-        refusals: againstCampaign(request.member, view),
+        refusals: validateCampaign(request.member, view),
       };
     case 'snapshot': {
       const members = view.members.filter(({ id }) => request.member === null || id === request.member);
@@ -55,7 +48,7 @@ export function planAction(request: ActionRequest, view: EnsembleView): ActionPl
         kind: 'snapshot',
         members: up,
         leader,
-        refusals: againstSnapshot(request.member, { members, up }),
+        refusals: validateSnapshot(request.member, { members, up }),
       };
     }
     default:
@@ -68,13 +61,21 @@ export async function act(
   environment: Environment,
   request: ActionRequest,
 ): Promise<Result<ActionOutcome, ApiError>> {
-  const refusal = await refusalThatLasts(environment, request);
+  const refusal = await persistentRefusal(environment, request);
   if (refusal !== null) return fail(refusal);
   switch (request.kind) {
     case 'transfer':
-      return lead(environment, { ask: environment.view().leader ?? 0, to: request.to, operation: request });
+      return changeLeader(environment, {
+        recipient: environment.view().leader ?? 0,
+        to: request.to,
+        operation: request,
+      });
     case 'campaign':
-      return lead(environment, { ask: request.member, to: request.member, operation: { kind: 'campaign' } });
+      return changeLeader(environment, {
+        recipient: request.member,
+        to: request.member,
+        operation: { kind: 'campaign' },
+      });
     case 'snapshot':
       return takeSnapshots(environment, request);
     default:
@@ -83,7 +84,7 @@ export async function act(
 }
 
 /** Waits up to `settleMs` for transient refusals to clear. */
-async function refusalThatLasts(environment: Environment, request: ActionRequest): Promise<ApiError | null> {
+async function persistentRefusal(environment: Environment, request: ActionRequest): Promise<ApiError | null> {
   for (const startedMs = performance.now(); ; await nextLook(environment)) {
     const [refusal] = planAction(request, environment.view()).refusals;
     if (refusal === undefined) return null;
@@ -92,40 +93,50 @@ async function refusalThatLasts(environment: Environment, request: ActionRequest
   }
 }
 
-async function lead(
+async function changeLeader(
   environment: Environment,
-  asked: { readonly ask: number; readonly to: number | null; readonly operation: MemberOperationRequest },
+  request: {
+    readonly recipient: number;
+    readonly to: number | null;
+    readonly operation: MemberOperationRequest;
+  },
 ): Promise<Result<ActionOutcome, ApiError>> {
   const startedMs = performance.now();
   const before = environment.view().leader;
   for (;;) {
-    const taken = await ask(environment, { member: asked.ask, operation: asked.operation });
-    if (taken.ok) break;
-    if (!mayPass(taken.error) || performance.now() - startedMs > settleMs) return taken;
+    const accepted = await sendOperation(environment, {
+      member: request.recipient,
+      operation: request.operation,
+    });
+    if (accepted.ok) break;
+    if (!mayPass(accepted.error) || performance.now() - startedMs > settleMs) return accepted;
     await nextLook(environment);
   }
-  for (let askedMs = performance.now(); ; ) {
+  for (let sentMs = performance.now(); ; ) {
     if (environment.isClosing()) return fail(closing());
     const { leader, term } = environment.view();
     const tookMs = Math.round(performance.now() - startedMs);
-    const isThere = asked.to === null ? leader !== before : leader === asked.to;
-    if (leader !== null && isThere) return ok({ kind: 'leads', member: leader, term, tookMs });
-    if (tookMs > leadTimeoutMs) {
+    const hasChanged = request.to === null ? leader !== before : leader === request.to;
+    if (leader !== null && hasChanged) return ok({ kind: 'leads', member: leader, term, tookMs });
+    if (tookMs > leaderTimeoutMs) {
       const what =
-        asked.to === null
+        request.to === null
           ? membershipMessages.noNewLeader
-          : membershipMessages.notElected({ member: asked.to });
-      return fail(actionLate(what, leadTimeoutMs));
+          : membershipMessages.notElected({ member: request.to });
+      return fail(actionLate(what, leaderTimeoutMs));
     }
     // With manual elections a member does not repeat a campaign that timed out, on a slow disk for example.
     if (
-      asked.operation.kind === 'campaign' &&
+      request.operation.kind === 'campaign' &&
       leader === null &&
-      performance.now() - askedMs > campaignRetryMs
+      performance.now() - sentMs > campaignRetryMs
     ) {
-      const repeated = await ask(environment, { member: asked.ask, operation: asked.operation });
+      const repeated = await sendOperation(environment, {
+        member: request.recipient,
+        operation: request.operation,
+      });
       if (!repeated.ok && environment.view().leader === null) return repeated;
-      askedMs = performance.now();
+      sentMs = performance.now();
     }
     await nextLook(environment);
   }
@@ -141,73 +152,73 @@ async function takeSnapshots(
   const waiting = new Map<number, number>();
   for (const id of members) {
     const before = newestSnapshot(environment.view().members, id)?.index ?? 0;
-    const answer = await ask(environment, { member: id, operation: { kind: 'snapshot' } });
-    if (answer.ok) waiting.set(id, before);
+    const response = await sendOperation(environment, { member: id, operation: { kind: 'snapshot' } });
+    if (response.ok) waiting.set(id, before);
     // `nothingApplied` means that the latest snapshot is already current.
-    else if (answer.error.facts['reason'] !== 'nothingApplied') return answer;
+    else if (response.error.facts['reason'] !== 'nothingApplied') return response;
   }
   for (;;) {
     if (environment.isClosing()) return fail(closing());
     const view = environment.view();
-    const open = [...waiting].filter(
+    const pending = [...waiting].filter(
       ([id, before]) => (newestSnapshot(view.members, id)?.index ?? 0) <= before,
     );
-    if (open.length === 0)
-      return ok({ kind: 'snapshots', taken: members.flatMap((id) => describe(view, id)) });
+    if (pending.length === 0)
+      return ok({ kind: 'snapshots', taken: members.flatMap((id) => snapshotSummary(view, id)) });
     if (performance.now() - startedMs > snapshotTimeoutMs) {
-      const names = open.map(([id]) => id).join(', ');
+      const names = pending.map(([id]) => id).join(', ');
       return fail(actionLate(membershipMessages.snapshotIncomplete({ members: names }), snapshotTimeoutMs));
     }
     await nextLook(environment);
   }
 }
 
-async function ask(
+async function sendOperation(
   { memberProcesses }: Environment,
   { member, operation }: { readonly member: number; readonly operation: MemberOperationRequest },
 ): Promise<Result<null, ApiError>> {
-  const asked = memberProcesses.get(member);
-  if (asked === null) return fail(unknownMember(member));
-  const answer = await requestOf(asked, operation);
-  if (!answer.ok) return answer;
-  return answer.value === null
+  const recipient = memberProcesses.get(member);
+  if (recipient === null) return fail(unknownMember(member));
+  const response = await requestOf(recipient, operation);
+  if (!response.ok) return response;
+  return response.value === null
     ? ok(null)
-    : fail(refusedByMember({ asked: member, about: member }, answer.value));
+    : fail(refusedByMember({ asked: member, about: member }, response.value));
 }
 
-function againstTransfer(to: number | null, view: EnsembleView): ApiError[] {
-  const agreed = agreedOf(view);
-  if (agreed === null) return [noLeader()];
-  const { leader, membership, heard } = agreed;
-  const candidates = membership.voters.map(({ id }) => id).filter((id) => id !== leader && heard.has(id));
+function validateTransfer(to: number | null, view: EnsembleView): ApiError[] {
+  const leaderView = agreedOf(view);
+  if (leaderView === null) return [noLeader()];
+  const { leader, membership, reachable } = leaderView;
+  const candidates = membership.voters.map(({ id }) => id).filter((id) => id !== leader && reachable.has(id));
   if (to === null) {
-    return candidates.length > 0 ? [] : [nowhereToHandOver(leader)];
+    return candidates.length > 0 ? [] : [noSuccessor(leader)];
   }
   if (!view.members.some(({ id }) => id === to)) return [unknownMember(to)];
   if (to === leader) return [refusedByMember({ asked: leader, about: to }, 'alreadyLeader')];
   if (!membership.voters.some(({ id }) => id === to)) {
     return [refusedByMember({ asked: leader, about: to }, 'notVoter')];
   }
-  return heard.has(to) ? [] : [refusedByMember({ asked: leader, about: to }, 'lagging')];
+  return reachable.has(to) ? [] : [refusedByMember({ asked: leader, about: to }, 'lagging')];
 }
 
-function againstCampaign(member: number, { members, leader }: EnsembleView): ApiError[] {
-  const found = members.find(({ id }) => id === member);
-  if (found === undefined) return [unknownMember(member)];
-  const { process, standing, report } = found;
+function validateCampaign(member: number, { members, leader }: EnsembleView): ApiError[] {
+  const candidate = members.find(({ id }) => id === member);
+  if (candidate === undefined) return [unknownMember(member)];
+  const { process, standing, report } = candidate;
   if (process.kind !== 'up') return [notRunning(member, process.kind)];
   if (leader === member) return [refusedByMember({ asked: member, about: member }, 'alreadyLeader')];
   if (standing !== 'voter') return [refusedByMember({ asked: member, about: member }, 'notVoter')];
-  const agreed = agreedOf({ members, leader });
+  const leaderView = agreedOf({ members, leader });
   // Voters in contact with a leader do not grant votes.
-  if (agreed !== null && isMajority(agreed.membership, agreed.heard))
-    return [leaderWorks(member, agreed.leader)];
+  if (leaderView !== null && isMajority(leaderView.membership, leaderView.reachable))
+    return [leaderActive(member, leaderView.leader)];
   const mayLead =
     report === null || (!report.repairing && report.fenced === null && report.disk.kind === 'ok');
   return mayLead ? [] : [refusedByMember({ asked: member, about: member }, 'mayNotLead')];
 }
 
-function againstSnapshot(
+function validateSnapshot(
   member: number | null,
   { members, up }: { readonly members: readonly MemberView[]; readonly up: readonly number[] },
 ): ApiError[] {
@@ -221,11 +232,11 @@ function newestSnapshot(members: readonly MemberView[], id: number) {
   return members.find((member) => member.id === id)?.report?.snapshots[0] ?? null;
 }
 
-function describe({ members }: EnsembleView, id: number) {
+function snapshotSummary({ members }: EnsembleView, id: number) {
   const newest = newestSnapshot(members, id);
   return newest === null ? [] : [{ member: id, index: newest.index, sizeBytes: newest.sizeBytes }];
 }
 
-function named(member: number | null): number[] {
+function toList(member: number | null): number[] {
   return member === null ? [] : [member];
 }

@@ -5,17 +5,17 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { MemberOperationRequest, OperationRefusal } from '../../member/protocol/member-operations.ts';
 import { closing } from '../../supervisor/failures.ts';
 import { requestOf } from '../../supervisor/member-asks.ts';
-import { type Agreed, agreedOf } from './agreed.ts';
+import { agreedOf, type LeaderView } from './agreed.ts';
 import { type ChangeEnvironment, nextLook } from './environment.ts';
-import { noLeader, refusedByMember, stepLate } from './refusals.ts';
+import { noLeader, refusedByMember, stepTimedOut } from './refusals.ts';
 
 /** Allows for an election and both phases of joint consensus on a slow disk. */
-const agreeTimeoutMs = 15_000;
+const timeoutMs = 15_000;
 /** An accepted request is repeated if it has no effect by then, because its leader may have failed. */
 const repeatAfterMs = 2_000;
 
 /** Refusals that are temporary or caused by stale reports. */
-const passing: ReadonlySet<OperationRefusal> = new Set([
+const transientRefusals: ReadonlySet<OperationRefusal> = new Set([
   'notLeader',
   'full',
   'handingOver',
@@ -28,45 +28,45 @@ const passing: ReadonlySet<OperationRefusal> = new Set([
 /** A new leader responds with `wouldLoseQuorum` until it has contacted its followers. */
 const newLeaderMs = 3_000;
 
-export interface Agreement {
+export interface LeaderRequest {
   readonly member: number;
   readonly operation: MemberOperationRequest;
-  readonly isDone: (agreed: Agreed) => boolean;
+  readonly isDone: (leaderView: LeaderView) => boolean;
   /** For example "Member 3 was not removed". The elapsed time is appended. */
-  readonly otherwise: DisplayText;
+  readonly timeoutMessage: DisplayText;
 }
 
-export async function agree(
+export async function submitToLeader(
   environment: ChangeEnvironment,
-  { member, operation, isDone, otherwise }: Agreement,
+  { member, operation, isDone, timeoutMessage }: LeaderRequest,
 ): Promise<Result<null, ApiError>> {
   const startedMs = performance.now();
-  let askedMs = Number.NEGATIVE_INFINITY;
-  let last: ApiError = noLeader();
+  let sentMs = Number.NEGATIVE_INFINITY;
+  let lastError: ApiError = noLeader();
   for (;;) {
     if (environment.isClosing()) return fail(closing());
-    const agreed = agreedOf(environment.view());
-    if (agreed !== null && isDone(agreed)) return ok(null);
+    const leaderView = agreedOf(environment.view());
+    if (leaderView !== null && isDone(leaderView)) return ok(null);
     const nowMs = performance.now();
-    if (nowMs - startedMs > agreeTimeoutMs) return fail(late(member, { otherwise, last }));
-    const leader = agreed === null ? null : environment.memberProcesses.get(agreed.leader);
-    if (leader !== null && agreed?.settled === true && nowMs - askedMs > repeatAfterMs) {
-      const answer = await requestOf(leader, operation);
-      if (answer.ok && answer.value === null) askedMs = nowMs;
-      else if (answer.ok && answer.value !== null) {
-        last = refusedByMember({ asked: leader.id, about: member }, answer.value);
-        const isNewLeader = answer.value === 'wouldLoseQuorum' && nowMs - startedMs < newLeaderMs;
-        if (!isNewLeader && !passing.has(answer.value)) return fail(last);
-      } else if (!answer.ok) last = answer.error;
+    if (nowMs - startedMs > timeoutMs) return fail(timeoutError(member, { timeoutMessage, lastError }));
+    const leader = leaderView === null ? null : environment.memberProcesses.get(leaderView.leader);
+    if (leader !== null && leaderView?.settled === true && nowMs - sentMs > repeatAfterMs) {
+      const response = await requestOf(leader, operation);
+      if (response.ok && response.value === null) sentMs = nowMs;
+      else if (response.ok && response.value !== null) {
+        lastError = refusedByMember({ asked: leader.id, about: member }, response.value);
+        const isNewLeader = response.value === 'wouldLoseQuorum' && nowMs - startedMs < newLeaderMs;
+        if (!isNewLeader && !transientRefusals.has(response.value)) return fail(lastError);
+      } else if (!response.ok) lastError = response.error;
     }
     await nextLook(environment);
   }
 }
 
-function late(
+function timeoutError(
   member: number,
-  { otherwise, last }: { readonly otherwise: DisplayText; readonly last: ApiError },
+  { timeoutMessage, lastError }: { readonly timeoutMessage: DisplayText; readonly lastError: ApiError },
 ): ApiError {
-  const waited = stepLate(member, { what: otherwise, waitedMs: agreeTimeoutMs });
-  return { ...waited, meaning: concatText`${last.what} ${waited.meaning}` };
+  const error = stepTimedOut(member, { what: timeoutMessage, waitedMs: timeoutMs });
+  return { ...error, meaning: concatText`${lastError.what} ${error.meaning}` };
 }

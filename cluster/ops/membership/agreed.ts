@@ -3,9 +3,9 @@ import type { EnsembleView, MemberReport } from '../../api/ensemble.ts';
 import type { MembershipView, SeatView } from '../../api/membership.ts';
 
 /** Several heartbeat intervals, plus a margin for slow machines. */
-const heardMaxMs = 1_500;
+const contactTimeoutMs = 1_500;
 
-export interface Agreed {
+export interface LeaderView {
   readonly leader: number;
   readonly report: MemberReport;
   readonly membership: MembershipView;
@@ -15,29 +15,30 @@ export interface Agreed {
    */
   readonly settled: boolean;
   /** Includes the leader. */
-  readonly heard: ReadonlySet<number>;
+  readonly reachable: ReadonlySet<number>;
 }
 
 /** The ensemble record stores incarnations as numbers; reports use hexadecimal strings. */
-export interface RecordedSeat {
+export interface RecordedIdentity {
   readonly id: number;
   readonly incarnation: number;
 }
 
 /** Returns null if there is no leader. */
-export function agreedOf({ leader, members }: Pick<EnsembleView, 'leader' | 'members'>): Agreed | null {
+export function agreedOf({ leader, members }: Pick<EnsembleView, 'leader' | 'members'>): LeaderView | null {
   const report = members.find(({ id }) => id === leader)?.report ?? null;
   if (leader === null || report === null) return null;
   const up = new Set(members.filter(({ process }) => process.kind === 'up').map(({ id }) => id));
-  const following = report.followers.filter(({ id, silentMs }) => up.has(id) && silentMs <= heardMaxMs);
-  const heard = new Set([leader, ...following.map(({ id }) => id)]);
+  const following = report.followers.filter(({ id, silentMs }) => up.has(id) && silentMs <= contactTimeoutMs);
+  const reachable = new Set([leader, ...following.map(({ id }) => id)]);
   const { membership, membershipIndex, commit } = report;
   return {
     leader,
     report,
     membership,
-    settled: membershipIndex <= commit && membership.outgoing.length === 0 && isMajority(membership, heard),
-    heard,
+    settled:
+      membershipIndex <= commit && membership.outgoing.length === 0 && isMajority(membership, reachable),
+    reachable,
   };
 }
 
@@ -45,10 +46,22 @@ export function isMajority({ voters }: MembershipView, members: ReadonlySet<numb
   return voters.filter(({ id }) => members.has(id)).length * 2 > voters.length;
 }
 
-export function has(seats: readonly SeatView[], { id, incarnation }: RecordedSeat): boolean {
-  return seats.some((seat) => seat.id === id && seat.incarnation === incarnation.toString(16));
+export function includesIdentity(
+  identities: readonly SeatView[],
+  { id, incarnation }: RecordedIdentity,
+): boolean {
+  return identities.some(
+    (identity) => identity.id === id && identity.incarnation === incarnation.toString(16),
+  );
 }
 
-export function belongs({ voters, outgoing, learners }: MembershipView, seat: RecordedSeat): boolean {
-  return has(voters, seat) || has(outgoing, seat) || has(learners, seat);
+export function isInMembership(
+  { voters, outgoing, learners }: MembershipView,
+  identity: RecordedIdentity,
+): boolean {
+  return (
+    includesIdentity(voters, identity) ||
+    includesIdentity(outgoing, identity) ||
+    includesIdentity(learners, identity)
+  );
 }

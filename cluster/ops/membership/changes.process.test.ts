@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import type { ChangeRequest, EnsembleChange } from '../../api/changes.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { standInModule } from '../../supervisor/testing/stand-in-member.js';
@@ -15,19 +16,19 @@ import {
 const ensembles = new TestEnsembles({ memberModule: standInModule });
 afterEach(() => ensembles.cleanUp());
 
-async function carryOut(supervisor: Supervisor, request: ChangeRequest): Promise<EnsembleChange> {
-  const ended = await supervisor.changes.carryOut(request);
-  if (!ended.ok) throw new Error(String(ended.error.what));
-  return ended.value;
+async function runChange(supervisor: Supervisor, request: ChangeRequest): Promise<EnsembleChange> {
+  const result = await supervisor.changes.carryOut(request);
+  if (!result.ok) throw new Error(String(result.error.what));
+  return result.value;
 }
 
-const settled = (supervisor: Supervisor) =>
+const waitForChange = (supervisor: Supervisor) =>
   eventually('the change has ended', () => {
     const change = supervisor.changes.current;
     return change !== null && change.state !== 'running' && change;
   });
 
-const standings = (supervisor: Supervisor) =>
+const statuses = (supervisor: Supervisor) =>
   supervisor.view().members.map(({ id, standing }) => [id, standing]);
 
 const incarnationOf = (supervisor: Supervisor, id: number) =>
@@ -38,31 +39,31 @@ const recordOf = (folder: string) => JSON.parse(readFileSync(join(folder, 'ensem
 describe('a membership change', () => {
   it('adds a learner, promotes it, then removes it and archives its directory', async () => {
     const supervisor = await ensembles.startHealthy();
-    expect(await carryOut(supervisor, { kind: 'add', promote: false })).toMatchObject({
+    expect(await runChange(supervisor, { kind: 'add', promote: false })).toMatchObject({
       kind: 'add',
       member: 4,
       state: 'done',
       error: null,
     });
-    expect(standings(supervisor)).toContainEqual([4, 'learner']);
-    const told = readFileSync(join(supervisor.dataFolder, 'members/1/data/peers'), 'utf8');
-    expect(JSON.parse(told)).toHaveLength(4);
-    expect((await carryOut(supervisor, { kind: 'promote', member: 4 })).state).toBe('done');
+    expect(statuses(supervisor)).toContainEqual([4, 'learner']);
+    const peers = readFileSync(join(supervisor.dataFolder, 'members/1/data/peers'), 'utf8');
+    expect(JSON.parse(peers)).toHaveLength(4);
+    expect((await runChange(supervisor, { kind: 'promote', member: 4 })).state).toBe('done');
     expect(supervisor.view().health).toMatchObject({ level: 'healthy', total: 4 });
-    const removed = await carryOut(supervisor, { kind: 'remove', member: 4 });
+    const removed = await runChange(supervisor, { kind: 'remove', member: 4 });
     expect(removed.state).toBe('done');
-    expect(standings(supervisor)).toHaveLength(3);
+    expect(statuses(supervisor)).toHaveLength(3);
     expect(existsSync(join(supervisor.dataFolder, 'members/4/data'))).toBe(false);
     expect(readdirSync(join(supervisor.dataFolder, removed.archive ?? ''))).toContain('identity');
     expect(eventsOf(supervisor, 'changeFinished')).toHaveLength(3);
-    expect(await supervisor.operate(4, 'start')).toMatchObject({
+    expect(inEnglish(await supervisor.operate(4, 'start'))).toMatchObject({
       ok: false,
       error: { code: 'unknownMember', what: 'Member 4 was removed from the ensemble.' },
     });
     // A removed member's ID is reused only by replacing that member.
     expect(supervisor.changes.plan({ kind: 'add', promote: false })).toMatchObject({ value: { member: 5 } });
-    expect((await carryOut(supervisor, { kind: 'replace', member: 4 })).state).toBe('done');
-    expect(standings(supervisor)).toContainEqual([4, 'voter']);
+    expect((await runChange(supervisor, { kind: 'replace', member: 4 })).state).toBe('done');
+    expect(statuses(supervisor)).toContainEqual([4, 'voter']);
   });
 
   it('replaces a member whose directory was wiped, under a new incarnation', async () => {
@@ -71,16 +72,16 @@ describe('a membership change', () => {
     await supervisor.operate(3, 'kill');
     const data = join(supervisor.dataFolder, 'members/3/data');
     rmSync(data, { recursive: true });
-    expect(await supervisor.operate(3, 'start')).toMatchObject({
+    expect(inEnglish(await supervisor.operate(3, 'start'))).toMatchObject({
       ok: false,
       error: {
         what: `The data directory ${data} is gone.`,
         todo: expect.stringContaining('member replace 3'),
       },
     });
-    expect((await carryOut(supervisor, { kind: 'replace', member: 3 })).state).toBe('done');
+    expect((await runChange(supervisor, { kind: 'replace', member: 3 })).state).toBe('done');
     expect(incarnationOf(supervisor, 3)).not.toBe(before);
-    expect(standings(supervisor)).toContainEqual([3, 'voter']);
+    expect(statuses(supervisor)).toContainEqual([3, 'voter']);
     const { removed } = recordOf(supervisor.dataFolder);
     expect(removed).toMatchObject([
       { member: 3, incarnation: Number(before), why: 'replaced', archive: null },
@@ -91,9 +92,9 @@ describe('a membership change', () => {
   it('transfers leadership before replacing the leader', async () => {
     const supervisor = await ensembles.startHealthy();
     expect(supervisor.view().leader).toBe(1);
-    expect((await carryOut(supervisor, { kind: 'replace', member: 1 })).state).toBe('done');
+    expect((await runChange(supervisor, { kind: 'replace', member: 1 })).state).toBe('done');
     expect(supervisor.view().leader).not.toBe(1);
-    expect(standings(supervisor)).toContainEqual([1, 'voter']);
+    expect(statuses(supervisor)).toContainEqual([1, 'voter']);
   });
 
   it('is planned without side effects', async () => {
@@ -141,7 +142,7 @@ describe('a membership change', () => {
 
   it('fails when the leader rejects it, and can be abandoned', async () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--loses-quorum']) });
-    expect(await carryOut(supervisor, { kind: 'remove', member: 2 })).toMatchObject({
+    expect(await runChange(supervisor, { kind: 'remove', member: 2 })).toMatchObject({
       state: 'failed',
       step: 'removeSeat',
       error: { facts: { reason: 'wouldLoseQuorum' } },
@@ -161,7 +162,10 @@ describe('a membership change', () => {
   it('does not delay shutdown and stays recorded for the next supervisor', async () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--lags']) });
     supervisor.changes.begin({ kind: 'remove', member: 3 });
-    await eventually('the change reaches the removal step', () => supervisor.changes.current?.step === 'removeSeat');
+    await eventually(
+      'the change reaches the removal step',
+      () => supervisor.changes.current?.step === 'removeSeat',
+    );
     const startedMs = performance.now();
     await supervisor.close();
     // The step's own timeout is 15 s.
@@ -177,33 +181,33 @@ describe('an interrupted change', () => {
       const supervisor = await ensembles.startHealthy();
       const folder = supervisor.dataFolder;
       // Capture the record at this step to simulate a killed supervisor.
-      let left: unknown = null;
+      let savedRecord: unknown = null;
       let closed: Promise<void> | null = null;
       supervisor.onChange(() => {
         if (supervisor.changes.current?.step !== step || closed !== null) return;
-        left = recordOf(folder);
+        savedRecord = recordOf(folder);
         closed = supervisor.close();
       });
       supervisor.changes.begin({ kind: 'replace', member: 3 });
       await eventually(`the change is at ${step}`, () => closed);
-      writeFileSync(join(folder, 'ensemble.json'), JSON.stringify(left));
-      const again = await ensembles.start({ dataFolder: folder });
-      if (!again.ok) throw new Error(String(again.error.what));
-      await eventually('a leader reports', () => again.value.view().leader !== null);
-      expect(again.value.changes.unfinished).toMatchObject({
+      writeFileSync(join(folder, 'ensemble.json'), JSON.stringify(savedRecord));
+      const restarted = await ensembles.start({ dataFolder: folder });
+      if (!restarted.ok) throw new Error(String(restarted.error.what));
+      await eventually('a leader reports', () => restarted.value.view().leader !== null);
+      expect(restarted.value.changes.unfinished).toMatchObject({
         kind: 'replace',
         member: 3,
         state: 'interrupted',
       });
-      expect(eventsOf(again.value, 'changeInterrupted')).toMatchObject([{ member: 3, level: 'warn' }]);
-      expect(again.value.changes.plan(null)).toMatchObject({
+      expect(eventsOf(restarted.value, 'changeInterrupted')).toMatchObject([{ member: 3, level: 'warn' }]);
+      expect(restarted.value.changes.plan(null)).toMatchObject({
         ok: true,
         value: { kind: 'replace', member: 3 },
       });
-      expect(again.value.changes.resume()).toMatchObject({ ok: true });
-      expect((await settled(again.value)).state).toBe('done');
-      await eventually('healthy', () => again.value.view().health.level === 'healthy');
-      expect(standings(again.value)).toContainEqual([3, 'voter']);
+      expect(restarted.value.changes.resume()).toMatchObject({ ok: true });
+      expect((await waitForChange(restarted.value)).state).toBe('done');
+      await eventually('healthy', () => restarted.value.view().health.level === 'healthy');
+      expect(statuses(restarted.value)).toContainEqual([3, 'voter']);
     },
   );
 
@@ -213,21 +217,21 @@ describe('an interrupted change', () => {
     await supervisor.operate(3, 'kill');
     supervisor.changes.begin({ kind: 'replace', member: 3 });
     await eventually('the change is recorded', () => recordOf(dataFolder).change !== null);
-    const left = recordOf(dataFolder);
+    const savedRecord = recordOf(dataFolder);
     await supervisor.close();
-    const archive = join(dataFolder, left.change.archive);
+    const archive = join(dataFolder, savedRecord.change.archive);
     const data = join(dataFolder, 'members/3/data');
     if (!existsSync(archive)) {
       mkdirSync(join(dataFolder, 'archive'), { recursive: true });
       renameSync(data, archive);
     }
     rmSync(data, { recursive: true, force: true });
-    writeFileSync(join(dataFolder, 'ensemble.json'), JSON.stringify(left));
-    const again = await ensembles.start({ dataFolder });
-    if (!again.ok) throw new Error(String(again.error.what));
-    await eventually('a leader reports', () => again.value.view().leader !== null);
-    expect(again.value.changes.resume()).toMatchObject({ ok: true });
-    expect((await settled(again.value)).state).toBe('done');
+    writeFileSync(join(dataFolder, 'ensemble.json'), JSON.stringify(savedRecord));
+    const restarted = await ensembles.start({ dataFolder });
+    if (!restarted.ok) throw new Error(String(restarted.error.what));
+    await eventually('a leader reports', () => restarted.value.view().leader !== null);
+    expect(restarted.value.changes.resume()).toMatchObject({ ok: true });
+    expect((await waitForChange(restarted.value)).state).toBe('done');
     expect(readdirSync(archive)).toContain('identity');
     expect(readdirSync(join(dataFolder, 'archive'))).toHaveLength(1);
   });

@@ -68,8 +68,8 @@ const record: EnsembleRecord = {
 };
 
 /** An ensemble in which member 2 is a learner. Calls `onStart` when a change starts. */
-function learnerEnsemble(begun: () => void) {
-  const told: string[] = [];
+function learnerEnsemble(onStart: () => void) {
+  const events: string[] = [];
   const state = { secondVotes: false, isBroken: false };
   const view = (): EnsembleView => {
     if (state.isBroken) throw new Error('EIO: i/o error');
@@ -84,37 +84,47 @@ function learnerEnsemble(begun: () => void) {
     isClosing: () => false,
     changed: () => undefined,
     event: ({ kind }) => {
-      told.push(kind);
-      if (kind === 'changeBegun') begun();
+      events.push(kind);
+      if (kind === 'changeBegun') onStart();
     },
   });
-  return { told, state, ensembleStore, changes };
+  return { events, state, ensembleStore, changes };
 }
 
 const promoteSecond = { kind: 'promote', member: 2 } as const;
 
 describe('a change that hits a system error', () => {
   it('is recorded as failed and remains resumable', async () => {
-    const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
+    const {
+      events,
+      state,
+      ensembleStore,
+      changes,
+    } = learnerEnsemble(() => {
       state.isBroken = true;
     });
-    const ended = await changes.carryOut(promoteSecond);
-    expect(ended).toMatchObject({ ok: true, value: { state: 'failed', step: 'catchUp' } });
+    const result = await changes.carryOut(promoteSecond);
+    expect(result).toMatchObject({ ok: true, value: { state: 'failed', step: 'catchUp' } });
     expect(String(changes.current?.error?.what)).toContain('EIO: i/o error');
     expect(ensembleStore.record.change).toMatchObject({ kind: 'promote', state: 'failed' });
-    expect(told).toEqual(['changeBegun', 'changeFailed']);
+    expect(events).toEqual(['changeBegun', 'changeFailed']);
     expect(changes.unfinished).not.toBeNull();
     await changes.close();
   });
 });
 
 describe('a change whose record cannot be written', () => {
-  const away = () => `${folder}-away`;
+  const movedFolder = () => `${folder}-away`;
 
   it('fails before the unrecorded step and resumes once the disk is writable', async () => {
     let isFull = true;
-    const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
-      if (isFull) renameSync(folder, away());
+    const {
+      events,
+      state,
+      ensembleStore,
+      changes,
+    } = learnerEnsemble(() => {
+      if (isFull) renameSync(folder, movedFolder());
     });
     expect(await changes.carryOut(promoteSecond)).toMatchObject({
       ok: true,
@@ -122,30 +132,35 @@ describe('a change whose record cannot be written', () => {
     });
     expect(String(changes.current?.error?.what)).toMatch(/^Step promote .* not started\. .*ENOENT/);
     expect(changes.resume()).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
-    renameSync(away(), folder);
+    renameSync(movedFolder(), folder);
     isFull = false;
     state.secondVotes = true;
     expect(changes.resume().ok).toBe(true);
     await expect.poll(() => changes.current?.state).toBe('done');
     expect(ensembleStore.record.change).toBeNull();
-    expect(told).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
+    expect(events).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
     await changes.close();
   });
 
   it('is not done until its completion is recorded, and repeats no step', async () => {
     let isFull = true;
-    const { told, state, ensembleStore, changes } = learnerEnsemble(() => {
+    const {
+      events,
+      state,
+      ensembleStore,
+      changes,
+    } = learnerEnsemble(() => {
       state.secondVotes = true;
-      if (isFull) renameSync(folder, away());
+      if (isFull) renameSync(folder, movedFolder());
     });
     expect(await changes.carryOut(promoteSecond)).toMatchObject({ ok: true, value: { state: 'failed' } });
     expect(String(changes.current?.error?.what)).toMatch(/^All steps completed, .*ENOENT/);
-    renameSync(away(), folder);
+    renameSync(movedFolder(), folder);
     isFull = false;
     expect(changes.resume().ok).toBe(true);
     await expect.poll(() => changes.current?.state).toBe('done');
     expect(ensembleStore.record.change).toBeNull();
-    expect(told).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
+    expect(events).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
     await changes.close();
   });
 });

@@ -15,31 +15,37 @@ import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
 import { closing, notRecorded } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { agreedOf } from './agreed.ts';
-import { addLearner, catchUp, introduce, makeDirectory, promote } from './entering.ts';
+import { addLearner, announcePeers, catchUp, createDirectory, promote } from './entering.ts';
 import { type ChangeEnvironment, nextLook } from './environment.ts';
-import { archive, handOver, removeSeat, stopProcess } from './leaving.ts';
-import { planChange, plannedSteps, type Situation } from './plan-change.ts';
-import { endNotRecorded, mayPass, nothingToContinue, stepNotRecorded, stoppedInStep } from './refusals.ts';
+import { archive, removeFromMembership, stopProcess, transferLeadership } from './leaving.ts';
+import { type PlanContext, planChange, plannedSteps } from './plan-change.ts';
+import {
+  completionNotRecorded,
+  mayPass,
+  nothingToContinue,
+  stepFailed,
+  stepNotRecorded,
+} from './refusals.ts';
 import { isStepDone } from './step-done.ts';
 import { stepsOf } from './steps.ts';
 
 /** How long to wait for transient refusals to clear. */
 const settleMs = 2_000;
 
-export interface ChangesOptions extends ChangeEnvironment {
+export interface MembershipServiceOptions extends ChangeEnvironment {
   readonly changed: () => void;
   readonly event: (event: NewEvent) => void;
 }
 
 export class Changes {
-  readonly #options: ChangesOptions;
+  readonly #options: MembershipServiceOptions;
   /** The running or most recent change. */
   #current: ChangeRecord | null;
   #running: Promise<void> | null = null;
   #closed = false;
 
   /** A change still recorded as running was interrupted when the previous supervisor exited. */
-  constructor(options: ChangesOptions) {
+  constructor(options: MembershipServiceOptions) {
     this.#options = options;
     const { change } = options.ensembleStore.record;
     this.#current = change?.state === 'running' ? { ...change, state: 'interrupted' } : change;
@@ -57,23 +63,23 @@ export class Changes {
 
   /** Emits a timeline event if a previous run left a change unfinished. */
   announce(): void {
-    if (this.unfinished !== null) this.#tell(this.unfinished, 'changeInterrupted');
+    if (this.unfinished !== null) this.#emit(this.unfinished, 'changeInterrupted');
   }
 
   /** With null, plans the remainder of the unfinished change. */
   plan(request: ChangeRequest | null): Result<ChangePlan, ApiError> {
-    if (request !== null) return ok(planChange(request, this.#situation()).plan);
+    if (request !== null) return ok(planChange(request, this.#planContext()).plan);
     const change = this.unfinished;
     if (change === null) return fail(nothingToContinue());
     const { kind, member } = change;
-    return ok({ kind, member, steps: plannedSteps(change, this.#situation()), refusals: [] });
+    return ok({ kind, member, steps: plannedSteps(change, this.#planContext()), refusals: [] });
   }
 
   /** Persists and starts a change. Progress is available from `current`. */
   begin(request: ChangeRequest, by: ChangeRecord['by'] = 'operator'): Result<EnsembleChange, ApiError> {
-    const { plan, change } = planChange(request, this.#situation());
+    const { plan, change } = planChange(request, this.#planContext());
     const [refusal] = plan.refusals;
-    return refusal === undefined ? this.#start({ ...change, by }) : fail(refusal);
+    return refusal === undefined ? this.#launch({ ...change, by }) : fail(refusal);
   }
 
   /** Like `start`, but first waits briefly for a recent election or change to complete. */
@@ -82,7 +88,7 @@ export class Changes {
     by: ChangeRecord['by'] = 'operator',
   ): Promise<Result<EnsembleChange, ApiError>> {
     for (const startedMs = performance.now(); performance.now() - startedMs < settleMs; ) {
-      const { refusals } = planChange(request, this.#situation()).plan;
+      const { refusals } = planChange(request, this.#planContext()).plan;
       if (refusals.length === 0 || this.#closed || !refusals.every(mayPass)) break;
       await nextLook(this.#options);
     }
@@ -91,16 +97,16 @@ export class Changes {
 
   /** Starts a change and resolves when it has completed or failed. */
   async carryOut(request: ChangeRequest): Promise<Result<EnsembleChange, ApiError>> {
-    const begun = await this.beginSoon(request);
-    if (!begun.ok) return begun;
+    const started = await this.beginSoon(request);
+    if (!started.ok) return started;
     await this.#running;
-    return ok(this.current ?? begun.value);
+    return ok(this.current ?? started.value);
   }
 
   resume(): Result<EnsembleChange, ApiError> {
     const change = this.unfinished;
     if (change === null) return fail(nothingToContinue());
-    return this.#start({ ...change, state: 'running', error: null });
+    return this.#launch({ ...change, state: 'running', error: null });
   }
 
   /** Completed steps are not rolled back. */
@@ -110,8 +116,8 @@ export class Changes {
     const saved = this.#options.ensembleStore.update({ change: null });
     if (!saved.ok) return fail(notRecorded(saved.error));
     const abandoned: ChangeRecord = { ...change, state: 'abandoned' };
-    this.#show(abandoned);
-    this.#tell(abandoned, 'changeAbandoned');
+    this.#setCurrent(abandoned);
+    this.#emit(abandoned, 'changeAbandoned');
     return ok(ensembleChange.parse(abandoned));
   }
 
@@ -127,29 +133,33 @@ export class Changes {
     await this.#running;
   }
 
-  #start(change: ChangeRecord): Result<EnsembleChange, ApiError> {
+  #launch(change: ChangeRecord): Result<EnsembleChange, ApiError> {
     if (this.#closed) return fail(closing());
     const saved = this.#options.ensembleStore.update({ change });
     if (!saved.ok) return fail(notRecorded(saved.error));
-    this.#show(change);
-    this.#tell(change, 'changeBegun');
+    this.#setCurrent(change);
+    this.#emit(change, 'changeBegun');
     const earlier = this.#running ?? Promise.resolve();
-    this.#running = earlier.then(() => this.#run(change)).catch((failure: unknown) => this.#broke(failure));
+    this.#running = earlier
+      .then(() => this.#run(change))
+      .catch((failure: unknown) => this.#handleException(failure));
     return ok(ensembleChange.parse(change));
   }
 
-  async #run(begun: ChangeRecord): Promise<void> {
-    let change = begun;
-    for (const step of stepsOf(begun)) {
+  async #run(started: ChangeRecord): Promise<void> {
+    let change = started;
+    for (const step of stepsOf(started)) {
       if (this.#closed) return;
       change = { ...change, step, progress: null, cut: null };
-      this.#show(change);
+      this.#setCurrent(change);
       if (this.#isDone(step, change)) continue;
       const saved = this.#options.ensembleStore.update({ change });
-      const taken = saved.ok ? await this.#take(step, change) : fail(stepNotRecorded(change, saved.error));
+      const outcome = saved.ok
+        ? await this.#runStep(step, change)
+        : fail(stepNotRecorded(change, saved.error));
       if (this.#closed) return;
-      if (!taken.ok) {
-        this.#finish({ ...change, state: 'failed', error: taken.error });
+      if (!outcome.ok) {
+        this.#finish({ ...change, state: 'failed', error: outcome.error });
         return;
       }
     }
@@ -157,12 +167,12 @@ export class Changes {
   }
 
   /** An unexpected exception fails the change without stopping the supervisor. */
-  #broke(failure: unknown): void {
+  #handleException(failure: unknown): void {
     const change = this.#current;
     if (change?.state !== 'running' || this.#closed) return;
     const reason = errorText(failure);
     const what = membershipMessages.stepFailed({ step: termText(change.step), reason });
-    this.#finish({ ...change, state: 'failed', error: stoppedInStep(change.member, what) });
+    this.#finish({ ...change, state: 'failed', error: stepFailed(change.member, what) });
   }
 
   /**
@@ -174,29 +184,29 @@ export class Changes {
     const ended: ChangeRecord =
       saved.ok || change.state === 'failed'
         ? change
-        : { ...change, state: 'failed', error: endNotRecorded(change, saved.error) };
-    this.#show(ended);
-    this.#tell(ended, ended.state === 'failed' ? 'changeFailed' : 'changeFinished');
+        : { ...change, state: 'failed', error: completionNotRecorded(change, saved.error) };
+    this.#setCurrent(ended);
+    this.#emit(ended, ended.state === 'failed' ? 'changeFailed' : 'changeFinished');
   }
 
-  #take(step: ChangeStep, change: ChangeRecord): Promise<Result<null, ApiError>> {
+  #runStep(step: ChangeStep, change: ChangeRecord): Promise<Result<null, ApiError>> {
     switch (step) {
       case 'handOver':
-        return handOver(this.#options, change);
+        return transferLeadership(this.#options, change);
       case 'removeSeat':
-        return removeSeat(this.#options, change);
+        return removeFromMembership(this.#options, change);
       case 'stopProcess':
         return stopProcess(this.#options, change);
       case 'archive':
         return archive(this.#options, change);
       case 'makeDirectory':
-        return makeDirectory(this.#options, change);
+        return createDirectory(this.#options, change);
       case 'introduce':
-        return introduce(this.#options);
+        return announcePeers(this.#options);
       case 'addLearner':
         return addLearner(this.#options, change);
       case 'catchUp':
-        return catchUp(this.#options, change, (state) => this.#show({ ...change, ...state }));
+        return catchUp(this.#options, change, (state) => this.#setCurrent({ ...change, ...state }));
       case 'promote':
         return promote(this.#options, change);
       default:
@@ -209,12 +219,12 @@ export class Changes {
     return isStepDone(step, {
       change,
       record: this.#options.ensembleStore.record,
-      agreed: agreedOf(view),
+      leaderView: agreedOf(view),
       view,
     });
   }
 
-  #situation(): Situation {
+  #planContext(): PlanContext {
     const { ensembleStore } = this.#options;
     const record = { ...ensembleStore.record, change: this.#openChange() };
     return { record, view: this.#options.view(), path: ensembleStore.path, nowMs: Date.now() };
@@ -224,12 +234,12 @@ export class Changes {
     return this.#current?.state === 'running' ? this.#current : this.unfinished;
   }
 
-  #show(change: ChangeRecord): void {
+  #setCurrent(change: ChangeRecord): void {
     this.#current = change;
     this.#options.changed();
   }
 
-  #tell(
+  #emit(
     { kind, member, step, error, state }: ChangeRecord,
     event: 'changeBegun' | 'changeFinished' | 'changeFailed' | 'changeInterrupted' | 'changeAbandoned',
   ): void {

@@ -12,21 +12,21 @@ import type { ChangeRecord } from '../../supervisor/ensemble-file.ts';
 import type { EnsembleStore } from '../../supervisor/ensemble-store.ts';
 import { closing, notRecorded } from '../../supervisor/failures.ts';
 import { planPorts } from '../../supervisor/ports.ts';
-import { agree } from './agree.ts';
-import { type Agreed, agreedOf, belongs, has } from './agreed.ts';
+import { submitToLeader } from './agree.ts';
+import { agreedOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
 import { type ChangeEnvironment, nextLook } from './environment.ts';
-import { stepLate, stoppedInStep } from './refusals.ts';
-import { catchingUp, isStepDone } from './step-done.ts';
+import { stepFailed, stepTimedOut } from './refusals.ts';
+import { catchUpProgress, isStepDone } from './step-done.ts';
 
 type Outcome = Promise<Result<null, ApiError>>;
 
 /** Longer than it takes to load a large snapshot. */
 const noProgressMs = 120_000;
 /** Many heartbeat intervals. */
-const silentMsMin = 2_000;
+const linkTimeoutMs = 2_000;
 
 /** Records the member, then starts its process, which creates the directory and waits to be added. */
-export async function makeDirectory(environment: ChangeEnvironment, change: ChangeRecord): Outcome {
+export async function createDirectory(environment: ChangeEnvironment, change: ChangeRecord): Outcome {
   const { ensembleStore, memberProcesses } = environment;
   const { member } = change;
   const recorded = await recordMember(ensembleStore, change);
@@ -42,36 +42,38 @@ export async function makeDirectory(environment: ChangeEnvironment, change: Chan
   if (kind === 'up') return ok(null);
   if (kind === 'paused') return process.resume();
   const started = await process.start();
-  return mayComeLater(ensembleStore, change) ? ok(null) : started;
+  return mayJoinWhileDown(ensembleStore, change) ? ok(null) : started;
 }
 
 /**
  * ZooKeeper's `reconfig` adds an observer even if it is not running. Muster does the same once the directory
  * exists; a member that cannot start, for example because its port is in use, is shown as crashed.
  */
-function mayComeLater(ensembleStore: EnsembleStore, { member, place, promote }: ChangeRecord): boolean {
+function mayJoinWhileDown(ensembleStore: EnsembleStore, { member, place, promote }: ChangeRecord): boolean {
   return place !== null && !promote && ensembleStore.member(member)?.standing !== 'making';
 }
 
 /** Ports and incarnation are durable before anything uses them. */
 async function recordMember(
   ensembleStore: EnsembleStore,
-  { member, newIncarnation, place: wanted }: ChangeRecord,
+  { member, newIncarnation, place: requested }: ChangeRecord,
 ): Outcome {
   const { members, clientPortBase } = ensembleStore.record;
   if (ensembleStore.member(member) !== null) return ok(null);
-  const taken = new Set(
+  const usedPorts = new Set(
     members.flatMap(({ clientPort, peerPort, adminPort }) => [clientPort, peerPort, adminPort]),
   );
-  const wished = clientPortBase === 0 ? 0 : clientPortBase + member - 1;
+  const defaultPort = clientPortBase === 0 ? 0 : clientPortBase + member - 1;
   const preferred =
-    wanted === null ? [taken.has(wished) ? 0 : wished, 0] : [wanted.clientPort, wanted.peerPort];
-  const planned = await planPorts([...preferred, 0], taken);
-  const [clientPort, peerPort] = wanted === null ? (planned ?? []) : preferred;
+    requested === null
+      ? [usedPorts.has(defaultPort) ? 0 : defaultPort, 0]
+      : [requested.clientPort, requested.peerPort];
+  const planned = await planPorts([...preferred, 0], usedPorts);
+  const [clientPort, peerPort] = requested === null ? (planned ?? []) : preferred;
   const adminPort = planned?.[2];
   const hasPorts = clientPort !== undefined && peerPort !== undefined && adminPort !== undefined;
   if (!hasPorts || newIncarnation === null) {
-    return fail(stoppedInStep(member, membershipMessages.noFreePorts({ member })));
+    return fail(stepFailed(member, membershipMessages.noFreePorts({ member })));
   }
   const entry = {
     id: member,
@@ -80,7 +82,7 @@ async function recordMember(
     adminPort,
     incarnation: newIncarnation,
     standing: 'making',
-    ...(wanted?.announced === undefined ? {} : { announced: wanted.announced }),
+    ...(requested?.announced === undefined ? {} : { announced: requested.announced }),
   } as const;
   const sorted = [...members, entry].sort((left, right) => left.id - right.id);
   const saved = ensembleStore.update({ members: sorted });
@@ -88,7 +90,7 @@ async function recordMember(
 }
 
 /** Sends the peer addresses to all members. Only the leader needs them now; others can read them later. */
-export async function introduce({ memberProcesses }: ChangeEnvironment): Outcome {
+export async function announcePeers({ memberProcesses }: ChangeEnvironment): Outcome {
   await memberProcesses.introduce();
   return ok(null);
 }
@@ -98,11 +100,11 @@ export function addLearner(
   { member, newIncarnation }: ChangeRecord,
 ): Outcome {
   const incarnation = newIncarnation ?? 0;
-  return agree(environment, {
+  return submitToLeader(environment, {
     member,
     operation: { kind: 'addLearner', seat: { member, incarnation } },
-    isDone: ({ settled, membership }) => settled && belongs(membership, { id: member, incarnation }),
-    otherwise: membershipMessages.learnerNotAdded({ member }),
+    isDone: ({ settled, membership }) => settled && isInMembership(membership, { id: member, incarnation }),
+    timeoutMessage: membershipMessages.learnerNotAdded({ member }),
   });
 }
 
@@ -110,56 +112,66 @@ export function addLearner(
 export async function catchUp(
   environment: ChangeEnvironment,
   change: ChangeRecord,
-  tell: (state: Pick<ChangeRecord, 'progress' | 'cut'>) => void,
+  onProgress: (state: Pick<ChangeRecord, 'progress' | 'cut'>) => void,
 ): Outcome {
   const { member } = change;
-  let movedMs = performance.now();
+  let progressedMs = performance.now();
   let before = '';
   for (;;) {
     if (environment.isClosing()) return fail(closing());
     const view = environment.view();
-    const agreed = agreedOf(view);
-    if (isStepDone('catchUp', { change, record: environment.ensembleStore.record, agreed, view }))
+    const leaderView = agreedOf(view);
+    if (isStepDone('catchUp', { change, record: environment.ensembleStore.record, leaderView, view }))
       return ok(null);
     const learner = view.members.find(({ id }) => id === member);
     const state = learner?.process.kind ?? 'stopped';
     if (state === 'crashed' || state === 'stopped') {
-      return fail(stoppedInStep(member, membershipMessages.learnerDown({ member, state: termText(state) })));
+      return fail(stepFailed(member, membershipMessages.learnerDown({ member, state: termText(state) })));
     }
-    const count = catchingUp(member, agreed);
-    const cut = cutOff(member, { agreed, learner });
-    if (count !== null || cut !== null) tell({ progress: count, cut });
+    const progress = catchUpProgress(member, leaderView);
+    const cut = detectLinkCut(member, { leaderView, learner });
+    if (progress !== null || cut !== null) onProgress({ progress: progress, cut });
     // Both log entries and snapshots count as progress.
-    const now = JSON.stringify([count?.done, learner?.report?.last, learner?.report?.snapshots.length]);
-    if (now !== before) movedMs = performance.now();
-    before = now;
-    if (performance.now() - movedMs > noProgressMs) {
-      const what = cut === null ? membershipMessages.noProgress({ member }) : membershipMessages.noProgressLinkCut({ member, leader: cut.leader });
-return fail(stepLate(member, { what, waitedMs: noProgressMs }));
+    const position = JSON.stringify([
+      progress?.done,
+      learner?.report?.last,
+      learner?.report?.snapshots.length,
+    ]);
+    if (position !== before) progressedMs = performance.now();
+    before = position;
+    if (performance.now() - progressedMs > noProgressMs) {
+      const what =
+        cut === null
+          ? membershipMessages.noProgress({ member })
+          : membershipMessages.noProgressLinkCut({ member, leader: cut.leader });
+      return fail(stepTimedOut(member, { what, waitedMs: noProgressMs }));
     }
     await nextLook(environment);
   }
 }
 
 /** Checks both ends, because a link can fail in one direction. */
-function cutOff(
+function detectLinkCut(
   member: number,
-  { agreed, learner }: { readonly agreed: Agreed | null; readonly learner: MemberView | undefined },
+  {
+    leaderView,
+    learner,
+  }: { readonly leaderView: LeaderView | null; readonly learner: MemberView | undefined },
 ): ChangeRecord['cut'] {
-  if (agreed === null) return null;
-  const { leader, report } = agreed;
-  const there = report.followers.find(({ id }) => id === member)?.silentMs ?? 0;
-  const here = learner?.report?.links.find(({ id }) => id === leader)?.heardMsAgo ?? 0;
-  const silentMs = Math.max(there, here);
-  return silentMs < silentMsMin ? null : { leader, silentMs };
+  if (leaderView === null) return null;
+  const { leader, report } = leaderView;
+  const idleAtLeaderMs = report.followers.find(({ id }) => id === member)?.silentMs ?? 0;
+  const idleAtLearnerMs = learner?.report?.links.find(({ id }) => id === leader)?.heardMsAgo ?? 0;
+  const silentMs = Math.max(idleAtLeaderMs, idleAtLearnerMs);
+  return silentMs < linkTimeoutMs ? null : { leader, silentMs };
 }
 
 export function promote(environment: ChangeEnvironment, { member, newIncarnation }: ChangeRecord): Outcome {
-  const seat = { id: member, incarnation: newIncarnation ?? 0 };
-  return agree(environment, {
+  const identity = { id: member, incarnation: newIncarnation ?? 0 };
+  return submitToLeader(environment, {
     member,
     operation: { kind: 'promote', members: [member] },
-    isDone: ({ settled, membership }) => settled && has(membership.voters, seat),
-    otherwise: membershipMessages.notPromoted({ member }),
+    isDone: ({ settled, membership }) => settled && includesIdentity(membership.voters, identity),
+    timeoutMessage: membershipMessages.notPromoted({ member }),
   });
 }

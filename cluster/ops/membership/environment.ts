@@ -14,17 +14,17 @@ export interface ChangeEnvironment {
   isClosing(): boolean;
 }
 
-const lookAgainMs = 200;
+const pollPeriodMs = 200;
 
 /** Resolves at the next change of the ensemble, or after the poll interval. */
 export function nextLook(environment: Pick<ChangeEnvironment, 'onChange'>): Promise<void> {
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     const finish = () => {
       clearTimeout(timer);
-      unlisten();
-      settle();
+      unsubscribe();
+      resolve();
     };
-    const timer = setTimeout(finish, lookAgainMs);
-    const unlisten = environment.onChange(finish);
+    const timer = setTimeout(finish, pollPeriodMs);
+    const unsubscribe = environment.onChange(finish);
   });
 }

@@ -6,33 +6,33 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { archiveDirectory } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, MemberRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
 import { notRecorded } from '../../supervisor/failures.ts';
-import { agree } from './agree.ts';
-import { belongs } from './agreed.ts';
+import { submitToLeader } from './agree.ts';
+import { isInMembership } from './agreed.ts';
 import type { ChangeEnvironment } from './environment.ts';
-import { stoppedInStep } from './refusals.ts';
+import { stepFailed } from './refusals.ts';
 import { withTombstones } from './standings.ts';
 
 type Outcome = Promise<Result<null, ApiError>>;
 
-export function handOver(environment: ChangeEnvironment, { member }: ChangeRecord): Outcome {
-  return agree(environment, {
+export function transferLeadership(environment: ChangeEnvironment, { member }: ChangeRecord): Outcome {
+  return submitToLeader(environment, {
     member,
     operation: { kind: 'transfer', to: null },
     isDone: ({ leader }) => leader !== member,
-    otherwise: membershipMessages.leadershipNotTransferred({ member }),
+    timeoutMessage: membershipMessages.leadershipNotTransferred({ member }),
   });
 }
 
-export function removeSeat(
+export function removeFromMembership(
   environment: ChangeEnvironment,
   { member, oldIncarnation }: ChangeRecord,
 ): Outcome {
-  const seat = { id: member, incarnation: oldIncarnation ?? 0 };
-  return agree(environment, {
+  const identity = { id: member, incarnation: oldIncarnation ?? 0 };
+  return submitToLeader(environment, {
     member,
     operation: { kind: 'remove', members: [member] },
-    isDone: ({ settled, membership }) => settled && !belongs(membership, seat),
-    otherwise: membershipMessages.notRemoved({ member }),
+    isDone: ({ settled, membership }) => settled && !isInMembership(membership, identity),
+    timeoutMessage: membershipMessages.notRemoved({ member }),
   });
 }
 
@@ -48,11 +48,11 @@ export async function archive(
   change: ChangeRecord,
 ): Outcome {
   const { member, kind } = change;
-  const archived = moveAside(ensembleStore.path, change);
+  const archived = moveToArchive(ensembleStore.path, change);
   if (!archived.ok) return archived;
   const removed = withTombstones(
     ensembleStore.record.removed,
-    tombstonesOf(change, { archived: archived.value, known: ensembleStore.member(member) }),
+    tombstonesOf(change, { archived: archived.value, existing: ensembleStore.member(member) }),
   );
   const members = membersAfter(ensembleStore.record.members, change);
   const saved = ensembleStore.update({ members, removed });
@@ -62,23 +62,27 @@ export async function archive(
   return ok(null);
 }
 
-function moveAside(path: string, { member, archive: target }: ChangeRecord): Result<string | null, ApiError> {
+function moveToArchive(
+  path: string,
+  { member, archive: target }: ChangeRecord,
+): Result<string | null, ApiError> {
   try {
     return ok(target !== null && archiveDirectory(path, member, target) ? target : null);
   } catch (failure) {
     const problem = errorText(failure);
     const what = membershipMessages.archiveFailed({ member, problem });
-    return fail(stoppedInStep(member, what));
+    return fail(stepFailed(member, what));
   }
 }
 
 function tombstonesOf(
   { member, kind, oldIncarnation: incarnation, startedAtMs: atMs }: ChangeRecord,
-  { archived, known }: { readonly archived: string | null; readonly known: MemberRecord | null },
+  { archived, existing }: { readonly archived: string | null; readonly existing: MemberRecord | null },
 ): readonly Tombstone[] {
   if (incarnation === null) return [];
   const why = kind === 'remove' ? 'removed' : 'replaced';
-  const place = known === null ? {} : { place: { clientPort: known.clientPort, peerPort: known.peerPort } };
+  const place =
+    existing === null ? {} : { place: { clientPort: existing.clientPort, peerPort: existing.peerPort } };
   return [{ member, incarnation, why, atMs, archive: archived, ...place }];
 }
 
@@ -87,7 +91,7 @@ function membersAfter(
   { member, kind, newIncarnation }: ChangeRecord,
 ): MemberRecord[] {
   if (kind === 'remove' || newIncarnation === null) return members.filter(({ id }) => id !== member);
-  return members.map((known) =>
-    known.id === member ? { ...known, incarnation: newIncarnation, standing: 'making' } : known,
+  return members.map((existing) =>
+    existing.id === member ? { ...existing, incarnation: newIncarnation, standing: 'making' } : existing,
   );
 }

@@ -6,7 +6,7 @@ import { defaultSettings } from '../../api/settings.ts';
 import { defaultTiming } from '../../member/protocol/member-messages.ts';
 import type { EnsembleRecord } from '../../supervisor/ensemble-file.ts';
 import { sampleReport } from '../../supervisor/testing/sample-report.ts';
-import { planChange, type Situation } from './plan-change.ts';
+import { type PlanContext, planChange } from './plan-change.ts';
 
 interface Case {
   readonly standings?: readonly Standing[];
@@ -19,15 +19,20 @@ interface Case {
 const incarnationOf = (id: number): number => id;
 
 /** Member 1 leads; the others follow, unless they are down. */
-function situationOf({ standings = ['voter', 'voter', 'voter'], down = [], ...rest }: Case): Situation {
-  const ids = standings.map((_, at) => at + 1);
-  const named = (wanted: Standing) =>
-    ids.filter((id) => standings[id - 1] === wanted).map((id) => ({ id, incarnation: String(id) }));
+function contextOf({ standings = ['voter', 'voter', 'voter'], down = [], ...overrides }: Case): PlanContext {
+  const ids = standings.map((_, index) => index + 1);
+  const withStatus = (status: Standing) =>
+    ids.filter((id) => standings[id - 1] === status).map((id) => ({ id, incarnation: String(id) }));
   const report = sampleReport({
     role: 'leader',
     followers: ids.slice(1).map((id) => ({ id, match: 100, next: 101, silentMs: 0, mode: 'replicate' })),
-    membership: { voters: named('voter'), outgoing: [], learners: named('learner'), removed: named('lost') },
-    ...rest.report,
+    membership: {
+      voters: withStatus('voter'),
+      outgoing: [],
+      learners: withStatus('learner'),
+      removed: withStatus('lost'),
+    },
+    ...overrides.report,
   });
   const members: MemberView[] = ids.map((id) => ({
     id,
@@ -59,26 +64,36 @@ function situationOf({ standings = ['voter', 'voter', 'voter'], down = [], ...re
     recoveredTerm: 0,
     change: null,
     autopilot: [],
-    ...rest.record,
+    ...overrides.record,
   };
-  const leader = rest.leader === undefined ? 1 : rest.leader;
+  const leader = overrides.leader === undefined ? 1 : overrides.leader;
   return { record, view: { leader, members }, path: '/data', nowMs: Date.UTC(2026, 0, 1) };
 }
 
-const reasonsOf = (request: ChangeRequest, given: Case) =>
-  planChange(request, situationOf(given)).plan.refusals.map(({ code, facts }) => facts['reason'] ?? code);
+const reasonsOf = (request: ChangeRequest, scenario: Case) =>
+  planChange(request, contextOf(scenario)).plan.refusals.map(({ code, facts }) => facts['reason'] ?? code);
 
-const openSteps = (request: ChangeRequest, given: Case) =>
-  planChange(request, situationOf(given)).plan.steps.flatMap(({ step, done }) => (done ? [] : [step]));
+const pendingSteps = (request: ChangeRequest, scenario: Case) =>
+  planChange(request, contextOf(scenario)).plan.steps.flatMap(({ step, done }) => (done ? [] : [step]));
 
 describe('change validation', () => {
   const table: readonly [string, ChangeRequest, Case, readonly unknown[]][] = [
     ['allows removing a follower', { kind: 'remove', member: 2 }, {}, []],
     ['rejects an unknown member', { kind: 'remove', member: 9 }, {}, ['unknownMember']],
     ['rejects a change without a leader', { kind: 'add', promote: false }, { leader: null }, ['noQuorum']],
-    ['rejects a removal that would lose quorum', { kind: 'remove', member: 2 }, { down: [3] }, ['wouldLoseQuorum']],
+    [
+      'rejects a removal that would lose quorum',
+      { kind: 'remove', member: 2 },
+      { down: [3] },
+      ['wouldLoseQuorum'],
+    ],
     ['allows removing a member that is down', { kind: 'remove', member: 3 }, { down: [3] }, []],
-    ['rejects replacing the only voter', { kind: 'replace', member: 1 }, { standings: ['voter'] }, ['lastVoter']],
+    [
+      'rejects replacing the only voter',
+      { kind: 'replace', member: 1 },
+      { standings: ['voter'] },
+      ['lastVoter'],
+    ],
     [
       'allows replacing a learner when there is one voter',
       { kind: 'replace', member: 2 },
@@ -100,12 +115,12 @@ describe('change validation', () => {
       ['tooManyMembers'],
     ],
   ];
-  it.each(table)('%s', (_name, request, given, reasons) => {
-    expect(reasonsOf(request, given)).toEqual(reasons);
+  it.each(table)('%s', (_name, request, scenario, reasons) => {
+    expect(reasonsOf(request, scenario)).toEqual(reasons);
   });
 
   it('rejects a change while another is unfinished or running', () => {
-    const { change } = planChange({ kind: 'remove', member: 2 }, situationOf({}));
+    const { change } = planChange({ kind: 'remove', member: 2 }, contextOf({}));
     const failed = { record: { change: { ...change, state: 'failed' as const } } };
     expect(reasonsOf({ kind: 'add', promote: true }, failed)).toEqual(['changeUnfinished']);
     const running = { record: { change } };
@@ -115,7 +130,7 @@ describe('change validation', () => {
 
 describe('change planning', () => {
   it('transfers leadership first when removing the leader', () => {
-    expect(openSteps({ kind: 'remove', member: 1 }, {})).toEqual([
+    expect(pendingSteps({ kind: 'remove', member: 1 }, {})).toEqual([
       'handOver',
       'removeSeat',
       'stopProcess',
@@ -124,18 +139,13 @@ describe('change planning', () => {
   });
 
   it('skips removal for a member that is already removed', () => {
-    expect(openSteps({ kind: 'replace', member: 2 }, { standings: ['voter', 'lost'], down: [2] })).toEqual([
-      'archive',
-      'makeDirectory',
-      'introduce',
-      'addLearner',
-      'catchUp',
-      'promote',
-    ]);
+    expect(pendingSteps({ kind: 'replace', member: 2 }, { standings: ['voter', 'lost'], down: [2] })).toEqual(
+      ['archive', 'makeDirectory', 'introduce', 'addLearner', 'catchUp', 'promote'],
+    );
   });
 
   it('does not promote the replacement of a learner', () => {
-    const steps = openSteps({ kind: 'replace', member: 2 }, { standings: ['voter', 'learner'] });
+    const steps = pendingSteps({ kind: 'replace', member: 2 }, { standings: ['voter', 'learner'] });
     expect(steps.at(-1)).toBe('addLearner');
   });
 
@@ -143,7 +153,7 @@ describe('change planning', () => {
     const removed = [{ member: 6, incarnation: 6, why: 'removed', atMs: 0, archive: null }] as const;
     const { change } = planChange(
       { kind: 'add', promote: false },
-      situationOf({ record: { removed: [...removed] } }),
+      contextOf({ record: { removed: [...removed] } }),
     );
     expect(change).toMatchObject({ member: 7, oldIncarnation: null, promote: false });
   });

@@ -9,16 +9,16 @@ import { archiveName, memberFolders } from '../../supervisor/data-folder.ts';
 import type { ChangeRecord, EnsembleRecord, MemberRecord } from '../../supervisor/ensemble-file.ts';
 import { memberRemoved, unknownMember } from '../../supervisor/failures.ts';
 import { drawIncarnation } from '../../supervisor/plan.ts';
-import { type Agreed, agreedOf, belongs, has } from './agreed.ts';
+import { agreedOf, includesIdentity, isInMembership, type LeaderView } from './agreed.ts';
 import {
   alreadyMember,
   changeRunning,
+  changeUncommitted,
   changeUnfinished,
   lastVoter,
   noLeader,
+  noSuccessor,
   notLearner,
-  notSettled,
-  nowhereToHandOver,
   portInUse,
   tooManyMembers,
   wouldLoseQuorum,
@@ -26,7 +26,7 @@ import {
 import { isStepDone } from './step-done.ts';
 import { stepsOf } from './steps.ts';
 
-export interface Situation {
+export interface PlanContext {
   readonly record: EnsembleRecord;
   readonly view: Pick<EnsembleView, 'leader' | 'members'>;
   /** The data folder. */
@@ -39,31 +39,31 @@ export interface PlannedChange {
   readonly change: ChangeRecord;
 }
 
-export function planChange(request: ChangeRequest, situation: Situation): PlannedChange {
-  const change = changeOf(request, situation);
+export function planChange(request: ChangeRequest, context: PlanContext): PlannedChange {
+  const change = changeOf(request, context);
   const { kind, member } = change;
-  const refusals = refusalsOf(request, { change, situation });
-  return { plan: { kind, member, steps: plannedSteps(change, situation), refusals }, change };
+  const refusals = refusalsOf(request, { change, context });
+  return { plan: { kind, member, steps: plannedSteps(change, context), refusals }, change };
 }
 
-export function plannedSteps(change: ChangeRecord, situation: Situation): PlannedStep[] {
-  const { record, view } = situation;
-  const agreed = agreedOf(view);
+export function plannedSteps(change: ChangeRecord, context: PlanContext): PlannedStep[] {
+  const { record, view } = context;
+  const leaderView = agreedOf(view);
   return stepsOf(change).map((step) => ({
     step,
-    done: isStepDone(step, { change, record, agreed, view }),
-    facts: factsOf(step, { change, situation }),
+    done: isStepDone(step, { change, record, leaderView, view }),
+    facts: factsOf(step, { change, context }),
   }));
 }
 
-function changeOf(request: ChangeRequest, { record, nowMs }: Situation): ChangeRecord {
+function changeOf(request: ChangeRequest, { record, nowMs }: PlanContext): ChangeRecord {
   const place = request.kind === 'add' ? request.place : undefined;
-  const member = request.kind === 'add' ? (place?.member ?? nextMember(record)) : request.member;
-  const known = record.members.find(({ id }) => id === member) ?? null;
-  const buried = record.removed.findLast((tombstone) => tombstone.member === member) ?? null;
+  const member = request.kind === 'add' ? (place?.member ?? nextMemberId(record)) : request.member;
+  const existing = record.members.find(({ id }) => id === member) ?? null;
+  const lastRemoval = record.removed.findLast((tombstone) => tombstone.member === member) ?? null;
   const leaves = request.kind === 'remove' || request.kind === 'replace';
   const enters = request.kind === 'add' || request.kind === 'replace';
-  const base = { kind: request.kind, promote: promotes(request, known) };
+  const base = { kind: request.kind, promote: promotes(request, existing) };
   return {
     ...base,
     id: `${nowMs.toString(36)}-${drawIncarnation().toString(36)}`,
@@ -76,13 +76,13 @@ function changeOf(request: ChangeRequest, { record, nowMs }: Situation): ChangeR
     startedAtMs: nowMs,
     by: 'operator',
     archive: leaves ? archiveName(member, nowMs) : null,
-    oldIncarnation: leaves ? (known?.incarnation ?? buried?.incarnation ?? null) : null,
-    newIncarnation: enters ? drawIncarnation() : leaves ? null : (known?.incarnation ?? null),
+    oldIncarnation: leaves ? (existing?.incarnation ?? lastRemoval?.incarnation ?? null) : null,
+    newIncarnation: enters ? drawIncarnation() : leaves ? null : (existing?.incarnation ?? null),
     place: place ?? null,
   };
 }
 
-function promotes(request: ChangeRequest, known: MemberRecord | null): boolean {
+function promotes(request: ChangeRequest, existing: MemberRecord | null): boolean {
   switch (request.kind) {
     case 'add':
       return request.promote;
@@ -92,98 +92,100 @@ function promotes(request: ChangeRequest, known: MemberRecord | null): boolean {
       return false;
     case 'replace':
       // A replaced learner remains a learner.
-      return known?.standing !== 'learner';
+      return existing?.standing !== 'learner';
     default:
       return unreachable(request);
   }
 }
 
 /** IDs of removed members stay reserved, so that those members can be replaced later. */
-function nextMember({ members, removed }: EnsembleRecord): number {
+function nextMemberId({ members, removed }: EnsembleRecord): number {
   return Math.max(0, ...members.map(({ id }) => id), ...removed.map(({ member }) => member)) + 1;
 }
 
-interface Considered {
+interface Proposal {
   readonly change: ChangeRecord;
-  readonly situation: Situation;
+  readonly context: PlanContext;
 }
 
-function refusalsOf(request: ChangeRequest, { change, situation }: Considered): ApiError[] {
-  const { record, view } = situation;
+function refusalsOf(request: ChangeRequest, { change, context }: Proposal): ApiError[] {
+  const { record, view } = context;
   const refusals: ApiError[] = [];
   const before = record.change;
   if (before !== null) {
-    const say = before.state === 'running' ? changeRunning : changeUnfinished;
-    refusals.push(say(before.kind, before.member));
+    const toError = before.state === 'running' ? changeRunning : changeUnfinished;
+    refusals.push(toError(before.kind, before.member));
   }
-  refusals.push(...unfitMember(request, situation));
-  const agreed = agreedOf(view);
-  if (agreed === null) refusals.push(noLeader());
-  else if (refusals.length === 0) refusals.push(...disagreements({ change, situation }, agreed));
+  refusals.push(...validateMember(request, context));
+  const leaderView = agreedOf(view);
+  if (leaderView === null) refusals.push(noLeader());
+  else if (refusals.length === 0) refusals.push(...validateQuorum({ change, context }, leaderView));
   return refusals;
 }
 
-function unfitMember(request: ChangeRequest, { record }: Situation): ApiError[] {
-  if (request.kind === 'add') return noRoom(request.place ?? null, record);
+function validateMember(request: ChangeRequest, { record }: PlanContext): ApiError[] {
+  if (request.kind === 'add') return validateAddition(request.place ?? null, record);
   const { member } = request;
-  const known = record.members.find(({ id }) => id === member);
+  const existing = record.members.find(({ id }) => id === member);
   const wasRemoved = record.removed.some((tombstone) => tombstone.member === member);
-  if (known === undefined) {
+  if (existing === undefined) {
     if (!wasRemoved) return [unknownMember(member)];
     if (request.kind === 'replace') return [];
     return [memberRemoved(member)];
   }
-  if (request.kind === 'promote' && known.standing !== 'learner') return [notLearner(member, known.standing)];
+  if (request.kind === 'promote' && existing.standing !== 'learner')
+    return [notLearner(member, existing.standing)];
   return [];
 }
 
-function noRoom(place: MemberPlace | null, { members }: EnsembleRecord): ApiError[] {
+function validateAddition(place: MemberPlace | null, { members }: EnsembleRecord): ApiError[] {
   if (members.length >= ensembleMembersMax) return [tooManyMembers(ensembleMembersMax)];
   if (place === null) return [];
   if (members.some(({ id }) => id === place.member)) return [alreadyMember(place.member)];
-  const wanted = [place.clientPort, place.peerPort];
+  const requestedPorts = [place.clientPort, place.peerPort];
   const holder = members.find(({ clientPort, peerPort }) =>
-    wanted.some((port) => port === clientPort || port === peerPort),
+    requestedPorts.some((port) => port === clientPort || port === peerPort),
   );
   return holder === undefined
     ? []
     : [portInUse(place.member, membershipMessages.portUsedByMember({ member: holder.id }))];
 }
 
-function disagreements({ change }: Considered, agreed: Agreed): ApiError[] {
-  if (!agreed.settled) return [notSettled()];
+function validateQuorum({ change }: Proposal, leaderView: LeaderView): ApiError[] {
+  if (!leaderView.settled) return [changeUncommitted()];
   const { member, oldIncarnation } = change;
   if (oldIncarnation === null) return [];
-  const seat = { id: member, incarnation: oldIncarnation };
-  if (!has(agreed.membership.voters, seat)) return [];
-  const left = agreed.membership.voters.filter(({ id }) => id !== member);
-  if (left.length === 0) return [lastVoter(member)];
-  const heard = left.filter(({ id }) => agreed.heard.has(id)).length;
-  if (heard * 2 <= left.length) return [wouldLoseQuorum(member, { heard, left: left.length })];
-  if (agreed.leader === member && heard === 0) return [nowhereToHandOver(member)];
+  const identity = { id: member, incarnation: oldIncarnation };
+  if (!includesIdentity(leaderView.membership.voters, identity)) return [];
+  const remaining = leaderView.membership.voters.filter(({ id }) => id !== member);
+  if (remaining.length === 0) return [lastVoter(member)];
+  const reachable = remaining.filter(({ id }) => leaderView.reachable.has(id)).length;
+  if (reachable * 2 <= remaining.length)
+    return [wouldLoseQuorum(member, { heard: reachable, left: remaining.length })];
+  if (leaderView.leader === member && reachable === 0) return [noSuccessor(member)];
   return [];
 }
 
-function factsOf(step: ChangeStep, { change, situation }: Considered): PlannedStep['facts'] {
+function factsOf(step: ChangeStep, { change, context }: Proposal): PlannedStep['facts'] {
   const { member, oldIncarnation, archive } = change;
   switch (step) {
     case 'removeSeat':
-      return { member, incarnation: (oldIncarnation ?? 0).toString(16), ...votersLeft(change, situation) };
+      return { member, incarnation: (oldIncarnation ?? 0).toString(16), ...votersLeft(change, context) };
     case 'archive':
-      return { member, from: memberFolders(situation.path, member).data, to: archive ?? '' };
+      return { member, from: memberFolders(context.path, member).data, to: archive ?? '' };
     case 'makeDirectory':
-      return { member, folder: memberFolders(situation.path, member).data };
+      return { member, folder: memberFolders(context.path, member).data };
     case 'catchUp':
-      return { member, entries: agreedOf(situation.view)?.report.commit ?? 0 };
+      return { member, entries: agreedOf(context.view)?.report.commit ?? 0 };
     default:
       return { member };
   }
 }
 
-function votersLeft({ member, oldIncarnation }: ChangeRecord, { view }: Situation): PlannedStep['facts'] {
-  const agreed = agreedOf(view);
-  if (agreed === null || oldIncarnation === null) return {};
-  if (!belongs(agreed.membership, { id: member, incarnation: oldIncarnation })) return {};
-  const left = agreed.membership.voters.filter(({ id }) => id !== member);
-  return { votersLeft: left.map(({ id }) => id).join(',') };
+function votersLeft({ member, oldIncarnation }: ChangeRecord, { view }: PlanContext): PlannedStep['facts'] {
+  const leaderView = agreedOf(view);
+  if (leaderView === null || oldIncarnation === null) return {};
+  if (!isInMembership(leaderView.membership, { id: member, incarnation: oldIncarnation })) return {};
+  const remaining = leaderView.membership.voters.filter(({ id }) => id !== member);
+  return { votersLeft: remaining.map(({ id }) => id).join(',') };
 }

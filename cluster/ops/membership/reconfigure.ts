@@ -19,9 +19,9 @@ export async function reconfigure(changes: Changes, plan: ReconfigPlan): Promise
     }
   }
   for (const request of requestsOf(plan)) {
-    const ended = await changes.carryOut(request);
-    if (!ended.ok) return refusal(ended.error);
-    if (ended.value.error !== null) return refusal(ended.value.error);
+    const result = await changes.carryOut(request);
+    if (!result.ok) return refusal(result.error);
+    if (result.value.error !== null) return refusal(result.value.error);
   }
   return { kind: 'done' };
 }

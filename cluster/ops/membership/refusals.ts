@@ -6,36 +6,39 @@ import { membershipMessages } from '../../base/i18n/messages/membership.en.ts';
 import type { OperationRefusal } from '../../member/protocol/member-operations.ts';
 import type { StartError } from '../../supervisor/failures.ts';
 
-function refused(reason: string, { facts, ...text }: Omit<ApiError, 'code' | 'facts'> & Partial<Pick<ApiError, 'facts'>>): ApiError {
-return { code: 'refused', ...text, facts: { ...facts, reason } };
+function refused(
+  reason: string,
+  { facts, ...text }: Omit<ApiError, 'code' | 'facts'> & Partial<Pick<ApiError, 'facts'>>,
+): ApiError {
+  return { code: 'refused', ...text, facts: { ...facts, reason } };
 }
 
 export function noLeader(): ApiError {
   return {
-code: 'noQuorum',
+    code: 'noQuorum',
     what: membershipMessages.noLeader,
     meaning: membershipMessages.noLeaderDetail,
     todo: membershipMessages.noLeaderHint,
-  facts: {},
-};
+    facts: {},
+  };
 }
 
 export function changeUnfinished(kind: string, member: number): ApiError {
   return refused('changeUnfinished', {
-      what: membershipMessages.changeUnfinished({ kind: termText(kind), member }),
-      meaning: membershipMessages.oneChangeAtATime,
-      todo: membershipMessages.changeUnfinishedHint,
-facts: { kind, member },
-});
+    what: membershipMessages.changeUnfinished({ kind: termText(kind), member }),
+    meaning: membershipMessages.oneChangeAtATime,
+    todo: membershipMessages.changeUnfinishedHint,
+    facts: { kind, member },
+  });
 }
 
 export function changeRunning(kind: string, member: number): ApiError {
   return refused('changeRunning', {
-      what: membershipMessages.changeRunning({ kind: termText(kind), member }),
-      meaning: membershipMessages.oneChangeAtATime,
-      todo: membershipMessages.changeRunningHint,
-facts: { kind, member },
-});
+    what: membershipMessages.changeRunning({ kind: termText(kind), member }),
+    meaning: membershipMessages.oneChangeAtATime,
+    todo: membershipMessages.changeRunningHint,
+    facts: { kind, member },
+  });
 }
 
 export function nothingToContinue(): ApiError {
@@ -46,7 +49,7 @@ export function nothingToContinue(): ApiError {
   });
 }
 
-export function notSettled(): ApiError {
+export function changeUncommitted(): ApiError {
   return refused('changing', {
     what: membershipMessages.changeUncommitted,
     meaning: membershipMessages.oneChangeAtATime,
@@ -60,100 +63,102 @@ export function wouldLoseQuorum(
 ): ApiError {
   const needed = Math.floor(facts.left / 2) + 1;
   return refused('wouldLoseQuorum', {
-      what: membershipMessages.wouldLoseQuorum({
-        member,
-        available: facts.heard,
-        remaining: facts.left,
-        needed,
-      }),
-      meaning: membershipMessages.wouldLoseQuorumDetail,
-      todo: membershipMessages.wouldLoseQuorumHint,
-facts: { member, ...facts, needed },
-});
+    what: membershipMessages.wouldLoseQuorum({
+      member,
+      available: facts.heard,
+      remaining: facts.left,
+      needed,
+    }),
+    meaning: membershipMessages.wouldLoseQuorumDetail,
+    todo: membershipMessages.wouldLoseQuorumHint,
+    facts: { member, ...facts, needed },
+  });
 }
 
 export function lastVoter(member: number): ApiError {
   return refused('lastVoter', {
-      what: membershipMessages.lastVoter({ member }),
-      meaning: membershipMessages.lastVoterDetail,
-      todo: membershipMessages.lastVoterHint,
-facts: { member },
-});
+    what: membershipMessages.lastVoter({ member }),
+    meaning: membershipMessages.lastVoterDetail,
+    todo: membershipMessages.lastVoterHint,
+    facts: { member },
+  });
 }
 
 export function notLearner(member: number, standing: string): ApiError {
   return refused('notLearner', {
-      what: membershipMessages.notLearner({ member, status: termText(standing) }),
-      meaning: membershipMessages.notLearnerDetail,
-      todo:
-        standing === 'voter' ? membershipMessages.alreadyVoterHint : membershipMessages.replaceFirstHint({ member }),
-facts: { member, standing },
-});
+    what: membershipMessages.notLearner({ member, status: termText(standing) }),
+    meaning: membershipMessages.notLearnerDetail,
+    todo:
+      standing === 'voter'
+        ? membershipMessages.alreadyVoterHint
+        : membershipMessages.replaceFirstHint({ member }),
+    facts: { member, standing },
+  });
 }
 
-export function tooManyMembers(most: number): ApiError {
+export function tooManyMembers(limit: number): ApiError {
   return refused('tooManyMembers', {
-      what: membershipMessages.tooManyMembers({ limit: most }),
-      meaning: membershipMessages.tooManyMembersDetail,
-      todo: membershipMessages.tooManyMembersHint,
-facts: { most },
-});
+    what: membershipMessages.tooManyMembers({ limit: limit }),
+    meaning: membershipMessages.tooManyMembersDetail,
+    todo: membershipMessages.tooManyMembersHint,
+    facts: { most: limit },
+  });
 }
 
 export function alreadyMember(member: number): ApiError {
   return refused('alreadyMember', {
-      what: membershipMessages.alreadyMember({ member }),
-      meaning: '',
-      todo: membershipMessages.alreadyMemberHint({ member }),
-facts: { member },
-});
+    what: membershipMessages.alreadyMember({ member }),
+    meaning: '',
+    todo: membershipMessages.alreadyMemberHint({ member }),
+    facts: { member },
+  });
 }
 
 export function portInUse(member: number, reason: DisplayText): ApiError {
   return refused('portInUse', {
-      what: membershipMessages.portsUnavailable({ member, reason }),
-      meaning: membershipMessages.portsUnavailableDetail,
-      todo: membershipMessages.portsUnavailableHint,
-facts: { member },
-});
+    what: membershipMessages.portsUnavailable({ member, reason }),
+    meaning: membershipMessages.portsUnavailableDetail,
+    todo: membershipMessages.portsUnavailableHint,
+    facts: { member },
+  });
 }
 
-export function nowhereToHandOver(member: number): ApiError {
+export function noSuccessor(member: number): ApiError {
   return refused('nowhereToHandOver', {
-      what: membershipMessages.noSuccessor({ member }),
-      meaning: membershipMessages.noSuccessorDetail,
-      todo: membershipMessages.noSuccessorHint,
-facts: { member },
-});
+    what: membershipMessages.noSuccessor({ member }),
+    meaning: membershipMessages.noSuccessorDetail,
+    todo: membershipMessages.noSuccessorHint,
+    facts: { member },
+  });
 }
 
-export function leaderWorks(member: number, leader: number): ApiError {
+export function leaderActive(member: number, leader: number): ApiError {
   return refused('leaderWorks', {
-      what: membershipMessages.leaderActive({ leader }),
-      meaning: membershipMessages.leaderActiveDetail({ member }),
-      todo: membershipMessages.leaderActiveHint({ member }),
-facts: { member, leader },
-});
+    what: membershipMessages.leaderActive({ leader }),
+    meaning: membershipMessages.leaderActiveDetail({ member }),
+    todo: membershipMessages.leaderActiveHint({ member }),
+    facts: { member, leader },
+  });
 }
 
 export function notRunning(member: number, state: string): ApiError {
   return {
-code: 'wrongState',
-      what: membershipMessages.notRunning({ member, state: termText(state) }),
-      meaning: membershipMessages.notRunningDetail,
-      todo: membershipMessages.notRunningHint({ member }),
-facts: { member, state },
-};
+    code: 'wrongState',
+    what: membershipMessages.notRunning({ member, state: termText(state) }),
+    meaning: membershipMessages.notRunningDetail,
+    todo: membershipMessages.notRunningHint({ member }),
+    facts: { member, state },
+  };
 }
 
-export function stoppedInStep(member: number, what: DisplayText): ApiError {
+export function stepFailed(member: number, what: DisplayText): ApiError {
   return {
-code: 'operationFailed',
-      what,
-      meaning: membershipMessages.stepFailedDetail({ member }),
-      todo: membershipMessages.stepFailedHint,
-facts: { member },
-};
+    code: 'operationFailed',
+    what,
+    meaning: membershipMessages.stepFailedDetail({ member }),
+    todo: membershipMessages.stepFailedHint,
+    facts: { member },
+  };
 }
 
 type RecordedChange = Pick<EnsembleChange, 'member' | 'step'>;
@@ -166,7 +171,7 @@ export function stepNotRecorded({ member, step }: RecordedChange, cause: StartEr
   });
 }
 
-export function endNotRecorded({ member }: RecordedChange, cause: StartError): ApiError {
+export function completionNotRecorded({ member }: RecordedChange, cause: StartError): ApiError {
   return notSaved(member, {
     what: membershipMessages.completionNotRecorded({ reason: cause.what }),
     meaning: membershipMessages.completionNotRecordedDetail,
@@ -176,34 +181,34 @@ export function endNotRecorded({ member }: RecordedChange, cause: StartError): A
 
 function notSaved(
   member: number,
-  words: { readonly what: DisplayText; readonly meaning: DisplayText; readonly cause: StartError },
+  details: { readonly what: DisplayText; readonly meaning: DisplayText; readonly cause: StartError },
 ): ApiError {
-  const { what, meaning, cause } = words;
+  const { what, meaning, cause } = details;
   const todo = membershipMessages.notRecordedHint;
   return { code: 'operationFailed', what, meaning, todo, facts: { ...cause.facts, member } };
 }
 
-export function stepLate(
+export function stepTimedOut(
   member: number,
   { what, waitedMs }: { readonly what: DisplayText; readonly waitedMs: number },
 ): ApiError {
   return {
-code: 'deadline',
-      what: membershipMessages.timedOut({ failure: what, seconds: Math.round(waitedMs / 1_000) }),
-      meaning: membershipMessages.timedOutDetail,
-      todo: membershipMessages.timedOutHint,
-facts: { member, waitedMs },
-};
+    code: 'deadline',
+    what: membershipMessages.timedOut({ failure: what, seconds: Math.round(waitedMs / 1_000) }),
+    meaning: membershipMessages.timedOutDetail,
+    todo: membershipMessages.timedOutHint,
+    facts: { member, waitedMs },
+  };
 }
 
-const passing = new Set<unknown>(['changing', 'lagging', 'nowhereToHandOver', 'wouldLoseQuorum']);
+const transientReasons = new Set<unknown>(['changing', 'lagging', 'nowhereToHandOver', 'wouldLoseQuorum']);
 
 /** Whether the error is expected to clear shortly, for example right after an election. */
 export function mayPass({ code, facts }: ApiError): boolean {
-  return code === 'noQuorum' || passing.has(facts['reason']);
+  return code === 'noQuorum' || transientReasons.has(facts['reason']);
 }
 
-const refusalWords: Readonly<Record<OperationRefusal, DisplayText>> = {
+const refusalMessages: Readonly<Record<OperationRefusal, DisplayText>> = {
   notLeader: membershipMessages.reasonNotLeader,
   full: membershipMessages.reasonBacklogFull,
   handingOver: membershipMessages.reasonTransferring,
@@ -226,21 +231,24 @@ export function refusedByMember(
   { asked, about }: { readonly asked: number; readonly about: number },
   refusal: OperationRefusal,
 ): ApiError {
-  if (refusal === 'alreadyLeader') return leadsAlready(about);
-const params = { responder: asked, reason: refusalWords[refusal] };
+  if (refusal === 'alreadyLeader') return alreadyLeader(about);
+  const params = { responder: asked, reason: refusalMessages[refusal] };
   return refused(refusal, {
-      what: asked === about ? membershipMessages.rejected(params) : membershipMessages.rejectedForMember({ ...params, member: about }),
-      meaning: '',
-      todo: membershipMessages.rejectedHint,
-facts: { asked, member: about },
-});
+    what:
+      asked === about
+        ? membershipMessages.rejected(params)
+        : membershipMessages.rejectedForMember({ ...params, member: about }),
+    meaning: '',
+    todo: membershipMessages.rejectedHint,
+    facts: { asked, member: about },
+  });
 }
 
-function leadsAlready(member: number): ApiError {
+function alreadyLeader(member: number): ApiError {
   return refused('alreadyLeader', {
-      what: membershipMessages.alreadyLeader({ member }),
-      meaning: '',
-      todo: membershipMessages.alreadyLeaderHint,
-facts: { asked: member, member },
-});
+    what: membershipMessages.alreadyLeader({ member }),
+    meaning: '',
+    todo: membershipMessages.alreadyLeaderHint,
+    facts: { asked: member, member },
+  });
 }

@@ -7,7 +7,7 @@ import { standingsAfter } from './standings.ts';
 
 const nowMs = 1_000;
 
-function recordOf(...wanted: readonly Standing[]): EnsembleRecord {
+function recordOf(...initial: readonly Standing[]): EnsembleRecord {
   return {
     format: 2,
     state: 'created',
@@ -17,12 +17,12 @@ function recordOf(...wanted: readonly Standing[]): EnsembleRecord {
     timing: defaultTiming,
     settings: defaultSettings,
     clientPortBase: 0,
-    members: wanted.map((standing, at) => ({
-      id: at + 1,
-      clientPort: at + 1,
-      peerPort: at + 101,
+    members: initial.map((standing, index) => ({
+      id: index + 1,
+      clientPort: index + 1,
+      peerPort: index + 101,
       adminPort: 0,
-      incarnation: at + 10,
+      incarnation: index + 10,
       standing,
     })),
     removed: [],
@@ -32,45 +32,48 @@ function recordOf(...wanted: readonly Standing[]): EnsembleRecord {
   };
 }
 
-const seats = (...ids: readonly number[]) => ids.map((id) => ({ id, incarnation: (id + 9).toString(16) }));
+const identities = (...ids: readonly number[]) =>
+  ids.map((id) => ({ id, incarnation: (id + 9).toString(16) }));
 
-const agreed = (membership: Partial<MembershipView>, settled = true) => ({
+const leaderView = (membership: Partial<MembershipView>, settled = true) => ({
   settled,
   membership: { voters: [], outgoing: [], learners: [], removed: [], ...membership },
 });
 
-const standings = (record: EnsembleRecord, said: ReturnType<typeof agreed>) =>
-  standingsAfter(record, said, nowMs)?.members.map(({ standing }) => standing) ?? null;
+const statusesAfter = (record: EnsembleRecord, reported: ReturnType<typeof leaderView>) =>
+  standingsAfter(record, reported, nowMs)?.members.map(({ standing }) => standing) ?? null;
 
 describe('membership status reconciliation', () => {
   it('returns null if nothing changed', () => {
-    expect(standings(recordOf('voter', 'voter'), agreed({ voters: seats(1, 2) }))).toBeNull();
+    expect(statusesAfter(recordOf('voter', 'voter'), leaderView({ voters: identities(1, 2) }))).toBeNull();
   });
 
   it('follows the committed membership', () => {
     const record = recordOf('voter', 'joining', 'learner');
-    const said = agreed({ voters: seats(1, 3), learners: seats(2) });
-    expect(standings(record, said)).toEqual(['voter', 'learner', 'voter']);
+    const reported = leaderView({ voters: identities(1, 3), learners: identities(2) });
+    expect(statusesAfter(record, reported)).toEqual(['voter', 'learner', 'voter']);
   });
 
   it('waits until a membership change is complete', () => {
-    expect(standings(recordOf('voter', 'learner'), agreed({ voters: seats(1, 2) }, false))).toBeNull();
+    expect(
+      statusesAfter(recordOf('voter', 'learner'), leaderView({ voters: identities(1, 2) }, false)),
+    ).toBeNull();
   });
 
   it('matches members by incarnation as well as ID', () => {
-    const said = agreed({ voters: [...seats(1), { id: 2, incarnation: 'ffff' }] });
-    expect(standings(recordOf('voter', 'joining'), said)).toBeNull();
+    const reported = leaderView({ voters: [...identities(1), { id: 2, incarnation: 'ffff' }] });
+    expect(statusesAfter(recordOf('voter', 'joining'), reported)).toBeNull();
   });
 
   it('adds a tombstone for a removed member', () => {
-    const said = agreed({ voters: seats(1), removed: seats(2) });
-    expect(standingsAfter(recordOf('voter', 'voter'), said, nowMs)).toMatchObject({
+    const reported = leaderView({ voters: identities(1), removed: identities(2) });
+    expect(standingsAfter(recordOf('voter', 'voter'), reported, nowMs)).toMatchObject({
       members: [{ standing: 'voter' }, { standing: 'lost' }],
       removed: [{ member: 2, incarnation: 11, why: 'removed', atMs: nowMs, archive: null }],
     });
   });
 
   it('ignores a member whose directory is being created', () => {
-    expect(standings(recordOf('voter', 'making'), agreed({ voters: seats(1, 2) }))).toBeNull();
+    expect(statusesAfter(recordOf('voter', 'making'), leaderView({ voters: identities(1, 2) }))).toBeNull();
   });
 });

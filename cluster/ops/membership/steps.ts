@@ -8,20 +8,22 @@ export interface ChangeShape {
   readonly promote: boolean;
 }
 
-const leaving = ['handOver', 'removeSeat', 'stopProcess', 'archive'] as const;
-const entering = ['makeDirectory', 'introduce', 'addLearner'] as const;
-const promoting = ['catchUp', 'promote'] as const;
+const removalSteps = ['handOver', 'removeSeat', 'stopProcess', 'archive'] as const;
+const additionSteps = ['makeDirectory', 'introduce', 'addLearner'] as const;
+const promotionSteps = ['catchUp', 'promote'] as const;
 
 export function stepsOf({ kind, promote }: ChangeShape): readonly ChangeStep[] {
   switch (kind) {
     case 'add':
-      return promote ? [...entering, ...promoting] : entering;
+      return promote ? [...additionSteps, ...promotionSteps] : additionSteps;
     case 'promote':
-      return promoting;
+      return promotionSteps;
     case 'remove':
-      return leaving;
+      return removalSteps;
     case 'replace':
-      return promote ? [...leaving, ...entering, ...promoting] : [...leaving, ...entering];
+      return promote
+        ? [...removalSteps, ...additionSteps, ...promotionSteps]
+        : [...removalSteps, ...additionSteps];
     default:
       return unreachable(kind);
   }

@@ -3,24 +3,24 @@
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
 import { spanText } from '../../../base/span-text.ts';
-import { type Advice, deedsOf, type Policy } from '../situation.ts';
+import { type Advice, type Policy, pastActions } from '../situation.ts';
 
 /** Interval of the default schedule. */
 const everyMs = 3_600_000;
 /** Periodic verification detects corruption at rest. */
-const checkAgainMs = 24 * 3_600_000;
+const verifyPeriodMs = 24 * 3_600_000;
 const retryMs = 60_000;
 
-export const backups: Policy = (situation) => {
-  const { backups: known, nowMs } = situation;
-  if (known === null) return [];
-  const { schedule, newest } = known;
+export const backups: Policy = (context) => {
+  const { backups: state, nowMs } = context;
+  if (state === null) return [];
+  const { schedule, newest } = state;
   const advise = (
     kind: 'scheduleBackups' | 'takeBackup' | 'verifyBackup',
     why: DisplayText,
   ): readonly Advice[] => {
-    const lastMs = deedsOf(situation, { kind, member: null }).at(-1)?.atMs ?? 0;
-    return nowMs - lastMs < retryMs ? [] : [{ kind: 'act', act: { kind, member: null }, why }];
+    const lastMs = pastActions(context, { kind, member: null }).at(-1)?.atMs ?? 0;
+    return nowMs - lastMs < retryMs ? [] : [{ kind: 'act', action: { kind, member: null }, why }];
   };
   if (schedule.everyMs === null)
     return advise('scheduleBackups', autopilotMessages.noBackupSchedule({ interval: spanText(everyMs) }));
@@ -28,8 +28,9 @@ export const backups: Policy = (situation) => {
   const { verified, name, takenAtMs } = newest;
   const problem = verified?.problem ?? null;
   if (problem !== null) return advise('takeBackup', autopilotMessages.backupUnreadable({ name, problem }));
-  const readAtMs = verified?.atMs ?? 0;
-  if (nowMs - readAtMs > checkAgainMs) return advise('verifyBackup', autopilotMessages.backupNotVerified({ name }));
+  const verifiedAtMs = verified?.atMs ?? 0;
+  if (nowMs - verifiedAtMs > verifyPeriodMs)
+    return advise('verifyBackup', autopilotMessages.backupNotVerified({ name }));
   const ageMs = nowMs - takenAtMs;
   if (ageMs < 3 * schedule.everyMs) return [];
   const what = autopilotMessages.backupOverdue({
@@ -37,7 +38,7 @@ export const backups: Policy = (situation) => {
     interval: spanText(schedule.everyMs),
   });
   const todo = autopilotMessages.backupOverdueHint;
-  return [{ kind: 'ask', member: null, what, todo, page: 'no-backup' }];
+  return [{ kind: 'escalate', member: null, what, todo, page: 'no-backup' }];
 };
 
-export const usualSchedule = { everyMs, kept: 24 } as const;
+export const defaultSchedule = { everyMs, kept: 24 } as const;

@@ -3,24 +3,33 @@ import { reasonSentence } from '../../../api/health-words.ts';
 import { pageOf } from '../../../api/runbook.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { autopilotMessages } from '../../../base/i18n/messages/autopilot.en.ts';
-import { type Advice, bearsLossOf, deedsOf, found, type Policy, type Situation } from '../situation.ts';
+import {
+  type Advice,
+  findingsOfKind,
+  hasQuorumWithout,
+  type Policy,
+  type PolicyContext,
+  pastActions,
+} from '../situation.ts';
 
 const startsMax = 6;
 /** Doubles after each start. */
-const startPauseMs = 1_000;
-const startPauseMaxMs = 60_000;
+const backoffMs = 1_000;
+const backoffMaxMs = 60_000;
 const fullDiskPauseMs = 30_000;
 
 /** A missing or rejected data directory is a different finding, which `replaceLost` handles. */
-export const restartCrashed: Policy = (situation) => {
-  const { ensemble, nowMs } = situation;
-  return found(situation, ['memberDown', 'crashLoop']).flatMap((finding): readonly Advice[] => {
+export const restartCrashed: Policy = (context) => {
+  const { ensemble, nowMs } = context;
+  return findingsOfKind(context, ['memberDown', 'crashLoop']).flatMap((finding): readonly Advice[] => {
     const { member, words, sinceMs } = finding;
     if (finding.kind === 'memberDown' && finding.state !== 'crashed') return [];
-    const starts = deedsOf(situation, { kind: 'start', member }).filter(({ act }) => !('afterKill' in act));
+    const starts = pastActions(context, { kind: 'start', member }).filter(
+      ({ action }) => !('afterKill' in action),
+    );
     const process = ensemble.members.find(({ id }) => id === member)?.process;
     const isFull = process?.kind === 'crashed' && process.code === 'noSpace';
-    if (isFull) return onFullDisk(situation, finding);
+    if (isFull) return onFullDisk(context, finding);
     if (starts.length >= startsMax) {
       const what = autopilotMessages.crashLoop({
         member,
@@ -28,19 +37,19 @@ export const restartCrashed: Policy = (situation) => {
         reason: words ?? autopilotMessages.noErrorMessage,
       });
       const todo = autopilotMessages.crashLoopHint({ member });
-      return [{ kind: 'ask', member, what, todo, page: 'crash-loop' }];
+      return [{ kind: 'escalate', member, what, todo, page: 'crash-loop' }];
     }
-    const pauseMs = Math.min(startPauseMaxMs, startPauseMs * 2 ** starts.length);
+    const pauseMs = Math.min(backoffMaxMs, backoffMs * 2 ** starts.length);
     if (nowMs - Math.max(sinceMs, starts.at(-1)?.atMs ?? 0) < pauseMs) return [];
     const afterKill = process?.kind === 'crashed' && process.killed ? { afterKill: true as const } : {};
-    const act = { kind: 'start', member, ...afterKill } as const;
-    return [{ kind: 'act', act, why: words ?? autopilotMessages.exitedWithoutError }];
+    const action = { kind: 'start', member, ...afterKill } as const;
+    return [{ kind: 'act', action, why: words ?? autopilotMessages.exitedWithoutError }];
   });
 };
 
 /** Asks the operator to free space, and retries periodically because a failed start is harmless. */
 function onFullDisk(
-  situation: Situation,
+  context: PolicyContext,
   {
     member,
     sinceMs,
@@ -49,19 +58,26 @@ function onFullDisk(
 ): readonly Advice[] {
   const what = autopilotMessages.diskFull({ member });
   const todo = autopilotMessages.diskFullHint;
-  const ask: Advice = { kind: 'ask', member, what, todo, page: 'full-disk' };
-  const lastMs = deedsOf(situation, { kind: 'start', member }).at(-1)?.atMs ?? 0;
-  if (situation.nowMs - Math.max(sinceMs, lastMs) < fullDiskPauseMs) return [ask];
-  return [ask, { kind: 'act', act: { kind: 'start', member }, why: words ?? autopilotMessages.spaceMayBeAvailable }];
+  const escalation: Advice = { kind: 'escalate', member, what, todo, page: 'full-disk' };
+  const lastMs = pastActions(context, { kind: 'start', member }).at(-1)?.atMs ?? 0;
+  if (context.nowMs - Math.max(sinceMs, lastMs) < fullDiskPauseMs) return [escalation];
+  return [
+    escalation,
+    { kind: 'act', action: { kind: 'start', member }, why: words ?? autopilotMessages.spaceMayBeAvailable },
+  ];
 }
 
 /** Grace period for an operator who pauses a member briefly. */
 const pausedMinMs = 2_000;
 
-export const resumePaused: Policy = (situation) =>
-  found(situation, ['memberPaused'])
-    .filter(({ sinceMs }) => situation.nowMs - sinceMs >= pausedMinMs)
-    .map(({ member }) => ({ kind: 'act', act: { kind: 'resume', member }, why: autopilotMessages.paused }));
+export const resumePaused: Policy = (context) =>
+  findingsOfKind(context, ['memberPaused'])
+    .filter(({ sinceMs }) => context.nowMs - sinceMs >= pausedMinMs)
+    .map(({ member }) => ({
+      kind: 'act',
+      action: { kind: 'resume', member },
+      why: autopilotMessages.paused,
+    }));
 
 /** Grace periods: a busy machine can stall a process for several seconds. */
 const stalledMinMs = 5_000;
@@ -78,24 +94,24 @@ const restartPauseMs = 10_000;
  * While there is a leader, restarts a member only if the others form a quorum. Without a leader, a restart
  * cannot reduce availability. Restarts never overlap.
  */
-export const restartStalled: Policy = (situation) =>
-  found(situation, ['applyStalled', 'memberSilent']).flatMap((finding): readonly Advice[] => {
+export const restartStalled: Policy = (context) =>
+  findingsOfKind(context, ['applyStalled', 'memberSilent']).flatMap((finding): readonly Advice[] => {
     const { member, sinceMs, kind } = finding;
-    const { nowMs, ensemble } = situation;
+    const { nowMs, ensemble } = context;
     // Restarts that applied settings do not count towards the limit.
-    const restarts = deedsOf(situation, { kind: 'restart', member }).filter(
+    const restarts = pastActions(context, { kind: 'restart', member }).filter(
       ({ policy }) => policy === 'restartStalled',
     );
     const why = reasonSentence(finding);
-    const usualMs = kind === 'memberSilent' ? silentMinMs : stalledMinMs;
-    const isOverloaded = found(situation, ['overload']).length > 0;
-    if (nowMs - sinceMs < (isOverloaded ? overloadedMinMs : usualMs)) return [];
+    const graceMs = kind === 'memberSilent' ? silentMinMs : stalledMinMs;
+    const isOverloaded = findingsOfKind(context, ['overload']).length > 0;
+    if (nowMs - sinceMs < (isOverloaded ? overloadedMinMs : graceMs)) return [];
     if (nowMs - (restarts.at(-1)?.atMs ?? 0) < restartPauseMs) return [];
     if (restarts.length >= restartsMax) {
       const what = autopilotMessages.restartsExhausted({ attempts: restartsMax, reason: why });
       const todo = autopilotMessages.restartsExhaustedHint({ member });
-      return [{ kind: 'ask', member, what, todo, page: pageOf(finding) }];
+      return [{ kind: 'escalate', member, what, todo, page: pageOf(finding) }];
     }
-    if (ensemble.leader !== null && !bearsLossOf(member, situation)) return [];
-    return [{ kind: 'act', act: { kind: 'restart', member }, why }];
+    if (ensemble.leader !== null && !hasQuorumWithout(member, context)) return [];
+    return [{ kind: 'act', action: { kind: 'restart', member }, why }];
   });

@@ -6,12 +6,12 @@ import {
   type SampleMember,
   sampleMembers,
 } from '../../../supervisor/testing/sample-ensemble.ts';
-import type { Deed, Situation } from '../situation.ts';
+import type { ActionRecord, PolicyContext } from '../situation.ts';
 
-type Ensemble = Situation['ensemble'];
+type Ensemble = PolicyContext['ensemble'];
 
 /** A leader in contact with members 2 and 3. */
-export const leadsAll: SampleMember = {
+export const connectedLeader: SampleMember = {
   report: {
     role: 'leader',
     followers: [2, 3].map((id) => ({ id, match: 100, next: 101, silentMs: 20, mode: 'replicate' })),
@@ -19,18 +19,18 @@ export const leadsAll: SampleMember = {
 };
 
 /** Every finding is one minute old. */
-export function situation(
+export function sampleContext(
   members: readonly SampleMember[],
   reasons: readonly HealthReason[],
-  { deeds = [], ...change }: Partial<Ensemble> & { readonly deeds?: readonly Deed[] } = {},
-): Situation {
+  { history = [], ...overrides }: Partial<Ensemble> & { readonly history?: readonly ActionRecord[] } = {},
+): PolicyContext {
   const views = sampleMembers(members);
   const total = views.filter(({ standing }) => standing === 'voter').length;
   const findings: readonly Finding[] = reasons.map((reason) => ({ ...reason, sinceMs: nowMs - 60_000 }));
   const leader = views.find(({ report, process }) => process.kind === 'up' && report?.role === 'leader');
   return {
     nowMs,
-    deeds,
+    history,
     backups: null,
     readOnlyUntilRoom: false,
     ensemble: {
@@ -50,14 +50,14 @@ export function situation(
       settings: showSettings(defaultSettings),
       members: views,
       change: null,
-      ...change,
+      ...overrides,
     },
   };
 }
 
-export const down: HealthReason = { kind: 'memberDown', member: 2, state: 'crashed', words: 'Why.' };
+export const secondCrashed: HealthReason = { kind: 'memberDown', member: 2, state: 'crashed', words: 'Why.' };
 
-export const refused = {
+export const missingDirectory = {
   kind: 'directoryRefused',
   member: 2,
   problem: 'missing',
