@@ -59,7 +59,7 @@ function setUp() {
     run(0);
     return connections.map(({ toMember }) => (toMember.includes(String(number)) ? 'x' : '-')).join('');
   };
-  return { clients, run, connect, heard: deliveryPattern };
+  return { clients, run, connect, deliveryPattern };
 }
 
 describe('client link faults', () => {
@@ -71,7 +71,7 @@ describe('client link faults', () => {
   });
 
   it('affects the requested share of existing and new connections', () => {
-    const { clients, connect, heard: deliveryPattern } = setUp();
+    const { clients, connect, deliveryPattern } = setUp();
     const existing = connect(4);
     clients.setFaults({ share: 0.5, delayMs: null });
     expect(deliveryPattern(existing, 1)).toBe('-x-x');
@@ -83,7 +83,7 @@ describe('client link faults', () => {
   });
 
   it('affects a reconnecting client and spares the others', () => {
-    const { clients, connect, heard: deliveryPattern } = setUp();
+    const { clients, connect, deliveryPattern } = setUp();
     const [first, second] = connect(2);
     clients.setFaults({ share: 0.5, delayMs: null });
     first?.client.closed();

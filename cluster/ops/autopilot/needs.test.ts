@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { inEnglish } from '../../base/testing/in-english.ts';
 import type { HealthReason } from '../../api/health.ts';
 import { defaultSettings, showSettings } from '../../api/settings.ts';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import {
   crashedWith,
   follows,
@@ -44,8 +44,11 @@ describe('the autopilot escalates', () => {
 
   it('when elections are manual', () => {
     const settings = { ...showSettings(defaultSettings), elections: 'manual' as const };
-    expect(inEnglish(
-      escalations([follows, { report: { last: 200 } }, follows], [{ kind: 'noLeader' }], { settings }))).toMatchObject([{ todo: '`muster campaign 2`.' }]);
+    expect(
+      inEnglish(
+        escalations([follows, { report: { last: 200 } }, follows], [{ kind: 'noLeader' }], { settings }),
+      ),
+    ).toMatchObject([{ todo: '`muster campaign 2`.' }]);
   });
 
   it('the root cause instead of its symptoms', () => {
@@ -59,10 +62,13 @@ describe('the autopilot escalates', () => {
 
   it('findings that no enabled policy handles', () => {
     const clock: HealthReason = { kind: 'clockOff', member: 2, offsetMs: 3_600_000 };
-    expect(inEnglish(escalations([connectedLeader, crashedWith(), follows], [secondCrashed, clock]))).toMatchObject([
-      { member: 2, what: 'The clock of member 2 is 60 min ahead.', page: 'wrong-clock' },
-    ]);
-    expect(inEnglish(
-      findEscalations(sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]), new Set()))).toMatchObject([{ todo: '`muster start 2`.' }]);
+    expect(
+      inEnglish(escalations([connectedLeader, crashedWith(), follows], [secondCrashed, clock])),
+    ).toMatchObject([{ member: 2, what: 'The clock of member 2 is 60 min ahead.', page: 'wrong-clock' }]);
+    expect(
+      inEnglish(
+        findEscalations(sampleContext([connectedLeader, crashedWith(), follows], [secondCrashed]), new Set()),
+      ),
+    ).toMatchObject([{ todo: '`muster start 2`.' }]);
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { inEnglish } from '../../base/testing/in-english.ts';
 import type { AutopilotPolicy } from '../../api/autopilot.ts';
 import type { BackupView } from '../../api/backups.ts';
 import type { HealthReason } from '../../api/health.ts';
 import { defaultSettings, showSettings } from '../../api/settings.ts';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import {
   crashedWith,
   follows,

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
-import { inEnglish } from '../../base/testing/in-english.ts';
 import { faultRequest } from '../../api/faults.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { standInModule } from '../../supervisor/testing/stand-in-member.js';
 import { eventually, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 

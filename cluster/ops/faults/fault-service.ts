@@ -29,7 +29,9 @@ import { type RemovedMemberOptions, RemovedMemberProcesses } from './zombie.ts';
 /** Time allowed for members to load their data and elect a leader after startup. */
 const leaderTimeoutMs = 60_000;
 
-export interface FaultServiceOptions extends Omit<FaultContext, 'removedMembers' | 'loads'>, RemovedMemberOptions {
+export interface FaultServiceOptions
+  extends Omit<FaultContext, 'removedMembers' | 'loads'>,
+    RemovedMemberOptions {
   readonly event: (event: NewEvent) => void;
 }
 

@@ -8,6 +8,12 @@ it('isolates every group except the largest, and each unlisted member', () => {
 });
 
 it('rejects unknown and duplicate members', () => {
-  expect(inEnglish(sidesToIsolate([1, 2, 3], [[1], [4]]))).toEqual({ ok: false, error: 'There is no member 4.' });
-  expect(inEnglish(sidesToIsolate([1, 2, 3], [[1], [1, 2]]))).toEqual({ ok: false, error: 'Member 1 is listed twice.' });
+  expect(inEnglish(sidesToIsolate([1, 2, 3], [[1], [4]]))).toEqual({
+    ok: false,
+    error: 'There is no member 4.',
+  });
+  expect(inEnglish(sidesToIsolate([1, 2, 3], [[1], [1, 2]]))).toEqual({
+    ok: false,
+    error: 'Member 1 is listed twice.',
+  });
 });

@@ -55,4 +55,3 @@ describe('slow disk rule', () => {
     expect(watched(slowDiskRule, 4_000, membersAt)).toMatchObject([{ member: 2 }]);
   });
 });
-

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { crashedWith, follows, leads, paused, type SampleMember } from '../../supervisor/testing/sample-ensemble.ts';
+import {
+  crashedWith,
+  follows,
+  leads,
+  paused,
+  type SampleMember,
+} from '../../supervisor/testing/sample-ensemble.ts';
 import { watched } from '../../supervisor/testing/watched.ts';
 import { overloadRule, sessionExpiryRule } from './clients.ts';
 import { clockSkewRule } from './clocks.ts';

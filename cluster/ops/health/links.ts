@@ -39,14 +39,12 @@ export const linkRule = statelessRule((context) => {
 
 function pairsOf({ reporting }: HealthContext): readonly Pair[] {
   return reporting.flatMap((a, index) =>
-    reporting
-      .slice(index + 1)
-      .map((b) => ({
-        a,
-        b,
-        silentAtB: idleTime({ sender: a, receiver: b }),
-        silentAtA: idleTime({ sender: b, receiver: a }),
-      })),
+    reporting.slice(index + 1).map((b) => ({
+      a,
+      b,
+      silentAtB: idleTime({ sender: a, receiver: b }),
+      silentAtA: idleTime({ sender: b, receiver: a }),
+    })),
   );
 }
 

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { inEnglish } from '../../base/testing/in-english.ts';
 import type { ChangeRequest, EnsembleChange } from '../../api/changes.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { standInModule } from '../../supervisor/testing/stand-in-member.js';
 import {
   eventsOf,
@@ -75,7 +75,7 @@ describe('a membership change', () => {
     expect(inEnglish(await supervisor.operate(3, 'start'))).toMatchObject({
       ok: false,
       error: {
-        what: `The data directory ${data} is gone.`,
+        what: `The data directory ${data} is missing.`,
         todo: expect.stringContaining('member replace 3'),
       },
     });

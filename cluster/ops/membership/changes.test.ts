@@ -95,12 +95,7 @@ const promoteSecond = { kind: 'promote', member: 2 } as const;
 
 describe('a change that hits a system error', () => {
   it('is recorded as failed and remains resumable', async () => {
-    const {
-      events,
-      state,
-      ensembleStore,
-      changes,
-    } = learnerEnsemble(() => {
+    const { events, state, ensembleStore, changes } = learnerEnsemble(() => {
       state.isBroken = true;
     });
     const result = await changes.carryOut(promoteSecond);
@@ -118,12 +113,7 @@ describe('a change whose record cannot be written', () => {
 
   it('fails before the unrecorded step and resumes once the disk is writable', async () => {
     let isFull = true;
-    const {
-      events,
-      state,
-      ensembleStore,
-      changes,
-    } = learnerEnsemble(() => {
+    const { events, state, ensembleStore, changes } = learnerEnsemble(() => {
       if (isFull) renameSync(folder, movedFolder());
     });
     expect(await changes.carryOut(promoteSecond)).toMatchObject({
@@ -144,12 +134,7 @@ describe('a change whose record cannot be written', () => {
 
   it('is not done until its completion is recorded, and repeats no step', async () => {
     let isFull = true;
-    const {
-      events,
-      state,
-      ensembleStore,
-      changes,
-    } = learnerEnsemble(() => {
+    const { events, state, ensembleStore, changes } = learnerEnsemble(() => {
       state.secondVotes = true;
       if (isFull) renameSync(folder, movedFolder());
     });

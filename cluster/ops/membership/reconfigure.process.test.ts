@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { inEnglish } from '../../base/testing/in-english.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { planPorts } from '../../supervisor/ports.ts';
 import { standInModule } from '../../supervisor/testing/stand-in-member.js';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
