@@ -1,10 +1,10 @@
-/** What is said in the palette, in English. */
+/** English messages for the command palette and the tour. */
 export const en = {
-  'palette.placeholder': 'A screen, a command, a member, a drill, a setting, or a path such as /app',
-  'palette.help': '↑ ↓ to choose, Enter to run, / for znode paths',
-  'palette.helpPath': '↑ ↓ to choose, Tab to complete, Enter to open, Ctrl+Enter (⌘ Enter) to open beside',
-  'palette.nothing': 'Nothing matches. Try fewer letters.',
-  'palette.found': 'Found',
+  'palette.placeholder': 'Search screens, commands, members, drills, settings or /paths',
+  'palette.help': '↑ ↓ to select, Enter to run, / for znode paths',
+  'palette.helpPath': '↑ ↓ to select, Tab to complete, Enter to open, Ctrl+Enter (⌘ Enter) for a new pane',
+  'palette.nothing': 'No matches. Try a shorter search.',
+  'palette.found': 'Results',
   'palette.openPath': 'Open this path',
   'palette.logOf': 'Log of member {member}',
   'palette.drill': '{id} {title}',
@@ -25,20 +25,20 @@ export const en = {
   'tour.again': 'Show the tour again',
 
   'tour.title': 'Tour',
-  'tour.help': 'Three steps through the frame, and the first drill.',
+  'tour.help': 'A three-step introduction to the console and the first drill.',
   'tour.step': '{step} of {total}',
   'tour.next': 'Next',
   'tour.back': 'Back',
-  'tour.leave': 'Leave the tour',
-  'tour.drill': 'Begin with drill D01',
-  'tour.health.title': 'How is it? Look here',
+  'tour.leave': 'Skip tour',
+  'tour.drill': 'Start with drill D01',
+  'tour.health.title': 'Cluster health',
   'tour.health.text':
-    'One sentence says how the ensemble is, and the shield how many members it can still lose. Click it for every reason, what to do, and the runbook.',
-  'tour.rail.title': 'Everything has its place',
+    'Shows the current status. The shield shows how many more member failures the ensemble can tolerate. Click for findings, recommended actions and the runbook.',
+  'tour.rail.title': 'Navigation',
   'tour.rail.text':
-    'Break something under Faults, watch it in the Overview and the Log, practise under Drills. This ensemble is yours: nothing here can harm anything else.',
-  'tour.palette.title': 'One box finds it all',
+    'Inject failures under Faults, observe them under Overview and Log, and practise recovery under Drills. Faults affect only this local ensemble.',
+  'tour.palette.title': 'Command palette',
   'tour.palette.text':
-    'Press {keys} for any screen, command, member or znode. A drill is the best next step: something breaks, and you find out what.',
+    'Press {keys} to find any screen, command, member or znode. Next, try a drill: Muster injects a fault and you diagnose it.',
   'notice.preferences': 'Save preferences',
 } as const;

@@ -1,11 +1,11 @@
-/** What is said about past runs, campaigns and drills of one's own, in Simplified Chinese. */
+/** Simplified Chinese messages for drill history, campaigns and custom drills. */
 import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './practice.en.ts';
 
 export const zh = {
   'history.failed': '无法读取历史记录。',
   'history.empty': '还没有运行过演练。',
-  'history.emptyDetail': '每次运行都会在这里留下报告，并说明每一分的理由。',
+  'history.emptyDetail': '每次运行都会在这里生成报告，附有得分明细。',
   'history.toCatalogue': '前往演练目录',
   'history.trends': '各演练的得分',
   'history.onlyPersons': '仅人工运行',
@@ -19,7 +19,7 @@ export const zh = {
   'history.recovered': '恢复用时',
   'history.noticed': '发现用时',
   'history.lost': '丢失的写入',
-  'history.unsafe': '不安全操作',
+  'history.unsafe': '扣分',
 
   'campaigns.what':
     '演练计划是一组依次完成的演练，进度由您掌握，最后得到一个总分：难度越高权重越大，无人尝试的演练计 0 分。',
@@ -37,21 +37,21 @@ export const zh = {
   'campaigns.choose': '演练',
   'campaigns.level': '难度 {level} 全选',
   'campaigns.chosen': { one: '{count} 个演练', other: '{count} 个演练' },
-  'campaigns.begin': '开始',
+  'campaigns.begin': '创建',
 
   'files.new': '新建演练',
   'files.import': '导入',
   'files.drop': '把演练文件拖到这里，或者新建一个。',
   'files.choose': '编写自己的演练',
   'files.chooseDetail':
-    '演练是一个 YAML 文件：什么会出故障，需要查明什么，最后应当达到什么状态。可以从熟悉的演练复制一份开始。',
+    '演练是一个 YAML 文件，定义故障、预期诊断和成功条件。可以复制现有演练后修改。',
   'files.edited': '未保存',
   'files.problems': { one: '{count} 处问题', other: '{count} 处问题' },
   'files.badName': '只能使用字母、数字、- 和 _。',
   'files.taken': '已有同名文件。',
   'files.name': '名称',
   'files.nameHelp': '同时也是演练的标识，历史记录和得分都以它归档。',
-  'files.from': '起始内容',
+  'files.from': '模板',
   'files.smallest': '最简单的演练',
   'files.make': '创建',
   'files.gone': '无法读取这个文件。',
@@ -65,5 +65,5 @@ export const zh = {
   'files.check': '检查结果',
   'files.isDrill': '这是一个有效的演练。',
   'files.line': '第 {line} 行',
-  'files.possible': '可以是：{names}',
+  'files.possible': '可选值：{names}',
 } as const satisfies Translation<typeof en>;

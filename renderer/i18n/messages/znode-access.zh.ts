@@ -1,4 +1,4 @@
-/** What is said about ACLs and identities, in Simplified Chinese. */
+/** Simplified Chinese messages for ACLs and authentication. */
 import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './znode-access.en.ts';
 
@@ -7,24 +7,24 @@ export const zh = {
   'acl.write': '写入',
   'acl.create': '创建子节点',
   'acl.delete': '删除子节点',
-  'acl.admin': '更改 ACL',
+  'acl.admin': '管理',
   'acl.world': '所有人',
   'acl.auth': '当前登录身份',
   'acl.digest': '用户名和密码',
   'acl.ip': 'IP 地址',
   'acl.sasl': 'SASL 身份',
   'acl.x509': '证书',
-  'acl.authHelp': '写入时替换为控制台已证明的身份',
+  'acl.authHelp': '写入时替换为控制台已认证的身份',
   'acl.edit': '编辑 ACL',
   'acl.old': '目前无法读取 ACL，内容可能已变化。',
   'acl.entry': '第 {number} 项',
-  'acl.scheme': '对象',
+  'acl.scheme': '认证方式',
   'acl.id': '身份',
   'acl.user': '用户名',
   'acl.password': '密码',
   'acl.passwordKept': '密码不变',
   'acl.remove': '移除此项',
-  'acl.add': '添加对象',
+  'acl.add': '添加条目',
   'acl.preset': '使用预设…',
   'acl.presetOpen': '所有人拥有全部权限',
   'acl.presetReadable': '所有人可读，当前登录身份拥有全部权限',
@@ -33,7 +33,7 @@ export const zh = {
   'acl.keepsAll': '控制台保留全部权限。',
   'acl.loses': '控制台将失去以下权限：{permissions}。',
   'acl.losesRead': '控制台将无法再读取该节点。',
-  'acl.authNeedsLogin': '控制台尚未证明任何身份，“当前登录身份”不存在。请先登录。',
+  'acl.authNeedsLogin': '控制台尚未认证。请先登录，再使用“当前登录身份”。',
   'acl.nobodyAdmin': '除集群所有者外，将没有人能再更改此 ACL。',
   'acl.moved': '期间有人更改了 ACL，现在是版本 {version}。',
   'acl.overwrite': '覆盖',
@@ -50,7 +50,7 @@ export const zh = {
   'acl.notice': '更改 {path} 下的 ACL',
 
   'identity.title': '控制台的身份',
-  'identity.nobody': '控制台未证明任何身份，仅拥有所有人的权限。',
+  'identity.nobody': '未认证。控制台仅有匿名访问权限。',
   'identity.as': '控制台已登录为 {who}。',
   'identity.owner': '控制台以集群所有者身份操作，不受任何 ACL 限制。',
   'identity.logIn': '登录',

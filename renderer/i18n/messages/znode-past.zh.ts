@@ -1,4 +1,4 @@
-/** What is said about the past and the changes of a znode, in Simplified Chinese. */
+/** Simplified Chinese messages for znode history and live changes. */
 import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './znode-past.en.ts';
 
@@ -7,7 +7,7 @@ export const zh = {
   'history.reading': '正在读取日志…',
   'history.readingHelp': '日志在单独的进程中回放，不影响成员。',
   'history.failed': '无法读取历史',
-  'history.again': '重新读取',
+  'history.again': '刷新',
   'history.complete': '自集群创建以来的全部更改。',
   'history.reach': '日志和备份最早到条目 {index}（{zxid}），更早的情况未知。',
   'history.more': {
@@ -17,12 +17,12 @@ export const zh = {
   'history.old': '读取后该节点又有更改。',
   'history.none': '这段时间内没有更改。',
   'history.when': '时间',
-  'history.what': '更改',
+  'history.what': '操作',
   'history.version': '版本',
   'history.size': '大小',
   'history.who': '会话',
   'history.through': '经由',
-  'history.ensemble': '集群自身',
+  'history.ensemble': '系统',
   'history.created': '创建',
   'history.data': '写入数据',
   'history.acl': '更改 ACL',
@@ -42,7 +42,7 @@ export const zh = {
 
   'watch.title': '变化',
   'watch.znode': '监听该 Znode',
-  'watch.below': '同时监听其下所有节点',
+  'watch.below': '监听子树',
   'watch.stop': '停止监听',
   'watch.nothing': '没有监听任何节点',
   'watch.nothingHelp':
@@ -50,8 +50,8 @@ export const zh = {
   'watch.watching': '正在监听 {path}。',
   'watch.watchingBelow': '正在监听 {path} 及其下所有节点。',
   'watch.beginning': '正在读取现有内容…',
-  'watch.known': { one: '已知 {count} 个 Znode。', other: '已知 {count} 个 Znode。' },
-  'watch.incomplete': '还有更多节点，它们首次变化之前的内容未知。',
+  'watch.known': { one: '正在跟踪 {count} 个 Znode。', other: '正在跟踪 {count} 个 Znode。' },
+  'watch.incomplete': '其余节点的初始值未加载。',
   'watch.missed': { one: '{count} 次变化过快，未能读取。', other: '{count} 次变化过快，未能读取。' },
   'watch.waiting': '尚无变化。',
   'watch.trouble': '目前无法跟踪变化，期间的变化稍后会补上。',
@@ -61,7 +61,7 @@ export const zh = {
     other: '写入过快，中间有 {count} 个版本未看到。',
   },
   'watch.unknownBefore': '变化前的内容未知。',
-  'watch.tooLarge': '内容过大，未随变化传送。可在该节点的历史中查看。',
+  'watch.tooLarge': '内容过大，无法在此显示。请查看“历史”标签页。',
   'watch.notice': { one: '{path} 有 {count} 次变化', other: '{path} 有 {count} 次变化' },
   'watch.show': '查看',
 } as const satisfies Translation<typeof en>;

@@ -1,11 +1,11 @@
-/** What is said about the value of a znode and its editing, in Simplified Chinese. */
+/** Simplified Chinese messages for viewing, editing and merging znode data. */
 import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './znode-value.en.ts';
 
 export const zh = {
-  'znode.about': '关于该 Znode',
+  'znode.about': 'Znode 详情',
   'znode.locked': '控制台无权读取该 Znode',
-  'znode.wasHere': '这里曾有什么？',
+  'znode.wasHere': '查看历史',
   'znode.view.yaml': 'YAML',
   'znode.view.xml': 'XML',
   'kind.ephemeralHelp': '所属会话结束时删除，不能有子节点。',
@@ -15,7 +15,7 @@ export const zh = {
   'value.notText': '这些字节不是 UTF-8 文本。逐字节显示和编辑，不会丢失任何内容。',
   'value.foreign': '{format} 数据：按存储内容逐字节显示和编辑。',
   'value.layOut': '格式化',
-  'value.laidOut': '仅为便于阅读而排版，只有空白不同。编辑时打开原文。',
+  'value.laidOut': '格式化仅用于显示，编辑时打开原文。',
   'value.editableText': '可按文本编辑',
   'value.editableBytes': '可逐字节编辑',
   'value.copy': '复制或下载',
@@ -63,7 +63,7 @@ export const zh = {
   'editor.controlCharacter': '控制字符',
 
   'hex.place': '字节 {offset}：{byte}（{decimal}）',
-  'hex.end': '{offset}：最后一个字节之后',
+  'hex.end': '{offset}：数据末尾',
   'hex.chosen': { one: '已选 {count} 字节', other: '已选 {count} 字节' },
   'hex.insert': '插入',
   'hex.asText': '按文本输入',
@@ -92,10 +92,10 @@ export const zh = {
   'diff.beside': '左右对照',
 
   'merge.unchanged': { one: '{count} 行未更改', other: '{count} 行未更改' },
-  'merge.yourChange': '只有您更改了这里',
-  'merge.theirChange': '只有对方更改了这里',
+  'merge.yourChange': '您的更改',
+  'merge.theirChange': '对方的更改',
   'merge.sameChange': '双方做了相同的更改',
-  'merge.conflict': '双方都更改了这里：请选择',
+  'merge.conflict': '冲突',
   'merge.take': '采用',
   'merge.theirs': '对方的',
   'merge.yours': '您的',
@@ -104,21 +104,21 @@ export const zh = {
   'merge.emptyLine': '空行',
   'merge.moreLines': { one: '另有 {count} 行', other: '另有 {count} 行' },
 
-  'edit.unwritten': '您的编辑，尚未写入',
+  'edit.unwritten': '未保存的草稿',
   'edit.shortcut': '编辑数据',
-  'edit.underWay': '该 znode 正在编辑：请先写入或放弃。',
-  'edit.goOn': '继续编辑流程：先查看变更，再写入',
+  'edit.underWay': '该 Znode 有未保存的编辑，请先写入或放弃。',
+  'edit.goOn': '查看变更或写入当前编辑',
   'edit.version': '版本 {version}',
-  'edit.format': '排版',
+  'edit.format': '格式化',
   'edit.minify': '压缩空白',
   'edit.notWritten': '未写入。您的编辑已保留。',
   'edit.unsure': '无法确定是否已写入，也无法读取。您的编辑已保留。',
   'edit.resolving': '未收到响应。正在重新读取以确认是否已写入…',
   'edit.lineEndsChange': '换行符也会改变。',
   'edit.goneMeanwhile': '在您编辑期间，该 Znode 已被删除。',
-  'edit.whatNow': '查看处理办法',
+  'edit.whatNow': '处理冲突',
   'edit.goneHelp': '可以用您的数据重新创建：持久节点，对所有人开放。',
-  'edit.nothingThere': '现在没有该节点',
+  'edit.nothingThere': '已删除',
   'edit.conflictMerged': '您的更改与对方的互不重叠，已在下方合并。请检查结果，然后写入。',
   'edit.conflictOpen': {
     one: '有 {count} 处双方更改了相同的行，请选择保留哪一方。',
@@ -128,10 +128,10 @@ export const zh = {
   'edit.takeMerged': '查看合并结果',
 
   'create.persistentHelp': '一直保留，直到有人删除。',
-  'create.sequential': '添加序号：由成员在末尾加上十位递增数字',
-  'create.becomes': '完整路径',
+  'create.sequential': '顺序节点（末尾追加 10 位序号）',
+  'create.becomes': '完整路径：',
   'create.parents': '先创建以下父节点（持久，对所有人开放）：',
-  'create.limited': '限制权限',
+  'create.limited': '自定义 ACL',
   'create.unit': '单位',
   'create.seconds': '秒',
   'create.minutes': '分钟',
@@ -143,6 +143,6 @@ export const zh = {
   'stat.ttlWaits': '{ttl}，没有子节点后开始计时',
   'stat.ttlOver': '已到期，即将删除',
   'stat.showInLog': '在日志中显示该事务',
-  'stat.notInLog': '日志中已没有',
+  'stat.notInLog': '已不在日志中',
   'stat.logUnread': '无法读取日志',
 } as const satisfies Translation<typeof en>;
