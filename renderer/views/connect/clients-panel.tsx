@@ -1,4 +1,4 @@
-/** The addresses of the ensemble, and how each kind of client uses them. */
+/** Clients tab: the ensemble's addresses and a connection example for each client. */
 import { useMemo, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -19,7 +19,7 @@ export function ClientsPanel() {
   return useCan('members') ? <OwnClients /> : <ForeignClients />;
 }
 
-/** Of an ensemble that somebody else runs, only the way there is known. */
+/** For a remote ensemble, only the connection string is known. */
 function ForeignClients() {
   const t = useTranslate();
   const connect = useSelect(selectConnectString);

@@ -1,4 +1,4 @@
-/** How programs reach this ensemble, and two ways to speak with it from here: a shell and four-letter words. */
+/** Connect screen, with tabs for client examples, a shell and four-letter words. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';

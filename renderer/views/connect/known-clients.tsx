@@ -1,4 +1,4 @@
-/** Who is connected now, briefly: the rest is told by the sessions. */
+/** Short list of connected clients, linking to the Sessions screen. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { FailureText } from '../failure-text.tsx';

@@ -1,4 +1,7 @@
-/** Settings of the systems that keep their state in ZooKeeper. Each uses the chroot, or without one a path of its own. */
+/**
+ * Example configurations for systems that use ZooKeeper. Each uses the chroot, or its own default path if
+ * there is none.
+ */
 
 import { shellQuote } from '../../../cluster/base/command-text.ts';
 import type { Snippet, SnippetTarget } from './snippet.ts';

@@ -1,11 +1,11 @@
-/** How one client connects: what to install, to write and to type. */
+/** Types for client connection examples. */
 
 import type { ConnectString } from '../../../cluster/base/connect-string.ts';
 import type { CodeLanguage } from '../../format/code-tokens.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export interface SnippetFile {
-  /** Its name, or where it belongs; null: typed into a terminal. */
+  /** File name or path; null for terminal commands. */
   readonly name: string | null;
   readonly language: CodeLanguage;
   readonly text: string;
@@ -13,9 +13,9 @@ export interface SnippetFile {
 
 export interface Snippet {
   readonly id: string;
-  /** Names of products are the same in every language. */
+  /** Product name, not translated. */
   readonly name: string;
-  /** What it needs, or what to know about it. */
+  /** Prerequisites or usage note. */
   readonly note: LabelKey;
   readonly files: readonly SnippetFile[];
 }

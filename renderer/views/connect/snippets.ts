@@ -1,4 +1,4 @@
-/** How each client connects to this ensemble: what to type, what to install, what to write. All of it runs as it stands. */
+/** Builds runnable client examples from a connection string. */
 
 import { shellQuote } from '../../../cluster/base/command-text.ts';
 import { formatConnectString, parseConnectString } from '../../../cluster/base/connect-string.ts';
@@ -6,7 +6,7 @@ import { programs } from './program-snippets.ts';
 import { services } from './service-snippets.ts';
 import type { Snippet } from './snippet.ts';
 
-/** In the order of the list; empty until the connection string is known. */
+/** Returns the examples in display order, or none until a valid connection string is known. */
 export function snippetsFor(typed: string): readonly Snippet[] {
   const parsed = parseConnectString(typed);
   if (!parsed.ok) return [];

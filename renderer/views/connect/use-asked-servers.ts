@@ -1,4 +1,4 @@
-/** Who can be asked four-letter words: the members, or the servers of somebody else's ensemble. */
+/** Servers that can receive four-letter words: local members or the servers of a remote ensemble. */
 import type { ServerLook } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectMembers } from '../../store/selectors.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { wordTable } from './word-table.ts';
 
-it('reads the layouts of mntr, srvr and conf', () => {
+it('parses mntr, srvr and conf output', () => {
   expect(wordTable(['zk_version\t3.9\nzk_server_state\tleader\n', null])).toEqual([
     { name: 'zk_version', values: ['3.9', null] },
     { name: 'zk_server_state', values: ['leader', null] },
@@ -14,7 +14,7 @@ it('reads the layouts of mntr, srvr and conf', () => {
   expect(wordTable(['clientPort=2181\ndataDir=/data/1\n'])?.[1]?.values).toEqual(['/data/1']);
 });
 
-it('leaves alone what is no table', () => {
+it('returns null for output that is not key-value pairs', () => {
   expect(wordTable(['imok'])).toBeNull();
   expect(wordTable([' /127.0.0.1:40100[1](queued=1,recved=4)\n /127.0.0.1:40102[0](queued=0)\n'])).toBeNull();
 });

@@ -1,15 +1,15 @@
-/** Answers to four-letter words as names and values, so that members can be read side by side. */
+/** Parses four-letter word responses into a table with one column per server. */
 
 export interface WordRow {
   readonly name: string;
-  /** One for each answer; null: it does not say. */
+  /** One value per response; null if the response lacks this key. */
   readonly values: readonly (string | null)[];
 }
 
-/** `zk_version\t3.9`, `Mode: leader`, `clientPort=2181`. */
+/** Matches a tab-separated pair (mntr), `Mode: leader` (srvr) or `clientPort=2181` (conf). */
 const pair = /^\s*([^\t:=]+?)\s*(?:\t|: |:$|=)\s*(.*)$/;
 
-/** Null: most of it is no list of names and values. */
+/** Returns null unless every received response consists mostly of key-value lines. */
 export function wordTable(answers: readonly (string | null)[]): readonly WordRow[] | null {
   const read = answers.map((text) => (text === null ? null : pairsOf(text)));
   const known = read.filter((pairs) => pairs !== null);

@@ -1,4 +1,4 @@
-/** Four-letter words: one word, asked of every member at once or of one, as a table or as it came. */
+/** Sends a four-letter word to one or all servers and shows the responses as a table or raw text. */
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
@@ -66,7 +66,7 @@ export function WordsPanel() {
     );
     setAnswered({ word: next, atMs: now, answers });
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: asked again for another word or other members, not for every report.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: resend only when the word or targets change.
   useEffect(() => void put(word), [word, asked.join()]);
 
   const isCurrent = answered?.word === word;

@@ -1,4 +1,4 @@
-/** A screen that needs members of Muster's own, at an ensemble that somebody else runs. */
+/** Placeholder for screens that are unavailable on a remote ensemble. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes, routeHash, type Screen } from '../../store/route.ts';
 import { Message } from '../../ui/message.tsx';

@@ -1,4 +1,4 @@
-/** What came of trying a connection: whether one gets in, and what each server says. */
+/** Result of a connection test: whether a session opened, and the state of each server. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { ForeignView } from '../../../cluster/api/connections.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';

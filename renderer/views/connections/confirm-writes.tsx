@@ -1,4 +1,4 @@
-/** Says what is about to be written in an ensemble that somebody else runs, and waits for a yes. */
+/** Confirmation dialog for pending writes to a remote ensemble. */
 import { useState } from 'react';
 import type { CommandName } from '../../../cluster/api/commands.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** What every part of the form of a connection is given. */
+/** Props shared by the sections of the connection form. */
 import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
 
 export interface ConnectionFieldProps {

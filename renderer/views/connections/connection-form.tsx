@@ -1,4 +1,4 @@
-/** Writes a connection down: where the servers are, what depends on them, who logs in, and how they are spoken to. */
+/** Form for a saved connection: servers, environment, write protection, authentication and TLS. */
 import { useState } from 'react';
 import {
   type ConnectionSettings,
@@ -20,14 +20,14 @@ import { usePassword } from './password-field.tsx';
 import { TlsFields } from './tls-fields.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
 
-/** The careful choice comes first: nobody harms a production because he did not read. */
+/** Defaults to read-only production, so that accepting the defaults cannot damage a real ensemble. */
 const blank: ConnectionSettings = {
   ...{ name: '', servers: '', environment: 'production', protection: 'readOnly', tls: null, login: null },
 };
 const usualProtection = { development: 'off', staging: 'confirm', production: 'readOnly' } as const;
 
 export function ConnectionForm(props: {
-  /** Null: a new one. */
+  /** Null when creating a connection. */
   readonly known: SavedConnection | null;
   readonly onClose: () => void;
 }) {

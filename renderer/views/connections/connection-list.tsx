@@ -1,4 +1,4 @@
-/** Every connection that was written down, to open, change or forget it. */
+/** List of saved connections with open, edit and delete actions. */
 import { Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { desktopBridge } from '../../bridge/desktop.ts';

@@ -1,11 +1,11 @@
-/** What is said of connections: classes, protection, and why a server cannot be reached. */
+/** Labels and colours for environments, write protection levels and connection errors. */
 import type { Environment, Protection, ReachProblem } from '../../../cluster/api/connections.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 interface Look {
   readonly label: LabelKey;
   readonly colors: string;
-  /** Of a sign without a ground. */
+  /** Colour class for an icon without a background. */
   readonly ink: string;
 }
 
@@ -20,7 +20,7 @@ interface Level {
   readonly help: LabelKey;
 }
 
-/** From none to the highest. */
+/** Ordered from least to most restrictive. */
 export const protectionLevels: Readonly<Record<Protection, Level>> = {
   off: { label: 'protection.off', help: 'protection.offHelp' },
   confirm: { label: 'protection.confirm', help: 'protection.confirmHelp' },

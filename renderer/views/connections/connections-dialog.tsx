@@ -1,4 +1,4 @@
-/** Ensembles that somebody else runs: all of them, one being written down, or one being opened. */
+/** Dialog for listing, editing and opening connections to remote ensembles. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { ConnectionsDialog as Shown } from '../../store/frame.ts';
 import { BlockedProvider } from '../../ui/blocked.tsx';
@@ -28,7 +28,7 @@ export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
       open
       onClose={() => show(null)}
     >
-      {/* What is written down here changes no ensemble. */}
+      {/* Editing a connection changes no ensemble, so it is never blocked. */}
       <BlockedProvider why={null}>
         {shown.kind === 'list' && <ConnectionList saved={saved} onShow={show} />}
         {shown.kind === 'edit' && (

@@ -1,4 +1,4 @@
-/** What depends on this ensemble: a word, and a colour of its own. */
+/** Coloured badge for a connection's environment. */
 import type { Environment } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';

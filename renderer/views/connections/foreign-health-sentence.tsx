@@ -1,4 +1,4 @@
-/** The one sentence on an ensemble that somebody else runs; the Overview says more. */
+/** One-line health summary of a remote ensemble, linking to the Overview. */
 import { CircleHelp } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { foreignHealth } from '../../store/foreign-health.ts';

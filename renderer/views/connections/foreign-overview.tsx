@@ -1,4 +1,4 @@
-/** An ensemble that somebody else runs: what its servers say of themselves, and how one is connected. */
+/** Overview of a remote ensemble: server statistics and connection details. */
 import { Pencil, Unplug } from 'lucide-react';
 import type { ForeignView } from '../../../cluster/api/connections.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
@@ -54,7 +54,7 @@ function Trouble({ foreign }: { readonly foreign: ForeignView }) {
     return (
       <Banner
         tone="bad"
-        // Perhaps it was the password.
+        // The password may be wrong; reconnecting prompts for it again.
         action={connection.login !== null && <Button onClick={open}>{t('foreign.openAgain')}</Button>}
       >
         {t('foreign.noSession')} <ServerText text={session.words} />
@@ -102,7 +102,7 @@ function Connection({ foreign }: { readonly foreign: ForeignView }) {
   );
 }
 
-/** Goes on to another ensemble first: this console ends with the connection. */
+/** Closing the connection also stops this console, so navigate to another ensemble. */
 function Disconnect({ id }: { readonly id: string }) {
   const t = useTranslate();
   const { state, give } = useCommand('connection.close');

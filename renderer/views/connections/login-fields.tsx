@@ -1,4 +1,4 @@
-/** Who logs in at the servers of a connection, if anybody. */
+/** Authentication section of the connection form. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';

@@ -1,4 +1,4 @@
-/** Opens a connection: at once, or with the password of who logs in. */
+/** Opens a saved connection, prompting for a password if it uses authentication. */
 import { useEffect, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -24,7 +24,7 @@ export function OpenConnection(props: {
     if (opened.ok) enter(opened.value.address);
   };
   const begun = useRef(false);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once, when it is shown.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs once on mount.
   useEffect(() => {
     if (login === null && !begun.current) void open(null);
     begun.current = true;

@@ -1,4 +1,4 @@
-/** How well an ensemble that somebody else runs is protected from this console: always in sight, lowered on purpose. */
+/** Top-bar menu for a remote ensemble's write protection. Unlocking production requires typing its name. */
 import { ChevronDown, Lock, LockOpen, ShieldQuestion } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { type Protection, protection as protections } from '../../../cluster/api/connections.ts';

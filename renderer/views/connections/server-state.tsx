@@ -1,10 +1,10 @@
-/** How a server is, in one sentence. */
+/** Formats the state of a remote server. */
 import type { ServerLook } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { reachProblems } from './connection-words.ts';
 
-/** As `srvr` names them; another word is shown as it is. */
+/** Keyed by the mode that `srvr` reports. Unknown modes are shown verbatim. */
 const modes: Readonly<Record<string, LabelKey>> = {
   leader: 'role.leader',
   follower: 'role.follower',

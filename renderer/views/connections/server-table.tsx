@@ -1,4 +1,4 @@
-/** The servers of a connection string side by side, in their own figures. */
+/** Table of the `srvr` and `mntr` statistics of each remote server. */
 import type { ServerFacts, ServerLook } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

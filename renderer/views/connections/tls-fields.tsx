@@ -1,4 +1,4 @@
-/** Whether the servers are spoken to with TLS, and whose certificates count. */
+/** TLS section of the connection form. */
 import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

@@ -1,4 +1,4 @@
-/** The ensembles that somebody else runs and that were written down, and the way to them. */
+/** Polls the saved remote connections and navigates to their consoles. */
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
 import { screensOf } from '../../store/abilities.ts';
 import { placeElsewhere } from '../../store/route.ts';
@@ -14,9 +14,9 @@ export type SavedConnection = CommandOutput<'connection.list'>[number];
 export interface Connections {
   readonly saved: readonly SavedConnection[];
   readonly again: () => void;
-  /** To its console, which is opened first unless it is open. */
+  /** Navigates to the connection's console, opening the connection first if needed. */
   readonly goTo: (connection: SavedConnection) => void;
-  /** To the console at this address. */
+  /** Navigates to the console at `address`. */
   readonly enter: (address: string) => void;
 }
 

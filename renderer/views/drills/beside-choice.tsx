@@ -1,4 +1,4 @@
-/** Another run of the same drill to be told beside this one: the best, the reference, or any. */
+/** Selects another run of the same drill for comparison, highest score first. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Select } from '../../ui/field.tsx';
 import { useFormats } from '../use-formats.ts';

@@ -1,4 +1,4 @@
-/** What an operator is told before a drill, and how it is started. */
+/** Briefing for a drill, with the form that starts it. */
 import { ArrowLeft, Eye } from 'lucide-react';
 import { useState } from 'react';
 import type { DrillBriefing } from '../../../cluster/api/drill-commands.ts';
@@ -90,7 +90,7 @@ function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
   );
 }
 
-/** Their names alone: what happened there often says what happens here. */
+/** Shows only the incident names, because their descriptions often reveal the fault. */
 function Incidents({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
   const say = useLocalText();

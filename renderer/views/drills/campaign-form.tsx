@@ -1,4 +1,4 @@
-/** A campaign is put together: its name, and its drills. */
+/** Form for naming a new campaign and selecting its drills. */
 import { type FormEvent, useState } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** Campaigns: several drills, one after the other, with one score. */
+/** Lists campaigns: series of drills with a combined score. */
 import { Play, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { CampaignView } from '../../../cluster/api/drill-campaigns.ts';

@@ -25,19 +25,19 @@ function drill(id: string, change: Partial<DrillSummary> = {}): DrillSummary {
 const passed = (days: number) => ({ lastPassedAtMs: nowMs - days * dayMs });
 const ids = (drills: readonly DrillSummary[]) => drills.map(({ id }) => id);
 
-it('recommends the easiest that was never passed, then what was passed longest ago', () => {
+it('recommends the easiest unpassed drill, then the least recently passed', () => {
   const hard = drill('D09', { level: 3 });
   expect(nextDrill([hard, drill('D01', passed(50)), drill('D02', { level: 2 })], nowMs)?.id).toBe('D02');
   expect(nextDrill([drill('D01', passed(31)), drill('D02', passed(50))], nowMs)?.id).toBe('D02');
   expect(nextDrill([drill('D01', passed(30)), drill('D02', passed(2))], nowMs)).toBeNull();
 });
 
-it('counts thirty days as practice, and no more', () => {
+it('marks a drill stale after 30 days', () => {
   expect(practiceOf(drill('D01', passed(30)), nowMs)).toEqual({ days: 30, isStale: false });
   expect(practiceOf(drill('D01', passed(31)), nowMs)).toEqual({ days: 31, isStale: true });
 });
 
-it('finds by the words of both languages, and filters', () => {
+it('searches both languages and filters by mode, level and staleness', () => {
   const all = [
     drill('D01', { title: { en: 'Leader crash', zh: '领导者崩溃' } }),
     drill('D02', { level: 4, mode: 'passive', ...passed(1) }),
@@ -53,10 +53,10 @@ it('finds by the words of both languages, and filters', () => {
   ]);
 });
 
-it('names an incident without telling what happened', () => {
-  expect(incidentName('Cloudflare, 2 November 2020: a switch that was half dead')).toBe(
+it('extracts the incident name without its description', () => {
+  expect(incidentName('Cloudflare, 2 November 2020: partial switch failure')).toBe(
     'Cloudflare, 2 November 2020',
   );
   expect(incidentName('GitLab，2017 年 1 月 31 日：删错了目录')).toBe('GitLab，2017 年 1 月 31 日');
-  expect(incidentName('ZooKeeper refuses a session that has seen more')).toBeNull();
+  expect(incidentName('ZooKeeper rejects a client with a newer zxid')).toBeNull();
 });

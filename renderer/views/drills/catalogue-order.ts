@@ -1,7 +1,7 @@
-/** Which drills the catalogue shows, in which order, and which one comes next for whoever practises. */
+/** Filters and sorts the drill catalogue, and recommends the next drill. */
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
 
-/** Past this age the last pass no longer counts as practice. */
+/** A drill is stale once its last pass is older than this. */
 const freshDaysMax = 30;
 const dayMs = 24 * 60 * 60 * 1_000;
 
@@ -9,12 +9,11 @@ export const catalogueOrders = ['level', 'stalest', 'weakest', 'title'] as const
 export type CatalogueOrder = (typeof catalogueOrders)[number];
 
 export interface CatalogueFilter {
-  /** In title, id or incident, in either language. */
+  /** Matched against the title, ID and incidents in both languages. */
   readonly search: string;
   readonly mode: DrillSummary['mode'] | null;
-  /** Null: every level. */
+  /** Null matches all levels. */
   readonly level: number | null;
-  /** Those that were not passed within thirty days. */
   readonly onlyStale: boolean;
   readonly order: CatalogueOrder;
 }
@@ -28,7 +27,7 @@ export const wholeCatalogue: CatalogueFilter = {
 };
 
 export interface Practice {
-  /** Whole days since the drill was last passed; null: never. */
+  /** Full days since the last pass; null if never passed. */
   readonly days: number | null;
   readonly isStale: boolean;
 }
@@ -53,10 +52,7 @@ export function chosenDrills(
     .toSorted(orders[wish.order]);
 }
 
-/**
- * The easiest one that was never passed; where all were, the one that was passed longest ago, if that is long. Null:
- * everything is fresh.
- */
+/** Returns the easiest unpassed drill, otherwise the stale drill passed longest ago, or null if none is due. */
 export function nextDrill(drills: readonly DrillSummary[], nowMs: number): DrillSummary | null {
   const unpassed = drills.filter(({ lastPassedAtMs }) => lastPassedAtMs === null).toSorted(orders.level);
   const stale = drills.filter((drill) => practiceOf(drill, nowMs).isStale).toSorted(orders.stalest);
@@ -82,7 +78,7 @@ function textOf({ id, title, grounding }: DrillSummary): string {
     .toLowerCase();
 }
 
-/** The incident's name. What stands after its colon says what happened, and often gives the answer away. */
+/** Returns the text before the colon. The description after it often reveals the answer. */
 export function incidentName(text: string): string | null {
   const [name = '', ...rest] = text.split(/: |：/);
   return rest.length === 0 ? null : name;

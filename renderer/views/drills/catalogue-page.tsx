@@ -1,4 +1,4 @@
-/** Every drill as a card, with what to do next above them. */
+/** Drill catalogue: the recommended drill, filters and one card per drill. */
 import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';

@@ -1,4 +1,4 @@
-/** What came of a run: its report, beside another one if asked for, and ways to keep it or to do it again. */
+/** Report of a drill run, with comparison, replay, export and rerun actions. */
 import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import type { CommandOutput } from '../../../cluster/api/commands.ts';
@@ -22,7 +22,7 @@ import { PrintedPage } from './printed-page.tsx';
 import { ReportFrame } from './report-frame.tsx';
 import { UnderWay } from './under-way.tsx';
 
-/** `at`: not the report, but the run itself, played from then on. */
+/** `at` is the replay position; null shows the report. */
 export function DebriefPage({ run, at }: { readonly run: string; readonly at: number | null }) {
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
@@ -78,7 +78,7 @@ export function DebriefPage({ run, at }: { readonly run: string; readonly at: nu
   );
 }
 
-/** From its beginning on: 0 is before it. */
+/** `at: 0` is clamped to the start of the recording. */
 function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isReplay: boolean }) {
   const t = useTranslate();
   const { go } = useOperations();
@@ -98,7 +98,7 @@ function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isRe
 
 type Order = NonNullable<CommandOutput<'drill.document'>['order']>;
 
-/** The same seed: the same member is struck, at the same moment. */
+/** Reuses the seed, so the fault has the same target and timing. */
 function Again({ order }: { readonly order: Order }) {
   const t = useTranslate();
   const { visit } = useOperations();

@@ -1,4 +1,4 @@
-/** A drill in the catalogue. Nothing on it says what goes wrong. */
+/** Catalogue card for a drill. It must not reveal the fault. */
 import { CircleCheck, Clock3 } from 'lucide-react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -58,7 +58,7 @@ function Score(props: { readonly label: string; readonly score: number | null })
   );
 }
 
-/** Red after thirty days, and with a word: a skill that is not used goes. */
+/** Time since the last pass, in red once the drill is stale. */
 export function Freshness({ drill }: { readonly drill: DrillSummary }) {
   const t = useTranslate();
   const { days, isStale } = practiceOf(drill, useSelect(selectNow));
@@ -71,7 +71,7 @@ export function Freshness({ drill }: { readonly drill: DrillSummary }) {
       )}
     >
       <Icon size="0.8125rem" aria-hidden />
-      {days === null ? t('drills.notPassed') : t('drills.passedDays', { count: days })}
+      {days === null ? t('drills.notPassed') : days === 0 ? t('drills.passedToday') : t('drills.passedDays', { count: days })}
     </span>
   );
 }

@@ -1,4 +1,4 @@
-/** The drill in the top bar: its clock while one runs here, the way to it while one runs elsewhere. */
+/** Top-bar drill indicator: the timer in a drill's console, or a link to it in the console that started it. */
 import { Flag, Hourglass, ShieldCheck, Timer } from 'lucide-react';
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import { stopwatch } from '../../format/time.ts';

@@ -1,4 +1,4 @@
-/** The operator's panel of a drill, beside every screen: what users say, what one declares, answers and takes. */
+/** Docks the drill panel next to every screen while a drill runs. */
 import { lazy, Suspense, useEffect } from 'react';
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -8,7 +8,6 @@ import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 import { selectOwnRun } from './run-selectors.ts';
 
-/** Comes with a drill. */
 const Cockpit = lazy(async () => ({ default: (await import('./cockpit/cockpit.tsx')).Cockpit }));
 
 export function DrillDock() {
@@ -22,7 +21,7 @@ function Dock({ run }: { readonly run: DrillRunView }) {
   const { drillOpen } = useSelect(selectPreferences);
   useShortcut('everywhere.drill', () => prefer({ drillOpen: !drillOpen }));
 
-  // Its ensemble, and with it this console, is about to end: the report is read where the drill was begun.
+  // This console stops with the drill ensemble, so open the report in the console that started the drill.
   const isOver = run.outcome !== null;
   useEffect(() => {
     if (isOver && home !== null) goHome({ screen: 'drills', drill: null, run: run.run });

@@ -1,4 +1,4 @@
-/** A run that is over, played again: its ensemble as it was, with the fault, the symptoms and what was done marked. */
+/** Replay of a finished drill, with markers for the fault, symptoms and operator actions. */
 import { useEffect, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { TimeRange } from '../../ui/chart-parts.ts';
@@ -15,7 +15,7 @@ import { useToldSteps } from '../replay/use-told-steps.ts';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 
-/** Shown before the first thing that the report tells, and after the last. */
+/** Padding before the first and after the last report event. */
 const aroundMs = 5_000;
 
 export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; readonly atMs: number }) {
@@ -31,7 +31,7 @@ export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; re
   const steps = useToldSteps(replay);
   const { outline, atMs, shownAtMs, seek } = replay;
   const { fromMs, toMs } = rangeOf(replay);
-  // Who comes without a moment begins where the story does.
+  // Clamp the position to the playable range.
   const isBefore = atMs !== null && outline !== null && atMs < fromMs;
   const isAfter = atMs !== null && outline !== null && atMs > toMs;
   useEffect(() => {
@@ -64,7 +64,7 @@ export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; re
   );
 }
 
-/** From shortly before the story to shortly after it; without one, all there is. */
+/** The padded range of the report events (`story`), or the whole recording if there are none. */
 function rangeOf({ outline }: Replay): TimeRange {
   const { parts = [], story = [] } = outline ?? {};
   const [firstMs, lastMs] = [parts[0]?.fromMs ?? 0, parts.at(-1)?.toMs ?? 1];

@@ -1,4 +1,4 @@
-/** What a drill is at a glance: how hard, and whether it takes a person. */
+/** Badges for a drill's difficulty and recovery mode. */
 import { Hand, Sparkles } from 'lucide-react';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

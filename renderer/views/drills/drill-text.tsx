@@ -1,4 +1,4 @@
-/** Texts of drills: paragraphs, commands as code, and for each command the screen that does the same. */
+/** Renders drill text and links each CLI command in it to the equivalent screen. */
 import { Fragment } from 'react';
 import type { LocalText } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -7,7 +7,7 @@ import { entryRoutes, routeHash, type Screen } from '../../store/route.ts';
 import { CodeText } from '../code-text.tsx';
 import { useLocalText } from '../use-local-text.ts';
 
-/** The first that fits a command of `muster` counts. */
+/** The first match wins. */
 const places: readonly { readonly command: RegExp; readonly screen: Screen; readonly label: LabelKey }[] = [
   {
     command: /^muster (doctor|recover|refound|wal|directory|repair)\b/,

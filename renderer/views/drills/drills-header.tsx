@@ -1,4 +1,4 @@
-/** The parts of the drills' screen, as links. */
+/** Navigation tabs of the Drills screen. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { entryRoutes, type Route, routeHash } from '../../store/route.ts';

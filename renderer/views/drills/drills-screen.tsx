@@ -1,4 +1,4 @@
-/** Drills: what there is to practise, what came of it, and, in the ensemble of one, what is asked of its operator. */
+/** Routes between the drill pages. A drill's own console always shows the current run. */
 import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { BriefingPage } from './briefing-page.tsx';

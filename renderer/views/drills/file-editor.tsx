@@ -1,4 +1,4 @@
-/** The editor of a drill file: checked while one types, each problem at its line. */
+/** YAML editor for a custom drill, with live validation. */
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { DrillProblem } from '../../../cluster/api/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -14,7 +14,7 @@ import { useEditorPhrases } from '../znodes/value/use-editor-phrases.ts';
 import { FileProblems } from './file-problems.tsx';
 import { FileTools } from './file-tools.tsx';
 
-/** After the last key; a check takes some milliseconds of the server. */
+/** Debounce delay, because each validation is a server request. */
 const checkAfterMs = 300;
 
 export function FileEditor({ file, onKept }: { readonly file: string; readonly onKept: () => void }) {
@@ -104,7 +104,7 @@ function OpenFile(props: { readonly file: string; readonly kept: string; readonl
   );
 }
 
-/** What is wrong with the text as it stands; null: it is being checked. */
+/** Validates the text on the server. Returns null until the first result arrives. */
 function useProblems(file: string, text: string): readonly DrillProblem[] | null {
   const { ask } = useOperations();
   const [checked, setChecked] = useState<{
@@ -119,6 +119,6 @@ function useProblems(file: string, text: string): readonly DrillProblem[] | null
     const timer = setTimeout(() => void check(), checkAfterMs);
     return () => clearTimeout(timer);
   }, [check]);
-  // While one types, the problems of a moment ago stay: a list that comes and goes cannot be read.
+  // Keep the previous result while typing so that the list does not flicker.
   return checked?.problems ?? null;
 }

@@ -1,4 +1,4 @@
-/** A new drill file: a name, and what it begins with. */
+/** Form for creating a custom drill from a template. */
 import { type FormEvent, useState } from 'react';
 import { drillFileName } from '../../../cluster/api/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -9,10 +9,9 @@ import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
 
-/** A drill that works, with as little in it as there can be. */
 function smallestDrill(id: string): string {
   return `id: ${id}
-title: { en: Somebody falls silent, zh: 有成员不再应答 }
+title: { en: Unresponsive follower, zh: 跟随者无响应 }
 cast: { victim: follower }
 method:
   - fault: { kind: pause }
@@ -51,7 +50,7 @@ export function FileForm(props: {
     if (from !== '') {
       const copied = await source.give({ drill: from });
       if (!copied.ok) return;
-      // Each id is for one drill: history and scores are kept by it.
+      // The copy needs its own ID, because history and scores are keyed by it.
       text = copied.value.text.replace(/^id: .*$/m, `id: ${id}`);
     }
     const kept = await save.give({ file, text, replace: false });
@@ -74,7 +73,7 @@ export function FileForm(props: {
             {...ids}
             autoFocus
             value={name}
-            placeholder="silent-follower"
+            placeholder="paused-follower"
             onChange={({ target }) => setName(target.value)}
             className="font-mono"
           />

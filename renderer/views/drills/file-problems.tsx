@@ -1,4 +1,4 @@
-/** Everything that is wrong with a drill file; each line leads to its place. */
+/** Validation errors of a drill file, each linking to its line. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { DrillProblem } from '../../../cluster/api/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -8,7 +8,6 @@ const possibleMax = 12;
 
 export function FileProblems(props: {
   readonly problems: readonly DrillProblem[] | null;
-  /** To the place of a problem. */
   readonly onGo: (place: Pick<DrillProblem, 'line' | 'column'>) => void;
 }) {
   const t = useTranslate();

@@ -1,4 +1,4 @@
-/** What can be done with the drill file that is open. */
+/** Toolbar of the drill file editor. */
 import { Download, Play, Save, Trash2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -9,7 +9,6 @@ interface FileToolsProps {
   readonly file: string;
   readonly text: string;
   readonly isEdited: boolean;
-  /** Only a drill can be tried. */
   readonly isDrill: boolean;
   readonly onRevert: () => void;
   readonly onSave: () => void;

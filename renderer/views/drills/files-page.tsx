@@ -1,4 +1,4 @@
-/** Drills that the operator writes: a list of files, and the editor of one. */
+/** Custom drills page: file list and editor. */
 import { FileUp, Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { drillFileName, drillLengthMax, type OwnDrill } from '../../../cluster/api/drill-authoring.ts';
@@ -30,14 +30,14 @@ export function FilesPage({ file }: { readonly file: string | null }) {
   const picker = useRef<HTMLInputElement>(null);
   const files = reading.last?.value.files ?? [];
 
-  /** Files of a stranger: they are checked like one's own, and reach no further than the ensemble of their run. */
+  /** Imported files are untrusted. They are validated like any drill and can affect only the drill ensemble. */
   async function take(arrived: readonly File[]): Promise<void> {
     if (isBlocked) return;
     for (const one of arrived) {
       const name = drillFileName.safeParse(one.name).data ?? `${one.name.replaceAll(/[^\w-]+/g, '-')}.yaml`;
       const text = await readTextFile(one, 4 * drillLengthMax);
       if (!text.ok)
-        return reject({ code: 'invalidInput', what: `${one.name} cannot be used: ${text.error}.` });
+        return reject({ code: 'invalidInput', what: `Cannot import ${one.name}: ${text.error}.` });
       const kept = await give({ file: name, text: text.value, replace: false });
       if (!kept.ok) return;
       again();

@@ -1,4 +1,4 @@
-/** Every run so far, and for each drill where it is going. */
+/** Table of all drill runs, with a score trend per drill. */
 import { useMemo, useState } from 'react';
 import type { PastRun } from '../../../cluster/api/drill-report.ts';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
@@ -109,7 +109,7 @@ function History({ runs, drills }: HistoryProps) {
   );
 }
 
-/** A small chart for each drill that persons have tried; it also filters the table below. */
+/** One chart per manually attempted drill. Clicking a chart filters the table. */
 function Trends(
   props: HistoryProps & { readonly chosen: string | null; readonly onChoose: (drill: string | null) => void },
 ) {

@@ -1,4 +1,4 @@
-/** From the report of one drill to the next one of its campaign. */
+/** Button on a report that opens the next drill in the same campaign. */
 import { ArrowRight } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,4 +1,4 @@
-/** The runs of one drill so far: where they are going, and the way to each report. */
+/** Recent runs of one drill, with a score trend and links to the reports. */
 import type { PastRun } from '../../../cluster/api/drill-report.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';

@@ -1,4 +1,4 @@
-/** A report as it goes to the printer or into a PDF: alone, without the console around it. */
+/** Copy of a report for printing and PDF export, rendered outside the console layout. */
 import { Portal } from 'radix-ui';
 import { ReportFrame } from './report-frame.tsx';
 

@@ -1,7 +1,4 @@
-/**
- * The page of a report inside the console. It is the same page that can be saved and sent, so it stands in a shadow
- * tree, where its style and the console's leave each other alone.
- */
+/** Embeds the standalone HTML report. A shadow root isolates its styles from the console's. */
 import { useLayoutEffect, useRef } from 'react';
 import { useLanguageTag } from '../../i18n/language-context.tsx';
 import { selectTheme } from '../../store/selectors.ts';
@@ -19,10 +16,10 @@ export function ReportFrame({ page }: { readonly page: string }) {
   return <div ref={host} data-theme={theme} lang={language} />;
 }
 
-/** Its style and its content. Scripts do not run, since the document that is read here never lives. */
+/** Extracts the styles and content. Scripts parsed by `DOMParser` never execute. */
 function reportParts(page: string): readonly Node[] {
   const { head, body } = new DOMParser().parseFromString(page, 'text/html');
-  // Alone, the report is what its page is about; here it is a part of the console's.
+  // Replace the report's <main> with a <div>, because the console has its own main landmark.
   const report = document.createElement('div');
   report.className = 'report';
   report.append(...(body.querySelector('main') ?? body).childNodes);

@@ -1,4 +1,4 @@
-/** What came of a run, with a sign that needs no colour. */
+/** Badge for a run's result, with an icon so that it does not rely on colour. */
 import { Check, Minus, X } from 'lucide-react';
 import type { PastRun } from '../../../cluster/api/drill-report.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

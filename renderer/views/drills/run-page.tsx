@@ -1,4 +1,4 @@
-/** The drills' screen of a console that is a drill's own: what it is about, and what is asked. */
+/** Briefing and instructions shown in the console of a running drill. */
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useLocalText } from '../use-local-text.ts';

@@ -1,12 +1,12 @@
-/** The drill that this ensemble exists for, and the one that was started here and runs elsewhere. */
+/** Selectors for the active drill run. */
 import type { DrillRunView } from '../../../cluster/api/drills.ts';
 import type { AppState } from '../../store/state.ts';
 
-/** Null: this console is no drill's. */
+/** The run that this console's ensemble was created for, if any. */
 export const selectOwnRun = (state: AppState): DrillRunView | null =>
   state.drill !== null && state.drill.console === null ? state.drill : null;
 
-/** One that was begun from this console and is not over yet; null: none is. */
+/** The unfinished run that was started from this console, if any. It has a separate console. */
 export const selectRunElsewhere = (state: AppState): DrillRunView | null =>
   state.drill !== null && state.drill.console !== null && state.drill.phase !== 'finished'
     ? state.drill

@@ -1,4 +1,4 @@
-/** Results and operators of runs in words. */
+/** Labels for the result and operator of a drill run. */
 import type { PastRun } from '../../../cluster/api/drill-report.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 

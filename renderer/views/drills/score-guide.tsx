@@ -1,4 +1,4 @@
-/** What a run is measured by, and what each part of it is worth. */
+/** Explains the score categories and their maximum points. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 

@@ -1,4 +1,4 @@
-/** Scores in their order, the newest filled: whether practice helps. */
+/** Sparkline of recent scores, with a dot on the latest. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 
 const width = 200;

@@ -1,4 +1,4 @@
-/** What goes wrong in a drill, and the ways out: only for whoever asked. */
+/** A drill's fault and solution, loaded only on request. */
 import { causeWords } from '../../../cluster/api/cause-words.ts';
 import type { LocalText } from '../../../cluster/api/drills.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

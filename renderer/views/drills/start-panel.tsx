@@ -1,4 +1,4 @@
-/** Who acts in a run, how it is drawn, and its beginning. */
+/** Form that starts a drill, with operator, autopilot, seed and stabilization options. */
 import { Play } from 'lucide-react';
 import { type FormEvent, useId, useState } from 'react';
 import type { DrillBriefing } from '../../../cluster/api/drill-commands.ts';
@@ -49,7 +49,7 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
   const [autopilot, setAutopilot] = useState(false);
   const [seed, setSeed] = useState('');
   const [hold, setHold] = useState<number | null>(null);
-  // The page is about to leave: the button must not come back to life meanwhile.
+  // Keep the button disabled after success, while the page navigates away.
   const isStarting = state.kind === 'running' || state.kind === 'done';
 
   async function start(event: FormEvent): Promise<void> {

@@ -1,4 +1,4 @@
-/** A drill that was begun here and goes on: nobody has to remember its address. */
+/** Banner for continuing or aborting a drill that was started from this console. */
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';

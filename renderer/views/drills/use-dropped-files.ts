@@ -1,4 +1,4 @@
-/** Files that somebody drops anywhere on the screen. */
+/** Handles files dropped anywhere in the window. */
 import { useEffect, useRef } from 'react';
 
 export function useDroppedFiles(take: (files: readonly File[]) => void): void {

@@ -1,4 +1,4 @@
-/** Lines of the palette that lead to other ensembles: those that run here, and those that somebody else runs. */
+/** Palette items for switching to other local or remote ensembles. */
 import { Boxes, Plus, Server } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useConnections } from '../connections/use-connections.ts';

@@ -1,4 +1,4 @@
-/** Lines of the palette about members: to look at them, and to do what their menu does. */
+/** Palette items for members and ensemble-wide actions. */
 import { CircleDot, DatabaseBackup, HeartPulse, Rows3, Zap } from 'lucide-react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -15,7 +15,7 @@ import type { PaletteLine } from './palette-line.ts';
 
 type ProcessKind = MemberView['process']['kind'];
 
-/** When each makes sense; as in the menu of a member. */
+/** Process states in which each operation is offered. Mirrors the member menu. */
 const possible: readonly (readonly [MemberOperation, readonly ProcessKind[]])[] = [
   ['start', ['stopped', 'crashed']],
   ['resume', ['paused']],

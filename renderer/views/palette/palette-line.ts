@@ -1,25 +1,25 @@
-/** One line of the palette: what it says, where it belongs, and what it does. */
+/** An item in the command palette. */
 import type { LucideIcon } from 'lucide-react';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { ShortcutName } from '../../store/shortcuts.ts';
 
 export interface PaletteLine {
-  /** Stays the same in every language: recent lines are remembered by it, and it is searched too. */
+  /** Language-independent. Stored in the recent list and included in searches. */
   readonly id: string;
   readonly group: Extract<LabelKey, `palette.group.${string}`>;
   readonly icon: LucideIcon;
   readonly label: string;
-  /** Where it leads, or what it will do. */
+  /** Secondary text, shown on the right. */
   readonly hint?: string;
   readonly shortcut?: ShortcutName;
-  /** Why it cannot be done now; null: it can. */
+  /** The reason the item is disabled, if it is. */
   readonly blocked?: string | null;
   readonly run: () => void;
-  /** With Ctrl or ⌘: beside what is shown already. */
+  /** Alternative action for Ctrl or ⌘. */
   readonly runBeside?: () => void;
 }
 
-/** The line as it was chosen: with Ctrl or ⌘ it shows its znode beside the others. */
+/** Substitutes `runInNewPane` for `run` while Ctrl or ⌘ is held. */
 export function wanted(
   line: PaletteLine,
   { ctrlKey, metaKey }: { readonly ctrlKey: boolean; readonly metaKey: boolean },

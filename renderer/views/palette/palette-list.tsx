@@ -1,4 +1,4 @@
-/** The lines that were found, under headings where their kind changes; each with its shortcut. */
+/** Palette results with group headings and keyboard shortcuts. */
 import { Fragment, type MouseEvent, useEffect, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectPreferences } from '../../store/selectors.ts';
@@ -18,7 +18,7 @@ export function PaletteList(props: {
   const t = useTranslate();
   const { id, lines, current } = props;
   const list = useRef<HTMLDivElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another line or another list is what moves it.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when the active item changes.
   useEffect(() => {
     list.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
   }, [current, lines[current]?.id]);
@@ -64,7 +64,7 @@ function Line(props: {
   const why = line.blocked ?? null;
   const keys = line.shortcut === undefined ? '' : keysOf(line.shortcut, shortcuts);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the keys belong to the field, which keeps the focus.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the input keeps focus and handles keys.
     <div
       id={props.id}
       role="option"

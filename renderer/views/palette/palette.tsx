@@ -1,4 +1,4 @@
-/** The jump box: screens, commands, members, drills, settings and znode paths in one list, found by a few letters. */
+/** Command palette: fuzzy search over screens, commands, members, drills, settings and znode paths. */
 import { Dialog as Radix } from 'radix-ui';
 import { type KeyboardEvent, useId, useRef, useState } from 'react';
 import { fuzzyScore } from '../../format/fuzzy.ts';
@@ -28,7 +28,7 @@ export function Palette() {
         <Radix.Overlay className="fixed inset-0 z-40 bg-[rgb(8_12_18/30%)]" />
         <Radix.Content
           aria-describedby={undefined}
-          // What was chosen may open a dialog of its own: the focus goes back first, so that it can return there.
+          // Restore focus before running the item, so that any dialog it opens returns focus there.
           onCloseAutoFocus={() => setTimeout(() => chosen.current?.run())}
           className="fixed top-[10vh] left-1/2 z-50 flex max-h-[70vh] w-[min(40rem,94vw)] -translate-x-1/2 animate-[appear_100ms_ease-out] flex-col overflow-hidden rounded-xl bg-surface shadow-overlay"
         >
@@ -75,7 +75,7 @@ function LineSearch(props: SearchProps) {
   );
 }
 
-/** What was chosen lately stands first, under a heading of its own. */
+/** Items for an empty query: recent ones first, omitting individual settings and runbook pages. */
 function byUse(lines: readonly PaletteLine[], recent: readonly string[]): readonly PaletteLine[] {
   const again = recent.flatMap((id) => lines.filter((line) => line.id === id)).slice(0, 5);
   const first = again.map((line): PaletteLine => ({ ...line, group: 'palette.group.recent' }));
@@ -85,7 +85,7 @@ function byUse(lines: readonly PaletteLine[], recent: readonly string[]): readon
 function found(lines: readonly PaletteLine[], query: string): readonly PaletteLine[] {
   return lines
     .flatMap((line) => {
-      // By its words on the screen first, and by its English name in every language.
+      // Label matches rank above matches on the hint or the English ID.
       const own = fuzzyScore(query, line.label);
       const score = own ?? fuzzyScore(query, `${line.label} ${line.hint ?? ''} ${line.id}`);
       return score === null ? [] : [{ line, score: own === null ? score - 4 : score }];
@@ -124,7 +124,7 @@ function Box(props: SearchProps & { readonly lines: readonly PaletteLine[] }) {
   return (
     <>
       <input
-        // biome-ignore lint/a11y/noAutofocus: it was opened to type.
+        // biome-ignore lint/a11y/noAutofocus: the palette is opened in order to type.
         autoFocus
         role="combobox"
         aria-expanded

@@ -1,4 +1,4 @@
-/** Lines of the palette that lead to screens, settings and drills, or change how the console looks. */
+/** Palette items for screens, shortcuts, appearance, settings, runbook pages and drills. */
 import {
   BookOpen,
   Contrast,
@@ -44,7 +44,7 @@ export function useScreenLines(): readonly PaletteLine[] {
   return [...ways, ...useShortcutLines(), ...useLookLines()];
 }
 
-/** What the open screen can do by keys can be done from here. */
+/** One item per shortcut that is available on the current screen. */
 function useShortcutLines(): readonly PaletteLine[] {
   const t = useTranslate();
   const { readyShortcuts, runShortcut } = useOperations();

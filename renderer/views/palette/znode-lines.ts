@@ -1,4 +1,4 @@
-/** Lines of the palette for a path that is being typed: the znode itself, and how it may go on. */
+/** Palette items for a partly typed znode path and its completions. */
 import { FolderTree } from 'lucide-react';
 import { childrenPageMax } from '../../../cluster/base/limits.ts';
 import { parentPath, tidyPath } from '../../format/znode-path.ts';
@@ -11,7 +11,7 @@ import type { PaletteLine } from './palette-line.ts';
 
 const shownMax = 30;
 
-/** `typed` begins with a slash. The children of its last whole part are asked of the server. */
+/** `query` starts with a slash. Completions are the children of the path up to the last slash. */
 export function useZnodeLines(typed: string): readonly PaletteLine[] {
   const t = useTranslate();
   const { go } = useOperations();

@@ -1,4 +1,4 @@
-/** The time of the ensemble here: live, or any moment of the last half hour, which is then said in so many words. */
+/** Playback controls for the last 30 minutes of the running ensemble, with a banner during replay. */
 import { useMemo } from 'react';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -40,7 +40,7 @@ export function EnsembleTime({ replay }: { readonly replay: Replay }) {
   );
 }
 
-/** What is on the timeline here, and what went from it since the recording still has it. */
+/** Merges recorded and live events, because the recording may have events that the timeline has dropped. */
 function useEventMarks({ outline }: Replay): readonly TrackMark[] {
   const t = useTranslate();
   const { clock } = useFormats();
@@ -61,7 +61,7 @@ function useEventMarks({ outline }: Replay): readonly TrackMark[] {
   }, [outline, events, t, clock]);
 }
 
-/** Faults that were at work. In a drill nobody says so. */
+/** Lists the faults active at `atMs`. A drill's faults are hidden. */
 function BrokenThen({ atMs }: { readonly atMs: number }) {
   const t = useTranslate();
   const records = useSelect((state) => readingOf(state.readings, 'fault.list', {}).last?.value);

@@ -1,4 +1,4 @@
-/** What is marked on the time bar: what the ensemble went through, and in a drill what its report tells. */
+/** Time bar marker styles for ensemble events and drill report events. */
 import {
   Activity,
   BellRing,
@@ -18,7 +18,7 @@ import type { DrillMark } from '../../../cluster/api/recording.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { Tone } from '../../ui/tag.tsx';
 
-/** Worse ones hide others where there is no room. */
+/** Where markers overlap, the one with the most severe tone is shown. */
 export interface MarkLook {
   readonly tone: Tone;
   readonly icon: LucideIcon;
@@ -53,7 +53,7 @@ const looks: Partial<Record<TimelineEvent['kind'], MarkLook>> = {
   treeRestored: worked,
 };
 
-/** Null: it is on the timeline, and not on the bar. */
+/** Returns null for events that get no marker. */
 export function eventLook({ kind }: TimelineEvent): MarkLook | null {
   return looks[kind] ?? null;
 }

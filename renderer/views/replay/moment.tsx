@@ -1,4 +1,4 @@
-/** Shows everything in it as it was at one moment, or as it is. */
+/** Provides children with a read-only store of recorded state, or the live store if `past` is null. */
 import { type ReactNode, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { type PastState, pastStore } from '../../store/recording/past-store.ts';
@@ -6,7 +6,6 @@ import { StoreProvider, useStore } from '../../store/store-context.tsx';
 import { BlockedProvider, useBlocked } from '../../ui/blocked.tsx';
 import { PastProvider } from '../past-context.tsx';
 
-/** `past` null: the present. */
 export function Moment(props: { readonly past: PastState | null; readonly children: ReactNode }) {
   const t = useTranslate();
   const live = useStore();

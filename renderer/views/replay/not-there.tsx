@@ -1,4 +1,4 @@
-/** In the place of a moment that cannot be shown: why, and where else to go. */
+/** Explains why the requested point in a recording cannot be shown. */
 import type { RecordingOutline, WhyUnrecorded } from '../../../cluster/api/recording.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -19,7 +19,7 @@ const unrecorded = {
   foreign: { title: 'replay.foreign', why: 'replay.foreignWhy' },
 } as const satisfies Record<WhyUnrecorded, object>;
 
-/** Whether the moment that is asked for will not come. */
+/** True if the requested state cannot be loaded, as opposed to still loading. */
 export function isLacking({ atMs, shown, trouble, outline }: Replay): boolean {
   return atMs !== null && shown === null && (trouble !== null || isTooOld({ atMs, outline }));
 }

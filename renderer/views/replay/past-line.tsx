@@ -1,4 +1,4 @@
-/** Says that this is the past: when, how it was then, and the way back. */
+/** Banner shown during replay: the position, the health at that time and a button back to the live view. */
 import { Check, History, Link, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { Health } from '../../../cluster/api/health.ts';
@@ -21,12 +21,11 @@ const tones: Readonly<Record<Health['level'], Tone>> = {
 export function PastLine(props: {
   readonly title: string;
   readonly replay: Replay;
-  /** Beside the time, such as how long ago it was. */
+  /** Shown after the timestamp, such as "2 min ago". */
   readonly when: string;
   readonly link: (atMs: number) => Route;
-  /** What else was so then. */
   readonly children?: ReactNode;
-  /** Null: there is no present to go back to. */
+  /** Null if there is no live view to return to. */
   readonly onLeave: (() => void) | null;
 }) {
   const t = useTranslate();

@@ -1,4 +1,4 @@
-/** Everything in it as it was at the moment that is played; what was seen before fades while that moment is loaded. */
+/** Renders children at the replay position, dimming the previous state while the next one loads. */
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Message } from '../../ui/message.tsx';
@@ -8,7 +8,7 @@ import type { Replay } from './use-replay.ts';
 
 export function PlayedMoment(props: {
   readonly replay: Replay;
-  /** The ensemble here is the one that was recorded: before anything else was seen, it is. */
+  /** Whether the recording is of the running ensemble, whose live state can be shown during the first load. */
   readonly hasPresent: boolean;
   readonly children: ReactNode;
 }) {

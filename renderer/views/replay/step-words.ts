@@ -1,4 +1,4 @@
-/** Steps of a recording in words. */
+/** Formats the events and election steps of a recording. */
 import type { Translate } from '../../i18n/translate.ts';
 import type { Step } from '../../store/recording/steps.ts';
 import { eventSentence } from '../timeline/event-words.ts';

@@ -1,4 +1,4 @@
-/** What happened around a moment, step by step; each leads to its own, and the arrow keys go from one to the next. */
+/** Lists the events near the replay position. A click or an arrow key seeks to an event. */
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
@@ -11,7 +11,7 @@ export interface ToldStep {
   readonly text: string;
 }
 
-/** Before and after the moment. */
+/** Steps listed on each side of the position. */
 const aroundMax = 40;
 
 export function StepsPanel(props: {
@@ -26,7 +26,7 @@ export function StepsPanel(props: {
   const from = Math.max(0, current - aroundMax);
   const around = steps.slice(from, current + aroundMax);
   const list = useRef<HTMLOListElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another step is what moves the list.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when the current step changes.
   useEffect(() => {
     const here = list.current?.querySelector<HTMLElement>('[aria-current]') ?? null;
     if (list.current === null || here === null) return;

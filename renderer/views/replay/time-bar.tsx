@@ -1,4 +1,4 @@
-/** Where in time one is, and the way to any other moment: by hand, from event to event, or by playing it. */
+/** Playback controls: play, previous and next event, speed and seek bar. */
 import { Pause, Play, Radio, SkipBack, SkipForward } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
@@ -12,15 +12,15 @@ import { useShortcut } from '../use-shortcut.ts';
 import { speeds } from './use-position.ts';
 import type { Replay } from './use-replay.ts';
 
-/** With less to show, the bar is this long all the same. */
+/** Minimum duration of the bar, even if the recording is shorter. */
 const rangeMsMin = 60_000;
-/** So close to the right end it is the present. */
+/** Seeking this close to the end returns to the live view. */
 const presentMs = 1_500;
 
 export function TimeBar(props: {
   readonly replay: Replay;
   readonly marks: readonly TrackMark[];
-  /** Null: the ensemble runs, and the bar ends now. */
+  /** Null for a running ensemble, whose bar ends at the current time. */
   readonly range: TimeRange | null;
 }) {
   const t = useTranslate();
@@ -96,7 +96,7 @@ export function TimeBar(props: {
   );
 }
 
-/** Where nobody looked, and what is older than the recording. */
+/** Unrecorded ranges before and between the parts. */
 function holesIn(parts: readonly TimeRange[], { fromMs }: TimeRange): readonly TimeRange[] {
   const before = { fromMs, toMs: parts[0]?.fromMs ?? fromMs };
   const between = parts.slice(1).map((part, at) => ({ fromMs: parts[at]?.toMs ?? 0, toMs: part.fromMs }));

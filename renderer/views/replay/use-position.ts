@@ -1,31 +1,30 @@
-/** The moment that is looked at: it moves by hand, and by itself while the past is played. */
+/** Tracks the playback position and keeps it in sync with the URL. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 
 export const speeds = [0.1, 0.25, 0.5, 1, 2, 5, 10] as const;
 export type Speed = (typeof speeds)[number];
 
-/** Between two steps of what is played: thirty pictures a second. */
+/** About 30 frames per second. */
 const frameMs = 33;
-/** The address follows the moment this often. */
 const addressEveryMs = 500;
 
 export interface Position {
-  /** Null: the present. */
+  /** Null in the live view. */
   readonly atMs: number | null;
   readonly isPlaying: boolean;
   readonly speed: Speed;
-  /** Null: back to the present. */
+  /** Null returns to the live view. */
   seek(atMs: number | null): void;
   play(isPlaying: boolean): void;
   setSpeed(speed: Speed): void;
 }
 
 export interface PositionOptions {
-  /** As the address says. */
+  /** The position in the URL. */
   readonly addressMs: number | null;
-  /** Puts the moment into the address. `isNew`: a step of its own in the browser's history. */
+  /** Writes the position to the URL. `isNew` pushes a browser history entry instead of replacing it. */
   readonly onMove: (atMs: number | null, isNew: boolean) => void;
-  /** Where playing leads from `atMs` to `nextMs`: over holes, and not beyond the end. Null: to the present. */
+  /** Adjusts the next position to skip gaps and stop at the end. A null `atMs` returns to the live view. */
   readonly passed: (
     nextMs: number,
     speed: Speed,
@@ -39,7 +38,7 @@ export function usePosition(options: PositionOptions): Position {
   const [speed, setSpeed] = useState<Speed>(1);
   const latest = useRef({ ...options, atMs });
   latest.current = { ...options, atMs };
-  /** What this hook put into the address itself. */
+  /** The last position this hook wrote to the URL, used to detect external navigation. */
   const written = useRef(addressMs);
 
   const seek = useCallback((to: number | null) => {
@@ -52,7 +51,7 @@ export function usePosition(options: PositionOptions): Position {
     latest.current.onMove(next, true);
   }, []);
 
-  // Somebody followed a link, or went back.
+  // Follow links and browser history navigation.
   useEffect(() => {
     if (addressMs === written.current) return;
     written.current = addressMs;
@@ -75,7 +74,8 @@ export function usePosition(options: PositionOptions): Position {
 
   useEffect(() => {
     if (!isPlaying || !isPast) return;
-    // A window that was out of sight goes on where it was. In slow motion nothing is passed over: it rather takes longer.
+    // Cap each step so that a hidden window resumes where it was. Slow motion uses a lower cap to avoid
+    // skipping events.
     const mostMs = (speed < 1 ? 2 : 10) * frameMs;
     let [lastMs, frame] = [performance.now(), 0];
     const step = (nowMs: number) => {

@@ -1,4 +1,4 @@
-/** What is recorded of an ensemble: an outline of it all, and the parts around the moment that is looked at. */
+/** Loads the outline of a recording and the parts near the playback position. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { RecordingOutline, WhyUnrecorded } from '../../../cluster/api/recording.ts';
 import type { Failure } from '../../store/failure.ts';
@@ -7,9 +7,9 @@ import { wantedPart } from '../../store/recording/wanted-part.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 
-/** Those around a moment, and some that may be gone back to; each takes some megabytes. */
+/** Cache limit. Each part takes several megabytes. */
 const partsMax = 10;
-/** The recording of a running ensemble grows; who looks at its past may come close to the end. */
+/** A running ensemble's recording keeps growing, so its outline is polled during replay. */
 const outlineEveryMs = 2_000;
 
 export type RecordingTrouble =
@@ -17,14 +17,14 @@ export type RecordingTrouble =
   | { readonly kind: 'failed'; readonly failure: Failure };
 
 export interface Recording {
-  /** Null: not known yet, or there is none. */
+  /** Null while loading or if there is no recording. */
   readonly outline: RecordingOutline | null;
-  /** Those that are there, in order. */
+  /** Loaded parts in chronological order. */
   readonly parts: readonly PlayedPart[];
   readonly trouble: RecordingTrouble | null;
 }
 
-/** `run` null: of this ensemble. `atMs` null: nobody looks at the past. */
+/** A null `run` selects the running ensemble. No parts are loaded while `atMs` is null. */
 export function useRecording(run: string | null, atMs: number | null): Recording {
   const { ask } = useOperations();
   const everyMs = run === null && atMs !== null ? outlineEveryMs : null;
@@ -36,7 +36,7 @@ export function useRecording(run: string | null, atMs: number | null): Recording
   const outline = known?.kind === 'recorded' ? known.outline : null;
   const wanted = outline === null || atMs === null ? null : wantedPart(outline.parts, { loaded, atMs });
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what came, and a new outline, are reasons to ask again.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: recheck after each loaded part or new outline.
   useEffect(() => {
     if (wanted === null || underWay.current) return;
     underWay.current = true;
@@ -57,7 +57,7 @@ export function useRecording(run: string | null, atMs: number | null): Recording
   return { outline, parts, trouble };
 }
 
-/** Those loaded longest ago go first. */
+/** Adds a part and evicts the least recently loaded ones. */
 function withPart(parts: ReadonlyMap<number, PlayedPart>, part: PlayedPart): ReadonlyMap<number, PlayedPart> {
   const next = new Map(parts);
   next.delete(part.part);

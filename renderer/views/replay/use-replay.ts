@@ -1,4 +1,4 @@
-/** An ensemble at any moment that is recorded: where one is, what is seen there, and where one can go from it. */
+/** Reconstructs the ensemble state at the playback position of a recording. */
 import { useMemo, useRef } from 'react';
 import type { RecordingOutline } from '../../../cluster/api/recording.ts';
 import { pastStateAt } from '../../store/recording/past-state.ts';
@@ -9,17 +9,17 @@ import { share } from '../../store/share.ts';
 import { type Position, type PositionOptions, usePosition } from './use-position.ts';
 import { type Recording, useRecording } from './use-recording.ts';
 
-/** So close to the end of what is recorded of a running ensemble, the past is the present. */
+/** Playback returns to the live view this close to the end of a running ensemble's recording. */
 const presentMs = 1_500;
 
 export interface Replay extends Position, Recording {
-  /** Where one really is: a moment in a hole is the first one after it. */
+  /** The effective position: a position in a gap moves to the end of the gap. */
   readonly shownAtMs: number | null;
-  /** Null: the present, or a moment that is not there yet. */
+  /** Null in the live view or until the state is loaded. */
   readonly shown: PastState | null;
-  /** What was shown last. */
+  /** The most recently displayed state. */
   readonly last: PastState | null;
-  /** Around the moment, in order. */
+  /** Steps of the loaded parts in chronological order. */
   readonly steps: readonly Step[];
 }
 
@@ -39,7 +39,7 @@ export function useReplay(run: string | null, address: Omit<PositionOptions, 'pa
   const before = useRef<PastState | null>(null);
   const shown = useMemo(() => {
     const part = parts.find((one) => one.part === span?.part);
-    // Of a part that still grew, what came later is not here yet.
+    // A part loaded while it was still being recorded may end before the position.
     if (shownAtMs === null || part === undefined || part.toMs < Math.min(shownAtMs, span?.toMs ?? 0))
       return null;
     return share(before.current, pastStateAt(parts, shownAtMs));
@@ -54,7 +54,7 @@ function passed(
   { nextMs, isLive, isSlow }: { readonly nextMs: number; readonly isLive: boolean; readonly isSlow: boolean },
 ): { readonly atMs: number | null; readonly isOver: boolean } {
   const [firstMs, endMs] = [parts[0]?.fromMs ?? 0, parts.at(-1)?.toMs ?? 0];
-  // Slow motion never catches up with the present: what is known of the recording is only older than it is.
+  // Slow motion cannot catch up with real time, so the outline must be stale. Wait for the next poll.
   if (isLive && isSlow && nextMs >= endMs) return { atMs: endMs, isOver: false };
   const tailMs = isLive && !isSlow ? presentMs : 0;
   if (nextMs >= endMs - tailMs) return { atMs: isLive ? null : endMs, isOver: true };

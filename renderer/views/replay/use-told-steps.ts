@@ -1,4 +1,4 @@
-/** The steps around a moment in words; in a drill, with what its report tells. */
+/** Formats the recorded steps and merges in the events of the drill report, if any. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
@@ -11,7 +11,7 @@ export function useToldSteps({ steps, outline }: Pick<Replay, 'steps' | 'outline
   const say = useLocalText();
   return useMemo(() => {
     const seen = steps.map((step) => ({ key: step.key, atMs: step.atMs, text: stepSentence(t, step) }));
-    // What the ensemble itself did is among its events already.
+    // Ensemble events are already among the recorded steps.
     const told = (outline?.story ?? []).flatMap(({ atMs, kind, text }, at) =>
       kind === 'ensemble' ? [] : [{ key: `story ${at}`, atMs, text: say(text) }],
     );

@@ -1,4 +1,4 @@
-/** Ends a session, after saying what goes with it. */
+/** Confirms expiring a session and lists the ephemeral znodes that will be deleted. */
 import type { SessionView } from '../../../cluster/api/sessions.ts';
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -12,7 +12,7 @@ const namesMax = 50;
 export function ExpireDialog(props: {
   readonly open: boolean;
   readonly session: SessionView;
-  /** By name; the first ones of many. */
+  /** Paths, possibly truncated. `session.ephemerals` has the total. */
   readonly ephemerals: readonly string[];
   readonly onClose: () => void;
   readonly onExpired: () => void;

@@ -1,4 +1,4 @@
-/** What a session did last, from the log. */
+/** The most recent log entries of a session. */
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { filterOf, noQuestion } from '../../store/log-question.ts';

@@ -1,4 +1,4 @@
-/** One session: its client, the znodes that end with it, what it waits for, and what it did last. */
+/** Session details: client, ephemeral znodes, watches and recent log entries. */
 import { X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { SessionDetail, SessionView } from '../../../cluster/api/sessions.ts';
@@ -17,7 +17,7 @@ import { watchKindLabels } from './watch-kinds.ts';
 import { ZnodeLink } from './znode-link.tsx';
 
 export function SessionPanel(props: {
-  /** Decimal. */
+  /** Session ID in decimal. */
   readonly id: string;
   readonly onClose: () => void;
   readonly onExpired: () => void;

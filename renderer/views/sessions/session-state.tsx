@@ -1,4 +1,4 @@
-/** Whether a session's client is there, and how long it has to come back. */
+/** Badge for a session's connection state, with an expiry countdown while it is disconnected. */
 import { CircleHelp, Plug, Timer } from 'lucide-react';
 import type { SessionView } from '../../../cluster/api/sessions.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -7,7 +7,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { useFormats } from '../use-formats.ts';
 
-/** `atMs`: when it was so. */
+/** `atMs` is the time at which the session was sampled. */
 export function SessionState({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
   const { span } = useFormats();

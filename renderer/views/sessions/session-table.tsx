@@ -1,4 +1,4 @@
-/** All sessions in one table, to sort and to search. */
+/** Sortable, filterable table of sessions. */
 import { useMemo } from 'react';
 import type { SessionView } from '../../../cluster/api/sessions.ts';
 import { hexId } from '../../format/ids.ts';
@@ -39,7 +39,7 @@ export function SessionTable(props: {
   );
 }
 
-/** By id, address, member or login. */
+/** Matches the session ID, client address or identities. */
 function matching(sessions: readonly SessionView[], text: string): readonly SessionView[] {
   const wanted = text.trim().toLowerCase();
   if (wanted === '') return sessions;

@@ -1,4 +1,4 @@
-/** Who is connected, what ends with each session, and who waits for what. */
+/** Sessions screen, with tabs for sessions and watches. */
 import { RefreshCw } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { parseId } from '../../../cluster/base/ids.ts';

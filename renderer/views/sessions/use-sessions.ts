@@ -1,4 +1,4 @@
-/** All sessions, page by page, again and again: the more there are, the less often. */
+/** Polls all pages of the session list. The interval grows with the page count. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { SessionList, SessionView } from '../../../cluster/api/sessions.ts';
 import type { Failure } from '../../store/failure.ts';
@@ -8,15 +8,15 @@ import { useOperations } from '../operations-context.tsx';
 
 const pageSize = 1_000;
 const everyMs = 2_000;
-/** Each page takes the members some milliseconds. */
+/** Added to the interval per page, since each page costs the members a few milliseconds. */
 const everyPageMs = 500;
 
 export interface KnownSessions {
-  /** Null before the first answer. */
+  /** Null before the first response. */
   readonly sessions: readonly SessionView[] | null;
-  /** Of the oldest page, wall milliseconds. */
+  /** Wall-clock time at which the first page was read. */
   readonly atMs: number;
-  /** Whose word it is. */
+  /** The member that reported the list. */
   readonly source: Pick<SessionList, 'member' | 'leads'> | null;
   readonly failure: Failure | null;
 }

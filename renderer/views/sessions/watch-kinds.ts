@@ -1,4 +1,4 @@
-/** What watches wait for, in words. */
+/** Labels for watch types. */
 import type { WatchKind } from '../../../cluster/api/sessions.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 

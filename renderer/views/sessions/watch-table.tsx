@@ -1,4 +1,4 @@
-/** Who waits for what, by path. */
+/** Table of watches grouped by path. */
 import { useState } from 'react';
 import type { WatchedPath } from '../../../cluster/api/sessions.ts';
 import { hexId } from '../../format/ids.ts';

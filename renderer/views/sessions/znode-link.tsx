@@ -1,4 +1,4 @@
-/** The way to a znode. */
+/** Link to a znode. */
 import { routeHash } from '../../store/route.ts';
 
 export function ZnodeLink({ path }: { readonly path: string }) {

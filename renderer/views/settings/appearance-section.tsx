@@ -1,4 +1,4 @@
-/** How the console looks in this browser; every choice holds at once. */
+/** Appearance preferences for this browser. Changes apply immediately. */
 import type { ReactNode } from 'react';
 import type { Language } from '../../i18n/language.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

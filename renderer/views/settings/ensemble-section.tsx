@@ -1,4 +1,4 @@
-/** How the ensemble behaves: every setting with its value, changed together and on purpose. */
+/** Form for ensemble settings. Edits collect in a draft and are applied together. */
 import { Search } from 'lucide-react';
 import { useState } from 'react';
 import { needsRestart, type ShownSettings } from '../../../cluster/api/settings.ts';
@@ -100,7 +100,7 @@ function Filter(props: { readonly query: string; readonly onQuery: (query: strin
         placeholder={t('settingsScreen.search')}
         value={props.query}
         onChange={({ target }) => props.onQuery(target.value)}
-        // It looks while one types; the form is about the values.
+        // Enter in the filter must not submit the settings form.
         onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
         className="w-full pl-7"
       />
@@ -108,7 +108,7 @@ function Filter(props: { readonly query: string; readonly onQuery: (query: strin
   );
 }
 
-/** Always there, so that nothing moves when the first value is changed. */
+/** Always rendered, so that the first edit does not shift the layout. */
 function ApplyBar(props: {
   readonly draft: SettingDraft;
   readonly ready: boolean;

@@ -1,4 +1,4 @@
-/** Who is known by what; passwords are given in a terminal. */
+/** Authentication settings. Passwords can be set only from the CLI. */
 import type { ReactNode } from 'react';
 import type { ShownSettings } from '../../../cluster/api/settings.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

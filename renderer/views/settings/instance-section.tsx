@@ -1,4 +1,4 @@
-/** Where the instance lives: its folder, and the address of everything that listens. */
+/** Instance details: data folder, addresses and member ports. */
 import { Copy } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble } from '../../store/selectors.ts';

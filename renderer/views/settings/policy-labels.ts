@@ -1,4 +1,4 @@
-/** The policies of the autopilot in words, in the order in which they are shown. */
+/** Labels for the autopilot policies, in display order. */
 import type { AutopilotPolicy } from '../../../cluster/api/autopilot.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 

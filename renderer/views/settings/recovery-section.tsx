@@ -1,4 +1,4 @@
-/** The autopilot, policy by policy: what each does by itself, and what it did last. */
+/** Autopilot settings: a switch and the latest action for each policy. */
 import type { AutopilotPolicy, AutopilotView } from '../../../cluster/api/autopilot.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble } from '../../store/selectors.ts';

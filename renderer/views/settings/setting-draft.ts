@@ -1,11 +1,10 @@
-/** Settings while they are edited: texts by name, and what the server is asked for. */
+/** Converts between settings, their form text and the update request. */
 import { type SettingsUpdate, type ShownSettings, settingsUpdate } from '../../../cluster/api/settings.ts';
 import { type SettingName, settingRows } from './setting-fields.ts';
 
-/** What differs from the settings in force, as it was typed. */
+/** Raw input for each setting that differs from its current value. */
 export type SettingDraft = ReadonlyMap<SettingName, string>;
 
-/** The value in force as a person edits it. */
 export function settingText(settings: ShownSettings, name: SettingName): string {
   const { group, own } = partsOf(name);
   const values = new Map<string, unknown>(Object.entries(group === null ? settings : settings[group]));
@@ -13,7 +12,7 @@ export function settingText(settings: ShownSettings, name: SettingName): string 
   return Array.isArray(value) ? value.join(', ') : String(value);
 }
 
-/** The draft with one value changed; what is as it was is no change. */
+/** Records an edit, or removes it from the draft if it equals the current value. */
 export function withSetting(
   draft: SettingDraft,
   settings: ShownSettings,
@@ -25,12 +24,11 @@ export function withSetting(
   return next;
 }
 
-/** Whether the server would take this value. */
 export function isValidSetting(name: SettingName, text: string): boolean {
   return wishOf(new Map([[name, text]])) !== null;
 }
 
-/** What to ask the server for; null when a value cannot be. */
+/** Validates the draft against the server's schema. Returns null if any value is invalid. */
 export function wishOf(draft: SettingDraft): SettingsUpdate | null {
   const groups = { clients: {}, snapshots: {}, identities: {} };
   const plain: Record<string, unknown> = { ...groups };

@@ -1,4 +1,4 @@
-/** One setting: its name, its value, what it means, and when a change of it holds. */
+/** Input for one setting, with help text, validation and a restart note. */
 import { needsRestart, settingBounds } from '../../../cluster/api/settings.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';

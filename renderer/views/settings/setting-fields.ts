@@ -1,4 +1,4 @@
-/** Which settings the console shows, where, and what their values look like while they are edited. */
+/** The editable settings, with their groups, input types and labels. */
 import type { LabelKey } from '../../i18n/translate.ts';
 
 export type SettingKind =
@@ -6,7 +6,7 @@ export type SettingKind =
   | 'elections'
   | 'clientAuth'
   | 'number'
-  /** Empty: off. */
+  /** An empty optional value is sent as null. */
   | 'optionalNumber'
   | 'optionalText'
   | 'words';
@@ -128,7 +128,7 @@ const identities = {
 export const settingRows = { ...clients, ...consensus, ...snapshots, ...identities };
 export type SettingName = keyof typeof settingRows;
 
-/** In the order in which they are shown. */
+/** Each group lists its settings in display order. */
 export const settingGroups = {
   clients: Object.keys(clients) as SettingName[],
   consensus: Object.keys(consensus) as SettingName[],

@@ -1,9 +1,9 @@
-/** Settings as events and health name them, in words. */
+/** Translates the setting names in timeline events and health findings. */
 import type { Translate } from '../../i18n/translate.ts';
 import { policyLabels } from './policy-labels.ts';
 import { settingRows } from './setting-fields.ts';
 
-/** `elections, clients.quotas`, or `autopilot off`, as the server lists them. */
+/** `list` is in the server's format, such as `elections, clients.quotas` or `autopilot off`. */
 export function settingNames(t: Translate, list: string): string {
   const [, policies] = /^autopilot (.*)$/.exec(list) ?? [];
   if (policies === undefined)

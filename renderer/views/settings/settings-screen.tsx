@@ -1,4 +1,4 @@
-/** Everything that can be chosen, in sections: the ensemble, who mends it, and the console itself. */
+/** Settings screen: section navigation and the selected section. */
 import type { ComponentType } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';

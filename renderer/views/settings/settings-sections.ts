@@ -1,4 +1,4 @@
-/** The sections of the settings, in their order. */
+/** Labels for the settings sections, in display order. */
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { SettingsSection } from '../../store/route.ts';
 

@@ -1,4 +1,4 @@
-/** The shortcuts, each with keys of one's own choice; what gets in each other's way says so. */
+/** Keyboard shortcut editor with conflict warnings. */
 import { RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
 import { chordOf } from '../../format/keys.ts';
@@ -56,7 +56,7 @@ function ShortcutRow(props: {
   readonly chosen: ChosenKeys;
   readonly isRecording: boolean;
   readonly onRecord: (on: boolean) => void;
-  /** Null: as it came. */
+  /** Null restores the default. */
   readonly onChoose: (keys: string | null) => void;
 }) {
   const t = useTranslate();
@@ -110,7 +110,7 @@ function ShortcutRow(props: {
   );
 }
 
-/** Takes one chord or two; Enter keeps them, Escape leaves everything as it was, Backspace takes the keys away. */
+/** Records up to two chords. Enter saves, Escape cancels and Backspace clears the shortcut. */
 function Recorder(props: { readonly label: string; readonly onEnd: (keys: string | null) => void }) {
   const t = useTranslate();
   const [chords, setChords] = useState<readonly string[]>([]);
@@ -127,7 +127,7 @@ function Recorder(props: { readonly label: string; readonly onEnd: (keys: string
   return (
     <button
       type="button"
-      // biome-ignore lint/a11y/noAutofocus: it was opened to press keys.
+      // biome-ignore lint/a11y/noAutofocus: the recorder must receive the next key press.
       autoFocus
       data-keys="own"
       aria-label={t('shortcuts.press', { label: props.label })}

@@ -1,4 +1,4 @@
-/** There is no znode here: what it was, if anybody knows, and the way to make one. */
+/** Shown for a path that does not exist. Offers to create the znode or view its history. */
 import { useState } from 'react';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { baseName, parentPath } from '../../format/znode-path.ts';

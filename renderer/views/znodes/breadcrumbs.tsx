@@ -1,9 +1,8 @@
-/** The way from the root, each part a link; of a long one its beginning and its end. */
+/** Breadcrumbs for a znode path. The middle of a long path is elided. */
 import { ancestry, baseName, parentPath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 
-/** Parts that are shown; between them the others are left out. */
 const firstShown = 2;
 const lastShown = 4;
 

@@ -1,4 +1,4 @@
-/** Deletes a znode: a leaf after one question, subtrees after somebody has seen what goes and typed it. */
+/** Delete dialogs. A leaf needs one click to confirm; subtrees need a preview and a typed confirmation. */
 import type { ZnodeValue } from '../../../cluster/api/znode.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -19,7 +19,6 @@ export function DeleteDialog(props: { readonly value: ZnodeValue; readonly onClo
   );
 }
 
-/** With everything below each of them. */
 export function DeleteManyDialog(props: { readonly paths: readonly string[]; readonly onClose: () => void }) {
   const t = useTranslate();
   const { paths, onClose } = props;

@@ -1,4 +1,4 @@
-/** The address of the znode that is looked at: typed, stepped up, read, or gone back to. */
+/** Toolbar with the path input, favourites and navigation buttons. */
 import { ArrowUp, Columns2, Copy, PanelLeft, RefreshCw } from 'lucide-react';
 import { parentPath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -12,7 +12,6 @@ import { FavouriteButton, PlacesMenu } from './path/places.tsx';
 import { UnsavedElsewhere } from './unsaved-elsewhere.tsx';
 
 export function PathBar(props: {
-  /** The znode alone, without the tree. */
   readonly focused: boolean;
   readonly onFocus: (focused: boolean) => void;
 }) {

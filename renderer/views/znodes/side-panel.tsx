@@ -1,4 +1,4 @@
-/** Beside the znode: the tree, or a search through all of it, and the work that is under way. */
+/** Side panel with the tree and search tabs and the progress of bulk operations. */
 import { Import } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { IconButton } from '../../ui/button.tsx';

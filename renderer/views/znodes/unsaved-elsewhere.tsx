@@ -1,4 +1,4 @@
-/** Reminds of edits that were begun on other znodes and neither written nor discarded. */
+/** Reminder of unsaved drafts for znodes that are not open in any pane. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { pathOf } from '../../store/selection.ts';

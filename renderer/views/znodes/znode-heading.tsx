@@ -1,4 +1,4 @@
-/** Where the znode is, of what kind it is, and what can be done with it. */
+/** Header of a znode pane: path, type, and create, edit and delete buttons. */
 import { FilePlus2, Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { ZnodeNature } from '../../../cluster/api/tree-listing.ts';
@@ -15,7 +15,7 @@ import { DeleteDialog } from './delete-dialog.tsx';
 import { KindTag } from './facts/kind-tag.tsx';
 import { usePane } from './panes/pane-context.tsx';
 
-/** In a narrow pane the icons have to do. */
+/** Narrow panes show icons only. */
 const label = '@max-sm:sr-only';
 
 export function ZnodeHeading(props: {

@@ -1,4 +1,4 @@
-/** Everything about the znode of a pane: its data or the draft of it, who may do what, its past, and what changes. */
+/** Pane for one znode, with Data, ACL, History, Changes and Stat tabs. */
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ZnodeNature } from '../../../cluster/api/tree-listing.ts';
@@ -56,7 +56,7 @@ export function ZnodePane() {
   }
 }
 
-/** What cannot be read now can still be worked on. */
+/** Keeps a draft editable while its znode cannot be read. */
 function WithDraft(props: { readonly draft: Draft | null; readonly children: ReactNode }) {
   const { draft } = props;
   if (draft === null) return props.children;
@@ -79,7 +79,7 @@ function UnreadZnode({ znode }: { readonly znode: Extract<SelectedZnode, { kind:
     <Message
       kind="failed"
       title={t('znode.locked')}
-      // It is read again by itself once the console may.
+      // No handler is needed: the znode reloads automatically once access is granted.
       detail={<AccessExplained path={path} permission="read" onChange={() => undefined} />}
     />
   );
@@ -93,7 +93,7 @@ function PresentZnode(props: {
   const t = useTranslate();
   const nature = useNature(znode.value);
   const { isAlone } = usePane();
-  // A watch is silent while nobody serves it: that nothing changed is not known then.
+  // Watches do not fire while the ensemble is unavailable, so the value may be stale.
   const isServed = useSelect(selectIsServed);
   return (
     <div className="@container flex h-full flex-col">
@@ -105,7 +105,7 @@ function PresentZnode(props: {
       <ZnodeHeading value={znode.value} nature={nature} isEditing={draft !== null} />
       <div className="flex min-h-0 grow gap-2.5 px-2.5 pb-2.5">
         <section
-          // Several are told apart by their panes.
+          // With several panes, the enclosing section has the label.
           aria-label={isAlone ? znode.path : undefined}
           className="flex min-w-0 grow flex-col overflow-hidden rounded-lg border border-line bg-surface"
         >
@@ -168,7 +168,7 @@ function ZnodeTabs(props: {
     {
       value: 'stat',
       label: t('znode.stat'),
-      // Beside the data where there is room.
+      // Wide panes show Stat in a sidebar instead.
       className: '@4xl:hidden',
       content: (
         <div className="overflow-y-auto">

@@ -1,4 +1,4 @@
-/** The tree, fed from the store page by page as rows come into sight. */
+/** Virtualized znode tree that loads pages of children as they scroll into view. */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { parentPath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -18,11 +18,11 @@ import { itemOf, pagesIn, wantedPages } from './tree/tree-rows.tsx';
 import { TreeToolbar } from './tree/tree-toolbar.tsx';
 import { type AskedMenu, ZnodeMenu } from './tree/znode-menu.tsx';
 
-/** No watch tells of data that changed, nor of grandchildren: what is in sight is read again. */
+/** Child watches do not report data or grandchild changes, so visible rows are polled. */
 const rereadMs = 4_000;
-/** Somebody else's servers have other work, too. */
+/** Remote ensembles are polled less often to limit their load. */
 const guestRereadMs = 20_000;
-/** As many as can be deleted together. */
+/** Matches the path limit of a bulk delete. */
 const chosenMax = 1_000;
 
 export function ZnodeTree() {
@@ -101,7 +101,7 @@ export function ZnodeTree() {
   );
 }
 
-/** The root cannot be one of several. */
+/** The root is excluded from multi-selection. */
 function chosenBy(
   choice: TreeChoice,
   chosen: ReadonlySet<string>,
@@ -145,14 +145,14 @@ function useReread(
   }, [live, tell, sight, everyMs]);
 }
 
-/** The znode that is shown may be on a page far from those that were loaded. */
+/** Locates the selected znode if its page of children is not loaded. */
 function useReveal(tree: TreeState, layout: TreeLayout, selected: string): void {
   const { locate } = useOperations();
   const parent = tree.directories.get(parentPath(selected));
   const isKnown = selected === '/' || parent === undefined || parent.total === null;
   const isMissing = !isKnown && positionOf(tree, layout, selected) === null;
   const cversion = parent?.cversion ?? null;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each list of children, not after each page.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: retry once per cversion, not per loaded page.
   useEffect(() => {
     if (isMissing) locate(selected);
   }, [isMissing, selected, cversion, locate]);

@@ -1,4 +1,4 @@
-/** The tree of znodes and those that are looked at. */
+/** Znodes screen: path bar, resizable tree and znode panes. */
 import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { ResizeHandle } from '../../ui/resize-handle.tsx';

@@ -1,14 +1,13 @@
-/** What can follow what was typed: names of commands first, then paths of znodes. */
+/** Tab completion for shell command names and znode paths. */
 import type { Operations } from '../../../bridge/operations.ts';
 
 export interface Completion {
-  /** The line with as much of it as is certain. */
+  /** The input, extended by the longest common prefix of the matches. */
   readonly line: string;
-  /** What it can go on with, when that is more than one. */
+  /** All matches when there are several; otherwise empty. */
   readonly choices: readonly string[];
 }
 
-/** Choices that are listed. */
 const choicesMax = 200;
 
 export async function complete(

@@ -1,4 +1,4 @@
-/** Who may do what, and who one is: the commands of the shell about ACLs and identities. */
+/** Shell commands for ACLs, authentication and the console session. */
 import { fail, ok } from '../../../../cluster/base/result.ts';
 import { onPath, type ShellCommand, told, usage } from './shell-command.ts';
 import { parseAcl, statLines } from './shell-text.ts';

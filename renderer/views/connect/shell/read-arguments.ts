@@ -1,4 +1,4 @@
-/** Options and operands of a command, as its usage has them. */
+/** Parses the options and operands of a shell command. */
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 
 export interface ReadArguments {
@@ -8,7 +8,7 @@ export interface ReadArguments {
   readonly operands: readonly string[];
 }
 
-/** `options` as letters, each with a colon behind it when a value follows: `sv:`. The failure is the wrong option. */
+/** `options` uses getopt syntax, such as `sv:`. Fails with the option that is unknown or lacks its value. */
 export function readArguments(words: readonly string[], options: string): Result<ReadArguments, string> {
   const flags = new Set<string>();
   const values = new Map<string, string>();

@@ -1,11 +1,11 @@
-/** What a command of the shell is, and what most of them have in common. */
+/** Types and helpers shared by shell commands. */
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import type { Operations } from '../../../bridge/operations.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import type { Failure } from '../../../store/failure.ts';
 import type { ReadArguments } from './read-arguments.ts';
 
-/** Why a command came to nothing: an answer of the ensemble, or a mistake in what was typed. */
+/** `refused` is a server error; `usage` and `mistake` are input errors. */
 export type ShellFailure =
   | { readonly kind: 'refused'; readonly failure: Failure; readonly path: string }
   | { readonly kind: 'usage' }
@@ -15,17 +15,17 @@ export type ShellAnswer = Result<readonly string[], ShellFailure>;
 export type Ask = Operations['ask'];
 
 export interface ShellCommand {
-  /** As zkCli.sh's help has it. */
+  /** Usage line in zkCli.sh format. */
   readonly usage: string;
   readonly help: LabelKey;
-  /** Letters, each with a colon when a value follows. */
+  /** Accepted options in getopt syntax, such as `sv:`. */
   readonly options: string;
   readonly run: (words: ReadArguments, ask: Ask) => Promise<ShellAnswer>;
 }
 
 export const usage = fail({ kind: 'usage' } as const);
 
-/** A command on one znode: its path is the first operand. */
+/** Wraps a command whose first operand is a znode path, validating the path first. */
 export function onPath(
   run: (path: string, words: ReadArguments, ask: Ask) => Promise<ShellAnswer>,
 ): ShellCommand['run'] {
@@ -37,7 +37,6 @@ export function onPath(
   };
 }
 
-/** The lines of an answer, or why there is none. */
 export function told<Value>(
   path: string,
   outcome: Result<Value, Failure>,

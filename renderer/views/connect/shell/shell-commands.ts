@@ -1,4 +1,4 @@
-/** The commands of the shell: zkCli.sh's names, options and answers, over the console's own session. */
+/** Shell commands with the names, options and output of zkCli.sh. They run in the console session. */
 import type { ZnodeCreateMode } from '../../../../cluster/api/znode.ts';
 import { fail } from '../../../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes, strictUtf8, utf8Bytes } from '../../../format/bytes.ts';
@@ -8,7 +8,7 @@ import { onPath, type ShellCommand, told, usage } from './shell-command.ts';
 import { aclLines, parseAcl, statLines } from './shell-text.ts';
 import { deleteAll, walk } from './subtree.ts';
 
-/** The version that `-v` demands; any without it, null when it is no number. */
+/** Parses `-v`. Returns -1 (any version) if it is absent and null if it is invalid. */
 function versionOf({ values }: ReadArguments): number | null {
   const text = values.get('v') ?? '-1';
   return /^(-1|\d{1,9})$/.test(text) ? Number(text) : null;

@@ -1,4 +1,4 @@
-/** A shell as zkCli.sh's, in the page: lines above, the one being typed below. */
+/** Shell tab: a terminal modelled on zkCli.sh. */
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { selectConnectString } from '../../../store/selectors.ts';
@@ -20,13 +20,13 @@ export function ShellPanel() {
   const shell = useShell();
   const [line, setLine] = useState('');
   const [choices, setChoices] = useState<readonly string[]>([]);
-  /** Steps back in the history; 0: what is being typed. */
+  /** Offset from the end of the history; 0 is the new input line. */
   const [back, setBack] = useState(0);
   const input = useRef<HTMLInputElement>(null);
   const end = useRef<HTMLDivElement>(null);
   const prompt = `[zk: ${connect.split(',')[0] ?? ''}${connect.includes(',') ? ',…' : ''}]`;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new lines are what to scroll to.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever output is added.
   useLayoutEffect(() => {
     end.current?.scrollIntoView({ block: 'nearest' });
   }, [lines, choices]);
@@ -57,8 +57,8 @@ export function ShellPanel() {
   }
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: a click beside the text goes to the line, as in a terminal; the line has the focus anyway.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard is in the line already.
+    // biome-ignore lint/a11y/noStaticElementInteractions: a click only focuses the input, as in a terminal.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users focus the input directly.
     <div
       className="min-h-0 grow cursor-text overflow-auto p-3 font-mono text-xs leading-5"
       onClick={() => getSelection()?.isCollapsed === true && input.current?.focus()}

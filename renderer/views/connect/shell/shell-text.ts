@@ -1,4 +1,4 @@
-/** Stats, ACLs and failures in the words of zkCli.sh. */
+/** The zkCli.sh text formats for stats, ACLs and errors. */
 import type { ZnodeAcl, ZnodeStat } from '../../../../cluster/api/znode.ts';
 import type { DisplayText } from '../../../../cluster/base/i18n/message.ts';
 import type { Failure } from '../../../store/failure.ts';
@@ -21,7 +21,7 @@ export function statLines(stat: ZnodeStat): readonly string[] {
   ];
 }
 
-/** As Java writes a date: `Wed Dec 23 00:06:33 UTC 2026`. */
+/** Matches Java's `Date.toString()`: `Wed Dec 23 00:06:33 UTC 2026`. */
 function javaDate(atMs: number): string {
   const parts = new Intl.DateTimeFormat('en-US', {
     weekday: 'short',
@@ -39,7 +39,7 @@ function javaDate(atMs: number): string {
   return `${of('weekday')} ${of('month')} ${of('day')} ${time} ${of('timeZoneName')} ${of('year')}`;
 }
 
-/** Letters of the permission bits, in the order in which zkCli.sh writes them. */
+/** Permission letters and bits, in zkCli.sh output order. */
 const letters = [
   ['c', 4],
   ['d', 8],
@@ -55,7 +55,10 @@ export function aclLines(acl: readonly ZnodeAcl[]): readonly string[] {
   ]);
 }
 
-/** `scheme:id:permissions` with commas between entries; the id may hold colons. Null: not of this form. */
+/**
+ * Parses comma-separated `scheme:id:permissions` entries; the id may contain colons. Returns null if
+ * malformed.
+ */
 export function parseAcl(text: string): readonly ZnodeAcl[] | null {
   const entries = text.split(',').map((entry) => {
     const [, scheme, id, given] = /^([^:]+):(.*):([cdrwa]+)$/.exec(entry) ?? [];
@@ -69,7 +72,7 @@ export function parseAcl(text: string): readonly ZnodeAcl[] | null {
   return entries.includes(null) ? null : entries.filter((entry) => entry !== null);
 }
 
-/** What zkCli.sh prints; for what it does not know, what the server said. */
+/** Uses the zkCli.sh wording where one exists, otherwise the server message. */
 export function failureText({ code, what }: Failure, path: string): DisplayText {
   switch (code) {
     case 'noNode':

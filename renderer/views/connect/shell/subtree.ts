@@ -1,4 +1,4 @@
-/** Everything below a znode, for the commands of the shell that need it: bounded, so that none runs for minutes. */
+/** Recursive listing and deletion for the shell, limited in size so that no command runs for minutes. */
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import { type Operations, subtreeZnodesMax } from '../../../bridge/operations.ts';
 import type { Failure } from '../../../store/failure.ts';
@@ -7,7 +7,7 @@ type Ask = Operations['ask'];
 
 const pageSize = 1_000;
 
-/** The znode and all below it, parents first; `isWhole` is false when there are more than are counted. */
+/** Lists the subtree breadth-first. `isComplete` is false if it exceeds `subtreeZnodesMax`. */
 export async function walk(
   ask: Ask,
   root: string,
@@ -17,7 +17,7 @@ export async function walk(
     const path = paths[at] ?? root;
     for (let offset = 0; ; offset += pageSize) {
       const page = await ask('znode.children', { path, offset, limit: pageSize, detail: 'names' });
-      // Gone meanwhile: it has no children then. The root itself has to be there.
+      // Tolerate descendants deleted during the walk. A missing root is an error.
       if (!page.ok && page.error.code === 'noNode' && at > 0) break;
       if (!page.ok) return page;
       for (const { name } of page.value.children) paths.push(path === '/' ? `/${name}` : `${path}/${name}`);
@@ -29,12 +29,12 @@ export async function walk(
   return ok({ paths, isWhole: true });
 }
 
-/** Deletes a znode with all below it, the last ones first. Refuses one that is too large, before anything is gone. */
+/** Deletes a subtree, children first. An oversized subtree is rejected before anything is deleted. */
 export async function deleteAll(ask: Ask, root: string): Promise<Result<null, Failure>> {
   const found = await walk(ask, root);
   if (!found.ok) return found;
   if (!found.value.isWhole) {
-    const what = `More than ${subtreeZnodesMax} znodes are below ${root}; nothing was deleted.`;
+    const what = `The subtree at ${root} exceeds ${subtreeZnodesMax} znodes; nothing was deleted.`;
     return fail({ code: 'refused', what });
   }
   for (const path of found.value.paths.toReversed()) {

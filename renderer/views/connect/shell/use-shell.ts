@@ -1,4 +1,4 @@
-/** Runs what is typed into the shell, and keeps what came of it in the store. */
+/** Executes shell input and appends the output to the store. */
 import { useState } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { ShellLine } from '../../../store/shell-line.ts';
@@ -14,7 +14,7 @@ import { splitWords } from './split-words.ts';
 
 type Said = readonly Omit<ShellLine, 'id'>[];
 
-/** Those that are about the shell itself. */
+/** Commands handled without a server request. */
 const ownCommands = ['help', 'history', 'redo', 'clear'] as const;
 const names = [...Object.keys(shellCommands), ...ownCommands].sort();
 
@@ -72,7 +72,7 @@ export function useShell(): Shell {
   return {
     isRunning,
     async enter(line) {
-      // A password stays neither on the screen nor in the history.
+      // Mask passwords in the output and the history.
       tell({ kind: 'shell.typed', text: line.replace(/^(\s*addauth\s+digest\s+[^:\s]+:).+$/, '$1•••') });
       if (line.trim() === 'clear') return tell({ kind: 'shell.cleared' });
       setRunning(true);

@@ -1,4 +1,4 @@
-/** The way out of a drill, with one question in between. */
+/** Button that aborts the drill after confirmation. */
 import { useState } from 'react';
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** What was changed so far, as it is done. Which of it was unsafe is said when it is over. */
+/** Live list of operator actions. Unsafe ones are flagged only in the final report. */
 import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** Everything that the operator of a drill says to it, and hears from it. */
+/** Panel shown during a drill: timer, symptoms, diagnosis, hints and actions. */
 import { PanelRightClose } from 'lucide-react';
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
@@ -114,7 +114,7 @@ function Symptoms({ run }: { readonly run: DrillRunView }) {
   );
 }
 
-/** Open until something has happened: by then it was read. */
+/** Expanded until the timer starts. */
 function Briefing({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   return (

@@ -1,4 +1,4 @@
-/** "There is an incident": said by a click, as on a real site. */
+/** Button that declares an incident, which records the detection time. */
 import { Siren } from 'lucide-react';
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import { stopwatch } from '../../../format/time.ts';

@@ -1,4 +1,4 @@
-/** The answer to "what is wrong, and where?", and what was said to earlier ones. */
+/** Diagnosis form and the results of earlier submissions. */
 import { Check, CircleDashed, X } from 'lucide-react';
 import { useState } from 'react';
 import { causeWords } from '../../../../cluster/api/cause-words.ts';
@@ -82,7 +82,7 @@ export function DiagnosisPart({ run }: { readonly run: DrillRunView }) {
   );
 }
 
-/** Members of now, and those that were there before: a drill can end with others than it began with. */
+/** Lists every ID up to the highest, because an affected member may have been removed during the drill. */
 function MemberChoice(props: {
   readonly chosen: readonly number[];
   readonly onChoose: (members: readonly number[]) => void;

@@ -1,4 +1,4 @@
-/** Hints: their price stands on the button. */
+/** Hints revealed so far, and a button that shows the cost of the next one. */
 import { Lightbulb } from 'lucide-react';
 import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** Whether the clock of a run goes on: only then there is something to say to it. */
+/** Whether the drill timer is running. Declarations, diagnoses and hints are accepted only then. */
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 
 export function isUnderWay({ phase }: DrillRunView): boolean {

@@ -1,4 +1,4 @@
-/** The end of a run, for the moment until its report is open; where nobody waits for it, with where it is. */
+/** Result shown until the report opens. For a drill started from the CLI, shows the report command. */
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { CommandText } from '../../host-context.tsx';

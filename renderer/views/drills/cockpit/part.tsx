@@ -1,4 +1,4 @@
-/** A titled part of the operator's panel. */
+/** Titled section of the drill panel. */
 import type { ReactNode } from 'react';
 
 export function Part(props: {

@@ -1,4 +1,4 @@
-/** The phases of a run in words. */
+/** Labels for drill phases. */
 import type { DrillPhase } from '../../../../cluster/api/drills.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
 

@@ -1,11 +1,11 @@
-/** How clients fare, second by second: good ones low, bad ones high and red, as in the report. */
+/** Per-second availability chart. As in the report, failed probes are tall red bars. */
 import type { WorkloadSecond } from '../../../../cluster/api/workload.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useSelect } from '../../../store/store-context.tsx';
 import { useFormats } from '../../use-formats.ts';
 import { Part } from './part.tsx';
 
-/** As many as fit with a gap between them. */
+/** The number of bars that fit the panel width. */
 const secondsShown = 60;
 const none: readonly WorkloadSecond[] = [];
 

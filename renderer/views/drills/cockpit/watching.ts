@@ -1,4 +1,4 @@
-/** Who acts in a run, where it is not the person at the screen alone. */
+/** Notices for runs in which a script or the autopilot acts, or that have no operator. */
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
 

@@ -1,4 +1,4 @@
-/** Why the members refuse: which permission is missing, who has it, as whom the console asks, and the way in. */
+/** Explains a NoAuth error: the missing permission and who has it, with a login form. */
 import { grantedTo, type Permission } from '../../../format/acl.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useReading } from '../../use-reading.ts';

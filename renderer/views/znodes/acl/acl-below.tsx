@@ -1,4 +1,4 @@
-/** An ACL for a whole subtree: what would change is counted first, then written znode by znode. */
+/** Previews a recursive ACL change, then applies it one znode at a time. */
 import { useEffect, useState } from 'react';
 import type { ZnodeAcl } from '../../../../cluster/api/znode.ts';
 import { type SubtreeCount, subtreeZnodesMax } from '../../../bridge/operations.ts';
@@ -8,7 +8,6 @@ import { Message } from '../../../ui/message.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-/** Paths listed before the rest is only counted. */
 const pathsShownMax = 10;
 
 export function AclBelow(props: {

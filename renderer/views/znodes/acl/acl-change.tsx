@@ -1,4 +1,4 @@
-/** A new ACL: its rows, its effect, and its writing over the version that was read; for all below after a preview. */
+/** Form that writes an ACL with a version check, or recursively after a preview. */
 import { useState } from 'react';
 import type { ZnodeAcl, ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -16,9 +16,8 @@ import { AclEffect } from './acl-effect.tsx';
 export function AclChange(props: {
   readonly value: ZnodeValue;
   readonly acl: readonly ZnodeAcl[];
-  /** Of the ACL that the rows began from. */
+  /** The ACL version that the edit is based on. */
   readonly aversion: number;
-  /** As it is now. */
   readonly current: number;
   readonly onRebase: () => void;
   readonly onDone: () => void;

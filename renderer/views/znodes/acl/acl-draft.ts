@@ -1,4 +1,4 @@
-/** An ACL while it is edited: passwords are typed in the clear, and hashed when it is done. */
+/** Editable form of an ACL. Digest passwords stay in plain text until they are hashed on submit. */
 import type { ZnodeAcl } from '../../../../cluster/api/znode.ts';
 import { allPermissions, digestId, permissionBits } from '../../../format/acl.ts';
 
@@ -6,14 +6,14 @@ export const schemes = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as cons
 export type Scheme = (typeof schemes)[number];
 
 export interface AclRow {
-  /** Tells rows apart while they are typed in. */
+  /** Stable React key. */
   readonly key: number;
   readonly scheme: Scheme;
-  /** Of `digest` the user. */
+  /** For `digest`, the user name only. */
   readonly id: string;
-  /** Of `digest`: as it was; null when there is none, or the user is another one. */
+  /** The existing digest hash; null if there is none or the user name was edited. */
   readonly hash: string | null;
-  /** Typed: takes the place of the hash. */
+  /** If not empty, its hash replaces `hash`. */
   readonly password: string;
   readonly permissions: number;
 }
@@ -47,7 +47,7 @@ export function newRow(rows: readonly AclRow[], change: Partial<AclRow> = {}): A
   return { ...row, ...change };
 }
 
-/** Null: everything that it takes is there. */
+/** Returns the invalid field, `nothing` if no permission is granted, or null for a valid row. */
 export function rowProblem({
   scheme,
   id,
@@ -73,7 +73,7 @@ export function aclOf(rows: readonly AclRow[]): Promise<ZnodeAcl[]> {
   );
 }
 
-/** The same in so far as it says who may do what; passwords are not needed for that. */
+/** Builds an ACL without password hashes, which is enough to preview permissions. */
 export function outlineOf(rows: readonly AclRow[]): readonly ZnodeAcl[] {
   return rows.map(({ scheme, id, permissions }) => ({
     scheme,
@@ -84,7 +84,6 @@ export function outlineOf(rows: readonly AclRow[]): readonly ZnodeAcl[] {
 
 const { read } = permissionBits;
 
-/** What is wanted most of the time. */
 export const presets = {
   open: [{ scheme: 'world', permissions: allPermissions }],
   readable: [

@@ -1,4 +1,4 @@
-/** Who may do what, as rows that are typed in: one identity each, its permissions as words. */
+/** ACL editor with one row per identity and a checkbox per permission. */
 import { Plus, Trash2 } from 'lucide-react';
 import { permissionBits, permissionNames } from '../../../format/acl.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -144,7 +144,7 @@ function IdentityFields(props: { readonly row: AclRow; readonly onChange: (to: P
         aria-invalid={problem === 'id'}
         placeholder={t('acl.user')}
         value={row.id}
-        // The hash is over the name, too: another user needs a password of their own.
+        // The hash covers the user name, so changing the name requires a new password.
         onChange={({ target }) => onChange({ id: target.value, hash: null })}
         className="w-28 grow font-mono text-xs"
       />

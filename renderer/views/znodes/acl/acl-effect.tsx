@@ -1,4 +1,4 @@
-/** What an ACL would mean for the console itself, and whether anybody could change it again. */
+/** Warns if an ACL would lock out the console or leave no identity with admin permission. */
 import type { ZnodeAcl } from '../../../../cluster/api/znode.ts';
 import { grantedTo, grants, type KnownIdentity, permissionNames } from '../../../format/acl.ts';
 import { useLanguageTag, useTranslate } from '../../../i18n/language-context.tsx';

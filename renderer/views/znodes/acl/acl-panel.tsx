@@ -1,4 +1,4 @@
-/** Who may do what with the znode: read, explained, and changed for it or for all below it. */
+/** ACL tab: shows and edits the ACL of a znode. */
 import { Pencil } from 'lucide-react';
 import { useState } from 'react';
 import type { ZnodeAcl, ZnodeValue } from '../../../../cluster/api/znode.ts';
@@ -14,7 +14,7 @@ import { AclChange } from './acl-change.tsx';
 import { permissionLabels } from './acl-editor.tsx';
 import { IdentityPanel } from './identity-panel.tsx';
 
-/** Nobody is told when an ACL changes: it is read again this often. */
+/** ACL changes trigger no watch, so the ACL is polled. */
 export const aclPeriodMs = 5_000;
 
 export function AclPanel({ value }: { readonly value: ZnodeValue }) {

@@ -1,4 +1,4 @@
-/** As whom the console is connected, and how it becomes somebody else. */
+/** Shows the identities of the console session, with login and logout controls. */
 import { KeyRound, LogOut, ShieldCheck } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -10,7 +10,7 @@ import { useCommand } from '../../use-command.ts';
 import { useReading } from '../../use-reading.ts';
 
 export function IdentityPanel(props: {
-  /** Something else can be done now than before. */
+  /** Called after a login or logout. */
   readonly onChange: () => void;
 }) {
   const t = useTranslate();

@@ -1,4 +1,4 @@
-/** Changes of the znode, or of all below it, as they happen: with the values before and after. */
+/** Changes tab: live changes to a znode or subtree, each with a diff. */
 import { Eye, EyeOff } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ChangesScope, SeenChange } from '../../../../cluster/api/znode-changes.ts';
@@ -20,7 +20,7 @@ export function ChangesPanel({ path }: { readonly path: string }) {
   const { tell } = useOperations();
   const watch = useSelect((state) => state.changeWatch);
   const last = watch?.changes.at(-1)?.sequence ?? 0;
-  // They are in sight now: nobody needs to be told of them elsewhere.
+  // Mark visible changes as seen so that other screens show no notice for them.
   useEffect(() => {
     if (last > 0) tell({ kind: 'watch.looked' });
   }, [last, tell]);

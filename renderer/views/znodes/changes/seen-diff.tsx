@@ -1,4 +1,4 @@
-/** One change that was seen: the value before beside the value after. */
+/** Diff of one change observed by a watch. */
 import { useEffect, useState } from 'react';
 import type { SeenChange, SeenValue } from '../../../../cluster/api/znode-changes.ts';
 import { unpackData } from '../../../bridge/compression.ts';

@@ -1,4 +1,4 @@
-/** Says on every other screen that something changed where the operator watches. */
+/** Notice shown on other screens when a watched path has unseen changes. */
 import { Eye, X } from 'lucide-react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { unseenChanges } from '../../../store/change-watch.ts';
@@ -14,7 +14,7 @@ export function WatchNotice() {
   if (watch === null || count === 0) return null;
   const { path } = watch.scope;
   return (
-    // Its number may rise all the time: that it is there is news once.
+    // The count can change constantly, so screen readers should not announce updates.
     <div
       aria-live="off"
       className="pointer-events-auto flex max-w-full animate-[appear_120ms_ease-out] items-center gap-2 rounded-lg bg-surface py-2 pr-2 pl-3 shadow-overlay"

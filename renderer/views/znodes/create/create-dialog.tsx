@@ -1,4 +1,4 @@
-/** Creates a znode of any kind below a parent, with its data and its ACL. */
+/** Dialog for creating a znode with its type, data and ACL. */
 import { useState } from 'react';
 import { type Content, contentBytes, contentOf } from '../../../format/value-content.ts';
 import { guessLanguage } from '../../../format/value-language.ts';
@@ -35,7 +35,7 @@ export function CreateDialog(props: {
     ...{ parent, name: props.name, kind: 'persistent', isSequential: false, ttl: '10', unit: 'min' },
   });
   const [content, setContent] = useState<Content>(noContent);
-  /** Null: open to everyone. */
+  /** Null uses the open ACL. */
   const [acl, setAcl] = useState<readonly AclRow[] | null>(null);
   const [creating, setCreating] = useState(false);
   const mode = modeOf(wish);

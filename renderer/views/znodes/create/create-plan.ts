@@ -1,4 +1,4 @@
-/** What is about to be created: where it ends up, what it needs, and what speaks against it. */
+/** Validates the create form and derives the path, intermediate parents and create mode. */
 import { createMode, type ZnodeCreateMode } from '../../../../cluster/api/znode.ts';
 import { ancestry, childPath } from '../../../format/znode-path.ts';
 
@@ -10,7 +10,7 @@ export type Unit = keyof typeof units;
 
 export interface Wish {
   readonly parent: string;
-  /** Below the parent; with slashes it has parents of its own. */
+  /** Relative to `parent`; may contain slashes. */
   readonly name: string;
   readonly kind: Kind;
   readonly isSequential: boolean;
@@ -20,7 +20,6 @@ export interface Wish {
 
 export type NameProblem = 'missing' | 'slashes' | 'reserved';
 
-/** Null: it can be created so. */
 export function nameProblem({ name, isSequential }: Wish): NameProblem | null {
   if (name === '') return isSequential ? null : 'missing';
   const parts = name.split('/');
@@ -28,12 +27,12 @@ export function nameProblem({ name, isSequential }: Wish): NameProblem | null {
   return parts.some((part) => part === '.' || part === '..') ? 'reserved' : null;
 }
 
-/** As it is asked for; a sequential one gets ten digits behind it. */
+/** Excludes the 10-digit suffix that the server appends to a sequential znode. */
 export function pathOfWish({ parent, name }: Wish): string {
   return childPath(parent, name);
 }
 
-/** Znodes between the parent and the new one, which may have to be made first. */
+/** Paths between `parent` and the new znode, which may need to be created first. */
 export function parentsBetween(wish: Wish): readonly string[] {
   const { parent } = wish;
   return ancestry(pathOfWish(wish)).filter(
@@ -41,7 +40,7 @@ export function parentsBetween(wish: Wish): readonly string[] {
   );
 }
 
-/** Null: the time to live is none. */
+/** Returns null if the TTL is invalid. */
 export function modeOf({ kind, isSequential, ttl, unit }: Wish): ZnodeCreateMode | null {
   if (kind === 'container') return kind;
   if (kind !== 'ttl') return isSequential ? `${kind}Sequential` : kind;

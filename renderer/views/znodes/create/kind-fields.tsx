@@ -1,4 +1,4 @@
-/** Of what kind a new znode is: each with what it means for its end. */
+/** Type, TTL and sequential fields of the create dialog. */
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import { Checkbox } from '../../../ui/checkbox.tsx';

@@ -1,4 +1,4 @@
-/** The name of a new znode, and the path that comes of it. */
+/** Name field of the create dialog, with a preview of the full path. */
 import { childPath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';

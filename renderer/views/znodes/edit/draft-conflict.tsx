@@ -1,6 +1,6 @@
 /**
- * Somebody else wrote first. What only one side changed is merged by itself; where both changed the same lines, the
- * operator chooses. Nothing is lost until they say so, and what comes of it is written over the newest version only.
+ * Three-way merge after a concurrent write. Non-overlapping changes merge automatically and the operator
+ * resolves the rest. The draft is then rebased, so its write is conditional on the newer version.
  */
 import { useMemo, useState } from 'react';
 import { type MergeChoice, type MergedPart, mergedText, mergeTexts } from '../../../format/merge-texts.ts';
@@ -71,7 +71,7 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
   );
 }
 
-/** Null: bytes cannot be merged line by line. */
+/** Returns null if any side is binary. */
 function partsOf({ base, content }: Draft, theirs: OpenedValue): readonly MergedPart[] | null {
   if (content.kind === 'bytes') return null;
   const [before, after] = [baseContent(base, content), baseContent(theirs, content)];

@@ -1,4 +1,4 @@
-/** Typing a new value: as text in its language, or byte by byte. */
+/** Text or hex editor for a draft value. */
 import { useState } from 'react';
 import { clientFrameBytesMax } from '../../../../cluster/base/limits.ts';
 import { minifyJson, prettyJson } from '../../../format/json-text.ts';
@@ -112,7 +112,7 @@ function TextEditor(props: {
   );
 }
 
-/** Only white space changes: numbers keep every digit they have. */
+/** Changes whitespace only, so large numbers keep their precision. */
 function JsonTools({ draft, text }: { readonly draft: Draft; readonly text: string }) {
   const t = useTranslate();
   const { tell } = useOperations();

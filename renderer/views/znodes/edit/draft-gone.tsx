@@ -1,4 +1,4 @@
-/** The znode was deleted while it was edited: the edit can make it anew. */
+/** Offers to recreate a znode that was deleted while it was being edited. */
 import { contentBytes } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Draft } from '../../../store/draft.ts';

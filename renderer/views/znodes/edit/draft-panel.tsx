@@ -16,7 +16,7 @@ import { DraftEditor } from './draft-editor.tsx';
 import { DraftGone } from './draft-gone.tsx';
 import { DraftReview } from './draft-review.tsx';
 
-/** `current` is the value that is there now; null when the znode is gone. */
+/** `current` is the latest value on the server, or null if the znode was deleted. */
 export function DraftPanel({
   draft,
   current,
@@ -30,7 +30,7 @@ export function DraftPanel({
 
   const { kind } = draft.stage;
   const canGoOn = (kind === 'typing' || kind === 'reviewing') && isChanged(draft);
-  // One step at a time: it never writes what was not looked at.
+  // The shortcut advances one stage per press, so it cannot skip the review.
   const goOn = () => (kind === 'typing' ? tell({ kind: 'edit.reviewed', path }) : commitDraft(path));
   const { isActive } = usePane();
   const isBlocked = useBlocked(kind === 'reviewing') !== null;
@@ -80,7 +80,7 @@ function Stage({ draft }: { readonly draft: Draft }) {
   }
 }
 
-/** Somebody else wrote while this one is being typed: said at once, not only when writing fails. */
+/** Warns of a concurrent write or deletion immediately, before the commit would fail. */
 function Moved({ draft, current }: { readonly draft: Draft; readonly current: ZnodeValue | null }) {
   const t = useTranslate();
   const { tell } = useOperations();

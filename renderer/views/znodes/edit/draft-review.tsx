@@ -1,4 +1,4 @@
-/** The change, and the button that writes it if nobody else wrote meanwhile. */
+/** Diff of a draft, with the button that writes it if the version still matches. */
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { Draft } from '../../../store/draft.ts';
 import { baseContent, isChanged } from '../../../store/znode-edit.ts';

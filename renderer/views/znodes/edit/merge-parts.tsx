@@ -1,4 +1,4 @@
-/** A text in its parts: unchanged lines folded away, changes with whose they are, and what is to be chosen. */
+/** Renders merge hunks, collapsing unchanged lines and offering a choice for each change. */
 import {
   type MergeChoice,
   type MergedChange,
@@ -12,9 +12,8 @@ import { ScrollRegion } from '../../../ui/scroll-region.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 
-/** Unchanged lines that are shown beside a change. */
 const contextLines = 2;
-/** Lines of one side of a change; the rest is counted. */
+/** Maximum lines rendered for each side of a change. */
 const linesMax = 200;
 
 export function MergeParts(props: {
@@ -30,7 +29,7 @@ export function MergeParts(props: {
       className="min-h-40 grow overflow-auto rounded-md border border-line font-mono text-xs leading-5"
     >
       {parts.map((part, at) => {
-        // Parts have no other name than their place, which does not change.
+        // Hunks are never reordered, so the index is a stable key.
         const key = `${part.kind} ${at}`;
         if (part.kind === 'same')
           return (
@@ -115,7 +114,7 @@ function Change(props: {
   );
 }
 
-/** `isTaken` null: nobody has chosen yet. */
+/** `isTaken` is null while the conflict is unresolved. */
 function Side(props: {
   readonly name: string;
   readonly lines: readonly string[];

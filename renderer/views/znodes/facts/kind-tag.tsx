@@ -1,4 +1,4 @@
-/** Of what kind a znode is, and what ends it. */
+/** Badge for the znode type, with a tooltip about its lifetime. */
 
 import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
 import type { ZnodeStat } from '../../../../cluster/api/znode.ts';
@@ -17,7 +17,7 @@ const words = {
 export function KindTag(props: { readonly stat: ZnodeStat; readonly nature: ZnodeNature | null }) {
   const t = useTranslate();
   const told = props.stat.ephemeralOwner === '0' ? (props.nature?.kind ?? null) : 'ephemeral';
-  // The Stat alone does not tell the others apart: nothing is said before a member has.
+  // Stat cannot distinguish persistent, container and TTL znodes, so wait for the server.
   if (told === null) return null;
   const { label, help } = words[told];
   return (

@@ -1,4 +1,4 @@
-/** A session by its id, with the way to everything about it. */
+/** Session ID, linked to the Sessions screen when that is available. */
 import { hexId } from '../../../format/ids.ts';
 import { routeHash } from '../../../store/route.ts';
 import { useCan } from '../../use-can.ts';

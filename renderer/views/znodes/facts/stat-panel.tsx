@@ -1,4 +1,4 @@
-/** What is known of a znode beside its data, in the order in which one looks for things. */
+/** Stat fields of a znode, most used first. */
 import type { ReactNode } from 'react';
 import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
@@ -13,7 +13,7 @@ import { ZxidLink } from './zxid-link.tsx';
 
 export function StatPanel(props: {
   readonly value: ZnodeValue;
-  /** Null: no member has told it yet. */
+  /** Null until loaded. */
   readonly nature: ZnodeNature | null;
 }) {
   const t = useTranslate();
@@ -50,7 +50,6 @@ export function StatPanel(props: {
   );
 }
 
-/** The age that one wants to know, and the time that it comes from. */
 function Moment({ atMs }: { readonly atMs: number }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
@@ -64,7 +63,7 @@ function Moment({ atMs }: { readonly atMs: number }) {
   );
 }
 
-/** It counts only while there are no children, and begins anew with new data. */
+/** A TTL znode expires only while it has no children. Each data write restarts the countdown. */
 function TimeLeft({ value, ttlMs }: { readonly value: ZnodeValue; readonly ttlMs: number }) {
   const t = useTranslate();
   const { span } = useFormats();

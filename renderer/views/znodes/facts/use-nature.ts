@@ -1,14 +1,14 @@
-/** What a znode goes with, which no Stat tells: asked once in its life. */
+/** Loads the type and TTL of a znode, which Stat does not expose. */
 import { useEffect } from 'react';
 import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useReading } from '../../use-reading.ts';
 
-/** Null: no member has told it yet. */
+/** Returns null until loaded. */
 export function useNature({ path, stat }: ZnodeValue): ZnodeNature | null {
   const { reading, again } = useReading('tree.natures', { paths: [path] });
-  // Deleted and created again under the same path: it may be of another kind now.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each life of the path.
+  // A znode recreated at the same path may have a different type.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: reload once per czxid.
   useEffect(again, [stat.czxid]);
   return reading.last?.value[0] ?? null;
 }

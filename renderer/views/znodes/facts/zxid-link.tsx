@@ -1,4 +1,4 @@
-/** A transaction by its id; where it stands in the log is looked up when somebody wants to go there. */
+/** A zxid that links to its log entry. The index is looked up on click. */
 import { hexId } from '../../../format/ids.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useOperations } from '../../operations-context.tsx';

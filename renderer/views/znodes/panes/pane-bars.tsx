@@ -1,4 +1,4 @@
-/** Above the panes: which znode each shows, also those that there is no room for, and how they change and go. */
+/** Title bars with swap and close buttons for all panes, including those that do not fit on screen. */
 import { ArrowLeftRight, X } from 'lucide-react';
 import { baseName, parentPath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';

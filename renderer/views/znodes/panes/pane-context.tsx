@@ -1,12 +1,11 @@
-/** In which of the panes that are side by side something is shown. */
+/** Context that identifies the enclosing znode pane. */
 import { createContext, useContext } from 'react';
 
 interface Pane {
-  /** Its place, from 0; the first one shows what is gone to. */
+  /** Zero-based. Pane 0 follows tree navigation. */
   readonly at: number;
-  /** It was used last: keys are for it, and only it takes the focus by itself. */
+  /** True for the most recently used pane. Only it handles shortcuts and autofocus. */
   readonly isActive: boolean;
-  /** There is no other. */
   readonly isAlone: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The value of a znode compared with that of one beside it, as both change; it can be taken over through an edit. */
+/** Live diff against another pane's znode, whose value can be copied into a draft. */
 import { PencilLine } from 'lucide-react';
 import { useState } from 'react';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';

@@ -1,14 +1,14 @@
-/** Puts znodes beside each other, and away again. The address says which there are, so each is a step of the history. */
+/** Opens, closes and swaps panes. Panes are stored in the URL, so each change adds a history entry. */
 import { besides, pathOf, withBeside } from '../../../store/selection.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
 export interface PaneMoves {
-  /** Opens a znode beside those that are there. */
+  /** Opens a new pane, or activates the side pane that already shows the path. */
   readonly open: (path: string) => void;
-  /** The pane at this place, from 0; where the first one goes the next takes its place. */
+  /** Closing pane 0 promotes the next pane. */
   readonly close: (at: number) => void;
-  /** Has the pane and the first one change places: the tree goes on from there. */
+  /** Swaps the pane with pane 0, which follows the tree. */
   readonly toFront: (at: number) => void;
 }
 

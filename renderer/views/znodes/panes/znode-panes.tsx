@@ -1,4 +1,4 @@
-/** The znodes that are looked at, side by side as far as there is room; where there is none, one at a time. */
+/** Lays out as many znode panes side by side as fit, always including the active one. */
 import { useRef } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { pathOf } from '../../../store/selection.ts';
@@ -12,7 +12,7 @@ import { PaneBars } from './pane-bars.tsx';
 import { PaneProvider } from './pane-context.tsx';
 import { usePanes } from './use-panes.ts';
 
-/** Rem. Narrower ones cut their buttons off. */
+/** In rem. Narrower panes clip their buttons. */
 const paneWidthMin = 22;
 
 export function ZnodePanes() {
@@ -22,7 +22,7 @@ export function ZnodePanes() {
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box);
   const narrowest = useRowHeight(paneWidthMin);
-  // Before the first layout nothing is known of the room.
+  // The width is 0 before the first layout.
   const fitting = width === 0 ? panes.length : Math.max(1, Math.floor(width / narrowest));
   const from = Math.max(0, active - fitting + 1);
   const places = panes.map((_, at) => at).slice(from, from + fitting);
@@ -35,7 +35,7 @@ export function ZnodePanes() {
           const path = pathOf(panes[at]?.znode ?? panes[0].znode) ?? '/';
           return (
             <section
-              // The first one stays itself from znode to znode.
+              // A constant key keeps pane 0 mounted during navigation.
               key={at === 0 ? '' : path}
               {...(panes.length === 1 ? {} : { 'aria-label': t('panes.pane', { number: at + 1, path }) })}
               onFocusCapture={() => tell({ kind: 'pane.entered', pane: at })}

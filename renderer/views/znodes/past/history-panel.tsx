@@ -1,4 +1,4 @@
-/** What changed a znode, as far as the log and the backups reach: compared, and brought back through an edit. */
+/** History tab: past changes to a znode, read from the log and backups. */
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
 import type { PastChange, ZnodeHistory } from '../../../../cluster/api/znode-commands.ts';
@@ -20,7 +20,7 @@ const changesMax = 200;
 
 export function HistoryPanel(props: {
   readonly path: string;
-  /** As it is now; null: it is gone. */
+  /** Null if the znode no longer exists. */
   readonly current: OpenedValue | null;
 }) {
   const t = useTranslate();
@@ -154,7 +154,7 @@ function Reach({ history }: { readonly history: ZnodeHistory }) {
   );
 }
 
-/** The history was read once; the znode goes on. */
+/** The history is not live, so warn if the znode changed after it was loaded. */
 function Freshness(props: { readonly history: ZnodeHistory; readonly current: OpenedValue | null }) {
   const t = useTranslate();
   const { history, current } = props;

@@ -1,4 +1,4 @@
-/** A version of the past beside another one, and the way back to it. */
+/** Compares a past version of a znode with another version and offers to restore it. */
 import { ScrollText, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import type { PastChange, ZnodeHistory } from '../../../../cluster/api/znode-commands.ts';
@@ -19,12 +19,12 @@ import { ContentDiff } from '../value/content-diff.tsx';
 import { type PastMoment, usePastContent } from './use-past-content.ts';
 
 const nothing = { kind: 'text', text: '', lineEnd: 'lf' } as const;
-/** What is compared with: the znode as it is now, or the change at this place of the list. */
+/** The current value, or an index into the history. */
 type Other = 'now' | number;
 
 export function PastDiff(props: {
   readonly history: ZnodeHistory;
-  /** The place of the change in the history. */
+  /** Index of `change` in the history. */
   readonly at: number;
   readonly change: PastChange;
   readonly current: OpenedValue | null;
@@ -93,7 +93,7 @@ export function PastDiff(props: {
   );
 }
 
-/** Members know the addresses of those that are connected now. */
+/** The client address is known only while the session is connected. */
 function ClientOf({ session }: { readonly session: string }) {
   const t = useTranslate();
   const { reading } = useReading('session.show', { session });
@@ -108,7 +108,7 @@ function ClientOf({ session }: { readonly session: string }) {
   );
 }
 
-/** Through the same review and the same guard as every other edit. */
+/** Restores an existing znode through a draft, so the review and version check still apply. */
 function RevertButton(props: {
   readonly path: string;
   readonly content: Content;
@@ -136,7 +136,7 @@ function RevertButton(props: {
   );
 }
 
-/** Behind the last change: what was there when the files begin to tell. */
+/** An index past the oldest change refers to the state at the start of the available history. */
 function momentOf({ path, changes, reach }: ZnodeHistory, at: number): PastMoment {
   const change = changes[at];
   const next = changes[at - 1];
@@ -154,7 +154,7 @@ function labelOf(t: ReturnType<typeof useTranslate>, { changes }: ZnodeHistory, 
   return t('edit.version', { version: change.version });
 }
 
-/** In the form of the other side, so that text is compared with text. */
+/** Decodes the current value like the other side, so that text is compared with text. */
 function nowOf(
   current: OpenedValue | null,
   like: Content | null,

@@ -1,4 +1,4 @@
-/** What a znode held right after a change: it came along with the history, or is asked for. */
+/** Loads a znode's value after a given change, unless the history already includes it. */
 import { useEffect, useState } from 'react';
 import type { EncodedBytes } from '../../../../cluster/api/bytes.ts';
 import { unpackData } from '../../../bridge/compression.ts';
@@ -8,16 +8,16 @@ import { useOperations } from '../../operations-context.tsx';
 
 export type PastContent =
   | { readonly kind: 'reading' }
-  /** `content` null: the znode was not there. */
+  /** `content` is null if the znode did not exist. */
   | { readonly kind: 'read'; readonly content: Content | null }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
-/** A moment of a znode: with its data, or by the transaction after which it is to be found. */
+/** A znode as of `zxid`. If `data` is null, it is fetched from the server. */
 export interface PastMoment {
   readonly path: string;
   readonly zxid: string;
   readonly data: EncodedBytes | null;
-  /** It was deleted by then: there is nothing to ask for. */
+  /** The znode did not exist at `zxid`, so there is nothing to fetch. */
   readonly isGone: boolean;
 }
 
@@ -28,7 +28,7 @@ export function usePastContent(moment: PastMoment | null): PastContent {
   const [state, setState] = useState<PastContent>(reading);
   const key = moment === null ? '' : `${moment.path} ${moment.zxid} ${moment.isGone}`;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key says whether the moment is another one.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the version.
   useEffect(() => {
     let isWanted = true;
     const settle = (next: PastContent) => isWanted && setState(next);

@@ -1,4 +1,4 @@
-/** Children that a path can go on with, below the field that it is typed into. */
+/** Dropdown of completions for the path input. */
 import { useEffect, useRef } from 'react';
 import type { ListedChild } from '../../../../cluster/api/tree-listing.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -26,7 +26,7 @@ export function Completions(props: {
       className="absolute top-full left-0 z-30 mt-1 max-h-72 w-[min(28rem,100%)] overflow-y-auto rounded-lg bg-surface p-1 text-sm shadow-overlay"
     >
       {items.map(({ name, stat }, at) => (
-        // biome-ignore lint/a11y/useFocusableInteractive: the field keeps the focus and names the active option.
+        // biome-ignore lint/a11y/useFocusableInteractive: the input keeps focus and sets aria-activedescendant.
         // biome-ignore lint/a11y/useKeyWithClickEvents: the field handles the keys.
         <div
           key={name}

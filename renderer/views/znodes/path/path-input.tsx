@@ -1,4 +1,4 @@
-/** The path of the znode that is shown, typed or pasted; what it can go on with is asked of the server meanwhile. */
+/** Znode path input with completions from the server. */
 import { CornerDownLeft } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { ListedChild } from '../../../../cluster/api/tree-listing.ts';
@@ -9,7 +9,6 @@ import { TextInput } from '../../../ui/field.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { Completions } from './completions.tsx';
 
-/** So long after the last letter completions are asked for. */
 const askPauseMs = 60;
 
 export function PathInput({ path }: { readonly path: string }) {
@@ -108,7 +107,7 @@ function keyAction(
     readonly isHalfTyped: boolean;
     readonly move: (step: number) => void;
     readonly leave: () => void;
-    /** Null: the form does it. */
+    /** Null lets Enter submit the form. */
     readonly visit: (() => void) | null;
     readonly complete: () => void;
   },
@@ -123,7 +122,7 @@ function keyAction(
     case 'Enter':
       return field.visit;
     case 'Tab':
-      // Only while a name is half typed: the next time the key goes on to the next field.
+      // Tab completes only a partial name, so that it can still move focus out of the field.
       return field.isShown && field.isHalfTyped && !event.shiftKey ? field.complete : null;
     default:
       return null;
@@ -152,7 +151,7 @@ function useCompletions(typed: string, isWanted: boolean): readonly ListedChild[
   return found.of === typed ? found.items : nothing;
 }
 
-/** Pasted paths come with quotes, or behind the servers of a connection string. */
+/** Strips quotes and the host list of a connection string from a pasted path. */
 function pathIn(text: string): string {
   const bare = text.trim().replace(/^["'`]+|["'`,;]+$/g, '');
   return tidyPath(bare.replace(/^(?:\w+:\/\/)?[\w.-]+:\d+(?:,[\w.-]+:\d+)*(?=\/|$)/, ''));

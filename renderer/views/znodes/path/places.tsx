@@ -1,4 +1,4 @@
-/** Favourites and the paths visited last, and giving the shown znode a name among them. */
+/** Menu of favourite and recent paths, and the button that edits a favourite. */
 import { Clock, History, Star } from 'lucide-react';
 import { useState } from 'react';
 import { baseName } from '../../../format/znode-path.ts';
@@ -117,7 +117,7 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
   );
 }
 
-/** The end of a path tells more than its beginning. */
+/** Keeps the end of the path, which is the most specific part. */
 function shortened(path: string): string {
   return path.length > 48 ? `…${path.slice(-47)}` : path;
 }

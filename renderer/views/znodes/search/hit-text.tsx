@@ -1,4 +1,4 @@
-/** One hit: its path, and below it what was found with a little around it. */
+/** A search result: its path and an excerpt with the match highlighted. */
 import type { SearchHit } from '../../../../cluster/api/tree-work.ts';
 import { useFormats } from '../../use-formats.ts';
 
@@ -37,12 +37,11 @@ function Found({ children }: { readonly children: string }) {
   return <mark className="rounded-sm bg-warn-soft text-ink">{children}</mark>;
 }
 
-/** On one line. */
 function flat(text: string): string {
   return text.replace(/\s+/g, ' ');
 }
 
-/** What was found must not be pushed out of sight. */
+/** Shortens the text before the match so that the match stays visible. */
 function tail(text: string): string {
   const short = flat(text);
   return short.length > 16 ? `…${short.slice(-15)}` : short;

@@ -1,4 +1,4 @@
-/** What narrows a search: case, regular expression, below a path, kinds, an owner, an earlier moment. */
+/** Search options: case, regular expression, subtree, znode types, owner session and backup. */
 import { useState } from 'react';
 import { type SearchRequest, searchRequest } from '../../../../cluster/api/tree-work.ts';
 import { parseId } from '../../../../cluster/base/ids.ts';
@@ -141,7 +141,7 @@ function Moment({ request, onChange }: Props) {
   );
 }
 
-/** As people copy them: hexadecimal or decimal. Null: none; undefined: no session's id. */
+/** Accepts a hexadecimal or decimal session ID. Returns null if empty and undefined if invalid. */
 function sessionOf(typed: string): string | null | undefined {
   const text = typed.trim();
   if (text === '') return null;

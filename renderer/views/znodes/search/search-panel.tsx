@@ -1,4 +1,4 @@
-/** Search over the whole tree, by path and by value: asked here, done beside the members. */
+/** Search form for paths and values. The search itself runs on the server. */
 import { Search } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
 import type { SearchRequest } from '../../../../cluster/api/tree-work.ts';

@@ -1,4 +1,4 @@
-/** What a search found so far, how far it is, and of which moment that is. */
+/** Progress and results of a tree search. */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { CheckSquare, Square } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react';
@@ -78,7 +78,7 @@ function Status({ search }: { readonly search: FollowedSearch }) {
   );
 }
 
-/** A listbox that keeps the focus and names its active option, so that hits can come while one is read. */
+/** Focus stays on the listbox (aria-activedescendant), so incoming results do not disturb it. */
 function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
   const t = useTranslate();
   const id = useId();
@@ -155,12 +155,12 @@ function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
   );
 }
 
-/** On the box before the path, or with the key that adds one to several. */
+/** True for a click on the checkbox or with Ctrl or ⌘ held. */
 function isChoosing({ target, ctrlKey, metaKey }: MouseEvent): boolean {
   return ctrlKey || metaKey || (target instanceof Element && target.closest('[data-choose]') !== null);
 }
 
-/** The root cannot be one of several. */
+/** The root is excluded from multi-selection. */
 function pathsOf(hits: readonly SearchHit[]): ReadonlySet<string> {
   return new Set(hits.map(({ path }) => path).filter((path) => path !== '/'));
 }
@@ -174,7 +174,7 @@ function HitRow(props: {
 }) {
   const { isChosen, isShown, isActive } = props.looks;
   return (
-    // biome-ignore lint/a11y/useFocusableInteractive: the list itself has the focus and names its active option.
+    // biome-ignore lint/a11y/useFocusableInteractive: the list keeps focus and sets aria-activedescendant.
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list handles the keys of all its options.
     <div
       id={props.id}

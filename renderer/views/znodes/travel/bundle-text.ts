@@ -2,12 +2,12 @@
 import { zkuiValue } from '../../../../cluster/base/text-format.ts';
 import { readTextFile } from '../../../format/text-file.ts';
 
-/** More is not looked through in the browser. */
+/** Larger files get no value preview in the browser. */
 const looked = 64 * 1024 * 1024;
 
 export interface TreeFile {
   readonly name: string;
-  /** Where the tree in it was; null: its paths are whole. */
+  /** Root path of a Muster export; null for a zkui file, whose paths are absolute. */
   readonly top: string | null;
   readonly lines: readonly string[];
 }
@@ -24,7 +24,7 @@ export async function readTreeFile(file: File): Promise<TreeFile> {
   return { name: file.name, top: topOf(lines[0] ?? ''), lines };
 }
 
-/** The text at a path that counts from the top of the file; null: it says nothing of it, or no text. */
+/** `path` is relative to the export root. Returns null if the znode is missing or binary. */
 export function textIn({ top, lines }: TreeFile, path: string): string | null {
   if (top === null) return propertyIn(lines, path);
   const line = lines.find((one, at) => at > 0 && one !== '' && JSON.parse(one).path === path);
@@ -39,7 +39,7 @@ function topOf(line: string): string | null {
     const { format, path } = JSON.parse(line) as Readonly<Record<string, unknown>>;
     return format === 'muster-tree' && typeof path === 'string' ? path : null;
   } catch {
-    // Not a bundle: lines of properties.
+    // The first line is not JSON, so treat the file as a zkui export.
     return null;
   }
 }

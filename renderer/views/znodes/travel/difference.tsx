@@ -1,4 +1,4 @@
-/** What would change: counted, listed, and one by one before and after. */
+/** Preview of planned changes: totals, affected paths and a diff for the selected path. */
 import { useEffect, useState } from 'react';
 import type { TreeDifference } from '../../../../cluster/api/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
@@ -21,10 +21,10 @@ const words = {
   skipped: { label: 'travel.skipped', tone: 'idle' },
 } as const satisfies Readonly<Record<Listed['what'], { label: string; tone: Tone }>>;
 
-/** With more of them the list scrolls. */
+/** Longer lists scroll. */
 const rowsShown = 8;
 
-/** `contentOf`: what a path would hold; null when that cannot be said. */
+/** `contentOf` resolves to the new value of a path, or null if it is binary or unreadable. */
 export function Difference(props: {
   readonly difference: TreeDifference;
   readonly contentOf: (path: string) => Promise<string | null>;

@@ -1,4 +1,4 @@
-/** Saves subtrees as files: begun at once, told how it went. */
+/** Exports subtrees to files as soon as the dialog opens, and shows each result. */
 import { useEffect, useState } from 'react';
 import type { ExportOutcome } from '../../../../cluster/api/backups.ts';
 import type { Result } from '../../../../cluster/base/result.ts';
@@ -10,7 +10,7 @@ import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
 
-/** Browsers ask before they save very many. */
+/** Browsers prompt or block when a page starts many downloads. */
 const filesMax = 20;
 
 interface Saved {
@@ -33,7 +33,7 @@ export function DownloadDialog(props: { readonly paths: readonly string[]; reado
         if (isOpen) setSaved((before) => [...before, { path, outcome }]);
       }
     };
-    // After a pause: a dialog that opens and closes in one breath saves nothing.
+    // The delay prevents a download if the dialog unmounts immediately.
     const timer = setTimeout(() => void saveAll(), 50);
     return () => {
       isOpen = false;

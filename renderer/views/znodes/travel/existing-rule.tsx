@@ -1,4 +1,4 @@
-/** What happens to znodes that are there already: three rules, each with what it means. */
+/** Selects how an import or copy treats existing znodes: keep, overwrite or replace. */
 import type { ExistingRule } from '../../../../cluster/api/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';

@@ -1,4 +1,4 @@
-/** Brings a file of this computer into the tree: sent, compared with what is there, and written once confirmed. */
+/** Import dialog: uploads a file, previews the changes and writes them after confirmation. */
 import { FileUp } from 'lucide-react';
 import { type DragEvent, useCallback, useEffect, useState } from 'react';
 import type { ExistingRule } from '../../../../cluster/api/backups.ts';
@@ -72,14 +72,14 @@ function FileField({ onFile }: { readonly onFile: (file: File | undefined) => vo
     onFile(event.dataTransfer.files[0]);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the button in it does the same by keyboard.
+    // biome-ignore lint/a11y/noStaticElementInteractions: the file input is the keyboard alternative.
     <div
       onDragOver={(event) => event.preventDefault()}
       onDrop={drop}
       className="flex flex-col items-center gap-2 rounded-lg border border-dashed border-line-strong px-4 py-8 text-center"
     >
       <FileUp size="1.5rem" className="text-ink-3" aria-hidden />
-      {/* What a browser writes beside its own button is in the language of the browser. */}
+      {/* The native input is hidden because its text follows the browser language. */}
       <label className="flex min-h-7 cursor-pointer items-center rounded-md border border-line bg-surface px-2.5 font-medium hover:border-line-strong hover:bg-hover has-focus-visible:outline-2 has-focus-visible:outline-offset-1 has-focus-visible:outline-accent">
         <input type="file" className="sr-only" onChange={({ target }) => onFile(target.files?.[0])} />
         {t('travel.choose')}

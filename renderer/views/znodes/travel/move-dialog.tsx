@@ -1,4 +1,4 @@
-/** Copies or moves a subtree: what would happen is shown before, and it is compared before anything is deleted. */
+/** Previews and starts a subtree copy or move. A move verifies the copy before deleting the source. */
 import { useCallback, useEffect, useState } from 'react';
 import type { ExistingRule, RestorePlan } from '../../../../cluster/api/backups.ts';
 import { decodeBytes, strictUtf8 } from '../../../format/bytes.ts';
@@ -12,7 +12,6 @@ import { useCommand } from '../../use-command.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
-/** So long after the last letter the plan is made. */
 const planPauseMs = 400;
 
 export function CopyDialog(props: {

@@ -1,4 +1,4 @@
-/** What an import or a copy would do, while it is planned and once it is. */
+/** Shows the plan of an import or copy once it has loaded. */
 import type { RestorePlan } from '../../../../cluster/api/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { CommandAnswer } from '../../command-answer.tsx';
@@ -7,7 +7,7 @@ import { Difference } from './difference.tsx';
 
 export function PlanPreview(props: {
   readonly state: CommandState<RestorePlan>;
-  /** Of a znode that would be written; null: it is no text. */
+  /** Resolves to the new value of a path, or null if it is not text. */
   readonly contentOf: (path: string) => Promise<string | null>;
 }) {
   const t = useTranslate();

@@ -1,4 +1,4 @@
-/** What can be done with the znodes that are chosen together. */
+/** Toolbar with bulk actions for the selected znodes. */
 import { ClipboardCopy, Columns2, Download, Trash2, X } from 'lucide-react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { panesMax } from '../../../store/route.ts';

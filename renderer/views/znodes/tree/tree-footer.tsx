@@ -1,4 +1,4 @@
-/** Below the tree: how much of the largest open directory is loaded, or what a filter left of it. */
+/** Footer showing how many children are loaded or match the filter. */
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { filterOf, type TreeState } from '../../../store/tree.ts';
 import { type Directory, loadedChildren } from '../../../store/tree-pages.ts';
@@ -28,7 +28,7 @@ export function TreeFooter({ tree }: { readonly tree: TreeState }) {
   );
 }
 
-/** The filtered directory, or the open one with the most children: where "N of M" matters. */
+/** Picks the filtered znode, or else the expanded one with the most children. */
 function toldOf(tree: TreeState): { readonly path: string; readonly directory: Directory } | null {
   let told: { path: string; directory: Directory } | null = null;
   for (const [path, directory] of tree.directories) {

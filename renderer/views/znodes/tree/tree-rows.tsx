@@ -1,4 +1,4 @@
-/** Rows of the tree as they look, and which pages those in sight are on. */
+/** Renders tree rows and maps visible rows to pages of children. */
 import { CheckSquare, Clock, Columns2, File, Folder, Hourglass, Package, Pencil, Unplug } from 'lucide-react';
 import { memo } from 'react';
 import type { ZnodeNature } from '../../../../cluster/api/tree-listing.ts';
@@ -20,7 +20,7 @@ export interface PagePlace {
 
 type ZnodeRow = Extract<TreeRow, { readonly kind: 'znode' }>;
 
-/** Pages that the rows from `first` to `last` are on. */
+/** The distinct pages that contain rows `first` to `last`, inclusive. */
 export function pagesIn(
   tree: TreeState,
   layout: TreeLayout,
@@ -104,7 +104,7 @@ interface LabelProps {
   readonly order: TreeState['order'];
 }
 
-/** Rows are made anew whenever the tree scrolls; most say what they said before. */
+/** Row objects are recreated on every scroll, so compare their fields to avoid re-rendering. */
 function isSameLabel(one: LabelProps, other: LabelProps): boolean {
   const [a, b] = [one.row, other.row];
   const isSameRow = a.path === b.path && a.stat === b.stat && a.nature === b.nature && a.mark === b.mark;
@@ -160,7 +160,7 @@ function isEphemeral({ stat }: ZnodeRow): boolean {
   return stat !== null && stat.ephemeralOwner !== '0';
 }
 
-/** Full: it is new. Hollow: it says something else. */
+/** Filled for a new znode, hollow for a changed one. */
 function NewsDot({ mark }: { readonly mark: NonNullable<ZnodeRow['mark']> }) {
   const t = useTranslate();
   return (
@@ -177,7 +177,7 @@ function NewsDot({ mark }: { readonly mark: NonNullable<ZnodeRow['mark']> }) {
   );
 }
 
-/** What the tree is sorted by, or else how many children there are. */
+/** Shows the sort key, or the child count when sorting by name. */
 function Figure({ row, order }: { readonly row: ZnodeRow; readonly order: TreeState['order'] }) {
   const t = useTranslate();
   const { count, bytes, clock } = useFormats();

@@ -1,4 +1,4 @@
-/** Above the tree: finding children of one directory by their names, and the order they come in. */
+/** Tree toolbar: name filter for one znode's children, and the sort menu. */
 import { ArrowDownWideNarrow, ChevronsDownUp, Eye, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { childOrder } from '../../../../cluster/api/tree-listing.ts';
@@ -11,7 +11,6 @@ import { TextInput } from '../../../ui/field.tsx';
 import { Menu, MenuChoice, MenuHeading, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-/** So long after the last letter the list follows. */
 const filterPauseMs = 150;
 
 export function TreeToolbar() {
@@ -65,7 +64,7 @@ function FilterField() {
   const filter = useSelect((state) => state.tree.filter);
   const selected = useSelect(selectPath);
   const isOpen = useSelect((state) => state.tree.expanded.has(selected));
-  // While there is a filter it stays where it was begun.
+  // An active filter keeps its path when the selection changes.
   const path = filter?.path ?? (isOpen ? selected : parentPath(selected));
   const [typed, setTyped] = useState(filter?.text ?? '');
   const known = filter?.text ?? '';

@@ -1,4 +1,4 @@
-/** What can be done with a znode of the tree: its menu, by pointer or keyboard. */
+/** Context menu for a znode in the tree. */
 import {
   ClipboardCopy,
   Columns2,
@@ -47,7 +47,7 @@ export function ZnodeMenu(props: {
   const { path, at } = props.asked;
   const isOwn = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
   const isFavourite = places.favourites.some((favourite) => favourite.path === path);
-  // On one of those that are chosen it is about all of them.
+  // On a selected znode, Delete applies to the whole selection.
   const doomed = chosen.has(path) ? [...chosen] : [path];
   return (
     <MenuAt at={at} returnTo={props.returnTo} onClose={props.onClose}>
@@ -107,7 +107,6 @@ export function ZnodeMenu(props: {
   );
 }
 
-/** To another place of the tree, or out of it and in again. */
 function TravelItems({ path, isOwn }: { readonly path: string; readonly isOwn: boolean }) {
   const t = useTranslate();
   const { begin } = useTreeTasks();

@@ -1,4 +1,4 @@
-/** Two contents of one znode compared, beside each other or one below the other. */
+/** Unified or side-by-side diff of two znode values. */
 import { useMemo, useState } from 'react';
 import { type ComparableTexts, comparableTexts } from '../../../format/comparable-text.ts';
 import { prettyJson } from '../../../format/json-text.ts';
@@ -31,7 +31,7 @@ export function ContentDiff(props: {
     [before.content, after.content],
   );
   const inLines = useMemo(() => jsonInLines(exact), [exact]);
-  // Of JSON on a single line a comparison line by line tells nothing.
+  // Format single-line JSON by default, since a line diff would mark all of it as changed.
   const isInLines = inLines !== null && (wantsLines ?? !exact.before.trimEnd().includes('\n'));
   const texts = isInLines ? inLines : exact;
   const language = after.content.kind === 'text' ? guessLanguage(after.content.text) : 'text';
@@ -70,10 +70,13 @@ export function ContentDiff(props: {
   );
 }
 
-/** Longer texts are compared as they are: to lay them out would be felt. */
+/** Formatting more characters than this causes a noticeable delay. */
 const laidOutMax = 200_000;
 
-/** Null: one is no JSON, or nothing but white space differs, which has to be seen. */
+/**
+ * Returns null if either side is not JSON, or if formatting would change nothing or hide a whitespace-only
+ * change.
+ */
 function jsonInLines({ before, after }: ComparableTexts): ComparableTexts | null {
   if (before.length + after.length > laidOutMax) return null;
   const [first, second] = [prettyJson(before), prettyJson(after)];

@@ -1,4 +1,4 @@
-/** How long a content is, how its lines end, how it is packed: what an editor would otherwise hide. */
+/** Status line for a value: size, line count, line endings and compression. */
 import type { Packing } from '../../../format/packing.ts';
 import type { Content } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -6,12 +6,12 @@ import { useFormats } from '../../use-formats.ts';
 
 export function ContentFacts(props: {
   readonly content: Content;
-  /** Unpacked. */
+  /** Uncompressed size. */
   readonly sizeBytes: number;
   readonly packing: Packing | null;
-  /** In the store; null: not known before it is packed. */
+  /** Stored size; null for a draft, which is not compressed yet. */
   readonly packedBytes: number | null;
-  /** How it can be edited, where it is only read. */
+  /** Note on how the value can be edited, shown in the read-only viewer. */
   readonly editing?: string;
 }) {
   const t = useTranslate();

@@ -1,4 +1,4 @@
-/** The data of a znode: read, or edited while there is a draft. */
+/** Data tab for a znode without a draft: decompresses the value and shows the viewer. */
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Message } from '../../../ui/message.tsx';

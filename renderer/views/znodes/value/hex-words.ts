@@ -1,4 +1,4 @@
-/** What the hex editor says, in the language of the screen. */
+/** Translated labels for the hex editor. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { HexWords } from '../../../ui/hex-status.tsx';

@@ -1,4 +1,4 @@
-/** Takes a value out of the console: to the clipboard in a form that loses nothing, or as a file. */
+/** Menu for copying or downloading a value without loss. */
 import { Check, Copy, Download } from 'lucide-react';
 import { useState } from 'react';
 import { saveFile } from '../../../bridge/files.ts';

@@ -1,4 +1,4 @@
-/** What is wrong with a text, or only looks right: its first syntax error, and characters that do not show. */
+/** Reports the first syntax error and any invisible characters in a text value. */
 import { useDeferredValue, useMemo } from 'react';
 import { type InvisibleKind, invisibleIn } from '../../../format/invisible-characters.ts';
 import { checkedCharactersMax, type SyntaxProblem, syntaxProblem } from '../../../format/syntax-problem.ts';
@@ -10,7 +10,7 @@ import { ServerText } from '../../server-text.tsx';
 
 const languageNames = { json: 'JSON', yaml: 'YAML', xml: 'XML', text: '' } as const;
 
-/** Found behind the typing: a large text is looked at when there is time. */
+/** The check is deferred so that large values do not slow typing. */
 export function useSyntaxProblem(text: string, language: ValueLanguage): SyntaxProblem | null {
   const settled = useDeferredValue(text);
   return useMemo(() => syntaxProblem(settled, language), [settled, language]);

@@ -1,4 +1,4 @@
-/** Takes the bytes of a file for the new value. */
+/** Button that loads a file as the new value. */
 import { Upload } from 'lucide-react';
 import { useRef } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
@@ -19,7 +19,7 @@ export function UploadButton(props: { readonly onBytes: (bytes: Uint8Array<Array
         aria-label={t('value.upload')}
         onChange={({ target }) => {
           const file = target.files?.[0];
-          // The same file can be chosen again.
+          // Reset the input so that selecting the same file again fires a change event.
           target.value = '';
           if (file !== undefined)
             void file.arrayBuffer().then((bytes) => props.onBytes(new Uint8Array(bytes)));

@@ -1,4 +1,4 @@
-/** The words of the editors' own panels, in the language of the screen. */
+/** Translations of CodeMirror's built-in phrases. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { EditorPhrases } from '../../../ui/editor-setup.ts';

@@ -1,4 +1,4 @@
-/** A value with its bytes unpacked; null while that is under way. */
+/** Decodes and decompresses a znode value. Returns null while decompressing. */
 import { useEffect, useMemo, useState } from 'react';
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { openValue } from '../../../bridge/compression.ts';

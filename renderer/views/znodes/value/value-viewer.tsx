@@ -1,4 +1,4 @@
-/** The value of a znode for reading: in its language, laid out where that helps, or byte by byte. */
+/** Read-only view of a znode value as highlighted text or hex. */
 import { useMemo, useState } from 'react';
 import { prettyJson } from '../../../format/json-text.ts';
 import { foreignFormat } from '../../../format/packing.ts';
@@ -64,7 +64,7 @@ export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
   );
 }
 
-/** Longer lines than this are laid out, where the language allows it. */
+/** JSON with a longer line is formatted by default. */
 const readableLine = 160;
 
 function TextViewer({ text, view }: { readonly text: string; readonly view: Exclude<ValueView, 'hex'> }) {

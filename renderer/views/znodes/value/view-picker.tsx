@@ -1,11 +1,11 @@
-/** As what a value is shown, or edited. */
+/** Selects the format in which a value is viewed or edited. */
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { ValueView } from '../../../store/draft.ts';
 import { Segmented } from '../../../ui/segmented.tsx';
 
 export function ViewPicker(props: {
   readonly view: ValueView;
-  /** False: these bytes are no text. */
+  /** False for binary data, which allows only the hex view. */
   readonly isText: boolean;
   readonly onChoose: (view: ValueView) => void;
 }) {

@@ -1,4 +1,4 @@
-/** What deleting subtrees removes: counted by the server, read by a person, typed to confirm. */
+/** Previews a recursive delete and requires a typed confirmation. */
 import { useEffect, useState } from 'react';
 import type { SubtreeSurvey } from '../../../../cluster/api/tree-work.ts';
 import { hexId } from '../../../format/ids.ts';
@@ -17,7 +17,7 @@ import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 import { useFormats } from '../../use-formats.ts';
 
-/** From so many znodes on a backup is proposed. */
+/** The backup option is preselected for at least this many znodes. */
 const backupFrom = 100;
 
 interface Props {

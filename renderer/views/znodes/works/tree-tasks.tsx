@@ -1,4 +1,4 @@
-/** What somebody is about to do with znodes, from wherever on the screen it was asked for: its dialog, one at a time. */
+/** Context that lets any part of the Znodes screen start a search or open one action dialog at a time. */
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
 import { CreateDialog } from '../create/create-dialog.tsx';
 import { DeleteManyDialog } from '../delete-dialog.tsx';
@@ -12,17 +12,14 @@ export type TreeTask =
   | { readonly kind: 'copy'; readonly path: string; readonly aim: 'copy' | 'move' }
   | { readonly kind: 'import'; readonly path: string }
   | { readonly kind: 'download'; readonly paths: readonly string[] }
-  /** Below this path. */
   | { readonly kind: 'search'; readonly path: string };
 
 export type SidePanel = 'tree' | 'search';
 
 interface TreeTasks {
   readonly begin: (task: TreeTask) => void;
-  /** What is beside the znode. */
   readonly panel: SidePanel;
   readonly show: (panel: SidePanel) => void;
-  /** Where a search begins. */
   readonly searchBelow: string;
 }
 
@@ -55,7 +52,7 @@ export function TreeTasksProvider({ children }: { readonly children: ReactNode }
 
 export function useTreeTasks(): TreeTasks {
   const tasks = useContext(TreeTasksContext);
-  if (tasks === null) throw new Error('no TreeTasksProvider above this component');
+  if (tasks === null) throw new Error('useTreeTasks requires a TreeTasksProvider');
   return tasks;
 }
 

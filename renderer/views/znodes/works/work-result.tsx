@@ -1,4 +1,4 @@
-/** What came of work on many znodes, and the way back from a deletion. */
+/** Result of a bulk operation, with a restore button after a deletion. */
 import type { Deletion, TreeWork, WorkView } from '../../../../cluster/api/tree-work.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';
@@ -97,7 +97,10 @@ function BackupLink({ name }: { readonly name: string }) {
   );
 }
 
-/** As it was when it was looked at: replayed from the members' logs. What is there meanwhile is left alone. */
+/**
+ * Restores the subtrees from the log as of the delete preview (`seen` is its zxid). Znodes recreated since
+ * are kept.
+ */
 function BringBack({ work }: { readonly work: Extract<TreeWork, { readonly kind: 'delete' }> }) {
   const t = useTranslate();
   const { state, give } = useCommand('backup.restore');

@@ -1,4 +1,4 @@
-/** Work on many znodes that is under way, or over and not yet put aside: how far it is, and what came of it. */
+/** Progress and results of bulk operations, shown until dismissed. */
 import { X } from 'lucide-react';
 import type { TreeWork } from '../../../../cluster/api/tree-work.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
