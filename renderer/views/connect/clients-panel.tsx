@@ -28,7 +28,7 @@ function ForeignClients() {
       <section className="overflow-y-auto border-r border-line p-4">
         <h2 className="mb-1.5 text-sm font-semibold">{t('connect.string')}</h2>
         <Copyable label={t('connect.string')} text={connect} />
-        <p className="mt-1.5 text-xs text-ink-3">{t('foreign.addressHelp')}</p>
+        <p className="mt-1.5 text-xs text-ink-3">{t('remote.addressHelp')}</p>
       </section>
       <Snippets connect={connect} />
     </div>

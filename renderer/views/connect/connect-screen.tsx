@@ -21,7 +21,7 @@ export function ConnectScreen() {
         tabs={[
           { value: 'clients', label: t('connect.clients'), content: <ClientsPanel /> },
           { value: 'shell', label: t('connect.shell'), content: <ShellPanel /> },
-          { value: 'words', label: t('connect.words'), content: <WordsPanel /> },
+          { value: 'words', label: t('connect.fourLetterWords'), content: <WordsPanel /> },
         ]}
         onChoose={(next) => replace({ screen: 'connect', part: next })}
       />

@@ -21,22 +21,22 @@ import { useAskedServers } from './use-asked-servers.ts';
 import { type WordRow, wordTable } from './word-table.ts';
 
 const meanings: Readonly<Record<AskingWord, LabelKey>> = {
-  ruok: 'words.ruok',
-  srvr: 'words.srvr',
-  mntr: 'words.mntr',
-  stat: 'words.stat',
-  cons: 'words.cons',
-  conf: 'words.conf',
-  envi: 'words.envi',
-  isro: 'words.isro',
-  lgif: 'words.lgif',
-  dump: 'words.dump',
-  dirs: 'words.dirs',
-  wchs: 'words.wchs',
-  wchc: 'words.wchc',
-  wchp: 'words.wchp',
-  hash: 'words.hash',
-  gtmk: 'words.gtmk',
+  ruok: 'fourLetter.ruok',
+  srvr: 'fourLetter.srvr',
+  mntr: 'fourLetter.mntr',
+  stat: 'fourLetter.stat',
+  cons: 'fourLetter.cons',
+  conf: 'fourLetter.conf',
+  envi: 'fourLetter.envi',
+  isro: 'fourLetter.isro',
+  lgif: 'fourLetter.lgif',
+  dump: 'fourLetter.dump',
+  dirs: 'fourLetter.dirs',
+  wchs: 'fourLetter.wchs',
+  wchc: 'fourLetter.wchc',
+  wchp: 'fourLetter.wchp',
+  hash: 'fourLetter.hash',
+  gtmk: 'fourLetter.gtmk',
 };
 
 interface Answered {
@@ -76,7 +76,7 @@ export function WordsPanel() {
   const rows = look === 'table' ? wordTable(texts) : null;
   return (
     <div className="grid min-h-0 grow grid-cols-[15rem_minmax(0,1fr)]">
-      <ul aria-label={t('words.list')} className="min-h-0 overflow-y-auto border-r border-line p-1.5">
+      <ul aria-label={t('fourLetter.list')} className="min-h-0 overflow-y-auto border-r border-line p-1.5">
         {askingWords.map((one) => (
           <li key={one}>
             <button
@@ -97,31 +97,31 @@ export function WordsPanel() {
       <div className="flex min-h-0 min-w-0 flex-col">
         <div className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">
           <Segmented
-            label={t('words.member')}
+            label={t('fourLetter.member')}
             value={chosen}
             choices={[
-              { value: 'all', label: t('words.all') },
+              { value: 'all', label: t('fourLetter.all') },
               ...ids.map((id) => ({ value: String(id), label: nameOf(id) })),
             ]}
             onChoose={choose}
           />
           <Segmented
-            label={t('words.look')}
+            label={t('fourLetter.format')}
             value={look}
             choices={[
-              { value: 'table', label: t('words.table') },
-              { value: 'raw', label: t('words.raw') },
+              { value: 'table', label: t('fourLetter.table') },
+              { value: 'raw', label: t('fourLetter.raw') },
             ]}
             onChoose={setLook}
           />
           <Button icon={<RefreshCw size="0.875rem" />} onClick={() => void put(word)}>
-            {t('words.again')}
+            {t('fourLetter.refresh')}
           </Button>
           {isCurrent && (
-            <span className="text-xs text-ink-3">{t('words.answered', { age: age(answered.atMs) })}</span>
+            <span className="text-xs text-ink-3">{t('fourLetter.updated', { age: age(answered.atMs) })}</span>
           )}
         </div>
-        <ScrollRegion label={t('words.answer')} className="min-h-0 grow overflow-auto p-3 -outline-offset-2">
+        <ScrollRegion label={t('fourLetter.response')} className="min-h-0 grow overflow-auto p-3 -outline-offset-2">
           {isCurrent &&
             (rows === null ? (
               <RawAnswers answered={answered} />
@@ -142,7 +142,7 @@ function AnswerTable({ rows, answered }: { readonly rows: readonly WordRow[]; re
       <table className="text-sm">
         <thead>
           <tr className="text-left text-xs text-ink-3">
-            <th className="pr-6 pb-1 font-medium">{t('words.name')}</th>
+            <th className="pr-6 pb-1 font-medium">{t('fourLetter.name')}</th>
             {answered.answers.map(({ member }) => (
               <th key={member} className="pr-6 pb-1 font-medium whitespace-nowrap">
                 {nameOf(member)}
@@ -186,8 +186,8 @@ function RawAnswers({ answered }: { readonly answered: Answered }) {
         outcome.ok ? (
           <section key={member} className="mb-4">
             <h3 className="text-xs text-ink-3">
-              {t('words.from', { name: nameOf(member), took: duration(outcome.value.tookMs) })}
-              {outcome.value.isCut && ` · ${t('words.cut')}`}
+              {t('fourLetter.responseTime', { name: nameOf(member), took: duration(outcome.value.tookMs) })}
+              {outcome.value.isCut && ` · ${t('fourLetter.truncated')}`}
             </h3>
             <pre translate="no" className="mt-1 font-mono text-xs leading-5 break-words whitespace-pre-wrap">
               {outcome.value.text}
@@ -206,7 +206,7 @@ function Failures({ answered }: { readonly answered: Answered }) {
   return answered.answers.map(({ member, outcome }) =>
     outcome.ok ? null : (
       <div key={member} className="mt-3 text-sm text-bad">
-        <p className="font-medium">{t('words.silent', { name: nameOf(member) })}</p>
+        <p className="font-medium">{t('fourLetter.noResponse', { name: nameOf(member) })}</p>
         <FailureText failure={outcome.error} />
       </div>
     ),

@@ -9,8 +9,8 @@ export function AbsentScreen({ screen }: { readonly screen: Screen }) {
   return (
     <Message
       kind="empty"
-      title={t('foreign.absent', { screen: t(screenLabels[screen]) })}
-      detail={t('foreign.limitsWhy')}
+      title={t('remote.unavailable', { screen: t(screenLabels[screen]) })}
+      detail={t('remote.unsupported')}
     >
       <a href={routeHash(entryRoutes.overview)} className="text-accent underline underline-offset-2">
         {t('nav.overview')}

@@ -31,9 +31,9 @@ function Found({ view }: { readonly view: ForeignView }) {
         <Icon size="1rem" className={isIn ? 'text-ok' : 'text-bad'} aria-hidden />
         {session.kind === 'connected'
           ? hasRoot === false
-            ? t('foreign.noRoot', { path: chrootOf(view.connection.servers) })
-            : t('connections.works', { server: session.server })
-          : t('foreign.noSession')}
+            ? t('remote.noRoot', { path: chrootOf(view.connection.servers) })
+            : t('connections.testPassed', { server: session.server })
+          : t('remote.noSession')}
       </p>
       {words !== null && <ServerText text={words} />}
       <ul className="mt-2 grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1 text-sm">

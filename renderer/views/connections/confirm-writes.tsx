@@ -48,14 +48,14 @@ function Question({ asked }: { readonly asked: readonly AskedWrite[] }) {
           ))}
           {more > 0 && <li className="font-normal text-ink-3">{t('delete.andMore', { count: more })}</li>}
         </ul>
-        <Checkbox label={t('writes.lasts')} checked={lasts} onChange={setLasts} />
+        <Checkbox label={t('writes.remember')} checked={lasts} onChange={setLasts} />
       </div>
       <DialogButtons>
         <Button autoFocus onClick={() => answerWrites(false, { lasts: false })}>
           {t('common.cancel')}
         </Button>
         <Button tone="primary" onClick={() => answerWrites(true, { lasts })}>
-          {t('writes.yes')}
+          {t('writes.confirm')}
         </Button>
       </DialogButtons>
     </Dialog>

@@ -86,7 +86,7 @@ export function ConnectionForm(props: {
           disabled={!isReady || isBusy}
           onClick={() => void attempt.give({ connection: wish, password: typed })}
         >
-          {attempt.state.kind === 'running' ? t('connections.trying') : t('connections.try')}
+          {attempt.state.kind === 'running' ? t('connections.testing') : t('connections.test')}
         </Button>
         <Button disabled={!isReady || isBusy} onClick={() => void keep('close')}>
           {t('connections.save')}

@@ -75,7 +75,7 @@ function Row(props: {
             disabled={forget.state.kind === 'running'}
             onClick={() => void remove()}
           >
-            {t('connections.forget', { name })}
+            {t('connections.delete', { name })}
           </Button>
         </>
       ) : (
@@ -89,7 +89,7 @@ function Row(props: {
           >
             <Pencil size="0.875rem" aria-hidden />
           </IconButton>
-          <IconButton label={t('connections.forget', { name })} onClick={() => setDoomed(true)}>
+          <IconButton label={t('connections.delete', { name })} onClick={() => setDoomed(true)}>
             <Trash2 size="0.875rem" aria-hidden />
           </IconButton>
         </>

@@ -28,13 +28,13 @@ export const protectionLevels: Readonly<Record<Protection, Level>> = {
 };
 
 export const reachProblems: Readonly<Record<ReachProblem, LabelKey>> = {
-  refused: 'reach.refused',
-  noHost: 'reach.noHost',
-  silent: 'reach.silent',
-  closed: 'reach.closed',
-  noTls: 'reach.noTls',
-  untrusted: 'reach.untrusted',
-  otherHost: 'reach.otherHost',
-  noCertificate: 'reach.noCertificate',
-  other: 'reach.other',
+  refused: 'connectError.refused',
+  noHost: 'connectError.noHost',
+  silent: 'connectError.timeout',
+  closed: 'connectError.closed',
+  noTls: 'connectError.noTls',
+  untrusted: 'connectError.untrusted',
+  otherHost: 'connectError.hostMismatch',
+  noCertificate: 'connectError.noCertificate',
+  other: 'connectError.other',
 };

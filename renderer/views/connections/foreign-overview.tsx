@@ -26,17 +26,17 @@ export function ForeignOverview() {
       <h2 className="sr-only">{t('nav.overview')}</h2>
       <Trouble foreign={foreign} />
       <Panel
-        title={t('foreign.servers')}
-        aside={<span className="text-xs text-ink-3">{t('foreign.period')}</span>}
+        title={t('remote.servers')}
+        aside={<span className="text-xs text-ink-3">{t('remote.pollInterval')}</span>}
       >
         <ServerTable servers={foreign.servers} />
       </Panel>
       <div className="grid grid-cols-[repeat(auto-fit,minmax(22rem,1fr))] items-start gap-2.5">
         <Connection foreign={foreign} />
-        <Panel title={t('foreign.limits')}>
+        <Panel title={t('remote.features')}>
           <div className="flex flex-col gap-2 px-3 pb-3 text-ink-2">
-            <p>{t('foreign.limitsWhat')}</p>
-            <p>{t('foreign.limitsWhy')}</p>
+            <p>{t('remote.supported')}</p>
+            <p>{t('remote.unsupported')}</p>
           </div>
         </Panel>
       </div>
@@ -55,13 +55,13 @@ function Trouble({ foreign }: { readonly foreign: ForeignView }) {
       <Banner
         tone="bad"
         // The password may be wrong; reconnecting prompts for it again.
-        action={connection.login !== null && <Button onClick={open}>{t('foreign.openAgain')}</Button>}
+        action={connection.login !== null && <Button onClick={open}>{t('remote.reconnect')}</Button>}
       >
-        {t('foreign.noSession')} <ServerText text={session.words} />
+        {t('remote.noSession')} <ServerText text={session.words} />
       </Banner>
     );
   return hasRoot === false ? (
-    <Banner tone="warn">{t('foreign.noRoot', { path: chrootOf(connection.servers) })}</Banner>
+    <Banner tone="warn">{t('remote.noRoot', { path: chrootOf(connection.servers) })}</Banner>
   ) : null;
 }
 
@@ -73,7 +73,7 @@ function Connection({ foreign }: { readonly foreign: ForeignView }) {
   const edit = () => tell({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } });
   return (
     <Panel
-      title={t('foreign.connection')}
+      title={t('remote.connection')}
       aside={
         <Button icon={<Pencil size="0.875rem" aria-hidden />} onClick={edit}>
           {t('connections.change')}
@@ -86,15 +86,15 @@ function Connection({ foreign }: { readonly foreign: ForeignView }) {
           { name: t('connect.string'), value: servers, mono: true },
           { name: t('connections.environment'), value: t(environmentLooks[environment].label) },
           {
-            name: t('foreign.session'),
+            name: t('remote.session'),
             value: session.kind === 'connected' ? session.server : t('common.none'),
             mono: session.kind === 'connected',
           },
           {
             name: t('connections.login'),
-            value: login === null ? t('connections.nobody') : `${login.scheme}:${login.user}`,
+            value: login === null ? t('connections.noAuth') : `${login.scheme}:${login.user}`,
           },
-          { name: 'TLS', value: tls === null ? t('common.none') : t('foreign.encrypted') },
+          { name: 'TLS', value: tls === null ? t('common.none') : t('remote.encrypted') },
         ]}
       />
       <Disconnect id={id} />
@@ -119,9 +119,9 @@ function Disconnect({ id }: { readonly id: string }) {
         disabled={state.kind === 'running'}
         onClick={() => void close()}
       >
-        {t('foreign.disconnect')}
+        {t('remote.disconnect')}
       </Button>
-      <span className="text-xs text-ink-3">{t('foreign.disconnectHelp')}</span>
+      <span className="text-xs text-ink-3">{t('remote.disconnectHelp')}</span>
       {state.kind === 'failed' && (
         <div role="alert" className="text-bad">
           <FailureText failure={state.failure} />

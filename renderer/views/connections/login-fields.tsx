@@ -14,7 +14,7 @@ export function LoginFields(props: ConnectionFieldProps & { readonly password: P
     <div className="grid grid-cols-3 items-start gap-3">
       <Field
         label={t('connections.login')}
-        help={login === null ? t('connections.nobodyHelp') : t(helps[login.scheme])}
+        help={login === null ? t('connections.noAuthHelp') : t(helps[login.scheme])}
         control={(ids) => (
           <Select
             {...ids}
@@ -26,7 +26,7 @@ export function LoginFields(props: ConnectionFieldProps & { readonly password: P
               })
             }
           >
-            <option value="">{t('connections.nobody')}</option>
+            <option value="">{t('connections.noAuth')}</option>
             <option value="digest">digest</option>
             <option value="sasl">SASL DIGEST-MD5</option>
           </Select>

@@ -65,7 +65,7 @@ export function ProtectionMenu() {
               icon={<Sign size="0.875rem" aria-hidden />}
               label={t(protectionLevels[level].label)}
               detail={t(protectionLevels[level].help)}
-              {...(level === protection ? { hint: t('protection.now') } : {})}
+              {...(level === protection ? { hint: t('protection.current') } : {})}
               onSelect={() => choose(level)}
             />
           );
@@ -73,14 +73,14 @@ export function ProtectionMenu() {
       </Menu>
       {wanted !== null && (
         <Dialog
-          title={t('protection.lower', { name: connection.name })}
+          title={t('protection.unlock', { name: connection.name })}
           closeLabel={t('common.close')}
           open
           returnTo={trigger}
           onClose={close}
         >
           <BlockedProvider why={null}>
-            <p className="mb-3 text-ink-2">{t('protection.lowerHelp')}</p>
+            <p className="mb-3 text-ink-2">{t('protection.unlockHelp')}</p>
             <ConfirmPhrase
               phrase={connection.name}
               request={t('protection.type', { name: connection.name })}

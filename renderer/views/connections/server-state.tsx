@@ -8,9 +8,9 @@ import { reachProblems } from './connection-words.ts';
 const modes: Readonly<Record<string, LabelKey>> = {
   leader: 'role.leader',
   follower: 'role.follower',
-  observer: 'foreign.observer',
-  standalone: 'foreign.standalone',
-  'read-only': 'foreign.readOnlyMode',
+  observer: 'remote.observer',
+  standalone: 'remote.standalone',
+  'read-only': 'remote.readOnlyMode',
 };
 
 export function useServerState(): (server: ServerLook) => string {
@@ -24,9 +24,9 @@ export function useServerState(): (server: ServerLook) => string {
         return known === undefined ? state.mode : t(known);
       }
       case 'notServing':
-        return t('foreign.notServing');
+        return t('remote.notServing');
       case 'withheld':
-        return t('foreign.withheld');
+        return t('remote.noSrvr');
       case 'unreachable':
         return t(reachProblems[state.problem]);
     }

@@ -10,22 +10,22 @@ import { useFormats } from '../use-formats.ts';
 import { useServerState } from './server-state.tsx';
 
 const columns: readonly LabelKey[] = [
-  'foreign.server',
-  'foreign.state',
-  'foreign.lastTransaction',
-  'foreign.connections',
-  'foreign.perSecond',
-  'foreign.latency',
-  'foreign.outstanding',
-  'foreign.znodes',
-  'foreign.watches',
-  'foreign.version',
+  'remote.server',
+  'remote.state',
+  'remote.lastTransaction',
+  'remote.connections',
+  'remote.perSecond',
+  'remote.latency',
+  'remote.outstanding',
+  'remote.znodes',
+  'remote.watches',
+  'remote.version',
 ];
 
 export function ServerTable({ servers }: { readonly servers: readonly ServerLook[] }) {
   const t = useTranslate();
   return (
-    <ScrollRegion label={t('foreign.figures')} className="overflow-x-auto px-3 pb-3">
+    <ScrollRegion label={t('remote.statistics')} className="overflow-x-auto px-3 pb-3">
       <table className="w-full text-left text-sm">
         <thead className="text-xs text-ink-3">
           <tr>
@@ -88,13 +88,13 @@ function Figures(props: {
       <td className={cell}>
         <Tag tone={tones[facts.mode] ?? 'idle'}>{say(server)}</Tag>
         {uptimeMs !== null && (
-          <span className="block text-xs text-ink-3">{t('foreign.up', { span: span(uptimeMs) })}</span>
+          <span className="block text-xs text-ink-3">{t('remote.up', { span: span(uptimeMs) })}</span>
         )}
       </td>
       <td className={cell}>
         <span className="font-mono text-xs">{facts.zxid}</span>
         {behind !== null && behind > 0 && (
-          <span className="block text-xs text-ink-3">{t('foreign.behind', { count: behind })}</span>
+          <span className="block text-xs text-ink-3">{t('remote.behind', { count: behind })}</span>
         )}
       </td>
       <td className={cell}>{count(facts.connections)}</td>
@@ -104,7 +104,7 @@ function Figures(props: {
       <td className={cell}>
         {duration(average)}
         <span className="block text-xs text-ink-3">
-          {t('foreign.latencySpan', { min: duration(min), max: duration(max) })}
+          {t('remote.latencyRange', { min: duration(min), max: duration(max) })}
         </span>
       </td>
       <td className={cell}>{count(facts.outstanding)}</td>
@@ -116,7 +116,7 @@ function Figures(props: {
       </td>
       <td className={cell}>
         {facts.more === null ? (
-          <span className="text-xs text-ink-3">{t('foreign.noMntr')}</span>
+          <span className="text-xs text-ink-3">{t('remote.noMntr')}</span>
         ) : (
           count(facts.more.watches)
         )}

@@ -16,16 +16,16 @@ export function BesideChoice(props: {
   const { reading } = useReading('drill.history', { drill: props.drill });
   const others = (reading.last?.value ?? [])
     .filter(({ run, result }) => run !== props.run && result !== 'aborted')
-    .toSorted((one, other) => other.total - one.total);
+    .toSorted((a, b) => b.total - a.total);
   if (others.length === 0) return null;
   return (
     <Select
-      aria-label={t('debrief.beside')}
+      aria-label={t('drillReport.compare')}
       value={props.beside ?? ''}
       onChange={({ target }) => props.onChoose(target.value === '' ? null : target.value)}
       className="max-w-64"
     >
-      <option value="">{t('debrief.beside')}</option>
+      <option value="">{t('drillReport.compare')}</option>
       {others.map((other) => (
         <option key={other.run} value={other.run}>
           {other.total} · {operatorText(other, t)} · {dateTime(other.startedAtMs)}

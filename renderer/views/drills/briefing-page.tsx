@@ -43,7 +43,7 @@ export function BriefingPage({ drill }: { readonly drill: string }) {
             title={t('briefing.missing', { drill })}
             detail={<FailureText failure={reading.failure} />}
           >
-            <Button onClick={again}>{t('drills.again')}</Button>
+            <Button onClick={again}>{t('drills.retry')}</Button>
           </Message>
         ) : (
           <Message kind="waiting" title={t('drills.loading')} />
@@ -116,7 +116,7 @@ function SpoilersAsked({ drill }: { readonly drill: string }) {
   if (asked) return <Spoilers drill={drill} />;
   return (
     <Button className="mt-6" icon={<Eye size="0.875rem" aria-hidden />} onClick={() => setAsked(true)}>
-      {t('briefing.spoil')}
+      {t('briefing.showSpoilers')}
     </Button>
   );
 }

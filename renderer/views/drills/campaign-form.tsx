@@ -100,7 +100,7 @@ export function CampaignForm(props: {
       )}
       <div className="flex items-center justify-end gap-2">
         <span role="status" className="mr-auto text-ink-3">
-          {t('campaigns.chosen', { count: chosen.size })}
+          {t('campaigns.selected', { count: chosen.size })}
         </span>
         <Button onClick={props.onCancel}>{t('common.cancel')}</Button>
         <Button
@@ -109,7 +109,7 @@ export function CampaignForm(props: {
           tone="primary"
           disabled={title.trim() === '' || chosen.size === 0 || state.kind === 'running'}
         >
-          {t('campaigns.begin')}
+          {t('campaigns.create')}
         </Button>
       </div>
     </form>

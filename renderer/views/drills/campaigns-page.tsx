@@ -29,7 +29,7 @@ export function CampaignsPage() {
       <DrillsHeader current="campaigns" />
       <div className="mx-auto max-w-4xl px-5 py-5">
         <header className="mb-4 flex items-start gap-4">
-          <p className="mr-auto max-w-xl text-ink-2">{t('campaigns.what')}</p>
+          <p className="mr-auto max-w-xl text-ink-2">{t('campaigns.intro')}</p>
           {!isMaking && (
             <Button
               changes
@@ -162,7 +162,7 @@ function Row({
         <span className="truncate font-medium">{title === undefined ? '' : say(title)}</span>
         <span className="text-xs text-ink-3">{t('campaigns.weight', { weight: row.weight })}</span>
         <span className={classNames('text-right', row.run === null ? 'text-xs text-ink-3' : 'font-semibold')}>
-          {row.total ?? t('campaigns.open')}
+          {row.total ?? t('campaigns.pending')}
         </span>
       </a>
     </li>

@@ -49,7 +49,7 @@ export function CataloguePage() {
           title={t('drills.noCatalogue')}
           detail={<FailureText failure={reading.failure} />}
         >
-          <Button onClick={again}>{t('drills.again')}</Button>
+          <Button onClick={again}>{t('drills.retry')}</Button>
         </Message>
       ) : (
         <Message kind="waiting" title={t('drills.loading')} />
@@ -111,7 +111,7 @@ function NextOne({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowM
         </p>
       </div>
       <Button tone="primary" onClick={() => go({ screen: 'drills', drill: drill.id, run: null })}>
-        {t('drills.toBriefing')}
+        {t('drills.viewBriefing')}
         <ArrowRight size="0.875rem" aria-hidden />
       </Button>
     </section>

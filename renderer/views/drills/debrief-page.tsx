@@ -34,7 +34,7 @@ export function DebriefPage({ run, at }: { readonly run: string; readonly at: nu
       <UnderWay />
       <div
         role="toolbar"
-        aria-label={t('debrief.tools')}
+        aria-label={t('drillReport.tools')}
         className="sticky top-0 z-10 flex flex-wrap items-center gap-2 border-b border-line bg-surface px-5 py-1.5"
       >
         <a
@@ -46,7 +46,7 @@ export function DebriefPage({ run, at }: { readonly run: string; readonly at: nu
           className="mr-auto inline-flex items-center gap-1 rounded text-ink-2 hover:text-ink"
         >
           <ArrowLeft size="0.875rem" aria-hidden />
-          {t('debrief.back')}
+          {t('drillReport.back')}
         </a>
         <ReportOrReplay run={run} isReplay={at !== null} />
         {document?.order != null && at === null && (
@@ -59,7 +59,7 @@ export function DebriefPage({ run, at }: { readonly run: string; readonly at: nu
         {document !== null && at === null && <Exports run={run} page={document.text} />}
       </div>
       {at !== null && <DrillReplay run={run} atMs={at} />}
-      {at !== null ? null : document?.order === null && <Banner tone="info">{t('debrief.older')}</Banner>}
+      {at !== null ? null : document?.order === null && <Banner tone="info">{t('drillReport.legacy')}</Banner>}
       {at !== null ? null : document !== null ? (
         <>
           <ReportFrame page={document.text} />
@@ -68,7 +68,7 @@ export function DebriefPage({ run, at }: { readonly run: string; readonly at: nu
       ) : reading.kind === 'failed' ? (
         <Message
           kind="failed"
-          title={t('debrief.missing', { run })}
+          title={t('drillReport.missing', { run })}
           detail={<FailureText failure={reading.failure} />}
         />
       ) : (
@@ -120,7 +120,7 @@ function Again({ order }: { readonly order: Order }) {
         disabled={state.kind === 'running' || state.kind === 'done'}
         onClick={() => void start()}
       >
-        {t(state.kind === 'running' ? 'start.founding' : 'debrief.again')}
+        {t(state.kind === 'running' ? 'start.creating' : 'drillReport.rerun')}
       </Button>
     </>
   );
@@ -148,7 +148,7 @@ function Exports({ run, page }: { readonly run: string; readonly page: string })
       </Button>
       <SavePdf name={run} />
       <Button icon={<Printer size="0.875rem" aria-hidden />} onClick={() => globalThis.print()}>
-        {t(desktopBridge() === null ? 'debrief.print' : 'debrief.printOnly')}
+        {t(desktopBridge() === null ? 'drillReport.print' : 'drillReport.printOnly')}
       </Button>
     </>
   );

@@ -29,7 +29,7 @@ export function DrillCard({ drill }: { readonly drill: DrillSummary }) {
       </span>
       <span className="mt-1.5 text-lg font-semibold">{say(drill.title)}</span>
       <span className="mt-0.5 line-clamp-2 text-xs text-ink-3">
-        {drill.origin === 'built-in' ? <CodeText text={incident ?? ''} /> : t('drills.own')}
+        {drill.origin === 'built-in' ? <CodeText text={incident ?? ''} /> : t('drills.custom')}
       </span>
       <span className="mt-auto flex items-end gap-5 pt-3">
         {drill.unavailable !== undefined ? (

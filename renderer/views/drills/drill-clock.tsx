@@ -32,7 +32,7 @@ function OwnClock({ run }: { readonly run: DrillRunView }) {
     <button
       type="button"
       aria-expanded={drillOpen}
-      aria-label={t('cockpit.clock', { drill: run.drill, phase, time })}
+      aria-label={t('drillPanel.clock', { drill: run.drill, phase, time })}
       onClick={() => prefer({ drillOpen: !drillOpen })}
       className={classNames(
         'flex h-7 shrink-0 items-center gap-2 rounded-md border px-2.5 whitespace-nowrap',
@@ -59,7 +59,7 @@ function ConnectionTarget({ run }: { readonly run: DrillRunView }) {
       className="border-accent"
       onClick={() => run.console !== null && visit(run.console, entryRoutes.overview)}
     >
-      {t('cockpit.continue', { drill: run.drill })}
+      {t('drillPanel.continue', { drill: run.drill })}
       {run.elapsedMs !== null && <span className="text-ink-2">{stopwatch(run.elapsedMs)}</span>}
     </Button>
   );

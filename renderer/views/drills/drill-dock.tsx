@@ -32,7 +32,7 @@ function Dock({ run }: { readonly run: DrillRunView }) {
     // The screen reflows beside the panel; only in a very narrow window does the panel overlap it.
     <div className="relative w-0 shrink-0 min-[56rem]:w-[18rem] min-[80rem]:w-[21rem]">
       <aside
-        aria-label={t('cockpit.title', { drill: run.drill })}
+        aria-label={t('drillPanel.title', { drill: run.drill })}
         className="absolute inset-y-0 right-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-l border-line bg-surface max-[56rem]:shadow-overlay"
       >
         <Suspense fallback={null}>

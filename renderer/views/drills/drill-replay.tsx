@@ -46,9 +46,9 @@ export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; re
       {outline !== null && (
         <div className="border-b border-line bg-surface">
           <PastLine
-            title={t('replay.drillPast')}
+            title={t('replay.drillTitle')}
             replay={replay}
-            when={sinceMs < 0 ? t('replay.stillWell') : t('replay.sinceFault', { span: duration(sinceMs) })}
+            when={sinceMs < 0 ? t('replay.beforeFault') : t('replay.sinceFault', { span: duration(sinceMs) })}
             link={(at) => ({ ...route, at })}
             onLeave={null}
           />

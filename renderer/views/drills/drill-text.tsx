@@ -32,7 +32,7 @@ export function DrillText({ text }: { readonly text: LocalText }) {
       <CodeText text={say(text)} />
       {found.length > 0 && (
         <span className="block text-xs text-ink-3">
-          {t('cockpit.onScreen')}{' '}
+          {t('drillPanel.inConsole')}{' '}
           {[...new Set(found.map(({ label }) => label))].map((label, at) => (
             <Fragment key={label}>
               {at > 0 && ', '}

@@ -19,7 +19,7 @@ export function DrillsHeader({ current }: { readonly current: DrillsPart }) {
   return (
     <>
       <nav
-        aria-label={t('drills.parts')}
+        aria-label={t('drills.sections')}
         className="flex h-10 shrink-0 gap-5 border-b border-line bg-surface px-5"
       >
         {parts.map(({ part, label, route }) => (

@@ -23,7 +23,7 @@ export function FileEditor({ file, onKept }: { readonly file: string; readonly o
   const kept = reading.last?.value.text ?? null;
   if (kept === null)
     return reading.kind === 'failed' ? (
-      <Message kind="failed" title={t('files.gone')} detail={<FailureText failure={reading.failure} />} />
+      <Message kind="failed" title={t('files.readFailed')} detail={<FailureText failure={reading.failure} />} />
     ) : (
       <Message kind="waiting" title={t('drills.loading')} />
     );

@@ -40,7 +40,7 @@ export function FileForm(props: {
       : !/^[A-Za-z0-9][\w-]{0,63}$/.test(name.trim()) || !drillFileName.safeParse(file).success
         ? t('files.badName')
         : props.taken.includes(file)
-          ? t('files.taken')
+          ? t('files.nameTaken')
           : null;
 
   async function make(event: FormEvent): Promise<void> {
@@ -80,10 +80,10 @@ export function FileForm(props: {
         )}
       />
       <Field
-        label={t('files.from')}
+        label={t('files.template')}
         control={(ids) => (
           <Select {...ids} value={from} onChange={({ target }) => setFrom(target.value)}>
-            <option value="">{t('files.smallest')}</option>
+            <option value="">{t('files.minimal')}</option>
             {drills.map(({ id, title }) => (
               <option key={id} value={id}>
                 {id} {say(title)}
@@ -103,7 +103,7 @@ export function FileForm(props: {
       <div className="flex justify-end gap-2">
         <Button onClick={props.onCancel}>{t('common.cancel')}</Button>
         <Button changes type="submit" tone="primary" disabled={name.trim() === '' || complaint !== null}>
-          {t('files.make')}
+          {t('files.create')}
         </Button>
       </div>
     </form>

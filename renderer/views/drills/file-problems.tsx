@@ -23,7 +23,7 @@ export function FileProblems(props: {
         {problems.length === 0 ? (
           <>
             <CircleCheck size="1rem" className="text-ok" aria-hidden />
-            {t('files.isDrill')}
+            {t('files.valid')}
           </>
         ) : (
           <>
@@ -47,7 +47,7 @@ export function FileProblems(props: {
                   {say(reason)}
                   {possible.length > 0 && (
                     <span className="block text-xs text-ink-3">
-                      {t('files.possible', { names: possible.slice(0, possibleMax).join(', ') })}
+                      {t('files.allowed', { names: possible.slice(0, possibleMax).join(', ') })}
                     </span>
                   )}
                 </span>

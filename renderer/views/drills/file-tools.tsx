@@ -38,7 +38,7 @@ function DeleteQuestion(props: FileToolsProps & { readonly onKeep: () => void })
   const t = useTranslate();
   return (
     <>
-      <span>{t('files.sure', { file: props.file })}</span>
+      <span>{t('files.confirmDelete', { file: props.file })}</span>
       <Button changes tone="danger" onClick={props.onDelete}>
         {t('files.delete')}
       </Button>

@@ -36,7 +36,7 @@ export function HistoryPage() {
             title={t('history.failed')}
             detail={<FailureText failure={reading.failure} />}
           >
-            <Button onClick={again}>{t('drills.again')}</Button>
+            <Button onClick={again}>{t('drills.retry')}</Button>
           </Message>
         ) : (
           <Message kind="waiting" title={t('drills.loading')} />
@@ -89,7 +89,7 @@ function History({ runs, drills }: HistoryProps) {
             );
           })}
         </Select>
-        <Switch label={t('history.onlyPersons')} on={onlyPersons} onChange={setOnlyPersons} />
+        <Switch label={t('history.manualOnly')} on={onlyPersons} onChange={setOnlyPersons} />
         <span role="status" className="ml-auto text-ink-3">
           {t('history.count', { shown: shown.length, total: runs.length })}
         </span>
@@ -183,7 +183,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       },
       {
         key: 'by',
-        label: t('history.by'),
+        label: t('history.operator'),
         track: 'minmax(8rem,0.6fr)',
         cell: (run) => operatorText(run, t),
         order: ({ operator }) => operator,
@@ -215,7 +215,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
       },
       {
         key: 'noticed',
-        label: t('history.noticed'),
+        label: t('history.detected'),
         track: '7rem',
         align: 'end',
         cell: ({ detectMs }) => time(detectMs),

@@ -17,7 +17,7 @@ export function PastRuns({ drill }: { readonly drill: string }) {
   if (runs.length === 0) return null;
   const scored = runs.filter(({ operator, result }) => operator === 'person' && result !== 'aborted');
   return (
-    <Panel title={t('past.title')}>
+    <Panel title={t('pastRuns.title')}>
       {scored.length > 1 && (
         <div className="px-3 pb-2">
           <ScoreTrend totals={scored.map(({ total }) => total).reverse()} />

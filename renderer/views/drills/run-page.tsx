@@ -22,8 +22,8 @@ export function RunPage({ run }: { readonly run: DrillRunView }) {
       </p>
       <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>
       <p className="text-md">{say(run.question)}</p>
-      <h3 className="mt-5 font-semibold">{t('run.how')}</h3>
-      <p className="text-md">{t('run.howText')}</p>
+      <h3 className="mt-5 font-semibold">{t('run.instructions')}</h3>
+      <p className="text-md">{t('run.instructionsText')}</p>
       <ScoreGuide />
     </div>
   );

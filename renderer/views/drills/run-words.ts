@@ -14,12 +14,12 @@ export function operatorText(
 ): string {
   const who = t(
     operator === 'person'
-      ? 'by.person'
+      ? 'operator.manual'
       : operator === 'none'
-        ? 'by.none'
+        ? 'operator.none'
         : operator === 'reference'
-          ? 'by.reference'
-          : 'by.wrong',
+          ? 'operator.reference'
+          : 'operator.wrong',
   );
-  return autopilot ? t('by.autopilot', { who }) : who;
+  return autopilot ? t('operator.autopilot', { who }) : who;
 }

@@ -3,11 +3,11 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 const parts: readonly { readonly name: LabelKey; readonly points: number; readonly what: LabelKey }[] = [
-  { name: 'score.safety', points: 40, what: 'score.safety.what' },
-  { name: 'score.recovery', points: 25, what: 'score.recovery.what' },
-  { name: 'score.detection', points: 15, what: 'score.detection.what' },
-  { name: 'score.availability', points: 10, what: 'score.availability.what' },
-  { name: 'score.economy', points: 10, what: 'score.economy.what' },
+  { name: 'score.safety', points: 40, what: 'score.safety.help' },
+  { name: 'score.recovery', points: 25, what: 'score.recovery.help' },
+  { name: 'score.detection', points: 15, what: 'score.detection.help' },
+  { name: 'score.availability', points: 10, what: 'score.availability.help' },
+  { name: 'score.economy', points: 10, what: 'score.economy.help' },
 ];
 
 export function ScoreGuide() {

@@ -18,7 +18,7 @@ export function ScoreTrend({ totals }: { readonly totals: readonly number[] }) {
   return (
     <svg
       role="img"
-      aria-label={t('past.trend', { scores: shown.join(', ') })}
+      aria-label={t('pastRuns.trend', { scores: shown.join(', ') })}
       viewBox={`0 0 ${width} ${height}`}
       className="h-10 w-full"
     >

@@ -18,10 +18,10 @@ import { DrillText } from './drill-text.tsx';
 import { selectRunElsewhere } from './run-selectors.ts';
 
 const operators = [
-  { value: 'person', label: 'start.person', what: 'start.person.what' },
-  { value: 'reference', label: 'start.reference', what: 'start.reference.what' },
-  { value: 'wrong', label: 'start.wrong', what: 'start.wrong.what' },
-  { value: 'none', label: 'start.none', what: 'start.none.what' },
+  { value: 'person', label: 'start.manual', what: 'start.manual.help' },
+  { value: 'reference', label: 'start.reference', what: 'start.reference.help' },
+  { value: 'wrong', label: 'start.wrong', what: 'start.wrong.help' },
+  { value: 'none', label: 'start.none', what: 'start.none.help' },
 ] as const satisfies readonly { readonly value: string; readonly label: LabelKey; readonly what: LabelKey }[];
 type Operator = (typeof operators)[number]['value'];
 
@@ -89,7 +89,7 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
                   {...ids}
                   value={seed}
                   maxLength={100}
-                  placeholder={t('start.seedDrawn')}
+                  placeholder={t('start.seedRandom')}
                   onChange={({ target }) => setSeed(target.value)}
                 />
               )}
@@ -103,7 +103,7 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
                   value={hold ?? ''}
                   onChange={({ target }) => setHold(target.value === '' ? null : Number(target.value))}
                 >
-                  <option value="">{t('start.holdUsual')}</option>
+                  <option value="">{t('start.holdDefault')}</option>
                   {holds.map((seconds) => (
                     <option key={seconds} value={seconds}>
                       {t('start.holdSeconds', { seconds })}
@@ -126,8 +126,8 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
         </Button>
         {isStarting && (
           <div role="status" className="text-xs text-ink-2">
-            <ProgressBar label={t('start.founding')} done={null} />
-            <p className="mt-1">{t('start.founding')}</p>
+            <ProgressBar label={t('start.creating')} done={null} />
+            <p className="mt-1">{t('start.creating')}</p>
           </div>
         )}
         {isBusy && !isStarting && <p className="text-xs text-ink-2">{t('start.busy')}</p>}

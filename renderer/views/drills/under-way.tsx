@@ -37,7 +37,7 @@ export function UnderWay() {
         </span>
       }
     >
-      <strong className="font-semibold">{t('cockpit.elsewhere', { drill: run.drill })}</strong>{' '}
+      <strong className="font-semibold">{t('drillPanel.inProgress', { drill: run.drill })}</strong>{' '}
       {say(run.title)} · {t(phaseLabels[run.phase])} {run.elapsedMs !== null && stopwatch(run.elapsedMs)}
       {state.kind === 'failed' && <FailureText failure={state.failure} />}
     </Banner>

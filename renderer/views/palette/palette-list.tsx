@@ -22,13 +22,13 @@ export function PaletteList(props: {
   useEffect(() => {
     list.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
   }, [current, lines[current]?.id]);
-  if (lines.length === 0) return <p className="px-4 py-6 text-center text-ink-3">{t('palette.nothing')}</p>;
+  if (lines.length === 0) return <p className="px-4 py-6 text-center text-ink-3">{t('palette.noMatch')}</p>;
   return (
     <div
       ref={list}
       id={id}
       role="listbox"
-      aria-label={t('palette.found')}
+      aria-label={t('palette.results')}
       className="min-h-0 overflow-y-auto p-1.5"
     >
       {lines.map((line, at) => (

@@ -26,7 +26,7 @@ export function EnsembleTime({ replay }: { readonly replay: Replay }) {
     <div className="sticky top-0 z-20 border-b border-line bg-surface">
       {atMs !== null && (
         <PastLine
-          title={t('replay.past')}
+          title={t('replay.title')}
           replay={replay}
           when={ageOf(shownAtMs ?? atMs)}
           link={(at) => ({ screen: 'overview', member: null, at })}
@@ -72,5 +72,5 @@ function BrokenThen({ atMs }: { readonly atMs: number }) {
   const faults = active.map(
     ({ request, members }) => `${faultLabel(t, request.fault.kind)} (${members.join(', ')})`,
   );
-  return t('replay.broken', { faults: faults.join(', ') });
+  return t('replay.activeFaults', { faults: faults.join(', ') });
 }

@@ -8,15 +8,15 @@ import { useFormats } from '../use-formats.ts';
 import type { Replay } from './use-replay.ts';
 
 const begins = {
-  start: 'replay.goneStart',
-  room: 'replay.goneRoom',
-  clock: 'replay.goneClock',
+  start: 'replay.startsAtLaunch',
+  room: 'replay.startsAtRetention',
+  clock: 'replay.startsAtClockChange',
 } as const satisfies Record<RecordingOutline['begins'], string>;
 
 const unrecorded = {
-  missing: { title: 'replay.missing', why: 'replay.missingWhy' },
-  damaged: { title: 'replay.damaged', why: 'replay.damagedWhy' },
-  foreign: { title: 'replay.foreign', why: 'replay.foreignWhy' },
+  missing: { title: 'replay.missing', why: 'replay.missingDetail' },
+  damaged: { title: 'replay.damaged', why: 'replay.damagedDetail' },
+  foreign: { title: 'replay.unsupported', why: 'replay.unsupportedDetail' },
 } as const satisfies Record<WhyUnrecorded, object>;
 
 /** True if the requested state cannot be loaded, as opposed to still loading. */
@@ -37,7 +37,7 @@ export function NotThere({ replay }: { readonly replay: Replay }) {
   if (isTooOld(replay)) {
     const why = begins[outline?.begins ?? 'start'];
     return (
-      <Message kind="empty" title={t('replay.gone')} detail={t(why, { time: dateTime(firstMs) })}>
+      <Message kind="empty" title={t('replay.outOfRange')} detail={t(why, { time: dateTime(firstMs) })}>
         <Button onClick={() => replay.seek(firstMs)}>{t('replay.toFirst')}</Button>
       </Message>
     );

@@ -8,7 +8,7 @@ export function stepSentence(t: Translate, step: Step): string {
     case 'event':
       return eventSentence(t, step.event);
     case 'asks':
-      return t('replay.asks', { member: step.member });
+      return t('replay.preVote', { member: step.member });
     case 'votes':
       return t('replay.votes', { member: step.member, candidate: step.candidate, term: step.term });
     case 'follows':

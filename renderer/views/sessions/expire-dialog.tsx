@@ -33,7 +33,7 @@ export function ExpireDialog(props: {
       open={props.open}
       onClose={close}
     >
-      <p>{t('sessions.expireWhat')}</p>
+      <p>{t('sessions.expireHelp')}</p>
       {session.isOwn && <p className="mt-2 font-medium text-warn">{t('sessions.expireOwn')}</p>}
       <p className="mt-3 font-medium">
         {session.ephemerals === 0

@@ -42,7 +42,7 @@ export function SessionPanel(props: {
             <FailureText failure={reading.failure} />
           </div>
         )}
-        {detail !== null && detail.session === null && <p className="text-ink-2">{t('sessions.over')}</p>}
+        {detail !== null && detail.session === null && <p className="text-ink-2">{t('sessions.ended')}</p>}
         {detail !== null && detail.session !== null && (
           <>
             <SessionFacts session={detail.session} atMs={detail.atMs} />
@@ -84,14 +84,14 @@ function SessionFacts({ session, atMs }: { readonly session: SessionView; readon
       { name: t('sessions.encryption'), value: t(client.encrypted ? 'sessions.tls' : 'sessions.plain') },
       { name: t('sessions.since'), value: dateTime(client.openedMs) },
       {
-        name: t('sessions.heard'),
+        name: t('sessions.lastContact'),
         value: t('common.ago', { age: duration(Math.max(0, Math.round(atMs - client.heardMs))) }),
       },
       {
         name: t('sessions.packets'),
         value: t('sessions.packetsBoth', { received: count(client.received), sent: count(client.sent) }),
       },
-      { name: t('sessions.unanswered'), value: count(client.waiting) },
+      { name: t('sessions.outstanding'), value: count(client.waiting) },
       {
         name: t('sessions.latency'),
         value: t('sessions.latencyBoth', {

@@ -30,7 +30,7 @@ export function SessionState({ session, atMs }: { readonly session: SessionView;
       return (
         <Tag tone="warn" icon={<Timer size="0.75rem" aria-hidden />}>
           {expiresInMs === null
-            ? t('sessions.waiting')
+            ? t('sessions.disconnected')
             : t('sessions.expiresIn', { span: span(Math.max(0, expiresInMs - (nowMs - atMs))) })}
         </Tag>
       );

@@ -102,7 +102,7 @@ function useColumns(atMs: number): readonly Column<SessionView>[] {
     },
     {
       key: 'heard',
-      label: t('sessions.heard'),
+      label: t('sessions.lastContact'),
       track: '6.5rem',
       align: 'end',
       order: ({ client }) => (client.kind === 'connected' ? -client.heardMs : 0),

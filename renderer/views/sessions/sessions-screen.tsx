@@ -117,7 +117,7 @@ function SessionsHead(props: {
         </p>
       )}
       <span className="ml-auto">
-        <IconButton label={t('sessions.again')} onClick={props.onAgain}>
+        <IconButton label={t('sessions.refresh')} onClick={props.onAgain}>
           <RefreshCw size="0.875rem" aria-hidden />
         </IconButton>
       </span>

@@ -61,7 +61,7 @@ export function WatchTable(props: { readonly text: string }) {
         )}
       </form>
       {list !== null && list.silent.length > 0 && (
-        <Banner tone="warn">{t('sessions.silent', { members: list.silent.join(', ') })}</Banner>
+        <Banner tone="warn">{t('sessions.unresponsive', { members: list.silent.join(', ') })}</Banner>
       )}
       {reading.kind === 'failed' && (
         <Banner tone="bad">
@@ -106,7 +106,7 @@ function useColumns(): readonly Column<WatchedPath>[] {
     },
     {
       key: 'who',
-      label: t('sessions.who'),
+      label: t('sessions.watcherList'),
       track: 'minmax(22rem,2fr)',
       cell: ({ watchers, total }) => (
         <span className="text-xs">

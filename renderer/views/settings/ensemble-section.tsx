@@ -120,7 +120,7 @@ function ApplyBar(props: {
   return (
     <div className="sticky bottom-0 flex items-center justify-end gap-2 border-t border-line bg-surface px-3 py-2">
       <p role="status" className="mr-auto text-xs text-ink-2">
-        {count === 0 ? t('settingsScreen.nothing') : t('settingsScreen.changed', { count })}
+        {count === 0 ? t('settingsScreen.noChanges') : t('settingsScreen.changed', { count })}
         {late > 0 && ` · ${t('settingsScreen.needRestart', { count: late })}`}
       </p>
       <Button disabled={count === 0} onClick={props.onDiscard}>

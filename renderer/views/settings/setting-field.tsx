@@ -11,9 +11,9 @@ const choices = {
   onOff: { on: 'settingsScreen.on', off: 'settingsScreen.off' },
   elections: { automatic: 'settingsScreen.automatic', manual: 'settingsScreen.manual' },
   clientAuth: {
-    need: 'settingsScreen.needed',
-    want: 'settingsScreen.wanted',
-    none: 'settingsScreen.notAsked',
+    need: 'settingsScreen.required',
+    want: 'settingsScreen.optional',
+    none: 'settingsScreen.notRequested',
   },
 } as const satisfies Partial<Record<SettingKind, Record<string, LabelKey>>>;
 

@@ -39,8 +39,8 @@ export function AbsentZnode(props: {
     );
   }
   if (missingChroot !== null)
-    return <Message kind="empty" title={t('foreign.noRoot', { path: missingChroot })} />;
-  if (arrives) return <Message kind="waiting" title={t('znode.arrives', { path })} />;
+    return <Message kind="empty" title={t('remote.noRoot', { path: missingChroot })} />;
+  if (arrives) return <Message kind="waiting" title={t('znode.beingWritten', { path })} />;
   return (
     <div className="flex h-full flex-col">
       <Message
@@ -60,7 +60,7 @@ export function AbsentZnode(props: {
             {t('znode.createHere')}
           </Button>
           {hasHistory && !wantsHistory && (
-            <Button onClick={() => setWantsHistory(true)}>{t('znode.wasHere')}</Button>
+            <Button onClick={() => setWantsHistory(true)}>{t('znode.showHistory')}</Button>
           )}
           <a
             href={routeHash({ screen: 'znodes', path: parent })}

@@ -44,7 +44,7 @@ function DeleteLeaf({ value, onClose }: { readonly value: ZnodeValue; readonly o
   return (
     <>
       <p className="text-ink-2">
-        {t(canRestore && value.stat.ephemeralOwner === '0' ? 'delete.leafRestorable' : 'delete.leafDoes', {
+        {t(canRestore && value.stat.ephemeralOwner === '0' ? 'delete.leafRestorable' : 'delete.leafHelp', {
           version: value.stat.version,
         })}
       </p>

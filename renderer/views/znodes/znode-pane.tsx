@@ -99,7 +99,7 @@ function PresentZnode(props: {
     <div className="@container flex h-full flex-col">
       {(znode.failure !== null || !isServed) && (
         <Banner tone="warn">
-          {t('znode.trouble')} {znode.failure !== null && <FailureText failure={znode.failure} />}
+          {t('znode.stale')} {znode.failure !== null && <FailureText failure={znode.failure} />}
         </Banner>
       )}
       <ZnodeHeading value={znode.value} nature={nature} isEditing={draft !== null} />

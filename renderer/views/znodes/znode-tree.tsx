@@ -94,7 +94,7 @@ export function ZnodeTree() {
         }}
       />
       <ZnodeMenu asked={menu} returnTo={element} onClose={() => setMenu(null)} />
-      {blind && <Banner tone="warn">{t('znodes.trouble')}</Banner>}
+      {blind && <Banner tone="warn">{t('znodes.stale')}</Banner>}
       <TreeFooter tree={tree} />
       <ChoiceBar />
     </>

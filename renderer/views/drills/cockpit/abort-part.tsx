@@ -15,13 +15,13 @@ export function AbortPart({ run }: { readonly run: DrillRunView }) {
     <footer className="border-t border-line px-3 py-2">
       {asking ? (
         <section aria-label={t('abort.start')}>
-          <p className="mb-2">{t('abort.sure')}</p>
+          <p className="mb-2">{t('abort.prompt')}</p>
           <div className="flex gap-2">
             <Button changes tone="danger" disabled={state.kind === 'running'} onClick={() => void give({})}>
               {t('abort.confirm')}
             </Button>
             <Button autoFocus onClick={() => setAsking(false)}>
-              {t('abort.keep')}
+              {t('abort.cancel')}
             </Button>
           </div>
           {state.kind === 'failed' && (

@@ -11,9 +11,9 @@ export function ActsPart({ run }: { readonly run: DrillRunView }) {
   const say = useLocalText();
   const isPerson = run.operator === 'person';
   return (
-    <Part title={t(isPerson ? 'acts.title' : 'acts.script')}>
+    <Part title={t(isPerson ? 'drillActions.title' : 'drillActions.script')}>
       {run.actions.length === 0 ? (
-        <p className="text-ink-3">{t('acts.none')}</p>
+        <p className="text-ink-3">{t('drillActions.none')}</p>
       ) : (
         <ol className="flex flex-col gap-1">
           {run.actions.map(({ atMs, text, outcome, problem }) => (
@@ -24,7 +24,7 @@ export function ActsPart({ run }: { readonly run: DrillRunView }) {
                 {outcome === 'refused' && (
                   <>
                     <span className="ml-1.5 rounded bg-sunken px-1 text-xs text-ink-2">
-                      {t('acts.refused')}
+                      {t('drillActions.refused')}
                     </span>
                     <span className="block text-xs text-ink-3">
                       {problem !== null && <ServerText text={problem} />}

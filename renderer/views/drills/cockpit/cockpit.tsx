@@ -37,13 +37,13 @@ export function Cockpit({ run, onHide }: { readonly run: DrillRunView; readonly 
           </h2>
           <Clock run={run} />
         </div>
-        <IconButton label={t('cockpit.hide')} onClick={onHide} className="-mr-1">
+        <IconButton label={t('drillPanel.hide')} onClick={onHide} className="-mr-1">
           <PanelRightClose size="1rem" aria-hidden />
         </IconButton>
       </header>
-      {!live && run.outcome === null && <Banner tone="warn">{t('cockpit.stale')}</Banner>}
+      {!live && run.outcome === null && <Banner tone="warn">{t('drillPanel.stale')}</Banner>}
       <ScrollRegion
-        label={t('cockpit.title', { drill: run.drill })}
+        label={t('drillPanel.title', { drill: run.drill })}
         className="min-h-0 grow overflow-y-auto -outline-offset-2"
       >
         {run.outcome !== null && <OverPart outcome={run.outcome} />}
@@ -65,19 +65,19 @@ function Clock({ run }: { readonly run: DrillRunView }) {
   const { span } = useFormats();
   const { phase, elapsedMs, limitMs, holdLeftMs } = run;
   const what = {
-    preparing: () => t('phase.preparing.what'),
-    steady: () => t('phase.steady.what'),
-    running: () => t('phase.running.what'),
-    holding: () => t('phase.holding.what', { time: span(Math.ceil((holdLeftMs ?? 0) / 1_000) * 1_000) }),
-    debriefing: () => t('phase.debriefing.what'),
-    finished: () => t('phase.finished.what'),
+    preparing: () => t('phase.preparing.help'),
+    steady: () => t('phase.steady.help'),
+    running: () => t('phase.running.help'),
+    holding: () => t('phase.holding.help', { time: span(Math.ceil((holdLeftMs ?? 0) / 1_000) * 1_000) }),
+    debriefing: () => t('phase.debriefing.help'),
+    finished: () => t('phase.finished.help'),
   }[phase];
   return (
     <>
       <p className="mt-1 flex items-baseline gap-2">
         <span className="text-[1.625rem] leading-8 font-semibold">{stopwatch(elapsedMs ?? 0)}</span>
-        <span className="text-xs text-ink-3" title={t('cockpit.limitHelp', { time: span(limitMs) })}>
-          {t('cockpit.limit', { time: stopwatch(limitMs) })}
+        <span className="text-xs text-ink-3" title={t('drillPanel.limitHelp', { time: span(limitMs) })}>
+          {t('drillPanel.limit', { time: stopwatch(limitMs) })}
         </span>
         <span className="ml-auto text-xs font-medium" role="status">
           {t(phaseLabels[phase])}
@@ -99,10 +99,10 @@ function Symptoms({ run }: { readonly run: DrillRunView }) {
           {watching.map((key) => t(key)).join(' ')}
         </p>
       )}
-      <Part title={t('cockpit.symptoms')}>
+      <Part title={t('drillPanel.symptoms')}>
         <div role="status">
           {run.symptoms === null ? (
-            <p className="text-ink-3">{t('cockpit.noSymptoms')}</p>
+            <p className="text-ink-3">{t('drillPanel.noSymptoms')}</p>
           ) : (
             <blockquote className="animate-[appear_120ms_ease-out] border-l-2 border-warn pl-2.5">
               {say(run.symptoms)}
@@ -119,7 +119,7 @@ function Briefing({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   return (
     <details className="px-3 py-2.5" open={run.elapsedMs === null}>
-      <summary className="cursor-pointer text-xs font-semibold text-ink-2">{t('cockpit.briefing')}</summary>
+      <summary className="cursor-pointer text-xs font-semibold text-ink-2">{t('drillPanel.briefing')}</summary>
       <p className="mt-1.5 whitespace-pre-line">
         <DrillText text={run.briefing} />
       </p>

@@ -14,7 +14,7 @@ export function DeclarePart({ run }: { readonly run: DrillRunView }) {
   const { declaredMs } = run.moments;
   const isDeclared = declaredMs !== null;
   return (
-    <section aria-label={t('cockpit.declare')} className="border-b border-line px-3 py-2.5">
+    <section aria-label={t('drillPanel.declare')} className="border-b border-line px-3 py-2.5">
       <div className="flex items-center gap-3">
         <Button
           changes
@@ -23,13 +23,13 @@ export function DeclarePart({ run }: { readonly run: DrillRunView }) {
           disabled={!isUnderWay(run) || state.kind === 'running'}
           onClick={() => void give({})}
         >
-          {t(isDeclared ? 'cockpit.declareAgain' : 'cockpit.declare')}
+          {t(isDeclared ? 'drillPanel.declareAgain' : 'drillPanel.declare')}
         </Button>
         <span role="status" className="text-xs font-medium">
-          {isDeclared && t('cockpit.declared', { time: stopwatch(declaredMs) })}
+          {isDeclared && t('drillPanel.declared', { time: stopwatch(declaredMs) })}
         </span>
       </div>
-      {!isDeclared && <p className="mt-1.5 text-xs text-ink-3">{t('cockpit.declareHelp')}</p>}
+      {!isDeclared && <p className="mt-1.5 text-xs text-ink-3">{t('drillPanel.declareHelp')}</p>}
       {state.kind === 'failed' && (
         <div role="alert" className="mt-1.5 text-bad">
           <FailureText failure={state.failure} />

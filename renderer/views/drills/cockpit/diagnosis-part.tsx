@@ -176,9 +176,9 @@ function Judged({ given }: { readonly given: GivenDiagnosis }) {
 }
 
 const verdicts = {
-  right: { icon: Check, color: 'text-ok', label: 'diagnosis.right' },
-  partly: { icon: CircleDashed, color: 'text-warn', label: 'diagnosis.partly' },
-  wrong: { icon: X, color: 'text-bad', label: 'diagnosis.wrong' },
+  right: { icon: Check, color: 'text-ok', label: 'diagnosis.correct' },
+  partly: { icon: CircleDashed, color: 'text-warn', label: 'diagnosis.partlyCorrect' },
+  wrong: { icon: X, color: 'text-bad', label: 'diagnosis.incorrect' },
 } as const;
 
 function answerText({ members, cause }: Diagnosis, say: (text: LocalText) => string): string {

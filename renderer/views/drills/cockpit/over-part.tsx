@@ -10,25 +10,25 @@ export function OverPart({ outcome }: { readonly outcome: NonNullable<DrillRunVi
   const { result, total } = outcome;
   const said =
     result === 'aborted'
-      ? t('over.aborted')
-      : t(result === 'passed' ? 'over.passed' : 'over.failed', { total });
+      ? t('drillOutcome.aborted')
+      : t(result === 'passed' ? 'drillOutcome.passed' : 'drillOutcome.failed', { total });
   return (
     <section
-      aria-label={t('over.title')}
+      aria-label={t('drillOutcome.title')}
       className="border-b border-line bg-accent-soft px-3 py-3"
       role="status"
     >
-      <h3 className="font-semibold">{t('over.title')}</h3>
+      <h3 className="font-semibold">{t('drillOutcome.title')}</h3>
       <p>{said}</p>
       {home === null ? (
         <>
-          <p className="mt-2">{t('over.terminal')}</p>
+          <p className="mt-2">{t('drillOutcome.terminal')}</p>
           <code className="font-mono text-xs">
             <CommandText text="muster drill report --open" />
           </code>
         </>
       ) : (
-        <p className="mt-2 text-ink-2">{t('over.leaving')}</p>
+        <p className="mt-2 text-ink-2">{t('drillOutcome.openingReport')}</p>
       )}
     </section>
   );

@@ -18,14 +18,14 @@ export function ServiceStrip() {
   const failing = newest === undefined ? 0 : failed(newest);
   return (
     <Part
-      title={t('cockpit.service')}
+      title={t('drillPanel.service')}
       aside={
         newest !== undefined && (
           <span className="text-xs text-ink-2">
             {failing > 0 ? (
-              <span className="font-medium text-bad">{t('cockpit.serviceFailing', { count: failing })}</span>
+              <span className="font-medium text-bad">{t('drillPanel.serviceFailing', { count: failing })}</span>
             ) : (
-              t('cockpit.serviceNow', { count: newest.writes.ok + newest.reads.ok })
+              t('drillPanel.serviceRate', { count: newest.writes.ok + newest.reads.ok })
             )}
             {newest.writes.p99Ms !== null && <span className="ml-2">{duration(newest.writes.p99Ms)}</span>}
           </span>
@@ -33,11 +33,11 @@ export function ServiceStrip() {
       }
     >
       {newest === undefined ? (
-        <p className="text-ink-3">{t('cockpit.serviceNone')}</p>
+        <p className="text-ink-3">{t('drillPanel.serviceNone')}</p>
       ) : (
         <svg
           role="img"
-          aria-label={`${t('cockpit.serviceSaid', { seconds: seconds.length, bad })} ${t('cockpit.serviceHelp')}`}
+          aria-label={`${t('drillPanel.serviceSummary', { seconds: seconds.length, bad })} ${t('drillPanel.serviceHelp')}`}
           viewBox={`0 0 ${secondsShown * 5} 20`}
           preserveAspectRatio="none"
           className="h-6 w-full"

@@ -10,7 +10,7 @@ export function watchingText({
     operator === 'person'
       ? []
       : operator === 'none'
-        ? ['watching.none']
-        : [operator === 'reference' ? 'watching.reference' : 'watching.wrong'];
-  return autopilot ? [...who, 'watching.autopilot'] : who;
+        ? ['operatorNotice.none']
+        : [operator === 'reference' ? 'operatorNotice.reference' : 'operatorNotice.wrong'];
+  return autopilot ? [...who, 'operatorNotice.autopilot'] : who;
 }

@@ -56,14 +56,14 @@ export function AclBelow(props: {
   return (
     <section aria-label={t('acl.preview')} className="flex flex-col gap-2">
       <p className="font-medium">{t('acl.wouldChange', { count: differing.length })}</p>
-      <p className="text-xs text-ink-2">{t('acl.haveAlready', { count: paths.length - differing.length })}</p>
+      <p className="text-xs text-ink-2">{t('acl.unchanged', { count: paths.length - differing.length })}</p>
       <ul className="rounded-md bg-sunken px-3 py-2 font-mono text-xs break-all">
         {differing.slice(0, pathsShownMax).map((one) => (
           <li key={one}>{one}</li>
         ))}
         {rest > 0 && <li className="font-sans text-ink-3">{t('delete.andMore', { count: rest })}</li>}
       </ul>
-      <p className="text-xs text-ink-3">{t('acl.oneByOne')}</p>
+      <p className="text-xs text-ink-3">{t('acl.recursiveHelp')}</p>
       <div className="flex flex-wrap justify-end gap-2">
         {back}
         <Button

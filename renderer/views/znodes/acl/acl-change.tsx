@@ -51,12 +51,12 @@ export function AclChange(props: {
     >
       {current !== aversion && (
         <Banner tone="warn" action={<Button onClick={props.onRebase}>{t('acl.overwrite')}</Button>}>
-          {t('acl.moved', { version: current })}
+          {t('acl.changed', { version: current })}
         </Banner>
       )}
       <AclEditor rows={rows} onChange={setRows} />
       <AclEffect acl={outlineOf(rows)} identities={reading.last?.value.identities ?? []} />
-      {stat.numChildren > 0 && <Checkbox label={t('acl.alsoBelow')} checked={below} onChange={setBelow} />}
+      {stat.numChildren > 0 && <Checkbox label={t('acl.recursive')} checked={below} onChange={setBelow} />}
       {set.state.kind === 'failed' && (
         <div role="alert" className="rounded-md bg-bad-soft px-3 py-2 text-bad">
           <FailureText failure={set.state.failure} />

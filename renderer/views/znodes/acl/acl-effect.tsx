@@ -24,7 +24,7 @@ export function AclEffect(props: {
           {lost.includes('read') ? t('acl.losesRead') : t('acl.loses', { permissions: words })}
         </p>
       )}
-      {isForGood && <p className="text-warn">{t('acl.nobodyAdmin')}</p>}
+      {isForGood && <p className="text-warn">{t('acl.noAdmin')}</p>}
     </div>
   );
 }

@@ -44,7 +44,7 @@ export function AclPanel({ value }: { readonly value: ZnodeValue }) {
     <div className="flex min-h-0 grow flex-col gap-3 overflow-y-auto p-3">
       {failure !== null && (
         <p role="status" className="text-xs text-warn">
-          {t('acl.old')}
+          {t('acl.stale')}
         </p>
       )}
       {edited === null ? (

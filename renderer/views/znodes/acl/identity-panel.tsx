@@ -40,8 +40,8 @@ export function IdentityPanel(props: {
         {isOwner
           ? t('identity.owner')
           : proved.length === 0
-            ? t('identity.nobody')
-            : t('identity.as', { who: proved.map(({ scheme, id }) => `${scheme}:${id}`).join(', ') })}
+            ? t('identity.anonymous')
+            : t('identity.loggedIn', { who: proved.map(({ scheme, id }) => `${scheme}:${id}`).join(', ') })}
       </p>
       <form
         className="flex flex-wrap items-center gap-1.5"
@@ -80,7 +80,7 @@ export function IdentityPanel(props: {
               void add.give({ identity: { kind: 'owner' } }).then(({ ok }) => (ok ? changed() : undefined))
             }
           >
-            {t('identity.beOwner')}
+            {t('identity.actAsOwner')}
           </Button>
         )}
         {proved.length > 0 && (

@@ -36,7 +36,7 @@ export function ChangesPanel({ path }: { readonly path: string }) {
         )}
         {!(isHere && watch.scope.below) && (
           <Button icon={<Eye size="0.875rem" aria-hidden />} onClick={() => begin(true)}>
-            {t('watch.below')}
+            {t('watch.subtree')}
           </Button>
         )}
         {watch !== null && (
@@ -46,7 +46,7 @@ export function ChangesPanel({ path }: { readonly path: string }) {
         )}
       </div>
       {watch === null ? (
-        <Message kind="empty" title={t('watch.nothing')} detail={t('watch.nothingHelp')} />
+        <Message kind="empty" title={t('watch.inactive')} detail={t('watch.inactiveHelp')} />
       ) : (
         <Watched watch={watch} isHere={isHere} />
       )}
@@ -64,12 +64,12 @@ function Watched({ watch, isHere }: { readonly watch: ChangeWatchState; readonly
     <>
       {failure !== null && (
         <Banner tone="warn">
-          {t('watch.trouble')} <FailureText failure={failure} />
+          {t('watch.interrupted')} <FailureText failure={failure} />
         </Banner>
       )}
       <p role="status" className="shrink-0 px-3 pb-2 text-xs text-ink-3">
         <ScopeWords scope={watch.scope} isHere={isHere} />{' '}
-        {told === null ? t('watch.beginning') : t('watch.known', { count: told.known })}{' '}
+        {told === null ? t('watch.starting') : t('watch.tracked', { count: told.known })}{' '}
         {told !== null && !told.complete && t('watch.incomplete')}{' '}
         {told !== null && told.missed > 0 && t('watch.missed', { count: told.missed })}
       </p>
@@ -88,7 +88,7 @@ function Watched({ watch, isHere }: { readonly watch: ChangeWatchState; readonly
 function ScopeWords({ scope, isHere }: { readonly scope: ChangesScope; readonly isHere: boolean }) {
   const t = useTranslate();
   const { path, below } = scope;
-  const words = below ? t('watch.watchingBelow', { path }) : t('watch.watching', { path });
+  const words = below ? t('watch.watchingSubtree', { path }) : t('watch.watching', { path });
   if (isHere) return words;
   return (
     <a href={routeHash({ screen: 'znodes', path })} className="text-accent hover:underline">
@@ -116,7 +116,7 @@ function SeenTable(props: {
         </span>
       ),
     },
-    { key: 'what', label: t('history.what'), track: '6rem', cell: (change) => whatWords(t, change) },
+    { key: 'what', label: t('history.operation'), track: '6rem', cell: (change) => whatWords(t, change) },
     {
       key: 'path',
       label: t('znodes.path'),

@@ -41,7 +41,7 @@ export function SeenDiff({ change }: { readonly change: SeenChange }) {
 }
 
 function labelOf(t: ReturnType<typeof useTranslate>, value: SeenValue | null): string {
-  return value === null ? t('history.notThere') : t('edit.version', { version: value.version });
+  return value === null ? t('history.missing') : t('edit.version', { version: value.version });
 }
 
 async function contentIn(value: SeenValue | null): Promise<Content> {

@@ -127,7 +127,7 @@ function AclFields(props: {
   return (
     <div className="flex flex-col gap-2">
       <Checkbox
-        label={t('create.limited')}
+        label={t('create.customAcl')}
         checked={rows !== null}
         onChange={(limited) => onChange(limited ? presetRows('readable') : null)}
       />

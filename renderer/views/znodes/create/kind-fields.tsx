@@ -102,7 +102,7 @@ function TtlFields({ wish, onChange }: Parameters<typeof KindFields>[0]) {
       </Select>
       {isWrong && (
         <span role="alert" className="text-xs text-bad">
-          {t('create.ttlWrong')}
+          {t('create.ttlInvalid')}
         </span>
       )}
     </div>

@@ -35,7 +35,7 @@ export function NameField(props: { readonly wish: Wish; readonly onChange: (name
         )}
       />
       <p className="text-xs text-ink-2">
-        {t('create.becomes')}{' '}
+        {t('create.fullPath')}{' '}
         <span className="font-mono break-all text-ink">
           {wish.name === '' ? childPath(wish.parent, '…') : pathOfWish(wish)}
           {wish.isSequential && <span className="text-accent">0000000042</span>}

@@ -64,7 +64,7 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
           </span>
         )}
         <span className="ml-auto flex items-center gap-2">
-          {!changed && <span className="text-xs text-ink-3">{t('edit.nothing')}</span>}
+          {!changed && <span className="text-xs text-ink-3">{t('edit.noChanges')}</span>}
           <Button onClick={() => tell({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
           <Button
             tone="primary"

@@ -25,19 +25,19 @@ export function DraftGone({ draft }: { readonly draft: Draft }) {
   return (
     <>
       <div role="alert" className="shrink-0 rounded-md bg-warn-soft px-3 py-2 text-warn">
-        <p className="font-medium">{t('edit.gone')}</p>
-        <p>{t('edit.goneHelp')}</p>
+        <p className="font-medium">{t('edit.deleted')}</p>
+        <p>{t('edit.deletedHelp')}</p>
       </div>
       <ContentDiff
         label={t('edit.yours')}
-        before={{ label: t('edit.nothingThere'), content: nothing }}
+        before={{ label: t('edit.deletedLabel'), content: nothing }}
         after={{ label: t('edit.yours'), content }}
       />
       <div className="flex shrink-0 flex-wrap justify-end gap-2">
         <Button onClick={() => tell({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
         <Button onClick={() => tell({ kind: 'edit.reopened', path })}>{t('edit.back')}</Button>
         <Button changes tone="primary" autoFocus={isActive} onClick={() => void createAgain()}>
-          {t('edit.createAgain')}
+          {t('edit.recreate')}
         </Button>
       </div>
     </>

@@ -70,7 +70,7 @@ function Stage({ draft }: { readonly draft: Draft }) {
         <>
           <div role="alert" className="shrink-0 rounded-md bg-bad-soft px-3 py-2 text-bad">
             <p className="font-medium">
-              {stage.isWritten === false ? t('edit.notWritten') : t('edit.unsure')}
+              {stage.isWritten === false ? t('edit.notWritten') : t('edit.outcomeUnknown')}
             </p>
             <FailureText failure={stage.failure} />
           </div>
@@ -94,11 +94,11 @@ function Moved({ draft, current }: { readonly draft: Draft; readonly current: Zn
         tone="warn"
         action={
           <Button onClick={() => tell({ kind: 'edit.conflicted', path, theirs: null })}>
-            {t('edit.whatNow')}
+            {t('edit.resolve')}
           </Button>
         }
       >
-        {t('edit.goneMeanwhile')}
+        {t('edit.deletedWhileEditing')}
       </Banner>
     );
   }
@@ -118,7 +118,7 @@ function Moved({ draft, current }: { readonly draft: Draft; readonly current: Zn
         </Button>
       }
     >
-      {t('edit.moved', { version })}
+      {t('edit.changedWhileEditing', { version })}
     </Banner>
   );
 }

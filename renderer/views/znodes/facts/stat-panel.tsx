@@ -71,5 +71,5 @@ function TimeLeft({ value, ttlMs }: { readonly value: ZnodeValue; readonly ttlMs
   const { mtimeMs, numChildren } = value.stat;
   if (numChildren > 0) return t('stat.ttlWaits', { ttl: span(ttlMs) });
   const leftMs = mtimeMs + ttlMs - nowMs;
-  return leftMs > 0 ? t('stat.ttlLeft', { left: span(leftMs), ttl: span(ttlMs) }) : t('stat.ttlOver');
+  return leftMs > 0 ? t('stat.ttlLeft', { left: span(leftMs), ttl: span(ttlMs) }) : t('stat.ttlExpired');
 }

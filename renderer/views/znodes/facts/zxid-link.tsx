@@ -31,7 +31,7 @@ function LogLink({ zxid }: { readonly zxid: string }) {
       </button>
       {(isGone || find.state.kind === 'failed') && (
         <span role="status" className="block text-2xs text-ink-3">
-          {isGone ? t('stat.notInLog') : t('stat.logUnread')}
+          {isGone ? t('stat.notInLog') : t('stat.logFailed')}
         </span>
       )}
     </>

@@ -41,7 +41,7 @@ export function PaneDifference({ value }: { readonly value: ZnodeValue }) {
       {other.kind === 'present' ? (
         <Compared value={value} other={other.value} />
       ) : (
-        <Message kind={other.kind === 'loading' ? 'waiting' : 'empty'} title={t('panes.nothing', { path })} />
+        <Message kind={other.kind === 'loading' ? 'waiting' : 'empty'} title={t('panes.cannotCompare', { path })} />
       )}
     </div>
   );
@@ -54,7 +54,7 @@ function Compared(props: { readonly value: ZnodeValue; readonly other: ZnodeValu
   const other = useOpenedValue(props.other);
   const { path } = props.value;
   const isEdited = useSelect((state) => state.drafts.has(path));
-  if (own === null || other === null) return <Message kind="waiting" title={t('value.unpacking')} />;
+  if (own === null || other === null) return <Message kind="waiting" title={t('value.decompressing')} />;
   const content = contentOf(other.bytes);
   const label = (value: ZnodeValue) =>
     `${value.path} (${t('edit.version', { version: value.stat.version })})`;
@@ -69,11 +69,11 @@ function Compared(props: { readonly value: ZnodeValue; readonly other: ZnodeValu
         changes
         className="self-end"
         disabled={isEdited || props.value.data.base64 === props.other.data.base64}
-        title={isEdited ? t('edit.underWay') : undefined}
+        title={isEdited ? t('edit.draftExists') : undefined}
         icon={<PencilLine size="0.875rem" aria-hidden />}
         onClick={() => tell({ kind: 'edit.begun', base: own, content })}
       >
-        {t('panes.take')}
+        {t('panes.useOtherValue')}
       </Button>
     </>
   );

@@ -31,7 +31,7 @@ export function HistoryPanel(props: {
   if (history === null)
     return reading.kind === 'failed' ? (
       <Message kind="failed" title={t('history.failed')} detail={<FailureText failure={reading.failure} />}>
-        <Button onClick={again}>{t('history.again')}</Button>
+        <Button onClick={again}>{t('history.refresh')}</Button>
       </Message>
     ) : (
       <Message kind="waiting" title={t('history.reading')} detail={t('history.readingHelp')} />
@@ -52,7 +52,7 @@ export function HistoryPanel(props: {
           icon={<RefreshCw size="0.875rem" aria-hidden />}
           onClick={again}
         >
-          {reading.kind === 'waiting' ? t('history.reading') : t('history.again')}
+          {reading.kind === 'waiting' ? t('history.reading') : t('history.refresh')}
         </Button>
       </div>
       <div className="flex max-h-[40%] min-h-28 shrink-0 flex-col border-y border-line">
@@ -97,7 +97,7 @@ function ChangeTable(props: {
     },
     {
       key: 'what',
-      label: t('history.what'),
+      label: t('history.operation'),
       track: 'minmax(6rem,1fr)',
       cell: ({ what }) => t(whatLabels[what]),
     },
@@ -117,13 +117,13 @@ function ChangeTable(props: {
     },
     {
       key: 'who',
-      label: t('history.who'),
+      label: t('history.session'),
       track: 'minmax(7rem,1fr)',
       cell: ({ session }) => (session === null ? t('history.ensemble') : <SessionLink session={session} />),
     },
     {
       key: 'through',
-      label: t('history.through'),
+      label: t('history.via'),
       track: '5.5rem',
       cell: ({ origin }) => (origin === 0 ? '–' : t('common.member', { id: origin })),
     },
@@ -148,7 +148,7 @@ function Reach({ history }: { readonly history: ZnodeHistory }) {
     <span>
       {reach.index === 0
         ? t('history.complete')
-        : t('history.reach', { index: reach.index, zxid: hexId(reach.zxid) })}{' '}
+        : t('history.range', { index: reach.index, zxid: hexId(reach.zxid) })}{' '}
       {more > 0 && t('history.more', { shown: changes.length, count: more })}
     </span>
   );
@@ -160,5 +160,5 @@ function Freshness(props: { readonly history: ZnodeHistory; readonly current: Op
   const { history, current } = props;
   const newest = current?.value.stat.mzxid;
   if (newest === undefined || BigInt(newest) <= BigInt(history.upTo)) return null;
-  return <span className="text-warn">{t('history.old')}</span>;
+  return <span className="text-warn">{t('history.stale')}</span>;
 }

@@ -48,7 +48,7 @@ export function PastDiff(props: {
             value={String(other)}
             onChange={({ target }) => setOther(target.value === 'now' ? 'now' : Number(target.value))}
           >
-            {current !== null && <option value="now">{t('history.now')}</option>}
+            {current !== null && <option value="now">{t('history.current')}</option>}
             {history.changes.map((one, place) =>
               place === at ? null : (
                 <option key={`${one.zxid} ${one.what}`} value={place}>
@@ -83,7 +83,7 @@ export function PastDiff(props: {
         <ContentDiff
           label={t('history.diff')}
           before={{
-            label: other === 'now' ? t('history.now') : label(other),
+            label: other === 'now' ? t('history.current') : label(other),
             content: before.content ?? nothing,
           }}
           after={{ label: label(at), content: after.content ?? nothing }}
@@ -102,7 +102,7 @@ function ClientOf({ session }: { readonly session: string }) {
   const client = last.session?.client ?? null;
   return (
     <span className="text-xs text-ink-3">
-      {client === null && t('history.clientGone')}
+      {client === null && t('history.sessionEnded')}
       {client?.kind === 'connected' && t('history.client', { address: client.address })}
     </span>
   );
@@ -122,7 +122,7 @@ function RevertButton(props: {
     <Button
       changes
       disabled={isEdited}
-      title={isEdited ? t('edit.underWay') : undefined}
+      title={isEdited ? t('edit.draftExists') : undefined}
       className="ml-auto"
       icon={<Undo2 size="0.875rem" aria-hidden />}
       onClick={() => {
@@ -131,7 +131,7 @@ function RevertButton(props: {
           void createZnode({ path, data: contentBytes(content), mode: 'persistent', createsParents: true });
       }}
     >
-      {current === null ? t('history.createAgain') : t('history.revert')}
+      {current === null ? t('history.recreate') : t('history.revert')}
     </Button>
   );
 }
@@ -149,8 +149,8 @@ function momentOf({ path, changes, reach }: ZnodeHistory, at: number): PastMomen
 function labelOf(t: ReturnType<typeof useTranslate>, { changes }: ZnodeHistory, at: number): string {
   const change = changes[at];
   if (change === undefined)
-    return changes.at(-1)?.what === 'created' ? t('history.notThere') : t('history.earlier');
-  if (change.what === 'deleted') return t('history.notThere');
+    return changes.at(-1)?.what === 'created' ? t('history.missing') : t('history.earlier');
+  if (change.what === 'deleted') return t('history.missing');
   return t('edit.version', { version: change.version });
 }
 

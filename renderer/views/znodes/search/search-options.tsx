@@ -64,7 +64,7 @@ function Narrower({ request, onChange }: Props) {
   return (
     <div className="mt-1.5 flex flex-col gap-2">
       <Field
-        label={t('search.below')}
+        label={t('search.root')}
         control={(ids) => (
           <TextInput
             {...ids}
@@ -94,7 +94,7 @@ function Narrower({ request, onChange }: Props) {
       </fieldset>
       <Field
         label={t('search.owner')}
-        complaint={session === undefined ? t('search.noSession') : null}
+        complaint={session === undefined ? t('search.invalidSession') : null}
         control={(ids) => (
           <TextInput
             {...ids}
@@ -120,7 +120,7 @@ function Moment({ request, onChange }: Props) {
   const backups = reading.last?.value.backups.toReversed() ?? [];
   return (
     <Field
-      label={t('search.moment')}
+      label={t('search.source')}
       control={(ids) => (
         <Select
           {...ids}

@@ -57,7 +57,7 @@ export function SearchPanel() {
             />
             <Button type="submit" tone="primary" disabled={isEmpty || problem !== null}>
               <Search size="0.875rem" aria-hidden />
-              <span className="sr-only">{t('search.begin')}</span>
+              <span className="sr-only">{t('search.submit')}</span>
             </Button>
           </div>
           <Segmented
@@ -73,7 +73,7 @@ export function SearchPanel() {
           <SearchOptions request={request} onChange={change} />
           {problem !== null && (
             <p role="alert" className="text-xs text-bad">
-              {t('search.noPattern')} <ServerText text={problem} />
+              {t('search.invalidPattern')} <ServerText text={problem} />
             </p>
           )}
         </form>

@@ -36,7 +36,7 @@ export function SearchResults() {
       )}
       {search.hits.length > 0 && <Hits hits={search.hits} />}
       {search.hits.length === 0 && search.view?.state === 'done' && (
-        <Message kind="empty" title={t('search.nothing')} detail={t('search.nothingHelp')} />
+        <Message kind="empty" title={t('search.noResults')} detail={t('search.noResultsHelp')} />
       )}
     </>
   );
@@ -54,14 +54,14 @@ function Status({ search }: { readonly search: FollowedSearch }) {
       <div className="flex items-center justify-between gap-2">
         <p role="status">
           {view === null || view.total === 0
-            ? isRunning && t('work.reading')
+            ? isRunning && t('bulk.reading')
             : t('search.progress', {
                 found: count(view.found),
-                looked: count(view.done),
+                scanned: count(view.done),
                 total: count(view.total),
               })}
         </p>
-        {isRunning && <Button onClick={() => stopWork(search.id)}>{t('work.stop')}</Button>}
+        {isRunning && <Button onClick={() => stopWork(search.id)}>{t('bulk.stop')}</Button>}
       </div>
       {view?.state === 'stopped' && <p className="text-warn">{t('search.stopped')}</p>}
       {view !== null && (

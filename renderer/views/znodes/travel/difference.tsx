@@ -14,11 +14,11 @@ import { useFormats } from '../../use-formats.ts';
 type Listed = TreeDifference['listed'][number];
 
 const words = {
-  added: { label: 'travel.added', tone: 'ok' },
-  changed: { label: 'travel.changed', tone: 'warn' },
-  removed: { label: 'travel.removed', tone: 'bad' },
-  kept: { label: 'travel.kept', tone: 'idle' },
-  skipped: { label: 'travel.skipped', tone: 'idle' },
+  added: { label: 'transfer.added', tone: 'ok' },
+  changed: { label: 'transfer.changed', tone: 'warn' },
+  removed: { label: 'transfer.removed', tone: 'bad' },
+  kept: { label: 'transfer.kept', tone: 'idle' },
+  skipped: { label: 'transfer.skipped', tone: 'idle' },
 } as const satisfies Readonly<Record<Listed['what'], { label: string; tone: Tone }>>;
 
 /** Longer lists scroll. */
@@ -45,7 +45,7 @@ export function Difference(props: {
             </Tag>
           ),
         )}
-        <span className="text-ink-3">{t('travel.unchanged', { count: difference.unchanged })}</span>
+        <span className="text-ink-3">{t('transfer.unchanged', { count: difference.unchanged })}</span>
         <LostCounters difference={difference} />
       </p>
       {difference.listed.length > 0 && (
@@ -54,7 +54,7 @@ export function Difference(props: {
           style={{ height: `${(Math.min(difference.listed.length, rowsShown) + 1) * 1.75 + 0.125}rem` }}
         >
           <DataTable
-            label={t('travel.list')}
+            label={t('transfer.list')}
             rows={difference.listed}
             keyOf={({ path }) => path}
             selected={open?.path ?? null}
@@ -68,7 +68,7 @@ export function Difference(props: {
               },
               {
                 key: 'what',
-                label: t('travel.what'),
+                label: t('transfer.action'),
                 track: '8rem',
                 order: ({ what }) => what,
                 cell: ({ what }) => t(words[what].label),
@@ -78,7 +78,7 @@ export function Difference(props: {
         </div>
       )}
       {total > difference.listed.length && (
-        <p className="text-xs text-ink-3">{t('travel.listed', { count: difference.listed.length })}</p>
+        <p className="text-xs text-ink-3">{t('transfer.listed', { count: difference.listed.length })}</p>
       )}
       {open !== null && <OneDifference key={open.path} listed={open} contentOf={props.contentOf} />}
     </div>
@@ -108,11 +108,11 @@ function OneDifference(props: {
     };
   }, [path, what, ask, contentOf]);
   if (texts === 'unread') return <p role="status">{t('znodes.unloaded')}</p>;
-  if (texts === 'unknown') return <p className="text-ink-3">{t('travel.noText')}</p>;
-  if (texts.before === texts.after) return <p className="text-ink-3">{t('travel.sameText')}</p>;
+  if (texts === 'unknown') return <p className="text-ink-3">{t('transfer.noText')}</p>;
+  if (texts.before === texts.after) return <p className="text-ink-3">{t('transfer.sameText')}</p>;
   return (
     <div className="flex max-h-52 flex-col">
-      <DiffView label={t('travel.diffOf', { path })} lines={lineDiff(texts)} />
+      <DiffView label={t('transfer.diffOf', { path })} lines={lineDiff(texts)} />
     </div>
   );
 }

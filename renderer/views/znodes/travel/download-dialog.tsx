@@ -51,9 +51,9 @@ export function DownloadDialog(props: { readonly paths: readonly string[]; reado
         ))}
       </ul>
       {props.paths.length > filesMax && (
-        <p className="mt-2 text-warn">{t('travel.tooManyFiles', { max: filesMax })}</p>
+        <p className="mt-2 text-warn">{t('transfer.tooManyFiles', { max: filesMax })}</p>
       )}
-      <p className="mt-3 text-ink-2">{t('travel.bundle')}</p>
+      <p className="mt-3 text-ink-2">{t('transfer.exportFormat')}</p>
       <DialogButtons>
         <Button onClick={props.onClose}>{t('common.close')}</Button>
       </DialogButtons>
@@ -64,7 +64,7 @@ export function DownloadDialog(props: { readonly paths: readonly string[]; reado
 function Outcome({ saved }: { readonly saved: Saved | undefined }) {
   const t = useTranslate();
   const { bytes, count } = useFormats();
-  if (saved === undefined) return <p className="text-ink-3">{t('travel.saving')}</p>;
+  if (saved === undefined) return <p className="text-ink-3">{t('transfer.saving')}</p>;
   if (!saved.outcome.ok)
     return (
       <div className="text-bad">
@@ -74,8 +74,8 @@ function Outcome({ saved }: { readonly saved: Saved | undefined }) {
   const { znodes, skipped, sizeBytes } = saved.outcome.value;
   return (
     <p>
-      {t('travel.saved', { znodes: count(znodes), size: bytes(sizeBytes) })}{' '}
-      {skipped > 0 && t('travel.leftOut', { count: skipped })}
+      {t('transfer.saved', { znodes: count(znodes), size: bytes(sizeBytes) })}{' '}
+      {skipped > 0 && t('transfer.skippedEphemerals', { count: skipped })}
     </p>
   );
 }

@@ -4,9 +4,9 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 
 const meanings = {
-  keep: 'travel.keepMeans',
-  overwrite: 'travel.overwriteMeans',
-  replace: 'travel.replaceMeans',
+  keep: 'transfer.keepHelp',
+  overwrite: 'transfer.overwriteHelp',
+  replace: 'transfer.replaceHelp',
 } as const;
 
 export function ExistingRuleField(props: {
@@ -16,14 +16,14 @@ export function ExistingRuleField(props: {
   const t = useTranslate();
   return (
     <div className="flex flex-col gap-1">
-      <span className="text-xs font-medium text-ink-2">{t('travel.existing')}</span>
+      <span className="text-xs font-medium text-ink-2">{t('transfer.existing')}</span>
       <Segmented
-        label={t('travel.existing')}
+        label={t('transfer.existing')}
         value={props.value}
         choices={[
-          { value: 'keep', label: t('travel.keep') },
-          { value: 'overwrite', label: t('travel.overwrite') },
-          { value: 'replace', label: t('travel.replace') },
+          { value: 'keep', label: t('transfer.keep') },
+          { value: 'overwrite', label: t('transfer.overwrite') },
+          { value: 'replace', label: t('transfer.replace') },
         ]}
         onChoose={props.onChange}
       />

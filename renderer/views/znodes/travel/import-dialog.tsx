@@ -42,7 +42,7 @@ export function ImportDialog(props: { readonly path: string; readonly onClose: (
   };
   return (
     <Dialog
-      title={t('travel.importTitle')}
+      title={t('transfer.importTitle')}
       closeLabel={t('common.close')}
       open
       size="wide"
@@ -51,8 +51,8 @@ export function ImportDialog(props: { readonly path: string; readonly onClose: (
       {sent.kind !== 'there' && <FileField onFile={(file) => void send(file)} />}
       {sent.kind === 'sending' && (
         <div className="mt-3 flex flex-col gap-1">
-          <p className="text-ink-2">{t('travel.sending', { name: sent.name })}</p>
-          <ProgressBar label={t('travel.sending', { name: sent.name })} done={sent.done} />
+          <p className="text-ink-2">{t('transfer.uploading', { name: sent.name })}</p>
+          <ProgressBar label={t('transfer.uploading', { name: sent.name })} done={sent.done} />
         </div>
       )}
       {sent.kind === 'failed' && (
@@ -82,9 +82,9 @@ function FileField({ onFile }: { readonly onFile: (file: File | undefined) => vo
       {/* The native input is hidden because its text follows the browser language. */}
       <label className="flex min-h-7 cursor-pointer items-center rounded-md border border-line bg-surface px-2.5 font-medium hover:border-line-strong hover:bg-hover has-focus-visible:outline-2 has-focus-visible:outline-offset-1 has-focus-visible:outline-accent">
         <input type="file" className="sr-only" onChange={({ target }) => onFile(target.files?.[0])} />
-        {t('travel.choose')}
+        {t('transfer.choose')}
       </label>
-      <p className="text-xs text-ink-3">{t('travel.formats')}</p>
+      <p className="text-xs text-ink-3">{t('transfer.formats')}</p>
     </div>
   );
 }
@@ -124,9 +124,9 @@ function Preview(props: {
         onClose();
       }}
     >
-      <p className="text-ink-2">{t('travel.from', { name: content.name, path: origin })}</p>
+      <p className="text-ink-2">{t('transfer.from', { name: content.name, path: origin })}</p>
       <Field
-        label={t('travel.into')}
+        label={t('transfer.into')}
         control={(ids) => (
           <TextInput
             {...ids}
@@ -139,7 +139,7 @@ function Preview(props: {
       />
       <ExistingRuleField value={existing} onChange={setExisting} />
       <PlanPreview state={state} contentOf={contentOf} />
-      {plan?.destroys === true && <p className="text-bad">{t('travel.backupFirst')}</p>}
+      {plan?.destroys === true && <p className="text-bad">{t('transfer.backupFirst')}</p>}
       <DialogButtons>
         <Button onClick={onClose}>{t('common.cancel')}</Button>
         <Button
@@ -148,7 +148,7 @@ function Preview(props: {
           tone={plan?.destroys === true ? 'danger' : 'primary'}
           disabled={writes === 0}
         >
-          {writes === 0 ? t('travel.nothingToDo') : t('travel.write', { count: writes })}
+          {writes === 0 ? t('transfer.nothingToDo') : t('transfer.write', { count: writes })}
         </Button>
       </DialogButtons>
     </form>

@@ -51,7 +51,7 @@ export function CopyDialog(props: {
   };
   return (
     <Dialog
-      title={t(aim === 'move' ? 'travel.moveTitle' : 'travel.copyTitle', { path: from })}
+      title={t(aim === 'move' ? 'transfer.moveTitle' : 'transfer.copyTitle', { path: from })}
       closeLabel={t('common.close')}
       open
       size="wide"
@@ -65,8 +65,8 @@ export function CopyDialog(props: {
         }}
       >
         <Field
-          label={t('travel.to')}
-          complaint={isElsewhere || to === from ? null : t('travel.intoItself')}
+          label={t('transfer.to')}
+          complaint={isElsewhere || to === from ? null : t('transfer.intoItself')}
           control={(ids) => (
             <TextInput
               {...ids}
@@ -88,7 +88,7 @@ export function CopyDialog(props: {
             tone={plan?.destroys === true ? 'danger' : 'primary'}
             disabled={plan === null}
           >
-            {t(aim === 'move' ? 'travel.move' : 'travel.copy')}
+            {t(aim === 'move' ? 'transfer.move' : 'transfer.copy')}
           </Button>
         </DialogButtons>
       </form>
@@ -101,12 +101,12 @@ function Notes({ aim, plan }: { readonly aim: 'copy' | 'move'; readonly plan: Re
   const skipped = plan?.difference.skipped ?? 0;
   return (
     <ul className="list-disc space-y-1 pl-4 text-ink-2">
-      {aim === 'move' && <li>{t('travel.noRename')}</li>}
-      <li>{t('travel.versions')}</li>
+      {aim === 'move' && <li>{t('transfer.noRename')}</li>}
+      <li>{t('transfer.versions')}</li>
       {skipped > 0 && (
-        <li>{t(aim === 'move' ? 'travel.ephemeralsStay' : 'travel.ephemerals', { count: skipped })}</li>
+        <li>{t(aim === 'move' ? 'transfer.ephemeralsStay' : 'transfer.ephemerals', { count: skipped })}</li>
       )}
-      {plan?.destroys === true && <li className="text-bad">{t('travel.backupFirst')}</li>}
+      {plan?.destroys === true && <li className="text-bad">{t('transfer.backupFirst')}</li>}
     </ul>
   );
 }

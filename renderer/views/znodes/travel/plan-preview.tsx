@@ -12,7 +12,7 @@ export function PlanPreview(props: {
 }) {
   const t = useTranslate();
   return (
-    <CommandAnswer state={props.state} waiting={t('travel.planning')}>
+    <CommandAnswer state={props.state} waiting={t('transfer.planning')}>
       {({ difference }) => <Difference difference={difference} contentOf={props.contentOf} />}
     </CommandAnswer>
   );

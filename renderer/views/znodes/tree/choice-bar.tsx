@@ -26,11 +26,11 @@ export function ChoiceBar() {
   return (
     <div
       role="toolbar"
-      aria-label={t('tree.chosen', { count: chosen.size })}
+      aria-label={t('tree.selectedCount', { count: chosen.size })}
       className="flex shrink-0 flex-wrap items-center justify-end gap-1 border-t border-line bg-accent-soft px-2.5 py-1.5 text-sm"
     >
       <span className="mr-auto shrink-0 whitespace-nowrap" role="status">
-        {t('tree.chosen', { count: chosen.size })}
+        {t('tree.selectedCount', { count: chosen.size })}
       </span>
       <Button
         changes
@@ -53,7 +53,7 @@ export function ChoiceBar() {
         <ClipboardCopy size="0.875rem" aria-hidden />
       </IconButton>
       <IconButton
-        label={t('tree.chooseNone')}
+        label={t('tree.clearSelection')}
         onClick={() => tell({ kind: 'tree.chosen', paths: new Set() })}
       >
         <X size="0.875rem" aria-hidden />

@@ -19,7 +19,7 @@ export function TreeFooter({ tree }: { readonly tree: TreeState }) {
         <span className="truncate font-mono">{path}</span>
         <span className="whitespace-nowrap">
           {isFiltered
-            ? t('tree.passing', { total: count(total), all: count(directory.all ?? total) })
+            ? t('tree.matching', { total: count(total), all: count(directory.all ?? total) })
             : t('znodes.loaded', { loaded: count(loadedChildren(directory)), total: count(total) })}
         </span>
       </p>

@@ -136,7 +136,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
           size="0.75rem"
           className="shrink-0 text-accent"
           role="img"
-          aria-label={t('panes.isBeside')}
+          aria-label={t('panes.inOtherPane')}
         />
       )}
       {row.mark !== null && <NewsDot mark={row.mark} />}
@@ -145,7 +145,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
           size="0.75rem"
           className="shrink-0 text-bad"
           role="img"
-          aria-label={t(row.nature.owner === 'gone' ? 'tree.ownerGone' : 'tree.ownerSilent')}
+          aria-label={t(row.nature.owner === 'gone' ? 'tree.ownerGone' : 'tree.ownerUnresponsive')}
         />
       )}
       {edited && (

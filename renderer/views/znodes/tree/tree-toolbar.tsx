@@ -41,7 +41,7 @@ export function TreeToolbar() {
         <MenuSeparator />
         <MenuItem
           icon={<Eye size="0.875rem" />}
-          label={t('tree.catchUp')}
+          label={t('tree.markSeen')}
           onSelect={() => {
             for (const path of expanded) tell({ kind: 'directory.caughtUp', path });
           }}

@@ -53,7 +53,7 @@ export function ZnodeMenu(props: {
     <MenuAt at={at} returnTo={props.returnTo} onClose={props.onClose}>
       <MenuItem
         icon={<SquareCheckBig {...icon} />}
-        label={t(chosen.has(path) ? 'tree.unchoose' : 'tree.choose')}
+        label={t(chosen.has(path) ? 'tree.deselect' : 'tree.select')}
         hint={t('tree.spaceKey')}
         disabled={path === '/'}
         onSelect={() => {
@@ -99,7 +99,7 @@ export function ZnodeMenu(props: {
         icon={<Trash2 {...icon} />}
         tone="danger"
         changes
-        label={doomed.length > 1 ? t('tree.deleteChosen', { count: doomed.length }) : t('tree.delete')}
+        label={doomed.length > 1 ? t('tree.deleteSelected', { count: doomed.length }) : t('tree.delete')}
         disabled={isOwn}
         onSelect={() => begin({ kind: 'delete', paths: doomed })}
       />

@@ -43,13 +43,13 @@ export function ContentDiff(props: {
           − {before.label} <span aria-hidden>·</span> + {after.label}
         </span>
         <span className="ml-auto flex items-center gap-3">
-          {inLines !== null && <Switch label={t('value.layOut')} on={isInLines} onChange={setWantsLines} />}
+          {inLines !== null && <Switch label={t('value.format')} on={isInLines} onChange={setWantsLines} />}
           <Segmented<DiffLayout>
             label={t('diff.layout')}
             value={layout}
             choices={[
               { value: 'unified', label: t('diff.unified') },
-              { value: 'beside', label: t('diff.beside') },
+              { value: 'beside', label: t('diff.sideBySide') },
             ]}
             onChoose={setLayout}
           />

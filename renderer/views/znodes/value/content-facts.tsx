@@ -23,14 +23,14 @@ export function ContentFacts(props: {
     facts.push(
       t('content.lines', { count: lines }),
       content.lineEnd === 'crlf' ? 'CRLF' : 'LF',
-      content.text.endsWith('\n') ? t('content.endsWithNewline') : t('content.endsWithout'),
+      content.text.endsWith('\n') ? t('content.endsWithNewline') : t('content.noTrailingNewline'),
     );
   }
   if (packing !== null)
     facts.push(
       packedBytes === null
-        ? t('content.packedAgain', { packing })
-        : t('content.packed', { packing, size: bytes(packedBytes) }),
+        ? t('content.compressedOnWrite', { packing })
+        : t('content.compressed', { packing, size: bytes(packedBytes) }),
     );
   if (props.editing !== undefined) facts.push(props.editing);
   return <span className="text-xs text-ink-3">{facts.join(' · ')}</span>;

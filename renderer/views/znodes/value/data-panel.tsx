@@ -8,6 +8,6 @@ import { ValueViewer } from './value-viewer.tsx';
 export function DataPanel({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
   const opened = useOpenedValue(value);
-  if (opened === null) return <Message kind="waiting" title={t('value.unpacking')} />;
+  if (opened === null) return <Message kind="waiting" title={t('value.decompressing')} />;
   return <ValueViewer key={value.path} opened={opened} />;
 }

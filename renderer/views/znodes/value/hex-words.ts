@@ -10,9 +10,9 @@ export function useHexWords(): HexWords {
       place: ({ at, byte }) => {
         const offset = `0x${at.toString(16)}`;
         if (byte === null) return t('hex.end', { offset });
-        return t('hex.place', { offset, byte: byte.toString(16).padStart(2, '0'), decimal: byte });
+        return t('hex.position', { offset, byte: byte.toString(16).padStart(2, '0'), decimal: byte });
       },
-      chosen: (count) => t('hex.chosen', { count }),
+      chosen: (count) => t('hex.selected', { count }),
       insert: t('hex.insert'),
       asText: t('hex.asText'),
       find: t('hex.find'),

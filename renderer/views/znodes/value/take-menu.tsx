@@ -52,13 +52,13 @@ export function TakeMenu(props: { readonly opened: OpenedValue; readonly content
         <MenuHeading>{t('value.file')}</MenuHeading>
         <MenuItem
           icon={save}
-          label={opened.packing === null ? t('value.download') : t('value.downloadPacked')}
+          label={opened.packing === null ? t('value.download') : t('value.downloadCompressed')}
           onSelect={() => saveFile(name, decodeBytes(data))}
         />
         {opened.packing !== null && (
           <MenuItem
             icon={save}
-            label={t('value.downloadUnpacked')}
+            label={t('value.downloadDecompressed')}
             onSelect={() => saveFile(`${name}.unpacked`, opened.bytes)}
           />
         )}

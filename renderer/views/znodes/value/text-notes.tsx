@@ -33,7 +33,7 @@ export function TextNotes(props: {
       {problem !== null && (
         <li className="text-bad">
           <PlaceButton place={problem} onGo={props.onGo}>
-            {t('syntax.place', {
+            {t('syntax.position', {
               language: languageNames[language],
               line: problem.line,
               column: problem.column,
@@ -46,7 +46,7 @@ export function TextNotes(props: {
       {invisible.map(({ kind, count, line }) => (
         <li key={kind} className="text-warn">
           <PlaceButton place={{ line, column: 1 }} onGo={props.onGo}>
-            {t('invisible.place', { line })}
+            {t('invisible.position', { line })}
           </PlaceButton>{' '}
           {invisibleWords(t, kind, count)}
         </li>
@@ -76,7 +76,7 @@ function SyntaxWords({ problem: { what } }: { readonly problem: SyntaxProblem })
   const t = useTranslate();
   switch (what.kind) {
     case 'ends':
-      return t('syntax.ends');
+      return t('syntax.unexpectedEnd');
     case 'unexpected':
       return t('syntax.unexpected', { found: what.found });
     case 'said':

@@ -44,7 +44,7 @@ export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
       {bytes.length === 0 && <p className="text-ink-3">{t('znode.dataEmpty')}</p>}
       {text === null && (
         <p className="text-xs text-ink-3">
-          {foreign === null ? t('value.notText') : t('value.foreign', { format: foreign })}
+          {foreign === null ? t('value.notText') : t('value.binaryFormat', { format: foreign })}
         </p>
       )}
       {bytes.length > 0 && content.kind === 'bytes' && (
@@ -81,8 +81,8 @@ function TextViewer({ text, view }: { readonly text: string; readonly view: Excl
     <>
       {canLayOut && (
         <div className="flex shrink-0 items-center gap-2 text-xs text-ink-3">
-          <Switch label={t('value.layOut')} on={isLaidOut} onChange={setWantsLayout} />
-          {isLaidOut && shown !== text && t('value.laidOut')}
+          <Switch label={t('value.format')} on={isLaidOut} onChange={setWantsLayout} />
+          {isLaidOut && shown !== text && t('value.formatted')}
         </div>
       )}
       <TextNotes text={text} language={view} problem={problem} onGo={setPlace} />

@@ -59,7 +59,7 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
       <p className="font-medium">{t('delete.counted', { count: znodes })}</p>
       <Paths survey={survey} />
       <Facts survey={survey} />
-      <p className="text-ink-2">{t('delete.does')}</p>
+      <p className="text-ink-2">{t('delete.subtreeHelp')}</p>
       {hasBackups && (
         <Checkbox label={t('delete.withBackup')} checked={withBackup} onChange={setWithBackup} />
       )}
@@ -97,7 +97,7 @@ function Paths({ survey }: { readonly survey: SubtreeSurvey }) {
               <li key={path} className="flex justify-between gap-4">
                 <span>{path}</span>
                 <span className="font-sans whitespace-nowrap text-ink-3">
-                  {isReserved ? t('delete.stays') : count(znodes)}
+                  {isReserved ? t('delete.reservedKept') : count(znodes)}
                 </span>
               </li>
             ))}
@@ -124,6 +124,6 @@ function Facts({ survey }: { readonly survey: SubtreeSurvey }) {
     });
   }
   if (guarded > 0)
-    facts.push({ name: t('delete.guarded'), value: t('delete.guardedBy', { count: guarded }) });
+    facts.push({ name: t('delete.protected'), value: t('delete.protectedCount', { count: guarded }) });
   return <FactList facts={facts} />;
 }

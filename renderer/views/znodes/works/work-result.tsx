@@ -12,7 +12,7 @@ export function WorkResult({ work, view }: { readonly work: TreeWork; readonly v
   const { outcome, error, state } = view;
   return (
     <div role="status" className="flex flex-col gap-1 text-ink-2">
-      {state === 'stopped' && <p>{t('work.stopped')}</p>}
+      {state === 'stopped' && <p>{t('bulk.stopped')}</p>}
       {error !== null && state !== 'stopped' && (
         <div className="text-bad">
           <FailureText failure={error} />
@@ -28,14 +28,14 @@ export function WorkResult({ work, view }: { readonly work: TreeWork; readonly v
       {outcome?.kind === 'written' && (
         <>
           <p>
-            {t('work.written', {
+            {t('bulk.written', {
               added: outcome.plan.difference.added,
               changed: outcome.plan.difference.changed,
               removed: outcome.plan.difference.removed,
             })}
           </p>
           <p className={outcome.differing === 0 ? 'text-ok' : 'text-warn'}>
-            {outcome.differing === 0 ? t('work.same') : t('work.differing', { count: outcome.differing })}
+            {outcome.differing === 0 ? t('bulk.verified') : t('bulk.differing', { count: outcome.differing })}
           </p>
           <LostCounters difference={outcome.plan.difference} />
           {outcome.before !== null && <BackupLink name={outcome.before} />}
@@ -48,15 +48,15 @@ export function WorkResult({ work, view }: { readonly work: TreeWork; readonly v
 
 function SourceFate({ source }: { readonly source: Deletion | null }) {
   const t = useTranslate();
-  if (source === null) return <p className="text-warn">{t('work.sourceKept')}</p>;
-  return source.left === 0 ? <p>{t('work.sourceGone')}</p> : <Deleted deletion={source} />;
+  if (source === null) return <p className="text-warn">{t('bulk.sourceKept')}</p>;
+  return source.left === 0 ? <p>{t('bulk.sourceDeleted')}</p> : <Deleted deletion={source} />;
 }
 
 const reasons = {
-  changed: 'work.left.changed',
-  hasChildren: 'work.left.hasChildren',
-  ephemeral: 'work.left.ephemeral',
-  failed: 'work.left.failed',
+  changed: 'bulk.left.changed',
+  hasChildren: 'bulk.left.hasChildren',
+  ephemeral: 'bulk.left.ephemeral',
+  failed: 'bulk.left.failed',
 } as const;
 const leftShownMax = 20;
 
@@ -65,10 +65,10 @@ function Deleted({ deletion }: { readonly deletion: Deletion }) {
   const { deleted, left, leftListed } = deletion;
   return (
     <>
-      <p>{t('work.deleted', { count: deleted })}</p>
+      <p>{t('bulk.deleted', { count: deleted })}</p>
       {left > 0 && (
         <details>
-          <summary className="cursor-pointer text-warn">{t('work.left', { count: left })}</summary>
+          <summary className="cursor-pointer text-warn">{t('bulk.left', { count: left })}</summary>
           <ul className="mt-1 text-xs">
             {leftListed.slice(0, leftShownMax).map(({ path, why }) => (
               <li key={path} className="flex flex-wrap gap-x-2">
@@ -92,7 +92,7 @@ function BackupLink({ name }: { readonly name: string }) {
       href={routeHash({ screen: 'backups', backup: name, restoring: null })}
       className="underline underline-offset-2"
     >
-      {t('work.before')}
+      {t('bulk.backupLink')}
     </a>
   );
 }
@@ -111,7 +111,7 @@ function BringBack({ work }: { readonly work: Extract<TreeWork, { readonly kind:
       if (!brought.ok) return;
     }
   };
-  if (state.kind === 'done') return <p className="text-ok">{t('work.broughtBack')}</p>;
+  if (state.kind === 'done') return <p className="text-ok">{t('bulk.restored')}</p>;
   return (
     <>
       <Button
@@ -120,7 +120,7 @@ function BringBack({ work }: { readonly work: Extract<TreeWork, { readonly kind:
         className="self-start"
         onClick={() => void bringBack()}
       >
-        {t(state.kind === 'running' ? 'work.bringingBack' : 'work.bringBack')}
+        {t(state.kind === 'running' ? 'bulk.restoring' : 'bulk.restore')}
       </Button>
       {state.kind === 'failed' && (
         <div role="alert" className="text-bad">

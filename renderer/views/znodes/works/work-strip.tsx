@@ -69,21 +69,21 @@ function Running({ work: { id, view } }: { readonly work: FollowedWork }) {
       <ProgressBar label={label} done={total === 0 ? null : done / total} />
       <p className="flex items-center justify-between gap-2 text-xs text-ink-2">
         <span>
-          {label} {total > 0 && t('work.of', { done: count(done), total: count(total) })}
+          {label} {total > 0 && t('bulk.progress', { done: count(done), total: count(total) })}
         </span>
-        <Button onClick={() => stopWork(id)}>{t('work.stop')}</Button>
+        <Button onClick={() => stopWork(id)}>{t('bulk.stop')}</Button>
       </p>
     </>
   );
 }
 
 export const stepLabels = {
-  reading: 'work.reading',
-  backup: 'work.backup',
-  looking: 'work.looking',
-  writing: 'work.writing',
-  comparing: 'work.comparing',
-  deleting: 'work.deleting',
+  reading: 'bulk.reading',
+  backup: 'bulk.backup',
+  looking: 'bulk.scanning',
+  writing: 'bulk.writing',
+  comparing: 'bulk.comparing',
+  deleting: 'bulk.deleting',
 } as const;
 
 function titleOf(work: TreeWork, t: Translate): string {
@@ -91,12 +91,12 @@ function titleOf(work: TreeWork, t: Translate): string {
     case 'delete': {
       const [path = '/'] = work.paths;
       return work.paths.length === 1
-        ? t('work.delete', { path })
-        : t('work.deleteMany', { count: work.paths.length });
+        ? t('bulk.delete', { path })
+        : t('bulk.deleteMany', { count: work.paths.length });
     }
     case 'copy':
-      return t(work.move ? 'work.move' : 'work.copy', { from: work.from, to: work.to });
+      return t(work.move ? 'bulk.move' : 'bulk.copy', { from: work.from, to: work.to });
     case 'import':
-      return work.path === null ? t('work.import') : t('work.importInto', { path: work.path });
+      return work.path === null ? t('bulk.import') : t('bulk.importInto', { path: work.path });
   }
 }
