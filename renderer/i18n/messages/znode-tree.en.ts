@@ -76,7 +76,7 @@ export const en = {
   'search.asOfBackup': 'Results from the backup',
   'search.listed': 'Showing the first {max}.',
 
-  'work.list': 'Bulk operations',
+  'bulk.list': 'Bulk operations',
   'bulk.stop': 'Stop',
   'bulk.progress': '{done} of {total}',
   'bulk.reading': 'Reading the tree…',

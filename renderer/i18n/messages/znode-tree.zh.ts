@@ -79,7 +79,7 @@ export const zh = {
   'search.asOfBackup': '备份中的数据',
   'search.listed': '仅列出前 {max} 个。',
 
-  'work.list': '批量任务',
+  'bulk.list': '批量任务',
   'bulk.stop': '停止',
   'bulk.progress': '{done} / {total}',
   'bulk.reading': '正在读取数据…',

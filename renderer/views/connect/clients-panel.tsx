@@ -11,16 +11,16 @@ import { CodeText } from '../code-text.tsx';
 import { useHost } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
-import { KnownClients } from './known-clients.tsx';
+import { ConnectedClients } from './known-clients.tsx';
 import type { SnippetFile } from './snippet.ts';
 import { snippetsFor } from './snippets.ts';
 
 export function ClientsPanel() {
-  return useCan('members') ? <OwnClients /> : <ForeignClients />;
+  return useCan('members') ? <LocalClients /> : <RemoteClients />;
 }
 
 /** For a remote ensemble, only the connection string is known. */
-function ForeignClients() {
+function RemoteClients() {
   const t = useTranslate();
   const connect = useSelect(selectConnectString);
   return (
@@ -35,13 +35,13 @@ function ForeignClients() {
   );
 }
 
-function OwnClients() {
+function LocalClients() {
   const { command } = useHost();
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   if (ensemble === null) return <Message kind="waiting" title={t('app.loading')} />;
   const { connect, members, settings } = ensemble;
-  const encrypted = members.flatMap(({ report }) =>
+  const tlsAddresses = members.flatMap(({ report }) =>
     report?.tlsPort == null ? [] : [`127.0.0.1:${report.tlsPort}`],
   );
   const { superUser, superSubject } = settings.identities;
@@ -53,16 +53,16 @@ function OwnClients() {
           <Copyable label={t('connect.string')} text={connect} />
           <p className="mt-1.5 text-xs text-ink-3">{t('connect.stringHelp')}</p>
         </section>
-        {encrypted.length > 0 && (
+        {tlsAddresses.length > 0 && (
           <section>
             <h2 className="mb-1.5 text-sm font-semibold">{t('connect.tls')}</h2>
-            <Copyable label={t('connect.tls')} text={encrypted.join()} />
+            <Copyable label={t('connect.tls')} text={tlsAddresses.join()} />
             <p className="mt-1.5 mb-1.5 text-xs text-ink-3">{t('connect.tlsHelp')}</p>
             <Copyable label={t('connect.certificate')} text={`${command} certificates ann`} />
           </section>
         )}
         <Addresses members={members} />
-        <KnownClients />
+        <ConnectedClients />
         <section>
           <h2 className="mb-1 text-sm font-semibold">{t('connect.superUser')}</h2>
           <p className="text-sm text-ink-2">
@@ -123,10 +123,10 @@ function Addresses({ members }: { readonly members: readonly MemberView[] }) {
 
 function Snippets({ connect }: { readonly connect: string }) {
   const t = useTranslate();
-  const [chosen, choose] = useState('zkcli');
+  const [selectedId, setSelectedId] = useState('zkcli');
   const snippets = useMemo(() => snippetsFor(connect), [connect]);
-  const shown = snippets.find(({ id }) => id === chosen) ?? snippets[0];
-  if (shown === undefined) return null;
+  const snippet = snippets.find(({ id }) => id === selectedId) ?? snippets[0];
+  if (snippet === undefined) return null;
   return (
     <section aria-label={t('connect.snippets')} className="flex min-h-0 flex-col">
       <ul className="flex shrink-0 flex-wrap gap-1 border-b border-line px-4 py-2">
@@ -134,11 +134,11 @@ function Snippets({ connect }: { readonly connect: string }) {
           <li key={id}>
             <button
               type="button"
-              aria-pressed={id === shown.id}
-              onClick={() => choose(id)}
+              aria-pressed={id === snippet.id}
+              onClick={() => setSelectedId(id)}
               className={classNames(
                 'h-7 rounded-md px-2.5 text-sm font-medium',
-                id === shown.id ? 'bg-accent-soft text-accent' : 'text-ink-2 hover:bg-hover hover:text-ink',
+                id === snippet.id ? 'bg-accent-soft text-accent' : 'text-ink-2 hover:bg-hover hover:text-ink',
               )}
             >
               {name}
@@ -147,16 +147,16 @@ function Snippets({ connect }: { readonly connect: string }) {
         ))}
       </ul>
       <div className="flex min-h-0 grow flex-col gap-4 overflow-y-auto p-4">
-        <p className="max-w-prose text-sm text-ink-2">{t(shown.note)}</p>
-        {shown.files.map((file) => (
-          <File key={file.name ?? file.text} file={file} />
+        <p className="max-w-prose text-sm text-ink-2">{t(snippet.note)}</p>
+        {snippet.files.map((file) => (
+          <SnippetBlock key={file.name ?? file.text} file={file} />
         ))}
       </div>
     </section>
   );
 }
 
-function File({ file }: { readonly file: SnippetFile }) {
+function SnippetBlock({ file }: { readonly file: SnippetFile }) {
   const t = useTranslate();
   const { copyText } = useOperations();
   const label = file.name ?? t('connect.terminal');

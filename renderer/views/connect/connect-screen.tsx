@@ -6,7 +6,7 @@ import { Tabs } from '../../ui/tabs.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { ClientsPanel } from './clients-panel.tsx';
 import { ShellPanel } from './shell/shell-panel.tsx';
-import { WordsPanel } from './words-panel.tsx';
+import { FourLetterWordsPanel } from './words-panel.tsx';
 
 export function ConnectScreen() {
   const t = useTranslate();
@@ -21,7 +21,7 @@ export function ConnectScreen() {
         tabs={[
           { value: 'clients', label: t('connect.clients'), content: <ClientsPanel /> },
           { value: 'shell', label: t('connect.shell'), content: <ShellPanel /> },
-          { value: 'words', label: t('connect.fourLetterWords'), content: <WordsPanel /> },
+          { value: 'words', label: t('connect.fourLetterWords'), content: <FourLetterWordsPanel /> },
         ]}
         onChoose={(next) => replace({ screen: 'connect', part: next })}
       />

@@ -6,7 +6,7 @@ import { useReading } from '../use-reading.ts';
 
 const listedMax = 6;
 
-export function KnownClients() {
+export function ConnectedClients() {
   const t = useTranslate();
   const { reading } = useReading('session.list', { after: null, count: 100 }, { everyMs: 5_000 });
   const { last } = reading;

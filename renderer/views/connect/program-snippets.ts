@@ -1,7 +1,7 @@
 /** Small programs that connect and list the root, one for each client library. */
 import type { Snippet, SnippetTarget } from './snippet.ts';
 
-export function programs(target: SnippetTarget): readonly Snippet[] {
+export function programSnippets(target: SnippetTarget): readonly Snippet[] {
   // A JSON string is a valid literal in each of these languages.
   const connect = JSON.stringify(target.connect);
   return [java(connect), curator(connect), kazoo(connect), node(connect), go(target), c(connect)];

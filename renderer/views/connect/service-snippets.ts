@@ -6,14 +6,14 @@
 import { shellQuote } from '../../../cluster/base/command-text.ts';
 import type { Snippet, SnippetTarget } from './snippet.ts';
 
-export function services(target: SnippetTarget): readonly Snippet[] {
+export function serviceSnippets(target: SnippetTarget): readonly Snippet[] {
   return [kafka(target), hbase(target), hdfs(target), solr(target), clickhouse(target)];
 }
 
-const xmlText = (text: string) =>
+const escapeXml = (text: string) =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 /** Java reads a properties file as ISO 8859-1, with backslash escapes. */
-const propertiesText = (text: string) =>
+const escapeProperty = (text: string) =>
   text.replace(/[^ -~]|\\/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 const kafka = ({ hosts, chroot }: SnippetTarget): Snippet => ({
@@ -27,7 +27,7 @@ const kafka = ({ hosts, chroot }: SnippetTarget): Snippet => ({
       text: `broker.id=0
 listeners=PLAINTEXT://127.0.0.1:9092
 log.dirs=/tmp/kafka-logs
-zookeeper.connect=${hosts}${propertiesText(chroot || '/kafka')}
+zookeeper.connect=${hosts}${escapeProperty(chroot || '/kafka')}
 zookeeper.session.timeout.ms=18000
 offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
@@ -39,7 +39,7 @@ transaction.state.log.min.isr=1`,
 
 const property = (name: string, value: string) => `  <property>
     <name>${name}</name>
-    <value>${xmlText(value)}</value>
+    <value>${escapeXml(value)}</value>
   </property>`;
 const configuration = (...properties: readonly string[]) =>
   `<configuration>\n${properties.join('\n')}\n</configuration>`;
@@ -112,7 +112,7 @@ ${servers
     const name = host.includes(':') ? `[${host}]` : host;
     return `    <node>\n      <host>${name}</host>\n      <port>${port}</port>\n    </node>`;
   })
-  .concat(chroot === '' ? [] : `    <root>${xmlText(chroot)}</root>`)
+  .concat(chroot === '' ? [] : `    <root>${escapeXml(chroot)}</root>`)
   .join('\n')}
   </zookeeper>
 </clickhouse>`,

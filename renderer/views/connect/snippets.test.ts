@@ -9,6 +9,6 @@ it.each([
   ['hbase', '<value>a:2181,[::1]:2182</value>'],
   ['clickhouse', '<port>2182</port>\n    </node>\n    <root>/q "&amp;"</root>'],
 ])('builds the %s example from the parsed servers and chroot', (id, text) => {
-  const snippet = snippetsFor('zk://a, [::1]:2182/q "&"/').find((one) => one.id === id);
+  const snippet = snippetsFor('zk://a, [::1]:2182/q "&"/').find((candidate) => candidate.id === id);
   expect(snippet?.files.map((file) => file.text).join('\n')).toContain(text);
 });

@@ -2,13 +2,13 @@
 
 import { shellQuote } from '../../../cluster/base/command-text.ts';
 import { formatConnectString, parseConnectString } from '../../../cluster/base/connect-string.ts';
-import { programs } from './program-snippets.ts';
-import { services } from './service-snippets.ts';
+import { programSnippets } from './program-snippets.ts';
+import { serviceSnippets } from './service-snippets.ts';
 import type { Snippet } from './snippet.ts';
 
 /** Returns the examples in display order, or none until a valid connection string is known. */
-export function snippetsFor(typed: string): readonly Snippet[] {
-  const parsed = parseConnectString(typed);
+export function snippetsFor(connectString: string): readonly Snippet[] {
+  const parsed = parseConnectString(connectString);
   if (!parsed.ok) return [];
   const connect = formatConnectString(parsed.value);
   const target = { ...parsed.value, connect, hosts: formatConnectString({ ...parsed.value, chroot: '' }) };
@@ -18,5 +18,5 @@ export function snippetsFor(typed: string): readonly Snippet[] {
     note: 'connect.note.zkcli',
     files: [{ name: null, language: 'shell', text: `zkCli.sh -server ${shellQuote(connect)}` }],
   };
-  return [zkCli, ...programs(target), ...services(target)];
+  return [zkCli, ...programSnippets(target), ...serviceSnippets(target)];
 }

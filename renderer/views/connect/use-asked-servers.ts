@@ -4,17 +4,17 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 
-const none: readonly ServerLook[] = [];
+const noServers: readonly ServerLook[] = [];
 
-export interface AskedServers {
+export interface QueryTargets {
   readonly ids: readonly number[];
   readonly nameOf: (id: number) => string;
 }
 
-export function useAskedServers(): AskedServers {
+export function useQueryTargets(): QueryTargets {
   const t = useTranslate();
   const members = useSelect(selectMembers);
-  const servers = useSelect((state) => state.foreign?.servers ?? none);
+  const servers = useSelect((state) => state.foreign?.servers ?? noServers);
   return {
     ids: [...members.map(({ id }) => id), ...servers.map(({ number }) => number)],
     nameOf: (id) => servers.find(({ number }) => number === id)?.address ?? t('common.member', { id }),

@@ -17,10 +17,10 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { useAskedServers } from './use-asked-servers.ts';
-import { type WordRow, wordTable } from './word-table.ts';
+import { useQueryTargets } from './use-asked-servers.ts';
+import { type ResponseRow, parseResponseTable } from './word-table.ts';
 
-const meanings: Readonly<Record<AskingWord, LabelKey>> = {
+const descriptions: Readonly<Record<AskingWord, LabelKey>> = {
   ruok: 'fourLetter.ruok',
   srvr: 'fourLetter.srvr',
   mntr: 'fourLetter.mntr',
@@ -39,57 +39,57 @@ const meanings: Readonly<Record<AskingWord, LabelKey>> = {
   gtmk: 'fourLetter.gtmk',
 };
 
-interface Answered {
+interface QueryResult {
   readonly word: AskingWord;
   readonly atMs: number;
-  readonly answers: readonly {
+  readonly responses: readonly {
     readonly member: number;
     readonly outcome: Result<CommandOutput<'words.read'>, Failure>;
   }[];
 }
 
-export function WordsPanel() {
+export function FourLetterWordsPanel() {
   const t = useTranslate();
   const { ask } = useOperations();
-  const { ids, nameOf } = useAskedServers();
+  const { ids, nameOf } = useQueryTargets();
   const now = useSelect(selectNow);
   const age = useAge();
   const [word, setWord] = useState<AskingWord>('srvr');
-  const [chosen, choose] = useState('all');
-  const [look, setLook] = useState<'table' | 'raw'>('table');
-  const [answered, setAnswered] = useState<Answered | null>(null);
-  const asked = chosen === 'all' ? ids : ids.filter((id) => String(id) === chosen);
+  const [target, setTarget] = useState('all');
+  const [format, setFormat] = useState<'table' | 'raw'>('table');
+  const [result, setResult] = useState<QueryResult | null>(null);
+  const targetIds = target === 'all' ? ids : ids.filter((id) => String(id) === target);
 
-  async function put(next: AskingWord): Promise<void> {
-    const answers = await Promise.all(
-      asked.map(async (member) => ({ member, outcome: await ask('words.read', { member, word: next }) })),
+  async function sendWord(next: AskingWord): Promise<void> {
+    const responses = await Promise.all(
+      targetIds.map(async (member) => ({ member, outcome: await ask('words.read', { member, word: next }) })),
     );
-    setAnswered({ word: next, atMs: now, answers });
+    setResult({ word: next, atMs: now, responses });
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: resend only when the word or targets change.
-  useEffect(() => void put(word), [word, asked.join()]);
+  useEffect(() => void sendWord(word), [word, targetIds.join()]);
 
-  const isCurrent = answered?.word === word;
+  const isCurrent = result?.word === word;
   const texts = isCurrent
-    ? answered.answers.map(({ outcome }) => (outcome.ok ? outcome.value.text : null))
+    ? result.responses.map(({ outcome }) => (outcome.ok ? outcome.value.text : null))
     : [];
-  const rows = look === 'table' ? wordTable(texts) : null;
+  const rows = format === 'table' ? parseResponseTable(texts) : null;
   return (
     <div className="grid min-h-0 grow grid-cols-[15rem_minmax(0,1fr)]">
       <ul aria-label={t('fourLetter.list')} className="min-h-0 overflow-y-auto border-r border-line p-1.5">
-        {askingWords.map((one) => (
-          <li key={one}>
+        {askingWords.map((option) => (
+          <li key={option}>
             <button
               type="button"
-              aria-pressed={one === word}
-              onClick={() => setWord(one)}
+              aria-pressed={option === word}
+              onClick={() => setWord(option)}
               className={classNames(
                 'flex w-full flex-col rounded-md px-2 py-1 text-left',
-                one === word ? 'bg-accent-soft' : 'hover:bg-hover',
+                option === word ? 'bg-accent-soft' : 'hover:bg-hover',
               )}
             >
-              <span className="font-mono text-sm">{one}</span>
-              <span className="text-xs text-ink-3">{t(meanings[one])}</span>
+              <span className="font-mono text-sm">{option}</span>
+              <span className="text-xs text-ink-3">{t(descriptions[option])}</span>
             </button>
           </li>
         ))}
@@ -98,35 +98,35 @@ export function WordsPanel() {
         <div className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">
           <Segmented
             label={t('fourLetter.member')}
-            value={chosen}
+            value={target}
             choices={[
               { value: 'all', label: t('fourLetter.all') },
               ...ids.map((id) => ({ value: String(id), label: nameOf(id) })),
             ]}
-            onChoose={choose}
+            onChoose={setTarget}
           />
           <Segmented
             label={t('fourLetter.format')}
-            value={look}
+            value={format}
             choices={[
               { value: 'table', label: t('fourLetter.table') },
               { value: 'raw', label: t('fourLetter.raw') },
             ]}
-            onChoose={setLook}
+            onChoose={setFormat}
           />
-          <Button icon={<RefreshCw size="0.875rem" />} onClick={() => void put(word)}>
+          <Button icon={<RefreshCw size="0.875rem" />} onClick={() => void sendWord(word)}>
             {t('fourLetter.refresh')}
           </Button>
           {isCurrent && (
-            <span className="text-xs text-ink-3">{t('fourLetter.updated', { age: age(answered.atMs) })}</span>
+            <span className="text-xs text-ink-3">{t('fourLetter.updated', { age: age(result.atMs) })}</span>
           )}
         </div>
         <ScrollRegion label={t('fourLetter.response')} className="min-h-0 grow overflow-auto p-3 -outline-offset-2">
           {isCurrent &&
             (rows === null ? (
-              <RawAnswers answered={answered} />
+              <RawResponses result={result} />
             ) : (
-              <AnswerTable rows={rows} answered={answered} />
+              <ResponseTable rows={rows} result={result} />
             ))}
         </ScrollRegion>
       </div>
@@ -134,16 +134,16 @@ export function WordsPanel() {
   );
 }
 
-function AnswerTable({ rows, answered }: { readonly rows: readonly WordRow[]; readonly answered: Answered }) {
+function ResponseTable({ rows, result }: { readonly rows: readonly ResponseRow[]; readonly result: QueryResult }) {
   const t = useTranslate();
-  const { nameOf } = useAskedServers();
+  const { nameOf } = useQueryTargets();
   return (
     <>
       <table className="text-sm">
         <thead>
           <tr className="text-left text-xs text-ink-3">
             <th className="pr-6 pb-1 font-medium">{t('fourLetter.name')}</th>
-            {answered.answers.map(({ member }) => (
+            {result.responses.map(({ member }) => (
               <th key={member} className="pr-6 pb-1 font-medium whitespace-nowrap">
                 {nameOf(member)}
               </th>
@@ -159,9 +159,9 @@ function AnswerTable({ rows, answered }: { readonly rows: readonly WordRow[]; re
               >
                 {name}
               </th>
-              {values.map((value, at) => (
+              {values.map((value, index) => (
                 <td
-                  key={answered.answers[at]?.member}
+                  key={result.responses[index]?.member}
                   className="max-w-96 py-0.5 pr-6 align-top font-mono text-xs leading-5 break-words"
                 >
                   {value ?? t('common.unknown')}
@@ -171,18 +171,18 @@ function AnswerTable({ rows, answered }: { readonly rows: readonly WordRow[]; re
           ))}
         </tbody>
       </table>
-      <Failures answered={answered} />
+      <Failures result={result} />
     </>
   );
 }
 
-function RawAnswers({ answered }: { readonly answered: Answered }) {
+function RawResponses({ result }: { readonly result: QueryResult }) {
   const t = useTranslate();
-  const { nameOf } = useAskedServers();
+  const { nameOf } = useQueryTargets();
   const { duration } = useFormats();
   return (
     <>
-      {answered.answers.map(({ member, outcome }) =>
+      {result.responses.map(({ member, outcome }) =>
         outcome.ok ? (
           <section key={member} className="mb-4">
             <h3 className="text-xs text-ink-3">
@@ -195,15 +195,15 @@ function RawAnswers({ answered }: { readonly answered: Answered }) {
           </section>
         ) : null,
       )}
-      <Failures answered={answered} />
+      <Failures result={result} />
     </>
   );
 }
 
-function Failures({ answered }: { readonly answered: Answered }) {
+function Failures({ result }: { readonly result: QueryResult }) {
   const t = useTranslate();
-  const { nameOf } = useAskedServers();
-  return answered.answers.map(({ member, outcome }) =>
+  const { nameOf } = useQueryTargets();
+  return result.responses.map(({ member, outcome }) =>
     outcome.ok ? null : (
       <div key={member} className="mt-3 text-sm text-bad">
         <p className="font-medium">{t('fourLetter.noResponse', { name: nameOf(member) })}</p>

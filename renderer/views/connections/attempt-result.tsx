@@ -6,41 +6,41 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import type { CommandState } from '../use-command.ts';
-import { useServerState } from './server-state.tsx';
+import { useFormatServerState } from './server-state.tsx';
 
-export function AttemptResult({ attempt }: { readonly attempt: CommandState<ForeignView> }) {
+export function ConnectionTestResult({ attempt }: { readonly attempt: CommandState<ForeignView> }) {
   if (attempt.kind === 'failed')
     return (
       <div role="alert" className="text-bad">
         <FailureText failure={attempt.failure} />
       </div>
     );
-  return attempt.kind === 'done' ? <Found view={attempt.value} /> : null;
+  return attempt.kind === 'done' ? <TestDetails view={attempt.value} /> : null;
 }
 
-function Found({ view }: { readonly view: ForeignView }) {
+function TestDetails({ view }: { readonly view: ForeignView }) {
   const t = useTranslate();
-  const say = useServerState();
+  const formatState = useFormatServerState();
   const { session, hasRoot, servers } = view;
-  const isIn = session.kind === 'connected' && hasRoot !== false;
-  const Icon = isIn ? CircleCheck : CircleAlert;
-  const words = session.kind === 'connecting' ? session.words : null;
+  const isUsable = session.kind === 'connected' && hasRoot !== false;
+  const Icon = isUsable ? CircleCheck : CircleAlert;
+  const errorText = session.kind === 'connecting' ? session.words : null;
   return (
     <div role="status" className="rounded-md bg-sunken p-3">
       <p className="flex items-center gap-2 font-medium">
-        <Icon size="1rem" className={isIn ? 'text-ok' : 'text-bad'} aria-hidden />
+        <Icon size="1rem" className={isUsable ? 'text-ok' : 'text-bad'} aria-hidden />
         {session.kind === 'connected'
           ? hasRoot === false
             ? t('remote.noRoot', { path: chrootOf(view.connection.servers) })
             : t('connections.testPassed', { server: session.server })
           : t('remote.noSession')}
       </p>
-      {words !== null && <ServerText text={words} />}
+      {errorText !== null && <ServerText text={errorText} />}
       <ul className="mt-2 grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1 text-sm">
         {servers.map((server) => (
           <li key={server.number} className="contents">
             <span className="font-mono text-xs leading-5">{server.address}</span>
-            <span className="text-ink-2">{say(server)}</span>
+            <span className="text-ink-2">{formatState(server)}</span>
           </li>
         ))}
       </ul>

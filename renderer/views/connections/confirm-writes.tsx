@@ -13,7 +13,7 @@ import { EnvironmentTag } from './environment-tag.tsx';
 
 const listedMax = 8;
 
-const sentences: Partial<
+const writeLabels: Partial<
   Record<CommandName, 'notice.create' | 'notice.set' | 'notice.delete' | 'writes.acl'>
 > = {
   'znode.create': 'notice.create',
@@ -23,16 +23,16 @@ const sentences: Partial<
 };
 
 export function ConfirmWrites() {
-  const asked = useSelect((state) => state.writeQuestion);
-  return asked.length === 0 ? null : <Question asked={asked} />;
+  const writes = useSelect((state) => state.writeQuestion);
+  return writes.length === 0 ? null : <ConfirmDialog writes={writes} />;
 }
 
-function Question({ asked }: { readonly asked: readonly AskedWrite[] }) {
+function ConfirmDialog({ writes }: { readonly writes: readonly AskedWrite[] }) {
   const t = useTranslate();
   const { answerWrites } = useOperations();
   const connection = useSelect((state) => state.foreign?.connection ?? null);
-  const [lasts, setLasts] = useState(false);
-  const more = asked.length - listedMax;
+  const [remember, setRemember] = useState(false);
+  const more = writes.length - listedMax;
   return (
     <Dialog
       title={t('writes.title', { name: connection?.name ?? '' })}
@@ -43,18 +43,18 @@ function Question({ asked }: { readonly asked: readonly AskedWrite[] }) {
       <div className="flex flex-col items-start gap-3">
         {connection !== null && <EnvironmentTag environment={connection.environment} />}
         <ul className="w-full font-medium break-all">
-          {asked.slice(0, listedMax).map((write) => (
-            <li key={`${write.command} ${write.path}`}>{sentenceOf(t, write)}</li>
+          {writes.slice(0, listedMax).map((write) => (
+            <li key={`${write.command} ${write.path}`}>{describeWrite(t, write)}</li>
           ))}
           {more > 0 && <li className="font-normal text-ink-3">{t('delete.andMore', { count: more })}</li>}
         </ul>
-        <Checkbox label={t('writes.remember')} checked={lasts} onChange={setLasts} />
+        <Checkbox label={t('writes.remember')} checked={remember} onChange={setRemember} />
       </div>
       <DialogButtons>
         <Button autoFocus onClick={() => answerWrites(false, { lasts: false })}>
           {t('common.cancel')}
         </Button>
-        <Button tone="primary" onClick={() => answerWrites(true, { lasts })}>
+        <Button tone="primary" onClick={() => answerWrites(true, { lasts: remember })}>
           {t('writes.confirm')}
         </Button>
       </DialogButtons>
@@ -62,7 +62,7 @@ function Question({ asked }: { readonly asked: readonly AskedWrite[] }) {
   );
 }
 
-function sentenceOf(t: Translate, { command, path }: AskedWrite): string {
-  const known = sentences[command];
-  return known === undefined ? t('writes.subtree', { path }) : t(known, { path });
+function describeWrite(t: Translate, { command, path }: AskedWrite): string {
+  const label = writeLabels[command];
+  return label === undefined ? t('writes.subtree', { path }) : t(label, { path });
 }

@@ -2,6 +2,6 @@
 import type { ConnectionSettings } from '../../../cluster/api/connections.ts';
 
 export interface ConnectionFieldProps {
-  readonly wish: ConnectionSettings;
+  readonly settings: ConnectionSettings;
   readonly onChange: (change: Partial<ConnectionSettings>) => void;
 }

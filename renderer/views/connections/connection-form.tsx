@@ -12,7 +12,7 @@ import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
-import { AttemptResult } from './attempt-result.tsx';
+import { ConnectionTestResult } from './attempt-result.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
 import { environmentLooks, protectionLevels } from './connection-words.ts';
 import { LoginFields } from './login-fields.tsx';
@@ -21,40 +21,40 @@ import { TlsFields } from './tls-fields.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
 
 /** Defaults to read-only production, so that accepting the defaults cannot damage a real ensemble. */
-const blank: ConnectionSettings = {
+const defaultSettings: ConnectionSettings = {
   ...{ name: '', servers: '', environment: 'production', protection: 'readOnly', tls: null, login: null },
 };
-const usualProtection = { development: 'off', staging: 'confirm', production: 'readOnly' } as const;
+const defaultProtection = { development: 'off', staging: 'confirm', production: 'readOnly' } as const;
 
 export function ConnectionForm(props: {
   /** Null when creating a connection. */
-  readonly known: SavedConnection | null;
+  readonly existing: SavedConnection | null;
   readonly onClose: () => void;
 }) {
   const t = useTranslate();
-  const { again, enter } = useConnections();
-  const { known } = props;
-  const [wish, setWish] = useState<ConnectionSettings>(known === null ? blank : wishOf(known));
-  const [id, setId] = useState(known?.id ?? null);
-  const password = usePassword(known?.id ?? null);
+  const { refresh: again, enter } = useConnections();
+  const { existing } = props;
+  const [settings, setSettings] = useState<ConnectionSettings>(existing === null ? defaultSettings : toSettings(existing));
+  const [id, setId] = useState(existing?.id ?? null);
+  const password = usePassword(existing?.id ?? null);
   const attempt = useCommand('connection.try');
   const save = useCommand('connection.save');
   const open = useCommand('connection.open');
-  const isReady = wish.name.trim() !== '' && wish.servers.trim() !== '' && wish.login?.user !== '';
+  const isReady = settings.name.trim() !== '' && settings.servers.trim() !== '' && settings.login?.user !== '';
   const isBusy = [attempt, save, open].some(({ state }) => state.kind === 'running');
-  const typed = wish.login === null ? null : password.value;
+  const enteredPassword = settings.login === null ? null : password.value;
   const change = (changed: Partial<ConnectionSettings>): void => {
-    setWish({ ...wish, ...changed });
+    setSettings({ ...settings, ...changed });
     attempt.clear();
   };
-  const keep = async (next: 'open' | 'close'): Promise<void> => {
-    const saved = await save.give({ id, connection: wish });
+  const submit = async (next: 'open' | 'close'): Promise<void> => {
+    const saved = await save.give({ id, connection: settings });
     if (!saved.ok) return;
     setId(saved.value.id);
     again();
     if (!(await password.commit(saved.value))) return;
     if (next === 'close') return props.onClose();
-    const opened = await open.give({ id: saved.value.id, password: typed, anew: true });
+    const opened = await open.give({ id: saved.value.id, password: enteredPassword, anew: true });
     if (opened.ok) enter(opened.value.address);
   };
   return (
@@ -62,20 +62,20 @@ export function ConnectionForm(props: {
       className="flex flex-col gap-4"
       onSubmit={(event) => {
         event.preventDefault();
-        if (isReady && !isBusy) void keep('open');
+        if (isReady && !isBusy) void submit('open');
       }}
     >
-      <Place wish={wish} onChange={change} />
-      <Safety wish={wish} onChange={change} />
-      <LoginFields wish={wish} onChange={change} password={password} />
-      <TlsFields wish={wish} onChange={change} />
-      {known !== null && known.address !== null && (
+      <AddressFields settings={settings} onChange={change} />
+      <ProtectionFields settings={settings} onChange={change} />
+      <LoginFields settings={settings} onChange={change} password={password} />
+      <TlsFields settings={settings} onChange={change} />
+      {existing !== null && existing.address !== null && (
         <p className="text-xs text-ink-3">{t('connections.isOpen')}</p>
       )}
-      <AttemptResult attempt={attempt.state} />
-      {[save.state, open.state].map((state, at) =>
+      <ConnectionTestResult attempt={attempt.state} />
+      {[save.state, open.state].map((state, index) =>
         state.kind === 'failed' ? (
-          <div key={at === 0 ? 'save' : 'open'} role="alert" className="text-bad">
+          <div key={index === 0 ? 'save' : 'open'} role="alert" className="text-bad">
             <FailureText failure={state.failure} />
           </div>
         ) : null,
@@ -84,11 +84,11 @@ export function ConnectionForm(props: {
         <Button
           className="mr-auto"
           disabled={!isReady || isBusy}
-          onClick={() => void attempt.give({ connection: wish, password: typed })}
+          onClick={() => void attempt.give({ connection: settings, password: enteredPassword })}
         >
           {attempt.state.kind === 'running' ? t('connections.testing') : t('connections.test')}
         </Button>
-        <Button disabled={!isReady || isBusy} onClick={() => void keep('close')}>
+        <Button disabled={!isReady || isBusy} onClick={() => void submit('close')}>
           {t('connections.save')}
         </Button>
         <Button type="submit" tone="primary" disabled={!isReady || isBusy}>
@@ -99,7 +99,7 @@ export function ConnectionForm(props: {
   );
 }
 
-function Place({ wish, onChange }: ConnectionFieldProps) {
+function AddressFields({ settings, onChange }: ConnectionFieldProps) {
   const t = useTranslate();
   return (
     <div className="grid grid-cols-[minmax(10rem,1fr)_minmax(0,2.5fr)] gap-3">
@@ -110,7 +110,7 @@ function Place({ wish, onChange }: ConnectionFieldProps) {
             {...ids}
             autoFocus
             maxLength={40}
-            value={wish.name}
+            value={settings.name}
             onChange={({ target }) => onChange({ name: target.value })}
           />
         )}
@@ -122,7 +122,7 @@ function Place({ wish, onChange }: ConnectionFieldProps) {
           <TextInput
             {...ids}
             placeholder="zk1:2181,zk2:2181,zk3:2181/kafka"
-            value={wish.servers}
+            value={settings.servers}
             onChange={({ target }) => onChange({ servers: target.value })}
             className="font-mono text-xs"
           />
@@ -132,9 +132,9 @@ function Place({ wish, onChange }: ConnectionFieldProps) {
   );
 }
 
-function Safety({ wish, onChange }: ConnectionFieldProps) {
+function ProtectionFields({ settings, onChange }: ConnectionFieldProps) {
   const t = useTranslate();
-  const { environment, protection } = wish;
+  const { environment, protection } = settings;
   const isProduction = environment === 'production';
   return (
     <div className="flex flex-wrap items-start gap-x-6 gap-y-3">
@@ -144,7 +144,7 @@ function Safety({ wish, onChange }: ConnectionFieldProps) {
           label={t('connections.environment')}
           value={environment}
           choices={environments.options.map((value) => ({ value, label: t(environmentLooks[value].label) }))}
-          onChoose={(chosen) => onChange({ environment: chosen, protection: usualProtection[chosen] })}
+          onChoose={(selected) => onChange({ environment: selected, protection: defaultProtection[selected] })}
         />
       </div>
       <div className="min-w-0 grow basis-64">
@@ -157,8 +157,8 @@ function Safety({ wish, onChange }: ConnectionFieldProps) {
               disabled={isProduction}
               value={isProduction ? 'readOnly' : protection}
               onChange={({ target }) => {
-                const chosen = protections.safeParse(target.value).data;
-                if (chosen !== undefined) onChange({ protection: chosen });
+                const selected = protections.safeParse(target.value).data;
+                if (selected !== undefined) onChange({ protection: selected });
               }}
             >
               {protections.options.map((value) => (
@@ -174,6 +174,6 @@ function Safety({ wish, onChange }: ConnectionFieldProps) {
   );
 }
 
-function wishOf({ name, servers, environment, protection, tls, login }: SavedConnection): ConnectionSettings {
+function toSettings({ name, servers, environment, protection, tls, login }: SavedConnection): ConnectionSettings {
   return { name, servers, environment, protection, tls, login };
 }

@@ -14,7 +14,7 @@ import { type SavedConnection, useConnections } from './use-connections.ts';
 
 export function ConnectionList(props: {
   readonly saved: readonly SavedConnection[];
-  readonly onShow: (shown: ConnectionsDialog | null) => void;
+  readonly onShow: (dialog: ConnectionsDialog | null) => void;
 }) {
   const t = useTranslate();
   const { saved, onShow } = props;
@@ -41,18 +41,18 @@ export function ConnectionList(props: {
 
 function Row(props: {
   readonly connection: SavedConnection;
-  readonly onShow: (shown: ConnectionsDialog | null) => void;
+  readonly onShow: (dialog: ConnectionsDialog | null) => void;
 }) {
   const t = useTranslate();
-  const { again, goTo } = useConnections();
-  const forget = useCommand('connection.forget');
-  const [isDoomed, setDoomed] = useState(false);
-  const { id, name, servers, environment, isAsked } = props.connection;
+  const { refresh: again, goTo } = useConnections();
+  const deletion = useCommand('connection.forget');
+  const [isConfirming, setConfirming] = useState(false);
+  const { id, name, servers, environment, isAsked: isCurrent } = props.connection;
   const [problem, setProblem] = useState<string | null>(null);
   async function remove(): Promise<void> {
     const deleted = await desktopBridge()?.savePassword({ connection: id, password: null });
     if (deleted?.ok === false) return setProblem(deleted.error);
-    await forget.give({ id });
+    await deletion.give({ id });
     again();
   }
   return (
@@ -66,13 +66,13 @@ function Row(props: {
           {servers}
         </span>
       </span>
-      {isDoomed ? (
+      {isConfirming ? (
         <>
-          <Button onClick={() => setDoomed(false)}>{t('common.cancel')}</Button>
+          <Button onClick={() => setConfirming(false)}>{t('common.cancel')}</Button>
           <Button
             autoFocus
             tone="danger"
-            disabled={forget.state.kind === 'running'}
+            disabled={deletion.state.kind === 'running'}
             onClick={() => void remove()}
           >
             {t('connections.delete', { name })}
@@ -80,8 +80,8 @@ function Row(props: {
         </>
       ) : (
         <>
-          <Button disabled={isAsked} onClick={() => goTo(props.connection)}>
-            {isAsked ? t('ensembles.shown') : t('connections.goTo')}
+          <Button disabled={isCurrent} onClick={() => goTo(props.connection)}>
+            {isCurrent ? t('ensembles.shown') : t('connections.goTo')}
           </Button>
           <IconButton
             label={t('connections.edit', { name })}
@@ -89,7 +89,7 @@ function Row(props: {
           >
             <Pencil size="0.875rem" aria-hidden />
           </IconButton>
-          <IconButton label={t('connections.delete', { name })} onClick={() => setDoomed(true)}>
+          <IconButton label={t('connections.delete', { name })} onClick={() => setConfirming(true)}>
             <Trash2 size="0.875rem" aria-hidden />
           </IconButton>
         </>
@@ -99,9 +99,9 @@ function Row(props: {
           {problem}
         </p>
       )}
-      {forget.state.kind === 'failed' && (
+      {deletion.state.kind === 'failed' && (
         <div role="alert" className="w-full text-bad">
-          <FailureText failure={forget.state.failure} />
+          <FailureText failure={deletion.state.failure} />
         </div>
       )}
     </li>

@@ -14,11 +14,11 @@ export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
   const { tell } = useOperations();
   const { saved } = useConnections();
   const show = (connections: Shown | null) => tell({ kind: 'frame.changed', change: { connections } });
-  const known = shown.kind === 'list' ? undefined : saved.find(({ id }) => id === shown.id);
+  const connection = shown.kind === 'list' ? undefined : saved.find(({ id }) => id === shown.id);
   const titles = {
     list: t('connections.title'),
-    edit: known === undefined ? t('connections.new') : t('connections.edit', { name: known.name }),
-    open: t('connections.open', { name: known?.name ?? '' }),
+    edit: connection === undefined ? t('connections.new') : t('connections.edit', { name: connection.name }),
+    open: t('connections.open', { name: connection?.name ?? '' }),
   };
   return (
     <Dialog
@@ -32,12 +32,12 @@ export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
       <BlockedProvider why={null}>
         {shown.kind === 'list' && <ConnectionList saved={saved} onShow={show} />}
         {shown.kind === 'edit' && (
-          <ConnectionForm key={known?.id ?? 'new'} known={known ?? null} onClose={() => show(null)} />
+          <ConnectionForm key={connection?.id ?? 'new'} existing={connection ?? null} onClose={() => show(null)} />
         )}
-        {shown.kind === 'open' && known !== undefined && (
+        {shown.kind === 'open' && connection !== undefined && (
           <OpenConnection
-            connection={known}
-            onEdit={() => show({ kind: 'edit', id: known.id })}
+            connection={connection}
+            onEdit={() => show({ kind: 'edit', id: connection.id })}
             onClose={() => show(null)}
           />
         )}

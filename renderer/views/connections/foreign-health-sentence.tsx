@@ -9,16 +9,16 @@ import { classNames } from '../../ui/class-names.ts';
 import { healthLooks } from '../frame/health-looks.ts';
 import { foreignHealthSentence } from '../frame/health-words.ts';
 
-const unknown = { icon: CircleHelp, colors: 'bg-sunken text-ink-2' } as const;
+const unknownStyle = { icon: CircleHelp, colors: 'bg-sunken text-ink-2' } as const;
 
 export function ForeignHealthSentence() {
   const t = useTranslate();
-  const foreign = useSelect((state) => state.foreign);
+  const remote = useSelect((state) => state.foreign);
   const live = useSelect(selectIsLive);
-  if (foreign === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
-  const { level } = foreignHealth(foreign);
+  if (remote === null) return <p className="truncate text-ink-3">{t('health.unknown')}</p>;
+  const { level } = foreignHealth(remote);
   const { icon: Icon, colors } =
-    level === 'unknown' ? unknown : healthLooks[level === 'shut' ? 'noQuorum' : level];
+    level === 'unknown' ? unknownStyle : healthLooks[level === 'shut' ? 'noQuorum' : level];
   return (
     <a
       href={routeHash(entryRoutes.overview)}
@@ -29,7 +29,7 @@ export function ForeignHealthSentence() {
     >
       <Icon size="1rem" className="shrink-0" aria-hidden />
       <span role="status" className="truncate">
-        {foreignHealthSentence(t, foreign)}
+        {foreignHealthSentence(t, remote)}
       </span>
     </a>
   );

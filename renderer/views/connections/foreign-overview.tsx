@@ -19,20 +19,20 @@ import { ServerTable } from './server-table.tsx';
 
 export function ForeignOverview() {
   const t = useTranslate();
-  const foreign = useSelect((state) => state.foreign);
-  if (foreign === null) return <Message kind="waiting" title={t('foreign.asking')} />;
+  const remote = useSelect((state) => state.foreign);
+  if (remote === null) return <Message kind="waiting" title={t('foreign.asking')} />;
   return (
     <div className="flex flex-col gap-2.5 p-2.5">
       <h2 className="sr-only">{t('nav.overview')}</h2>
-      <Trouble foreign={foreign} />
+      <ProblemBanner remote={remote} />
       <Panel
         title={t('remote.servers')}
         aside={<span className="text-xs text-ink-3">{t('remote.pollInterval')}</span>}
       >
-        <ServerTable servers={foreign.servers} />
+        <ServerTable servers={remote.servers} />
       </Panel>
       <div className="grid grid-cols-[repeat(auto-fit,minmax(22rem,1fr))] items-start gap-2.5">
-        <Connection foreign={foreign} />
+        <Connection remote={remote} />
         <Panel title={t('remote.features')}>
           <div className="flex flex-col gap-2 px-3 pb-3 text-ink-2">
             <p>{t('remote.supported')}</p>
@@ -44,10 +44,10 @@ export function ForeignOverview() {
   );
 }
 
-function Trouble({ foreign }: { readonly foreign: ForeignView }) {
+function ProblemBanner({ remote }: { readonly remote: ForeignView }) {
   const t = useTranslate();
   const { tell } = useOperations();
-  const { session, hasRoot, connection } = foreign;
+  const { session, hasRoot, connection } = remote;
   const open = () =>
     tell({ kind: 'frame.changed', change: { connections: { kind: 'open', id: connection.id } } });
   if (session.kind === 'connecting' && session.words !== null)
@@ -65,10 +65,10 @@ function Trouble({ foreign }: { readonly foreign: ForeignView }) {
   ) : null;
 }
 
-function Connection({ foreign }: { readonly foreign: ForeignView }) {
+function Connection({ remote }: { readonly remote: ForeignView }) {
   const t = useTranslate();
   const { tell } = useOperations();
-  const { connection, session } = foreign;
+  const { connection, session } = remote;
   const { id, servers, environment, login, tls } = connection;
   const edit = () => tell({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } });
   return (

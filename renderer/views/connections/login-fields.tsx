@@ -4,17 +4,17 @@ import { Field, Select, TextInput } from '../../ui/field.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
 import { PasswordField, type PasswordState } from './password-field.tsx';
 
-const helps = { digest: 'connections.digestHelp', sasl: 'connections.saslHelp' } as const;
+const schemeHelp = { digest: 'connections.digestHelp', sasl: 'connections.saslHelp' } as const;
 
 export function LoginFields(props: ConnectionFieldProps & { readonly password: PasswordState }) {
   const t = useTranslate();
-  const { wish, onChange } = props;
-  const { login } = wish;
+  const { settings, onChange } = props;
+  const { login } = settings;
   return (
     <div className="grid grid-cols-3 items-start gap-3">
       <Field
         label={t('connections.login')}
-        help={login === null ? t('connections.noAuthHelp') : t(helps[login.scheme])}
+        help={login === null ? t('connections.noAuthHelp') : t(schemeHelp[login.scheme])}
         control={(ids) => (
           <Select
             {...ids}

@@ -18,16 +18,16 @@ export function OpenConnection(props: {
   const { state, give } = useCommand('connection.open');
   const password = usePassword(props.connection.id);
   const { id, login } = props.connection;
-  const open = async (typed: string | null): Promise<void> => {
+  const open = async (enteredPassword: string | null): Promise<void> => {
     if (!(await password.commit(props.connection))) return;
-    const opened = await give({ id, password: typed, anew: true });
+    const opened = await give({ id, password: enteredPassword, anew: true });
     if (opened.ok) enter(opened.value.address);
   };
-  const begun = useRef(false);
+  const hasStarted = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once on mount.
   useEffect(() => {
-    if (login === null && !begun.current) void open(null);
-    begun.current = true;
+    if (login === null && !hasStarted.current) void open(null);
+    hasStarted.current = true;
   }, []);
   const isBusy = state.kind === 'running' || state.kind === 'done';
   return (

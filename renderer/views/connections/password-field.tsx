@@ -9,7 +9,7 @@ export type PasswordState = ReturnType<typeof usePassword>;
 
 /** `connection`: the id whose saved password is filled in; null for a new connection. */
 export function usePassword(connection: string | null) {
-  const [typed, setTyped] = useState<string | null>(null);
+  const [input, setInput] = useState<string | null>(null);
   const [saved, setSaved] = useState<string | null>(null);
   const [shouldSave, setShouldSave] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
@@ -24,7 +24,7 @@ export function usePassword(connection: string | null) {
         else setProblem(read.error);
       });
   }, [connection]);
-  const value = typed ?? saved ?? '';
+  const value = input ?? saved ?? '';
 
   /** Saves or deletes the password as chosen. Returns false if that failed; the field shows why. */
   async function commit({
@@ -39,7 +39,7 @@ export function usePassword(connection: string | null) {
     setProblem(result?.ok === false ? result.error : null);
     return result?.ok !== false || login === null;
   }
-  return { value, setTyped, shouldSave, setShouldSave, problem, commit };
+  return { value, setTyped: setInput, shouldSave, setShouldSave, problem, commit };
 }
 
 export function PasswordField(props: {
@@ -48,7 +48,7 @@ export function PasswordField(props: {
   readonly autoFocus?: true;
 }) {
   const t = useTranslate();
-  const { value, setTyped, shouldSave, setShouldSave, problem } = props.password;
+  const { value, setTyped: setInput, shouldSave, setShouldSave, problem } = props.password;
   return (
     <div className="flex flex-col gap-1">
       <Field
@@ -62,7 +62,7 @@ export function PasswordField(props: {
             type="password"
             className="max-w-72"
             value={value}
-            onChange={({ target }) => setTyped(target.value)}
+            onChange={({ target }) => setInput(target.value)}
           />
         )}
       />

@@ -18,20 +18,20 @@ const icons = { off: LockOpen, confirm: ShieldQuestion, readOnly: Lock } as cons
 
 export function ProtectionMenu() {
   const t = useTranslate();
-  const foreign = useSelect((state) => state.foreign);
+  const remote = useSelect((state) => state.foreign);
   const { state, give, clear } = useCommand('connection.protect');
-  const [wanted, setWanted] = useState<Protection | null>(null);
+  const [pendingLevel, setPendingLevel] = useState<Protection | null>(null);
   const trigger = useRef<HTMLButtonElement>(null);
-  if (foreign === null) return null;
-  const { protection, connection } = foreign;
+  if (remote === null) return null;
+  const { protection, connection } = remote;
   const Icon = icons[protection];
-  const choose = (chosen: Protection): void => {
-    const isLower = protection === 'readOnly' && chosen !== 'readOnly';
-    if (connection.environment === 'production' && isLower) setWanted(chosen);
-    else if (chosen !== protection) void give({ protection: chosen, name: '' });
+  const choose = (selected: Protection): void => {
+    const enablesWrites = protection === 'readOnly' && selected !== 'readOnly';
+    if (connection.environment === 'production' && enablesWrites) setPendingLevel(selected);
+    else if (selected !== protection) void give({ protection: selected, name: '' });
   };
   const close = (): void => {
-    setWanted(null);
+    setPendingLevel(null);
     clear();
   };
   return (
@@ -58,11 +58,11 @@ export function ProtectionMenu() {
       >
         <MenuHeading>{t('connections.protection')}</MenuHeading>
         {protections.options.map((level) => {
-          const Sign = icons[level];
+          const LevelIcon = icons[level];
           return (
             <MenuItem
               key={level}
-              icon={<Sign size="0.875rem" aria-hidden />}
+              icon={<LevelIcon size="0.875rem" aria-hidden />}
               label={t(protectionLevels[level].label)}
               detail={t(protectionLevels[level].help)}
               {...(level === protection ? { hint: t('protection.current') } : {})}
@@ -71,7 +71,7 @@ export function ProtectionMenu() {
           );
         })}
       </Menu>
-      {wanted !== null && (
+      {pendingLevel !== null && (
         <Dialog
           title={t('protection.unlock', { name: connection.name })}
           closeLabel={t('common.close')}
@@ -84,9 +84,9 @@ export function ProtectionMenu() {
             <ConfirmPhrase
               phrase={connection.name}
               request={t('protection.type', { name: connection.name })}
-              action={t(protectionLevels[wanted].label)}
+              action={t(protectionLevels[pendingLevel].label)}
               onConfirm={() =>
-                void give({ protection: wanted, name: connection.name }).then(({ ok }) => ok && close())
+                void give({ protection: pendingLevel, name: connection.name }).then(({ ok }) => ok && close())
               }
             >
               <Button onClick={close}>{t('common.cancel')}</Button>

@@ -2,7 +2,7 @@
 import type { ServerLook } from '../../../cluster/api/connections.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
-import { reachProblems } from './connection-words.ts';
+import { connectErrorLabels } from './connection-words.ts';
 
 /** Keyed by the mode that `srvr` reports. Unknown modes are shown verbatim. */
 const modes: Readonly<Record<string, LabelKey>> = {
@@ -13,22 +13,22 @@ const modes: Readonly<Record<string, LabelKey>> = {
   'read-only': 'remote.readOnlyMode',
 };
 
-export function useServerState(): (server: ServerLook) => string {
+export function useFormatServerState(): (server: ServerLook) => string {
   const t = useTranslate();
   return ({ state }) => {
     switch (state.kind) {
       case 'unknown':
         return t('foreign.asking');
       case 'answered': {
-        const known = Object.hasOwn(modes, state.mode) ? modes[state.mode] : undefined;
-        return known === undefined ? state.mode : t(known);
+        const label = Object.hasOwn(modes, state.mode) ? modes[state.mode] : undefined;
+        return label === undefined ? state.mode : t(label);
       }
       case 'notServing':
         return t('remote.notServing');
       case 'withheld':
         return t('remote.noSrvr');
       case 'unreachable':
-        return t(reachProblems[state.problem]);
+        return t(connectErrorLabels[state.problem]);
     }
   };
 }

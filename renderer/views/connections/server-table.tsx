@@ -7,7 +7,7 @@ import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { useServerState } from './server-state.tsx';
+import { useFormatServerState } from './server-state.tsx';
 
 const columns: readonly LabelKey[] = [
   'remote.server',
@@ -38,7 +38,7 @@ export function ServerTable({ servers }: { readonly servers: readonly ServerLook
         </thead>
         <tbody>
           {servers.map((server) => (
-            <Row key={server.number} server={server} all={servers} />
+            <Row key={server.number} server={server} servers={servers} />
           ))}
         </tbody>
       </table>
@@ -46,8 +46,8 @@ export function ServerTable({ servers }: { readonly servers: readonly ServerLook
   );
 }
 
-function Row({ server, all }: { readonly server: ServerLook; readonly all: readonly ServerLook[] }) {
-  const say = useServerState();
+function Row({ server, servers }: { readonly server: ServerLook; readonly servers: readonly ServerLook[] }) {
+  const formatState = useFormatServerState();
   const { address, state } = server;
   return (
     <tr className="border-t border-line align-top">
@@ -55,11 +55,11 @@ function Row({ server, all }: { readonly server: ServerLook; readonly all: reado
         {address}
       </th>
       {state.kind === 'answered' ? (
-        <Figures server={server} facts={state} all={all} />
+        <StatCells server={server} stats={state} servers={servers} />
       ) : (
         <td colSpan={columns.length - 1} className="py-1.5">
           <Tag tone={state.kind === 'unreachable' ? 'bad' : state.kind === 'notServing' ? 'warn' : 'idle'}>
-            {say(server)}
+            {formatState(server)}
           </Tag>{' '}
           {state.kind === 'unreachable' && <ServerText text={state.words} />}
         </td>
@@ -70,36 +70,36 @@ function Row({ server, all }: { readonly server: ServerLook; readonly all: reado
 
 const tones: Readonly<Record<string, Tone>> = { leader: 'accent', 'read-only': 'warn' };
 
-function Figures(props: {
+function StatCells(props: {
   readonly server: ServerLook;
-  readonly facts: ServerFacts;
-  readonly all: readonly ServerLook[];
+  readonly stats: ServerFacts;
+  readonly servers: readonly ServerLook[];
 }) {
   const t = useTranslate();
-  const say = useServerState();
+  const formatState = useFormatServerState();
   const { bytes, count, duration, span } = useFormats();
-  const { server, facts, all } = props;
-  const behind = transactionsBehind(server, all);
-  const { min, average, max } = facts.latencyMs;
-  const uptimeMs = facts.more?.uptimeMs ?? null;
+  const { server, stats, servers } = props;
+  const lag = transactionsBehind(server, servers);
+  const { min, average, max } = stats.latencyMs;
+  const uptimeMs = stats.more?.uptimeMs ?? null;
   const cell = 'py-1.5 pr-4 whitespace-nowrap';
   return (
     <>
       <td className={cell}>
-        <Tag tone={tones[facts.mode] ?? 'idle'}>{say(server)}</Tag>
+        <Tag tone={tones[stats.mode] ?? 'idle'}>{formatState(server)}</Tag>
         {uptimeMs !== null && (
           <span className="block text-xs text-ink-3">{t('remote.up', { span: span(uptimeMs) })}</span>
         )}
       </td>
       <td className={cell}>
-        <span className="font-mono text-xs">{facts.zxid}</span>
-        {behind !== null && behind > 0 && (
-          <span className="block text-xs text-ink-3">{t('remote.behind', { count: behind })}</span>
+        <span className="font-mono text-xs">{stats.zxid}</span>
+        {lag !== null && lag > 0 && (
+          <span className="block text-xs text-ink-3">{t('remote.behind', { count: lag })}</span>
         )}
       </td>
-      <td className={cell}>{count(facts.connections)}</td>
+      <td className={cell}>{count(stats.connections)}</td>
       <td className={cell}>
-        {facts.perSecond === null ? t('common.unknown') : count(Math.round(facts.perSecond))}
+        {stats.perSecond === null ? t('common.unknown') : count(Math.round(stats.perSecond))}
       </td>
       <td className={cell}>
         {duration(average)}
@@ -107,21 +107,21 @@ function Figures(props: {
           {t('remote.latencyRange', { min: duration(min), max: duration(max) })}
         </span>
       </td>
-      <td className={cell}>{count(facts.outstanding)}</td>
+      <td className={cell}>{count(stats.outstanding)}</td>
       <td className={cell}>
-        {count(facts.znodes)}
-        {facts.more !== null && (
-          <span className="block text-xs text-ink-3">{bytes(facts.more.dataBytes)}</span>
+        {count(stats.znodes)}
+        {stats.more !== null && (
+          <span className="block text-xs text-ink-3">{bytes(stats.more.dataBytes)}</span>
         )}
       </td>
       <td className={cell}>
-        {facts.more === null ? (
+        {stats.more === null ? (
           <span className="text-xs text-ink-3">{t('remote.noMntr')}</span>
         ) : (
-          count(facts.more.watches)
+          count(stats.more.watches)
         )}
       </td>
-      <td className={cell}>{facts.version}</td>
+      <td className={cell}>{stats.version}</td>
     </>
   );
 }

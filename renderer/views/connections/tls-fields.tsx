@@ -7,7 +7,7 @@ import { PathField } from '../path-field.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
 
 type Tls = NonNullable<ConnectionSettings['tls']>;
-const plain: Tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true };
+const defaultTls: Tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true };
 
 const files: readonly (readonly [keyof Omit<Tls, 'verifiesHost'>, LabelKey, LabelKey])[] = [
   ['caFile', 'connections.caFile', 'connections.caHelp'],
@@ -15,15 +15,15 @@ const files: readonly (readonly [keyof Omit<Tls, 'verifiesHost'>, LabelKey, Labe
   ['keyFile', 'connections.keyFile', 'connections.keyHelp'],
 ];
 
-export function TlsFields({ wish, onChange }: ConnectionFieldProps) {
+export function TlsFields({ settings, onChange }: ConnectionFieldProps) {
   const t = useTranslate();
-  const { tls } = wish;
+  const { tls } = settings;
   return (
     <div className="flex flex-col gap-2">
       <Checkbox
         label={t('connections.tls')}
         checked={tls !== null}
-        onChange={(checked) => onChange({ tls: checked ? plain : null })}
+        onChange={(checked) => onChange({ tls: checked ? defaultTls : null })}
       />
       {tls !== null && (
         <>

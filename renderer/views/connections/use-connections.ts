@@ -7,29 +7,29 @@ import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 
-const lookPeriodMs = 5_000;
+const pollIntervalMs = 5_000;
 
 export type SavedConnection = CommandOutput<'connection.list'>[number];
 
 export interface Connections {
   readonly saved: readonly SavedConnection[];
-  readonly again: () => void;
+  readonly refresh: () => void;
   /** Navigates to the connection's console, opening the connection first if needed. */
   readonly goTo: (connection: SavedConnection) => void;
   /** Navigates to the console at `address`. */
   readonly enter: (address: string) => void;
 }
 
-const none: readonly SavedConnection[] = [];
+const noConnections: readonly SavedConnection[] = [];
 
 export function useConnections(): Connections {
   const { visit, tell } = useOperations();
   const route = useSelect(selectRoute);
-  const { reading, again } = useReading('connection.list', {}, { everyMs: lookPeriodMs });
+  const { reading, again } = useReading('connection.list', {}, { everyMs: pollIntervalMs });
   const enter = (address: string) => visit(address, placeElsewhere(route, screensOf('foreign')));
   return {
-    saved: reading.last?.value ?? none,
-    again,
+    saved: reading.last?.value ?? noConnections,
+    refresh: again,
     enter,
     goTo: ({ id, address }) =>
       address === null

@@ -5,10 +5,10 @@ import { useFormats } from '../use-formats.ts';
 import { useReading } from '../use-reading.ts';
 import { operatorText } from './run-words.ts';
 
-export function BesideChoice(props: {
+export function CompareSelect(props: {
   readonly run: string;
   readonly drill: string;
-  readonly beside: string | null;
+  readonly comparedRun: string | null;
   readonly onChoose: (run: string | null) => void;
 }) {
   const t = useTranslate();
@@ -21,7 +21,7 @@ export function BesideChoice(props: {
   return (
     <Select
       aria-label={t('drillReport.compare')}
-      value={props.beside ?? ''}
+      value={props.comparedRun ?? ''}
       onChange={({ target }) => props.onChoose(target.value === '' ? null : target.value)}
       className="max-w-64"
     >

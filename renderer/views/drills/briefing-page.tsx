@@ -12,13 +12,13 @@ import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
 import { incidentName } from './catalogue-order.ts';
-import { Freshness } from './drill-card.tsx';
+import { LastPassed } from './drill-card.tsx';
 import { Level, Mode } from './drill-tags.tsx';
 import { PastRuns } from './past-runs.tsx';
 import { ScoreGuide } from './score-guide.tsx';
 import { Spoilers } from './spoilers.tsx';
 import { StartPanel } from './start-panel.tsx';
-import { UnderWay } from './under-way.tsx';
+import { ActiveDrillBanner } from './under-way.tsx';
 
 export function BriefingPage({ drill }: { readonly drill: string }) {
   const t = useTranslate();
@@ -26,7 +26,7 @@ export function BriefingPage({ drill }: { readonly drill: string }) {
   const briefing = reading.last?.value ?? null;
   return (
     <>
-      <UnderWay />
+      <ActiveDrillBanner />
       <div className="mx-auto max-w-6xl px-6 pt-4 pb-8">
         <a
           href={routeHash(entryRoutes.drills)}
@@ -55,7 +55,7 @@ export function BriefingPage({ drill }: { readonly drill: string }) {
 
 function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { span } = useFormats();
   const { summary, members, hints, limitMs } = briefing;
   return (
@@ -65,14 +65,14 @@ function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
           <span className="font-mono text-xs text-ink-3">{summary.id}</span>
           <Level level={summary.level} />
           <Mode mode={summary.mode} />
-          {summary.runs > 0 && <Freshness drill={summary} />}
+          {summary.runs > 0 && <LastPassed drill={summary} />}
         </p>
-        <h2 className="mt-1 text-2xl font-semibold">{say(summary.title)}</h2>
+        <h2 className="mt-1 text-2xl font-semibold">{localText(summary.title)}</h2>
         <p className="mt-3 max-w-[44rem] text-md whitespace-pre-line">
-          <CodeText text={say(briefing.briefing)} />
+          <CodeText text={localText(briefing.briefing)} />
         </p>
         <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>
-        <p className="text-md">{say(briefing.question)}</p>
+        <p className="text-md">{localText(briefing.question)}</p>
         <ul className="mt-5 flex flex-wrap gap-x-6 gap-y-1 text-ink-2">
           <li>{t('briefing.members', { count: members })}</li>
           <li>{t('briefing.limit', { time: span(limitMs) })}</li>
@@ -80,7 +80,7 @@ function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
         </ul>
         <Incidents briefing={briefing} />
         <ScoreGuide />
-        <SpoilersAsked drill={summary.id} />
+        <SpoilersToggle drill={summary.id} />
       </article>
       <div className="flex flex-col gap-4 min-[70rem]:sticky min-[70rem]:top-4">
         <StartPanel briefing={briefing} />
@@ -93,8 +93,8 @@ function Briefing({ briefing }: { readonly briefing: DrillBriefing }) {
 /** Shows only the incident names, because their descriptions often reveal the fault. */
 function Incidents({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
-  const say = useLocalText();
-  const names = briefing.summary.grounding.flatMap((text) => incidentName(say(text)) ?? []);
+  const localText = useLocalText();
+  const names = briefing.summary.grounding.flatMap((text) => incidentName(localText(text)) ?? []);
   if (names.length === 0) return null;
   return (
     <section aria-label={t('briefing.incidents')} className="mt-6">
@@ -110,12 +110,12 @@ function Incidents({ briefing }: { readonly briefing: DrillBriefing }) {
   );
 }
 
-function SpoilersAsked({ drill }: { readonly drill: string }) {
+function SpoilersToggle({ drill }: { readonly drill: string }) {
   const t = useTranslate();
-  const [asked, setAsked] = useState(false);
-  if (asked) return <Spoilers drill={drill} />;
+  const [isRevealed, setRevealed] = useState(false);
+  if (isRevealed) return <Spoilers drill={drill} />;
   return (
-    <Button className="mt-6" icon={<Eye size="0.875rem" aria-hidden />} onClick={() => setAsked(true)}>
+    <Button className="mt-6" icon={<Eye size="0.875rem" aria-hidden />} onClick={() => setRevealed(true)}>
       {t('briefing.showSpoilers')}
     </Button>
   );

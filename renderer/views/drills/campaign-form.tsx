@@ -12,33 +12,33 @@ import { Level } from './drill-tags.tsx';
 
 export function CampaignForm(props: {
   readonly drills: readonly DrillSummary[];
-  readonly onBegun: () => void;
+  readonly onCreated: () => void;
   readonly onCancel: () => void;
 }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { state, give } = useCommand('drill.beginCampaign');
   const [title, setTitle] = useState('');
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
 
-  async function begin(event: FormEvent): Promise<void> {
+  async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const drills = props.drills.map(({ id }) => id).filter((id) => chosen.has(id));
-    if ((await give({ title: title.trim(), drills })).ok) props.onBegun();
+    const drills = props.drills.map(({ id }) => id).filter((id) => selected.has(id));
+    if ((await give({ title: title.trim(), drills })).ok) props.onCreated();
   }
 
-  function choose(ids: readonly string[], isChosen: boolean): void {
-    const next = new Set(chosen);
+  function updateSelection(ids: readonly string[], isSelected: boolean): void {
+    const next = new Set(selected);
     for (const id of ids)
-      if (isChosen) next.add(id);
+      if (isSelected) next.add(id);
       else next.delete(id);
-    setChosen(next);
+    setSelected(next);
   }
 
   return (
     <form
       aria-label={t('campaigns.new')}
-      onSubmit={(event) => void begin(event)}
+      onSubmit={(event) => void submit(event)}
       className="mb-4 flex flex-col gap-3 rounded-lg border border-accent bg-surface p-4"
     >
       <Field
@@ -60,13 +60,13 @@ export function CampaignForm(props: {
         <p className="mt-1 mb-2 flex flex-wrap gap-2">
           {[1, 2, 3, 4, 5].map((level) => {
             const ids = props.drills.filter((drill) => drill.level === level).map(({ id }) => id);
-            const all = ids.length > 0 && ids.every((id) => chosen.has(id));
+            const allSelected = ids.length > 0 && ids.every((id) => selected.has(id));
             return (
               <Button
                 key={level}
-                aria-pressed={all}
+                aria-pressed={allSelected}
                 disabled={ids.length === 0}
-                onClick={() => choose(ids, !all)}
+                onClick={() => updateSelection(ids, !allSelected)}
               >
                 {t('campaigns.level', { level })}
               </Button>
@@ -77,12 +77,12 @@ export function CampaignForm(props: {
           {props.drills.map(({ id, title: name, level }) => (
             <li key={id}>
               <Checkbox
-                checked={chosen.has(id)}
-                onChange={(isChosen) => choose([id], isChosen)}
+                checked={selected.has(id)}
+                onChange={(isSelected) => updateSelection([id], isSelected)}
                 label={
                   <>
                     <span className="mr-1.5 font-mono text-xs text-ink-3">{id}</span>
-                    {say(name)}
+                    {localText(name)}
                     <span className="ml-2 inline-block">
                       <Level level={level} />
                     </span>
@@ -100,14 +100,14 @@ export function CampaignForm(props: {
       )}
       <div className="flex items-center justify-end gap-2">
         <span role="status" className="mr-auto text-ink-3">
-          {t('campaigns.selected', { count: chosen.size })}
+          {t('campaigns.selected', { count: selected.size })}
         </span>
         <Button onClick={props.onCancel}>{t('common.cancel')}</Button>
         <Button
           changes
           type="submit"
           tone="primary"
-          disabled={title.trim() === '' || chosen.size === 0 || state.kind === 'running'}
+          disabled={title.trim() === '' || selected.size === 0 || state.kind === 'running'}
         >
           {t('campaigns.create')}
         </Button>

@@ -22,7 +22,7 @@ export function CampaignsPage() {
   const t = useTranslate();
   const { reading, again } = useReading('drill.campaigns', {});
   const drills = useReading('drill.list', {}).reading.last?.value ?? [];
-  const [isMaking, setIsMaking] = useState(false);
+  const [isCreating, setCreating] = useState(false);
   const campaigns = reading.last?.value ?? null;
   return (
     <>
@@ -30,25 +30,25 @@ export function CampaignsPage() {
       <div className="mx-auto max-w-4xl px-5 py-5">
         <header className="mb-4 flex items-start gap-4">
           <p className="mr-auto max-w-xl text-ink-2">{t('campaigns.intro')}</p>
-          {!isMaking && (
+          {!isCreating && (
             <Button
               changes
               tone="primary"
               icon={<Plus size="0.875rem" aria-hidden />}
-              onClick={() => setIsMaking(true)}
+              onClick={() => setCreating(true)}
             >
               {t('campaigns.new')}
             </Button>
           )}
         </header>
-        {isMaking && (
+        {isCreating && (
           <CampaignForm
             drills={drills}
-            onBegun={() => {
-              setIsMaking(false);
+            onCreated={() => {
+              setCreating(false);
               again();
             }}
-            onCancel={() => setIsMaking(false)}
+            onCancel={() => setCreating(false)}
           />
         )}
         {campaigns === null ? (
@@ -61,7 +61,7 @@ export function CampaignsPage() {
           ) : (
             <Message kind="waiting" title={t('drills.loading')} />
           )
-        ) : campaigns.length === 0 && !isMaking ? (
+        ) : campaigns.length === 0 && !isCreating ? (
           <Message kind="empty" title={t('campaigns.none')} detail={t('campaigns.noneDetail')} />
         ) : (
           campaigns.map((campaign) => (
@@ -150,7 +150,7 @@ function Row({
   readonly drills: readonly DrillSummary[];
 }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const title = drills.find(({ id }) => id === row.drill)?.title;
   return (
     <li className="border-b border-line last:border-b-0">
@@ -159,7 +159,7 @@ function Row({
         className="grid grid-cols-[3rem_1fr_auto_4rem] items-baseline gap-3 px-4 py-1.5 hover:bg-hover"
       >
         <span className="font-mono text-xs text-ink-3">{row.drill}</span>
-        <span className="truncate font-medium">{title === undefined ? '' : say(title)}</span>
+        <span className="truncate font-medium">{title === undefined ? '' : localText(title)}</span>
         <span className="text-xs text-ink-3">{t('campaigns.weight', { weight: row.weight })}</span>
         <span className={classNames('text-right', row.run === null ? 'text-xs text-ink-3' : 'font-semibold')}>
           {row.total ?? t('campaigns.pending')}

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
-import { chosenDrills, incidentName, nextDrill, practiceOf, wholeCatalogue } from './catalogue-order.ts';
+import { filterDrills, incidentName, nextDrill, lastPassAge, defaultFilter } from './catalogue-order.ts';
 
 const dayMs = 86_400_000;
 const nowMs = 100 * dayMs;
@@ -33,8 +33,8 @@ it('recommends the easiest unpassed drill, then the least recently passed', () =
 });
 
 it('marks a drill stale after 30 days', () => {
-  expect(practiceOf(drill('D01', passed(30)), nowMs)).toEqual({ days: 30, isStale: false });
-  expect(practiceOf(drill('D01', passed(31)), nowMs)).toEqual({ days: 31, isStale: true });
+  expect(lastPassAge(drill('D01', passed(30)), nowMs)).toEqual({ days: 30, isStale: false });
+  expect(lastPassAge(drill('D01', passed(31)), nowMs)).toEqual({ days: 31, isStale: true });
 });
 
 it('searches both languages and filters by mode, level and staleness', () => {
@@ -42,11 +42,11 @@ it('searches both languages and filters by mode, level and staleness', () => {
     drill('D01', { title: { en: 'Leader crash', zh: '领导者崩溃' } }),
     drill('D02', { level: 4, mode: 'passive', ...passed(1) }),
   ];
-  const chosen = (change: Partial<typeof wholeCatalogue>) =>
-    ids(chosenDrills(all, { ...wholeCatalogue, ...change }, nowMs));
-  expect(chosen({ search: '领导者' })).toEqual(['D01']);
-  expect(chosen({ search: 'CRASH leader' })).toEqual(['D01']);
-  expect([chosen({ mode: 'passive' }), chosen({ level: 1 }), chosen({ onlyStale: true })]).toEqual([
+  const filteredIds = (change: Partial<typeof defaultFilter>) =>
+    ids(filterDrills(all, { ...defaultFilter, ...change }, nowMs));
+  expect(filteredIds({ search: '领导者' })).toEqual(['D01']);
+  expect(filteredIds({ search: 'CRASH leader' })).toEqual(['D01']);
+  expect([filteredIds({ mode: 'passive' }), filteredIds({ level: 1 }), filteredIds({ onlyStale: true })]).toEqual([
     ['D02'],
     ['D01'],
     ['D01'],

@@ -18,7 +18,7 @@ export interface CatalogueFilter {
   readonly order: CatalogueOrder;
 }
 
-export const wholeCatalogue: CatalogueFilter = {
+export const defaultFilter: CatalogueFilter = {
   search: '',
   mode: null,
   level: null,
@@ -26,52 +26,52 @@ export const wholeCatalogue: CatalogueFilter = {
   order: 'level',
 };
 
-export interface Practice {
+export interface PassAge {
   /** Full days since the last pass; null if never passed. */
   readonly days: number | null;
   readonly isStale: boolean;
 }
 
-export function practiceOf({ lastPassedAtMs }: DrillSummary, nowMs: number): Practice {
+export function lastPassAge({ lastPassedAtMs }: DrillSummary, nowMs: number): PassAge {
   if (lastPassedAtMs === null) return { days: null, isStale: true };
   const days = Math.max(0, Math.floor((nowMs - lastPassedAtMs) / dayMs));
   return { days, isStale: days > freshDaysMax };
 }
 
-export function chosenDrills(
+export function filterDrills(
   drills: readonly DrillSummary[],
-  wish: CatalogueFilter,
+  filter: CatalogueFilter,
   nowMs: number,
 ): readonly DrillSummary[] {
-  const words = wish.search.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = filter.search.toLowerCase().split(/\s+/).filter(Boolean);
   return drills
-    .filter((drill) => wish.mode === null || drill.mode === wish.mode)
-    .filter((drill) => wish.level === null || drill.level === wish.level)
-    .filter((drill) => !wish.onlyStale || practiceOf(drill, nowMs).isStale)
-    .filter((drill) => words.every((word) => textOf(drill).includes(word)))
-    .toSorted(orders[wish.order]);
+    .filter((drill) => filter.mode === null || drill.mode === filter.mode)
+    .filter((drill) => filter.level === null || drill.level === filter.level)
+    .filter((drill) => !filter.onlyStale || lastPassAge(drill, nowMs).isStale)
+    .filter((drill) => words.every((word) => searchText(drill).includes(word)))
+    .toSorted(comparators[filter.order]);
 }
 
 /** Returns the easiest unpassed drill, otherwise the stale drill passed longest ago, or null if none is due. */
 export function nextDrill(drills: readonly DrillSummary[], nowMs: number): DrillSummary | null {
-  const unpassed = drills.filter(({ lastPassedAtMs }) => lastPassedAtMs === null).toSorted(orders.level);
-  const stale = drills.filter((drill) => practiceOf(drill, nowMs).isStale).toSorted(orders.stalest);
+  const unpassed = drills.filter(({ lastPassedAtMs }) => lastPassedAtMs === null).toSorted(comparators.level);
+  const stale = drills.filter((drill) => lastPassAge(drill, nowMs).isStale).toSorted(comparators.stalest);
   return [...unpassed, ...stale].find(({ unavailable }) => unavailable === undefined) ?? null;
 }
 
-type Comparison = (one: DrillSummary, other: DrillSummary) => number;
+type Comparator = (a: DrillSummary, b: DrillSummary) => number;
 
-const byId: Comparison = (one, other) => (one.id < other.id ? -1 : one.id > other.id ? 1 : 0);
-const byLevel: Comparison = (one, other) => one.level - other.level || byId(one, other);
+const byId: Comparator = (a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
+const byLevel: Comparator = (a, b) => a.level - b.level || byId(a, b);
 
-const orders: Readonly<Record<CatalogueOrder, Comparison>> = {
+const comparators: Readonly<Record<CatalogueOrder, Comparator>> = {
   level: byLevel,
-  stalest: (one, other) => (one.lastPassedAtMs ?? 0) - (other.lastPassedAtMs ?? 0) || byLevel(one, other),
-  weakest: (one, other) => (one.lastScore ?? -1) - (other.lastScore ?? -1) || byLevel(one, other),
-  title: (one, other) => textOf(one).localeCompare(textOf(other)),
+  stalest: (a, b) => (a.lastPassedAtMs ?? 0) - (b.lastPassedAtMs ?? 0) || byLevel(a, b),
+  weakest: (a, b) => (a.lastScore ?? -1) - (b.lastScore ?? -1) || byLevel(a, b),
+  title: (a, b) => searchText(a).localeCompare(searchText(b)),
 };
 
-function textOf({ id, title, grounding }: DrillSummary): string {
+function searchText({ id, title, grounding }: DrillSummary): string {
   return [title, ...grounding, id]
     .map((text) => (typeof text === 'string' ? text : `${text.en} ${text.zh}`))
     .join(' ')

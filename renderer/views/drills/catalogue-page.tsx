@@ -19,10 +19,10 @@ import {
   type CatalogueFilter,
   type CatalogueOrder,
   catalogueOrders,
-  chosenDrills,
+  filterDrills,
   nextDrill,
-  practiceOf,
-  wholeCatalogue,
+  lastPassAge,
+  defaultFilter,
 } from './catalogue-order.ts';
 import { DrillCard } from './drill-card.tsx';
 import { DrillsHeader } from './drills-header.tsx';
@@ -61,23 +61,23 @@ export function CataloguePage() {
 function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
-  const [wish, setWish] = useState<CatalogueFilter>(wholeCatalogue);
+  const [filter, setFilter] = useState<CatalogueFilter>(defaultFilter);
   const next = nextDrill(drills, nowMs);
-  const shown = chosenDrills(drills, wish, nowMs);
+  const visible = filterDrills(drills, filter, nowMs);
   return (
     <div className="mx-auto w-full max-w-[100rem] px-5 py-4">
-      {next !== null && <NextOne drill={next} nowMs={nowMs} />}
-      <Filters wish={wish} onChange={setWish} shown={shown.length} total={drills.length} />
-      {shown.length === 0 ? (
+      {next !== null && <Recommendation drill={next} nowMs={nowMs} />}
+      <Filters filter={filter} onChange={setFilter} shown={visible.length} total={drills.length} />
+      {visible.length === 0 ? (
         <Message kind="empty" title={t('drills.noMatch')}>
-          <Button onClick={() => setWish(wholeCatalogue)}>{t('drills.showAll')}</Button>
+          <Button onClick={() => setFilter(defaultFilter)}>{t('drills.showAll')}</Button>
         </Message>
       ) : (
         <ul
           aria-label={t('drills.title')}
           className="grid grid-cols-[repeat(auto-fill,minmax(17.5rem,1fr))] gap-3"
         >
-          {shown.map((drill) => (
+          {visible.map((drill) => (
             <li key={drill.id} className="contents">
               <DrillCard drill={drill} />
             </li>
@@ -88,11 +88,11 @@ function Catalogue({ drills }: { readonly drills: readonly DrillSummary[] }) {
   );
 }
 
-function NextOne({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowMs: number }) {
+function Recommendation({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowMs: number }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { go } = useOperations();
-  const { days } = practiceOf(drill, nowMs);
+  const { days } = lastPassAge(drill, nowMs);
   return (
     <section
       aria-label={t('drills.next')}
@@ -102,7 +102,7 @@ function NextOne({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowM
         <h2 className="text-md font-semibold">
           {t('drills.next')}
           {t('common.colon')}
-          <span className="font-mono text-sm">{drill.id}</span> {say(drill.title)}
+          <span className="font-mono text-sm">{drill.id}</span> {localText(drill.title)}
         </h2>
         <p className="text-ink-2">
           {days !== null
@@ -119,27 +119,27 @@ function NextOne({ drill, nowMs }: { readonly drill: DrillSummary; readonly nowM
 }
 
 function Filters(props: {
-  readonly wish: CatalogueFilter;
-  readonly onChange: (wish: CatalogueFilter) => void;
+  readonly filter: CatalogueFilter;
+  readonly onChange: (filter: CatalogueFilter) => void;
   readonly shown: number;
   readonly total: number;
 }) {
   const t = useTranslate();
-  const { wish } = props;
-  const change = (part: Partial<CatalogueFilter>) => props.onChange({ ...wish, ...part });
+  const { filter } = props;
+  const change = (patch: Partial<CatalogueFilter>) => props.onChange({ ...filter, ...patch });
   return (
     <search aria-label={t('drills.filter')} className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-2">
       <TextInput
         type="search"
         aria-label={t('drills.search')}
         placeholder={t('drills.search')}
-        value={wish.search}
+        value={filter.search}
         onChange={({ target }) => change({ search: target.value })}
         className="w-56"
       />
       <Segmented
         label={t('drills.mode')}
-        value={wish.mode ?? 'all'}
+        value={filter.mode ?? 'all'}
         choices={[
           { value: 'all', label: t('drills.allModes') },
           { value: 'active', label: t('drills.active') },
@@ -149,7 +149,7 @@ function Filters(props: {
       />
       <Select
         aria-label={t('drills.level')}
-        value={wish.level ?? ''}
+        value={filter.level ?? ''}
         onChange={({ target }) => change({ level: target.value === '' ? null : Number(target.value) })}
       >
         <option value="">{t('drills.allLevels')}</option>
@@ -161,7 +161,7 @@ function Filters(props: {
       </Select>
       <Switch
         label={t('drills.onlyStale')}
-        on={wish.onlyStale}
+        on={filter.onlyStale}
         onChange={(onlyStale) => change({ onlyStale })}
       />
       <span role="status" className="ml-auto text-ink-3">
@@ -169,7 +169,7 @@ function Filters(props: {
       </span>
       <Select
         aria-label={t('drills.order')}
-        value={wish.order}
+        value={filter.order}
         onChange={({ target }) =>
           change({ order: catalogueOrders.find((order) => order === target.value) ?? 'level' })
         }

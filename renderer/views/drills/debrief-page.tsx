@@ -15,23 +15,23 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useReading } from '../use-reading.ts';
-import { BesideChoice } from './beside-choice.tsx';
+import { CompareSelect } from './beside-choice.tsx';
 import { DrillReplay } from './drill-replay.tsx';
 import { NextInCampaign } from './next-in-campaign.tsx';
 import { PrintedPage } from './printed-page.tsx';
 import { ReportFrame } from './report-frame.tsx';
-import { UnderWay } from './under-way.tsx';
+import { ActiveDrillBanner } from './under-way.tsx';
 
 /** `at` is the replay position; null shows the report. */
-export function DebriefPage({ run, at }: { readonly run: string; readonly at: number | null }) {
+export function ReportPage({ run, replayAtMs }: { readonly run: string; readonly replayAtMs: number | null }) {
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
-  const [beside, setBeside] = useState<string | null>(null);
-  const { reading } = useReading('drill.document', { run, beside, format: 'html', language });
+  const [comparedRun, setComparedRun] = useState<string | null>(null);
+  const { reading } = useReading('drill.document', { run, beside: comparedRun, format: 'html', language });
   const document = reading.last?.value ?? null;
   return (
     <div className="flex min-h-full flex-col">
-      <UnderWay />
+      <ActiveDrillBanner />
       <div
         role="toolbar"
         aria-label={t('drillReport.tools')}
@@ -48,19 +48,19 @@ export function DebriefPage({ run, at }: { readonly run: string; readonly at: nu
           <ArrowLeft size="0.875rem" aria-hidden />
           {t('drillReport.back')}
         </a>
-        <ReportOrReplay run={run} isReplay={at !== null} />
-        {document?.order != null && at === null && (
+        <ReportOrReplay run={run} isReplay={replayAtMs !== null} />
+        {document?.order != null && replayAtMs === null && (
           <>
-            <BesideChoice run={run} drill={document.order.drill} beside={beside} onChoose={setBeside} />
-            <Again order={document.order} />
+            <CompareSelect run={run} drill={document.order.drill} comparedRun={comparedRun} onChoose={setComparedRun} />
+            <RerunButton options={document.order} />
             <NextInCampaign run={run} />
           </>
         )}
-        {document !== null && at === null && <Exports run={run} page={document.text} />}
+        {document !== null && replayAtMs === null && <Exports run={run} page={document.text} />}
       </div>
-      {at !== null && <DrillReplay run={run} atMs={at} />}
-      {at !== null ? null : document?.order === null && <Banner tone="info">{t('drillReport.legacy')}</Banner>}
-      {at !== null ? null : document !== null ? (
+      {replayAtMs !== null && <DrillReplay run={run} atMs={replayAtMs} />}
+      {replayAtMs !== null ? null : document?.order === null && <Banner tone="info">{t('drillReport.legacy')}</Banner>}
+      {replayAtMs !== null ? null : document !== null ? (
         <>
           <ReportFrame page={document.text} />
           <PrintedPage page={document.text} />
@@ -91,21 +91,21 @@ function ReportOrReplay({ run, isReplay }: { readonly run: string; readonly isRe
         { value: 'report', label: t('replay.report') },
         { value: 'replay', label: t('replay.replay') },
       ]}
-      onChoose={(chosen) => go(chosen === 'report' ? route : { ...route, at: 0 })}
+      onChoose={(selected) => go(selected === 'report' ? route : { ...route, at: 0 })}
     />
   );
 }
 
-type Order = NonNullable<CommandOutput<'drill.document'>['order']>;
+type RunOptions = NonNullable<CommandOutput<'drill.document'>['order']>;
 
 /** Reuses the seed, so the fault has the same target and timing. */
-function Again({ order }: { readonly order: Order }) {
+function RerunButton({ options }: { readonly options: RunOptions }) {
   const t = useTranslate();
   const { visit } = useOperations();
   const { state, give } = useCommand('drill.start');
   async function start(): Promise<void> {
-    const begun = await give({ ...order, holdMs: null });
-    if (begun.ok) visit(begun.value.console, entryRoutes.overview);
+    const started = await give({ ...options, holdMs: null });
+    if (started.ok) visit(started.value.console, entryRoutes.overview);
   }
   return (
     <>
@@ -132,8 +132,8 @@ function Exports({ run, page }: { readonly run: string; readonly page: string })
   const { saveFile } = useOperations();
   const { give } = useCommand('drill.document');
   async function saveMarkdown(): Promise<void> {
-    const made = await give({ run, beside: null, format: 'md', language });
-    if (made.ok) saveFile(`${run}.md`, new Blob([made.value.text], { type: 'text/markdown' }));
+    const rendered = await give({ run, beside: null, format: 'md', language });
+    if (rendered.ok) saveFile(`${run}.md`, new Blob([rendered.value.text], { type: 'text/markdown' }));
   }
   return (
     <>

@@ -8,13 +8,13 @@ import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { CodeText } from '../code-text.tsx';
 import { useLocalText } from '../use-local-text.ts';
-import { incidentName, practiceOf } from './catalogue-order.ts';
+import { incidentName, lastPassAge } from './catalogue-order.ts';
 import { Level, Mode } from './drill-tags.tsx';
 
 export function DrillCard({ drill }: { readonly drill: DrillSummary }) {
   const t = useTranslate();
-  const say = useLocalText();
-  const incident = drill.grounding.map((text) => incidentName(say(text))).find((name) => name !== null);
+  const localText = useLocalText();
+  const incident = drill.grounding.map((text) => incidentName(localText(text))).find((name) => name !== null);
   return (
     <a
       href={routeHash({ screen: 'drills', drill: drill.id, run: null })}
@@ -27,20 +27,20 @@ export function DrillCard({ drill }: { readonly drill: DrillSummary }) {
           <Mode mode={drill.mode} />
         </span>
       </span>
-      <span className="mt-1.5 text-lg font-semibold">{say(drill.title)}</span>
+      <span className="mt-1.5 text-lg font-semibold">{localText(drill.title)}</span>
       <span className="mt-0.5 line-clamp-2 text-xs text-ink-3">
         {drill.origin === 'built-in' ? <CodeText text={incident ?? ''} /> : t('drills.custom')}
       </span>
       <span className="mt-auto flex items-end gap-5 pt-3">
         {drill.unavailable !== undefined ? (
-          <span className="text-xs text-warn">{say(drill.unavailable)}</span>
+          <span className="text-xs text-warn">{localText(drill.unavailable)}</span>
         ) : drill.runs === 0 ? (
           <span className="font-medium text-accent">{t('drills.neverRun')}</span>
         ) : (
           <>
             <Score label={t('drills.last')} score={drill.lastScore} />
             <Score label={t('drills.best')} score={drill.bestScore} />
-            <Freshness drill={drill} />
+            <LastPassed drill={drill} />
           </>
         )}
       </span>
@@ -59,9 +59,9 @@ function Score(props: { readonly label: string; readonly score: number | null })
 }
 
 /** Time since the last pass, in red once the drill is stale. */
-export function Freshness({ drill }: { readonly drill: DrillSummary }) {
+export function LastPassed({ drill }: { readonly drill: DrillSummary }) {
   const t = useTranslate();
-  const { days, isStale } = practiceOf(drill, useSelect(selectNow));
+  const { days, isStale } = lastPassAge(drill, useSelect(selectNow));
   const Icon = isStale ? Clock3 : CircleCheck;
   return (
     <span

@@ -10,22 +10,22 @@ import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useOperations } from '../operations-context.tsx';
 import { phaseLabels } from './cockpit/phase-words.ts';
-import { selectOwnRun, selectRunElsewhere } from './run-selectors.ts';
+import { selectOwnRun, selectLaunchedRun } from './run-selectors.ts';
 
 export function DrillClock() {
-  const own = useSelect(selectOwnRun);
-  const elsewhere = useSelect(selectRunElsewhere);
-  if (own !== null) return <OwnClock run={own} />;
-  return elsewhere === null ? null : <ConnectionTarget run={elsewhere} />;
+  const ownRun = useSelect(selectOwnRun);
+  const launchedRun = useSelect(selectLaunchedRun);
+  if (ownRun !== null) return <TimerButton run={ownRun} />;
+  return launchedRun === null ? null : <ContinueButton run={launchedRun} />;
 }
 
-function OwnClock({ run }: { readonly run: DrillRunView }) {
+function TimerButton({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const { prefer } = useOperations();
   const { drillOpen } = useSelect(selectPreferences);
   const live = useSelect(selectIsLive);
-  const holds = run.holdLeftMs !== null;
-  const Icon = run.elapsedMs === null ? Hourglass : holds ? ShieldCheck : Timer;
+  const isStabilizing = run.holdLeftMs !== null;
+  const Icon = run.elapsedMs === null ? Hourglass : isStabilizing ? ShieldCheck : Timer;
   const time = stopwatch(run.elapsedMs ?? 0);
   const phase = t(phaseLabels[run.phase]);
   return (
@@ -36,7 +36,7 @@ function OwnClock({ run }: { readonly run: DrillRunView }) {
       onClick={() => prefer({ drillOpen: !drillOpen })}
       className={classNames(
         'flex h-7 shrink-0 items-center gap-2 rounded-md border px-2.5 whitespace-nowrap',
-        holds ? 'border-ok bg-ok-soft text-ok' : 'border-accent bg-accent-soft text-ink',
+        isStabilizing ? 'border-ok bg-ok-soft text-ok' : 'border-accent bg-accent-soft text-ink',
         !live && 'opacity-55',
       )}
     >
@@ -44,13 +44,13 @@ function OwnClock({ run }: { readonly run: DrillRunView }) {
       <span className="font-mono text-xs">{run.drill}</span>
       <span className="text-md font-semibold">{time}</span>
       <span className="hidden text-xs min-[72rem]:inline">
-        {holds ? `${phase} ${stopwatch(run.holdLeftMs ?? 0)}` : phase}
+        {isStabilizing ? `${phase} ${stopwatch(run.holdLeftMs ?? 0)}` : phase}
       </span>
     </button>
   );
 }
 
-function ConnectionTarget({ run }: { readonly run: DrillRunView }) {
+function ContinueButton({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const { visit } = useOperations();
   return (

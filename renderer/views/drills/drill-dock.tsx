@@ -8,7 +8,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useShortcut } from '../use-shortcut.ts';
 import { selectOwnRun } from './run-selectors.ts';
 
-const Cockpit = lazy(async () => ({ default: (await import('./cockpit/cockpit.tsx')).Cockpit }));
+const DrillPanel = lazy(async () => ({ default: (await import('./cockpit/cockpit.tsx')).DrillPanel }));
 
 export function DrillDock() {
   const run = useSelect(selectOwnRun);
@@ -36,7 +36,7 @@ function Dock({ run }: { readonly run: DrillRunView }) {
         className="absolute inset-y-0 right-0 z-30 flex w-[18rem] min-[80rem]:w-[21rem] flex-col border-l border-line bg-surface max-[56rem]:shadow-overlay"
       >
         <Suspense fallback={null}>
-          <Cockpit run={run} onHide={() => prefer({ drillOpen: false })} />
+          <DrillPanel run={run} onHide={() => prefer({ drillOpen: false })} />
         </Suspense>
       </aside>
     </div>

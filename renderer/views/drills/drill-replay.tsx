@@ -5,8 +5,8 @@ import type { TimeRange } from '../../ui/chart-parts.ts';
 import type { TrackMark } from '../../ui/time-track.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { Glance } from '../overview/glance.tsx';
-import { storyLooks } from '../replay/marks.ts';
-import { PastLine } from '../replay/past-line.tsx';
+import { reportMarkStyles } from '../replay/marks.ts';
+import { ReplayBanner } from '../replay/past-line.tsx';
 import { PlayedMoment } from '../replay/played-moment.tsx';
 import { StepsPanel } from '../replay/steps-panel.tsx';
 import { TimeBar } from '../replay/time-bar.tsx';
@@ -16,21 +16,21 @@ import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 
 /** Padding before the first and after the last report event. */
-const aroundMs = 5_000;
+const paddingMs = 5_000;
 
-export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; readonly atMs: number }) {
+export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; readonly atMs: number }) {
   const t = useTranslate();
   const { go, replace } = useOperations();
   const { duration } = useFormats();
   const route = { screen: 'drills', drill: null, run } as const;
   const replay = useReplay(run, {
-    addressMs,
-    onMove: (at, isNew) => (isNew ? go : replace)({ ...route, ...(at === null ? {} : { at }) }),
+    addressMs: routeMs,
+    onMove: (positionMs, isNew) => (isNew ? go : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
   });
-  const marks = useStoryMarks(replay);
+  const marks = useReportMarks(replay);
   const steps = useToldSteps(replay);
   const { outline, atMs, shownAtMs, seek } = replay;
-  const { fromMs, toMs } = rangeOf(replay);
+  const { fromMs, toMs } = playableRange(replay);
   // Clamp the position to the playable range.
   const isBefore = atMs !== null && outline !== null && atMs < fromMs;
   const isAfter = atMs !== null && outline !== null && atMs > toMs;
@@ -38,18 +38,18 @@ export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; re
     if (isBefore) seek(fromMs);
     if (isAfter) seek(toMs);
   }, [isBefore, isAfter, fromMs, toMs, seek]);
-  const momentMs = shownAtMs ?? atMs ?? 0;
+  const displayMs = shownAtMs ?? atMs ?? 0;
   const faultMs = outline?.story.find(({ kind }) => kind === 'fault')?.atMs ?? null;
-  const sinceMs = faultMs === null ? -1 : momentMs - faultMs;
+  const sinceMs = faultMs === null ? -1 : displayMs - faultMs;
   return (
     <div className="flex grow flex-col">
       {outline !== null && (
         <div className="border-b border-line bg-surface">
-          <PastLine
+          <ReplayBanner
             title={t('replay.drillTitle')}
             replay={replay}
-            when={sinceMs < 0 ? t('replay.beforeFault') : t('replay.sinceFault', { span: duration(sinceMs) })}
-            link={(at) => ({ ...route, at })}
+            relativeTime={sinceMs < 0 ? t('replay.beforeFault') : t('replay.sinceFault', { span: duration(sinceMs) })}
+            link={(positionMs) => ({ ...route, at: positionMs })}
             onLeave={null}
           />
           <TimeBar replay={replay} marks={marks} range={{ fromMs, toMs }} />
@@ -57,7 +57,7 @@ export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; re
       )}
       {!isBefore && !isAfter && (
         <PlayedMoment replay={replay} hasPresent={false}>
-          <Glance aside={<StepsPanel steps={steps} atMs={momentMs} onSeek={seek} />} />
+          <Glance aside={<StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />} />
         </PlayedMoment>
       )}
     </div>
@@ -65,26 +65,26 @@ export function DrillReplay({ run, atMs: addressMs }: { readonly run: string; re
 }
 
 /** The padded range of the report events (`story`), or the whole recording if there are none. */
-function rangeOf({ outline }: Replay): TimeRange {
+function playableRange({ outline }: Replay): TimeRange {
   const { parts = [], story = [] } = outline ?? {};
   const [firstMs, lastMs] = [parts[0]?.fromMs ?? 0, parts.at(-1)?.toMs ?? 1];
   return {
-    fromMs: Math.floor(Math.max(firstMs, (story[0]?.atMs ?? firstMs) - aroundMs)),
-    toMs: Math.ceil(Math.min(lastMs, (story.at(-1)?.atMs ?? lastMs) + aroundMs)),
+    fromMs: Math.floor(Math.max(firstMs, (story[0]?.atMs ?? firstMs) - paddingMs)),
+    toMs: Math.ceil(Math.min(lastMs, (story.at(-1)?.atMs ?? lastMs) + paddingMs)),
   };
 }
 
-function useStoryMarks({ outline }: Replay): readonly TrackMark[] {
-  const say = useLocalText();
+function useReportMarks({ outline }: Replay): readonly TrackMark[] {
+  const localText = useLocalText();
   const { clock } = useFormats();
   return useMemo(
     () =>
-      (outline?.story ?? []).map(({ atMs, kind, text }, at) => ({
-        ...storyLooks[kind],
-        key: String(at),
+      (outline?.story ?? []).map(({ atMs, kind, text }, index) => ({
+        ...reportMarkStyles[kind],
+        key: String(index),
         atMs,
-        label: `${clock(atMs)} ${say(text)}`,
+        label: `${clock(atMs)} ${localText(text)}`,
       })),
-    [outline, say, clock],
+    [outline, localText, clock],
   );
 }

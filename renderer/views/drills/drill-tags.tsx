@@ -15,10 +15,10 @@ export function Level({ level }: { readonly level: number }) {
       title={t('drills.levelOf', { level })}
       className="inline-flex gap-0.5"
     >
-      {levels.map((one) => (
+      {levels.map((step) => (
         <span
-          key={one}
-          className={classNames('h-2.5 w-1 rounded-full', one <= level ? 'bg-ink-2' : 'bg-line')}
+          key={step}
+          className={classNames('h-2.5 w-1 rounded-full', step <= level ? 'bg-ink-2' : 'bg-line')}
         />
       ))}
     </span>

@@ -8,7 +8,7 @@ import { CodeText } from '../code-text.tsx';
 import { useLocalText } from '../use-local-text.ts';
 
 /** The first match wins. */
-const places: readonly { readonly command: RegExp; readonly screen: Screen; readonly label: LabelKey }[] = [
+const commandScreens: readonly { readonly command: RegExp; readonly screen: Screen; readonly label: LabelKey }[] = [
   {
     command: /^muster (doctor|recover|refound|wal|directory|repair)\b/,
     screen: 'recovery',
@@ -24,21 +24,21 @@ const places: readonly { readonly command: RegExp; readonly screen: Screen; read
 
 export function DrillText({ text }: { readonly text: LocalText }) {
   const t = useTranslate();
-  const say = useLocalText();
-  const commands = [...say(text).matchAll(/`([^`]+)`/g)].map(([, command]) => command ?? '');
-  const found = commands.flatMap((command) => places.find((place) => place.command.test(command)) ?? []);
+  const localText = useLocalText();
+  const commands = [...localText(text).matchAll(/`([^`]+)`/g)].map(([, command]) => command ?? '');
+  const links = commands.flatMap((command) => commandScreens.find((link) => link.command.test(command)) ?? []);
   return (
     <>
-      <CodeText text={say(text)} />
-      {found.length > 0 && (
+      <CodeText text={localText(text)} />
+      {links.length > 0 && (
         <span className="block text-xs text-ink-3">
           {t('drillPanel.inConsole')}{' '}
-          {[...new Set(found.map(({ label }) => label))].map((label, at) => (
+          {[...new Set(links.map(({ label }) => label))].map((label, index) => (
             <Fragment key={label}>
-              {at > 0 && ', '}
+              {index > 0 && ', '}
               <a
                 href={routeHash(
-                  entryRoutes[found.find((place) => place.label === label)?.screen ?? 'overview'],
+                  entryRoutes[links.find((link) => link.label === label)?.screen ?? 'overview'],
                 )}
                 className="text-accent underline"
               >

@@ -3,18 +3,18 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { entryRoutes, type Route, routeHash } from '../../store/route.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { UnderWay } from './under-way.tsx';
+import { ActiveDrillBanner } from './under-way.tsx';
 
-export type DrillsPart = 'catalogue' | 'history' | 'campaigns' | 'files';
+export type DrillsTab = 'catalogue' | 'history' | 'campaigns' | 'files';
 
-const parts: readonly { readonly part: DrillsPart; readonly label: LabelKey; readonly route: Route }[] = [
+const tabs: readonly { readonly part: DrillsTab; readonly label: LabelKey; readonly route: Route }[] = [
   { part: 'catalogue', label: 'drills.catalogue', route: entryRoutes.drills },
   { part: 'history', label: 'drills.history', route: { screen: 'drills', part: 'history' } },
   { part: 'campaigns', label: 'drills.campaigns', route: { screen: 'drills', part: 'campaigns' } },
   { part: 'files', label: 'drills.files', route: { screen: 'drills', part: 'files', file: null } },
 ];
 
-export function DrillsHeader({ current }: { readonly current: DrillsPart }) {
+export function DrillsHeader({ current }: { readonly current: DrillsTab }) {
   const t = useTranslate();
   return (
     <>
@@ -22,7 +22,7 @@ export function DrillsHeader({ current }: { readonly current: DrillsPart }) {
         aria-label={t('drills.sections')}
         className="flex h-10 shrink-0 gap-5 border-b border-line bg-surface px-5"
       >
-        {parts.map(({ part, label, route }) => (
+        {tabs.map(({ part, label, route }) => (
           <a
             key={part}
             href={routeHash(route)}
@@ -36,7 +36,7 @@ export function DrillsHeader({ current }: { readonly current: DrillsPart }) {
           </a>
         ))}
       </nav>
-      <UnderWay />
+      <ActiveDrillBanner />
     </>
   );
 }

@@ -4,21 +4,21 @@ import { useSelect } from '../../store/store-context.tsx';
 import { BriefingPage } from './briefing-page.tsx';
 import { CampaignsPage } from './campaigns-page.tsx';
 import { CataloguePage } from './catalogue-page.tsx';
-import { DebriefPage } from './debrief-page.tsx';
+import { ReportPage } from './debrief-page.tsx';
 import { FilesPage } from './files-page.tsx';
 import { HistoryPage } from './history-page.tsx';
 import { RunPage } from './run-page.tsx';
 import { selectOwnRun } from './run-selectors.ts';
 
 export function DrillsScreen() {
-  const own = useSelect(selectOwnRun);
+  const ownRun = useSelect(selectOwnRun);
   const route = useSelect(selectRoute);
-  if (own !== null) return <RunPage run={own} />;
+  if (ownRun !== null) return <RunPage run={ownRun} />;
   if (route.screen !== 'drills') return null;
   if ('part' in route) {
     if (route.part === 'files') return <FilesPage file={route.file} />;
     return route.part === 'history' ? <HistoryPage /> : <CampaignsPage />;
   }
-  if (route.run !== null) return <DebriefPage key={route.run} run={route.run} at={route.at ?? null} />;
+  if (route.run !== null) return <ReportPage key={route.run} run={route.run} replayAtMs={route.at ?? null} />;
   return route.drill === null ? <CataloguePage /> : <BriefingPage key={route.drill} drill={route.drill} />;
 }

@@ -12,79 +12,79 @@ import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
 import { useEditorPhrases } from '../znodes/value/use-editor-phrases.ts';
 import { FileProblems } from './file-problems.tsx';
-import { FileTools } from './file-tools.tsx';
+import { FileToolbar } from './file-tools.tsx';
 
 /** Debounce delay, because each validation is a server request. */
-const checkAfterMs = 300;
+const validateDebounceMs = 300;
 
-export function FileEditor({ file, onKept }: { readonly file: string; readonly onKept: () => void }) {
+export function FileEditor({ file, onFilesChanged }: { readonly file: string; readonly onFilesChanged: () => void }) {
   const t = useTranslate();
   const { reading } = useReading('drill.source', { file });
-  const kept = reading.last?.value.text ?? null;
-  if (kept === null)
+  const savedText = reading.last?.value.text ?? null;
+  if (savedText === null)
     return reading.kind === 'failed' ? (
       <Message kind="failed" title={t('files.readFailed')} detail={<FailureText failure={reading.failure} />} />
     ) : (
       <Message kind="waiting" title={t('drills.loading')} />
     );
-  return <OpenFile file={file} kept={kept} onKept={onKept} />;
+  return <OpenFile file={file} savedText={savedText} onFilesChanged={onFilesChanged} />;
 }
 
-function OpenFile(props: { readonly file: string; readonly kept: string; readonly onKept: () => void }) {
-  const { file, kept } = props;
+function OpenFile(props: { readonly file: string; readonly savedText: string; readonly onFilesChanged: () => void }) {
+  const { file, savedText } = props;
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { tell, go, read } = useOperations();
   const draft = useSelect((state) => state.drillDrafts.get(file) ?? null);
-  const text = draft ?? kept;
+  const text = draft ?? savedText;
   const problems = useProblems(file, text);
   const phrases = useEditorPhrases();
-  const [place, setPlace] = useState<{ readonly line: number; readonly column: number } | null>(null);
+  const [cursor, setCursor] = useState<{ readonly line: number; readonly column: number } | null>(null);
   const save = useCommand('drill.save');
   const remove = useCommand('drill.delete');
   const marks = useMemo(
-    () => (problems ?? []).map(({ line, reason }) => ({ line, text: say(reason) })),
-    [problems, say],
+    () => (problems ?? []).map(({ line, reason }) => ({ line, text: localText(reason) })),
+    [problems, localText],
   );
 
-  async function keep(): Promise<boolean> {
-    const done = await save.give({ file, text, replace: true });
-    if (!done.ok) return false;
+  async function saveDraft(): Promise<boolean> {
+    const saved = await save.give({ file, text, replace: true });
+    if (!saved.ok) return false;
     await read('drill.source', { file });
     tell({ kind: 'drillFile.edited', file, text: null });
-    props.onKept();
+    props.onFilesChanged();
     return true;
   }
 
-  async function tryIt(): Promise<void> {
+  async function openBriefing(): Promise<void> {
     const id = /^id:\s*["']?([\w-]+)/m.exec(text)?.[1];
-    if (id !== undefined && (draft === null || (await keep())))
+    if (id !== undefined && (draft === null || (await saveDraft())))
       go({ screen: 'drills', drill: id, run: null });
   }
 
-  async function discard(): Promise<void> {
+  async function deleteFile(): Promise<void> {
     if (!(await remove.give({ file })).ok) return;
     tell({ kind: 'drillFile.edited', file, text: null });
-    props.onKept();
+    props.onFilesChanged();
     go({ screen: 'drills', part: 'files', file: null });
   }
 
   return (
     <div className="flex min-h-0 grow flex-col">
-      <FileTools
+      <FileToolbar
         file={file}
         text={text}
         isEdited={draft !== null}
-        isDrill={problems?.length === 0}
+        isValid={problems?.length === 0}
         onRevert={() => tell({ kind: 'drillFile.edited', file, text: null })}
-        onSave={() => void keep()}
-        onTry={() => void tryIt()}
-        onDelete={() => void discard()}
+        onSave={() => void saveDraft()}
+        onTry={() => void openBriefing()}
+        onDelete={() => void deleteFile()}
       />
       {[save.state, remove.state].map(
-        (state, at) =>
+        (state, index) =>
           state.kind === 'failed' && (
-            <div key={at === 0 ? 'save' : 'delete'} role="alert" className="bg-bad-soft px-3 py-1.5 text-bad">
+            <div key={index === 0 ? 'save' : 'delete'} role="alert" className="bg-bad-soft px-3 py-1.5 text-bad">
               <FailureText failure={state.failure} />
             </div>
           ),
@@ -95,11 +95,11 @@ function OpenFile(props: { readonly file: string; readonly kept: string; readonl
         language="yaml"
         marks={marks}
         phrases={phrases}
-        place={place}
-        onChange={(value) => tell({ kind: 'drillFile.edited', file, text: value === kept ? null : value })}
+        place={cursor}
+        onChange={(value) => tell({ kind: 'drillFile.edited', file, text: value === savedText ? null : value })}
         className="rounded-none border-0"
       />
-      <FileProblems problems={problems} onGo={setPlace} />
+      <FileProblems problems={problems} onJump={setCursor} />
     </div>
   );
 }
@@ -112,11 +112,11 @@ function useProblems(file: string, text: string): readonly DrillProblem[] | null
     readonly problems: readonly DrillProblem[];
   } | null>(null);
   const check = useCallback(async () => {
-    const answer = await ask('drill.check', { file, text });
-    if (answer.ok) setChecked({ text, problems: answer.value });
+    const response = await ask('drill.check', { file, text });
+    if (response.ok) setChecked({ text, problems: response.value });
   }, [ask, file, text]);
   useEffect(() => {
-    const timer = setTimeout(() => void check(), checkAfterMs);
+    const timer = setTimeout(() => void check(), validateDebounceMs);
     return () => clearTimeout(timer);
   }, [check]);
   // Keep the previous result while typing so that the list does not flicker.

@@ -9,7 +9,7 @@ import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
 
-function smallestDrill(id: string): string {
+function minimalDrill(id: string): string {
   return `id: ${id}
 title: { en: Unresponsive follower, zh: 跟随者无响应 }
 cast: { victim: follower }
@@ -22,52 +22,52 @@ diagnosis:
 }
 
 export function FileForm(props: {
-  readonly taken: readonly string[];
-  readonly onMade: (file: string) => void;
+  readonly existingFiles: readonly string[];
+  readonly onCreated: (file: string) => void;
   readonly onCancel: () => void;
 }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const drills = useReading('drill.list', {}).reading.last?.value ?? [];
   const source = useCommand('drill.source');
   const save = useCommand('drill.save');
   const [name, setName] = useState('');
-  const [from, setFrom] = useState('');
+  const [template, setTemplate] = useState('');
   const file = `${name.trim()}.yaml`;
-  const complaint =
+  const nameError =
     name.trim() === ''
       ? null
       : !/^[A-Za-z0-9][\w-]{0,63}$/.test(name.trim()) || !drillFileName.safeParse(file).success
         ? t('files.badName')
-        : props.taken.includes(file)
+        : props.existingFiles.includes(file)
           ? t('files.nameTaken')
           : null;
 
-  async function make(event: FormEvent): Promise<void> {
+  async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
     const id = name.trim();
-    let text = smallestDrill(id);
-    if (from !== '') {
-      const copied = await source.give({ drill: from });
+    let text = minimalDrill(id);
+    if (template !== '') {
+      const copied = await source.give({ drill: template });
       if (!copied.ok) return;
       // The copy needs its own ID, because history and scores are keyed by it.
       text = copied.value.text.replace(/^id: .*$/m, `id: ${id}`);
     }
-    const kept = await save.give({ file, text, replace: false });
-    if (kept.ok) props.onMade(file);
+    const saved = await save.give({ file, text, replace: false });
+    if (saved.ok) props.onCreated(file);
   }
 
   return (
     <form
       aria-label={t('files.new')}
-      onSubmit={(event) => void make(event)}
+      onSubmit={(event) => void submit(event)}
       className="mx-auto flex w-full max-w-md flex-col gap-3 px-5 py-8"
     >
       <h2 className="text-lg font-semibold">{t('files.new')}</h2>
       <Field
         label={t('files.name')}
         help={t('files.nameHelp')}
-        complaint={complaint}
+        complaint={nameError}
         control={(ids) => (
           <TextInput
             {...ids}
@@ -82,27 +82,27 @@ export function FileForm(props: {
       <Field
         label={t('files.template')}
         control={(ids) => (
-          <Select {...ids} value={from} onChange={({ target }) => setFrom(target.value)}>
+          <Select {...ids} value={template} onChange={({ target }) => setTemplate(target.value)}>
             <option value="">{t('files.minimal')}</option>
             {drills.map(({ id, title }) => (
               <option key={id} value={id}>
-                {id} {say(title)}
+                {id} {localText(title)}
               </option>
             ))}
           </Select>
         )}
       />
       {[source.state, save.state].map(
-        (state, at) =>
+        (state, index) =>
           state.kind === 'failed' && (
-            <div key={at === 0 ? 'source' : 'save'} role="alert" className="text-bad">
+            <div key={index === 0 ? 'source' : 'save'} role="alert" className="text-bad">
               <FailureText failure={state.failure} />
             </div>
           ),
       )}
       <div className="flex justify-end gap-2">
         <Button onClick={props.onCancel}>{t('common.cancel')}</Button>
-        <Button changes type="submit" tone="primary" disabled={name.trim() === '' || complaint !== null}>
+        <Button changes type="submit" tone="primary" disabled={name.trim() === '' || nameError !== null}>
           {t('files.create')}
         </Button>
       </div>

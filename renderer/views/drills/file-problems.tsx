@@ -4,14 +4,14 @@ import type { DrillProblem } from '../../../cluster/api/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
 
-const possibleMax = 12;
+const suggestionsMax = 12;
 
 export function FileProblems(props: {
   readonly problems: readonly DrillProblem[] | null;
-  readonly onGo: (place: Pick<DrillProblem, 'line' | 'column'>) => void;
+  readonly onJump: (position: Pick<DrillProblem, 'line' | 'column'>) => void;
 }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { problems } = props;
   if (problems === null) return null;
   return (
@@ -35,19 +35,19 @@ export function FileProblems(props: {
       {problems.length > 0 && (
         <ul className="pb-2">
           {problems.map(({ line, column, path, reason, possible }) => (
-            <li key={`${line}:${column} ${path} ${say(reason)}`}>
+            <li key={`${line}:${column} ${path} ${localText(reason)}`}>
               <button
                 type="button"
-                onClick={() => props.onGo({ line, column })}
+                onClick={() => props.onJump({ line, column })}
                 className="grid w-full grid-cols-[4rem_1fr] px-3 py-0.5 text-left hover:bg-hover"
               >
                 <span className="text-ink-3">{t('files.line', { line })}</span>
                 <span className="min-w-0">
                   {path !== '' && <code className="mr-2 font-mono text-xs">{path}</code>}
-                  {say(reason)}
+                  {localText(reason)}
                   {possible.length > 0 && (
                     <span className="block text-xs text-ink-3">
-                      {t('files.allowed', { names: possible.slice(0, possibleMax).join(', ') })}
+                      {t('files.allowed', { names: possible.slice(0, suggestionsMax).join(', ') })}
                     </span>
                   )}
                 </span>

@@ -5,18 +5,18 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
 
-interface FileToolsProps {
+interface FileToolbarProps {
   readonly file: string;
   readonly text: string;
   readonly isEdited: boolean;
-  readonly isDrill: boolean;
+  readonly isValid: boolean;
   readonly onRevert: () => void;
   readonly onSave: () => void;
   readonly onTry: () => void;
   readonly onDelete: () => void;
 }
 
-export function FileTools(props: FileToolsProps) {
+export function FileToolbar(props: FileToolbarProps) {
   const [isDeleting, setIsDeleting] = useState(false);
   return (
     <div
@@ -26,15 +26,15 @@ export function FileTools(props: FileToolsProps) {
     >
       <h2 className="mr-auto truncate font-mono text-xs">{props.file}</h2>
       {isDeleting ? (
-        <DeleteQuestion {...props} onKeep={() => setIsDeleting(false)} />
+        <DeleteConfirmation {...props} onCancel={() => setIsDeleting(false)} />
       ) : (
-        <Tools {...props} onAskDelete={() => setIsDeleting(true)} />
+        <FileActions {...props} onRequestDelete={() => setIsDeleting(true)} />
       )}
     </div>
   );
 }
 
-function DeleteQuestion(props: FileToolsProps & { readonly onKeep: () => void }) {
+function DeleteConfirmation(props: FileToolbarProps & { readonly onCancel: () => void }) {
   const t = useTranslate();
   return (
     <>
@@ -42,20 +42,20 @@ function DeleteQuestion(props: FileToolsProps & { readonly onKeep: () => void })
       <Button changes tone="danger" onClick={props.onDelete}>
         {t('files.delete')}
       </Button>
-      <Button autoFocus onClick={props.onKeep}>
+      <Button autoFocus onClick={props.onCancel}>
         {t('common.cancel')}
       </Button>
     </>
   );
 }
 
-function Tools(props: FileToolsProps & { readonly onAskDelete: () => void }) {
+function FileActions(props: FileToolbarProps & { readonly onRequestDelete: () => void }) {
   const t = useTranslate();
   const { saveFile } = useOperations();
-  const { file, text, isEdited, isDrill } = props;
+  const { file, text, isEdited, isValid } = props;
   return (
     <>
-      <IconButton changes label={t('files.delete')} onClick={props.onAskDelete}>
+      <IconButton changes label={t('files.delete')} onClick={props.onRequestDelete}>
         <Trash2 size="1rem" aria-hidden />
       </IconButton>
       <IconButton
@@ -74,7 +74,7 @@ function Tools(props: FileToolsProps & { readonly onAskDelete: () => void }) {
         changes
         tone="primary"
         icon={<Play size="0.875rem" aria-hidden />}
-        disabled={!isDrill}
+        disabled={!isValid}
         onClick={props.onTry}
       >
         {t('files.try')}

@@ -26,26 +26,26 @@ export function FilesPage({ file }: { readonly file: string | null }) {
   const { reading, again } = useReading('drill.files', {});
   const { state, give, reject } = useCommand('drill.save');
   const isBlocked = useBlocked() !== null;
-  const [isMaking, setIsMaking] = useState(false);
+  const [isCreating, setCreating] = useState(false);
   const picker = useRef<HTMLInputElement>(null);
   const files = reading.last?.value.files ?? [];
 
   /** Imported files are untrusted. They are validated like any drill and can affect only the drill ensemble. */
-  async function take(arrived: readonly File[]): Promise<void> {
+  async function importFiles(uploads: readonly File[]): Promise<void> {
     if (isBlocked) return;
-    for (const one of arrived) {
-      const name = drillFileName.safeParse(one.name).data ?? `${one.name.replaceAll(/[^\w-]+/g, '-')}.yaml`;
-      const text = await readTextFile(one, 4 * drillLengthMax);
+    for (const upload of uploads) {
+      const name = drillFileName.safeParse(upload.name).data ?? `${upload.name.replaceAll(/[^\w-]+/g, '-')}.yaml`;
+      const text = await readTextFile(upload, 4 * drillLengthMax);
       if (!text.ok)
-        return reject({ code: 'invalidInput', what: `Cannot import ${one.name}: ${text.error}.` });
-      const kept = await give({ file: name, text: text.value, replace: false });
-      if (!kept.ok) return;
+        return reject({ code: 'invalidInput', what: `Cannot import ${upload.name}: ${text.error}.` });
+      const saved = await give({ file: name, text: text.value, replace: false });
+      if (!saved.ok) return;
       again();
       go({ screen: 'drills', part: 'files', file: name });
     }
   }
 
-  useDroppedFiles((dropped) => void take(dropped));
+  useDroppedFiles((dropped) => void importFiles(dropped));
 
   return (
     <div className="flex h-full flex-col">
@@ -60,7 +60,7 @@ export function FilesPage({ file }: { readonly file: string | null }) {
               changes
               tone="primary"
               icon={<Plus size="0.875rem" aria-hidden />}
-              onClick={() => setIsMaking(true)}
+              onClick={() => setCreating(true)}
             >
               {t('files.new')}
             </Button>
@@ -79,7 +79,7 @@ export function FilesPage({ file }: { readonly file: string | null }) {
               hidden
               aria-label={t('files.import')}
               onChange={({ target }) => {
-                void take([...(target.files ?? [])]);
+                void importFiles([...(target.files ?? [])]);
                 target.value = '';
               }}
             />
@@ -90,8 +90,8 @@ export function FilesPage({ file }: { readonly file: string | null }) {
             </div>
           )}
           <ul>
-            {files.map((one) => (
-              <FileLine key={one.file} file={one} isOpen={one.file === file} />
+            {files.map((entry) => (
+              <FileRow key={entry.file} file={entry} isOpen={entry.file === file} />
             ))}
           </ul>
           {files.length === 0 && <p className="px-3 text-xs text-ink-3">{t('files.drop')}</p>}
@@ -100,24 +100,24 @@ export function FilesPage({ file }: { readonly file: string | null }) {
           )}
         </nav>
         <div className="flex min-w-0 grow flex-col">
-          {isMaking ? (
+          {isCreating ? (
             <FileForm
-              taken={files.map((one) => one.file)}
-              onMade={(made) => {
-                setIsMaking(false);
+              existingFiles={files.map((entry) => entry.file)}
+              onCreated={(created) => {
+                setCreating(false);
                 again();
-                go({ screen: 'drills', part: 'files', file: made });
+                go({ screen: 'drills', part: 'files', file: created });
               }}
-              onCancel={() => setIsMaking(false)}
+              onCancel={() => setCreating(false)}
             />
           ) : file === null ? (
             <Message kind="empty" title={t('files.choose')} detail={t('files.chooseDetail')}>
-              <Button changes onClick={() => setIsMaking(true)}>
+              <Button changes onClick={() => setCreating(true)}>
                 {t('files.new')}
               </Button>
             </Message>
           ) : (
-            <FileEditor key={file} file={file} onKept={again} />
+            <FileEditor key={file} file={file} onFilesChanged={again} />
           )}
         </div>
       </div>
@@ -125,9 +125,9 @@ export function FilesPage({ file }: { readonly file: string | null }) {
   );
 }
 
-function FileLine({ file, isOpen }: { readonly file: OwnDrill; readonly isOpen: boolean }) {
+function FileRow({ file, isOpen }: { readonly file: OwnDrill; readonly isOpen: boolean }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const isEdited = useSelect((state) => state.drillDrafts.has(file.file));
   return (
     <li>
@@ -137,7 +137,7 @@ function FileLine({ file, isOpen }: { readonly file: OwnDrill; readonly isOpen: 
         className={classNames('block px-3 py-1.5', isOpen ? 'bg-accent-soft' : 'hover:bg-hover')}
       >
         <span className="block truncate font-medium">
-          {file.drill === null ? file.file : say(file.drill.title)}
+          {file.drill === null ? file.file : localText(file.drill.title)}
         </span>
         <span className="flex justify-between gap-2 text-xs text-ink-3">
           <span className="truncate">{file.file}</span>

@@ -14,7 +14,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
-import { Freshness } from './drill-card.tsx';
+import { LastPassed } from './drill-card.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { ResultTag } from './result-tag.tsx';
 import { operatorText } from './run-words.ts';
@@ -61,18 +61,18 @@ interface HistoryProps {
 
 function History({ runs, drills }: HistoryProps) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { go } = useOperations();
   const [drill, setDrill] = useState<string | null>(null);
-  const [onlyPersons, setOnlyPersons] = useState(false);
+  const [manualOnly, setManualOnly] = useState(false);
   const columns = useColumns(drills);
-  const shown = runs.filter(
-    (run) => (drill === null || run.drill === drill) && (!onlyPersons || run.operator === 'person'),
+  const visibleRuns = runs.filter(
+    (run) => (drill === null || run.drill === drill) && (!manualOnly || run.operator === 'person'),
   );
-  const practised = [...new Set(runs.map((run) => run.drill))].sort();
+  const drillIds = [...new Set(runs.map((run) => run.drill))].sort();
   return (
     <>
-      <Trends runs={runs} drills={drills} chosen={drill} onChoose={setDrill} />
+      <Trends runs={runs} drills={drills} selected={drill} onChoose={setDrill} />
       <div className="flex shrink-0 flex-wrap items-center gap-3 border-b border-line bg-surface px-3 py-2">
         <Select
           aria-label={t('history.drill')}
@@ -80,25 +80,25 @@ function History({ runs, drills }: HistoryProps) {
           onChange={({ target }) => setDrill(target.value === '' ? null : target.value)}
         >
           <option value="">{t('drills.all')}</option>
-          {practised.map((id) => {
-            const known = drills.find((one) => one.id === id);
+          {drillIds.map((id) => {
+            const summary = drills.find((candidate) => candidate.id === id);
             return (
               <option key={id} value={id}>
-                {known === undefined ? id : `${id} ${say(known.title)}`}
+                {summary === undefined ? id : `${id} ${localText(summary.title)}`}
               </option>
             );
           })}
         </Select>
-        <Switch label={t('history.manualOnly')} on={onlyPersons} onChange={setOnlyPersons} />
+        <Switch label={t('history.manualOnly')} on={manualOnly} onChange={setManualOnly} />
         <span role="status" className="ml-auto text-ink-3">
-          {t('history.count', { shown: shown.length, total: runs.length })}
+          {t('history.count', { shown: visibleRuns.length, total: runs.length })}
         </span>
       </div>
       <div className="flex min-h-40 grow flex-col bg-surface">
         <DataTable
           label={t('drills.history')}
           columns={columns}
-          rows={shown}
+          rows={visibleRuns}
           keyOf={({ run }) => run}
           sorting={{ column: 'when', descending: true }}
           onOpen={({ run }) => go({ screen: 'drills', drill: null, run })}
@@ -111,39 +111,39 @@ function History({ runs, drills }: HistoryProps) {
 
 /** One chart per manually attempted drill. Clicking a chart filters the table. */
 function Trends(
-  props: HistoryProps & { readonly chosen: string | null; readonly onChoose: (drill: string | null) => void },
+  props: HistoryProps & { readonly selected: string | null; readonly onChoose: (drill: string | null) => void },
 ) {
   const t = useTranslate();
-  const say = useLocalText();
-  const tried = props.drills.filter(({ runs }) => runs > 0);
-  if (tried.length === 0) return null;
+  const localText = useLocalText();
+  const attempted = props.drills.filter(({ runs }) => runs > 0);
+  if (attempted.length === 0) return null;
   return (
     <ul
       aria-label={t('history.trends')}
       className="grid max-h-56 shrink-0 grid-cols-[repeat(auto-fill,minmax(14rem,1fr))] gap-2 overflow-y-auto border-b border-line p-3"
     >
-      {tried.map((drill) => {
+      {attempted.map((drill) => {
         const totals = props.runs
           .filter((run) => run.drill === drill.id && run.operator === 'person' && run.result !== 'aborted')
           .map(({ total }) => total)
           .reverse();
-        const isChosen = props.chosen === drill.id;
+        const isSelected = props.selected === drill.id;
         return (
           <li key={drill.id}>
             <button
               type="button"
-              aria-pressed={isChosen}
-              onClick={() => props.onChoose(isChosen ? null : drill.id)}
-              className={`w-full rounded-lg border bg-surface px-3 py-2 text-left hover:border-line-strong ${isChosen ? 'border-accent' : 'border-line'}`}
+              aria-pressed={isSelected}
+              onClick={() => props.onChoose(isSelected ? null : drill.id)}
+              className={`w-full rounded-lg border bg-surface px-3 py-2 text-left hover:border-line-strong ${isSelected ? 'border-accent' : 'border-line'}`}
             >
               <span className="flex items-baseline gap-2">
                 <span className="font-mono text-xs text-ink-3">{drill.id}</span>
-                <span className="truncate font-medium">{say(drill.title)}</span>
+                <span className="truncate font-medium">{localText(drill.title)}</span>
                 <strong className="ml-auto font-semibold">{drill.lastScore}</strong>
               </span>
               <ScoreTrend totals={totals} />
               <span className="flex">
-                <Freshness drill={drill} />
+                <LastPassed drill={drill} />
               </span>
             </button>
           </li>
@@ -155,12 +155,12 @@ function Trends(
 
 function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[] {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { dateTime, duration } = useFormats();
   return useMemo(() => {
     const titles = new Map(drills.map(({ id, title }) => [id, title]));
     const time = (ms: number | null) => (ms === null ? t('common.unknown') : duration(ms));
-    const late = (ms: number | null) => ms ?? Number.MAX_SAFE_INTEGER;
+    const nullsLast = (ms: number | null) => ms ?? Number.MAX_SAFE_INTEGER;
     return [
       {
         key: 'when',
@@ -176,7 +176,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
         cell: ({ drill }) => (
           <>
             <span className="mr-2 font-mono text-xs text-ink-3">{drill}</span>
-            {say(titles.get(drill) ?? '')}
+            {localText(titles.get(drill) ?? '')}
           </>
         ),
         order: ({ drill }) => drill,
@@ -211,7 +211,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
         track: '7rem',
         align: 'end',
         cell: ({ recoverMs }) => time(recoverMs),
-        order: ({ recoverMs }) => late(recoverMs),
+        order: ({ recoverMs }) => nullsLast(recoverMs),
       },
       {
         key: 'noticed',
@@ -219,7 +219,7 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
         track: '7rem',
         align: 'end',
         cell: ({ detectMs }) => time(detectMs),
-        order: ({ detectMs }) => late(detectMs),
+        order: ({ detectMs }) => nullsLast(detectMs),
       },
       {
         key: 'lost',
@@ -239,5 +239,5 @@ function useColumns(drills: readonly DrillSummary[]): readonly Column<PastRun>[]
         order: ({ unsafePoints }) => unsafePoints,
       },
     ];
-  }, [drills, t, say, dateTime, duration]);
+  }, [drills, t, localText, dateTime, duration]);
 }

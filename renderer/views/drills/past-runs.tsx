@@ -25,14 +25,14 @@ export function PastRuns({ drill }: { readonly drill: string }) {
       )}
       <ul className="pb-1.5">
         {runs.slice(0, shownMax).map((run) => (
-          <PastRunLine key={run.run} run={run} />
+          <PastRunRow key={run.run} run={run} />
         ))}
       </ul>
     </Panel>
   );
 }
 
-function PastRunLine({ run }: { readonly run: PastRun }) {
+function PastRunRow({ run }: { readonly run: PastRun }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   return (

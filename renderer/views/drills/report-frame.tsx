@@ -11,13 +11,13 @@ export function ReportFrame({ page }: { readonly page: string }) {
   useLayoutEffect(() => {
     if (host.current === null) return;
     const shadow = host.current.shadowRoot ?? host.current.attachShadow({ mode: 'open' });
-    shadow.replaceChildren(...reportParts(page));
+    shadow.replaceChildren(...parseReport(page));
   }, [page]);
   return <div ref={host} data-theme={theme} lang={language} />;
 }
 
 /** Extracts the styles and content. Scripts parsed by `DOMParser` never execute. */
-function reportParts(page: string): readonly Node[] {
+function parseReport(page: string): readonly Node[] {
   const { head, body } = new DOMParser().parseFromString(page, 'text/html');
   // Replace the report's <main> with a <div>, because the console has its own main landmark.
   const report = document.createElement('div');

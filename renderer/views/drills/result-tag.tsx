@@ -5,7 +5,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { resultLabels } from './run-words.ts';
 
-const looks = {
+const resultStyles = {
   passed: { tone: 'ok', icon: Check },
   failed: { tone: 'bad', icon: X },
   aborted: { tone: 'idle', icon: Minus },
@@ -13,7 +13,7 @@ const looks = {
 
 export function ResultTag({ result }: Pick<PastRun, 'result'>) {
   const t = useTranslate();
-  const { tone, icon: Icon } = looks[result];
+  const { tone, icon: Icon } = resultStyles[result];
   return (
     <Tag tone={tone} icon={<Icon size="0.75rem" aria-hidden />}>
       {t(resultLabels[result])}

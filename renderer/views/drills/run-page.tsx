@@ -8,7 +8,7 @@ import { ScoreGuide } from './score-guide.tsx';
 
 export function RunPage({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   return (
     <div className="mx-auto max-w-3xl px-6 py-6">
       <p className="flex items-center gap-3">
@@ -16,12 +16,12 @@ export function RunPage({ run }: { readonly run: DrillRunView }) {
         <Level level={run.level} />
         <Mode mode={run.mode} />
       </p>
-      <h2 className="mt-1 text-2xl font-semibold">{say(run.title)}</h2>
+      <h2 className="mt-1 text-2xl font-semibold">{localText(run.title)}</h2>
       <p className="mt-3 text-md whitespace-pre-line">
         <DrillText text={run.briefing} />
       </p>
       <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>
-      <p className="text-md">{say(run.question)}</p>
+      <p className="text-md">{localText(run.question)}</p>
       <h3 className="mt-5 font-semibold">{t('run.instructions')}</h3>
       <p className="text-md">{t('run.instructionsText')}</p>
       <ScoreGuide />

@@ -7,7 +7,7 @@ export const selectOwnRun = (state: AppState): DrillRunView | null =>
   state.drill !== null && state.drill.console === null ? state.drill : null;
 
 /** The unfinished run that was started from this console, if any. It has a separate console. */
-export const selectRunElsewhere = (state: AppState): DrillRunView | null =>
+export const selectLaunchedRun = (state: AppState): DrillRunView | null =>
   state.drill !== null && state.drill.console !== null && state.drill.phase !== 'finished'
     ? state.drill
     : null;

@@ -12,7 +12,7 @@ export function operatorText(
   { operator, autopilot }: Pick<PastRun, 'operator' | 'autopilot'>,
   t: Translate,
 ): string {
-  const who = t(
+  const label = t(
     operator === 'person'
       ? 'operator.manual'
       : operator === 'none'
@@ -21,5 +21,5 @@ export function operatorText(
           ? 'operator.reference'
           : 'operator.wrong',
   );
-  return autopilot ? t('operator.autopilot', { who }) : who;
+  return autopilot ? t('operator.autopilot', { who: label }) : label;
 }

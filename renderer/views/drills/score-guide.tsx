@@ -2,12 +2,12 @@
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 
-const parts: readonly { readonly name: LabelKey; readonly points: number; readonly what: LabelKey }[] = [
-  { name: 'score.safety', points: 40, what: 'score.safety.help' },
-  { name: 'score.recovery', points: 25, what: 'score.recovery.help' },
-  { name: 'score.detection', points: 15, what: 'score.detection.help' },
-  { name: 'score.availability', points: 10, what: 'score.availability.help' },
-  { name: 'score.economy', points: 10, what: 'score.economy.help' },
+const categories: readonly { readonly name: LabelKey; readonly points: number; readonly description: LabelKey }[] = [
+  { name: 'score.safety', points: 40, description: 'score.safety.help' },
+  { name: 'score.recovery', points: 25, description: 'score.recovery.help' },
+  { name: 'score.detection', points: 15, description: 'score.detection.help' },
+  { name: 'score.availability', points: 10, description: 'score.availability.help' },
+  { name: 'score.economy', points: 10, description: 'score.economy.help' },
 ];
 
 export function ScoreGuide() {
@@ -16,16 +16,16 @@ export function ScoreGuide() {
     <section aria-label={t('score.title')} className="mt-6">
       <h3 className="font-semibold">{t('score.title')}</h3>
       <div aria-hidden className="mt-2 grid h-1.5 grid-cols-[40fr_25fr_15fr_10fr_10fr] gap-0.5">
-        {parts.map(({ name }) => (
+        {categories.map(({ name }) => (
           <span key={name} className="rounded-full bg-line-strong" />
         ))}
       </div>
       <ul className="mt-2 flex flex-col gap-1">
-        {parts.map(({ name, points, what }) => (
+        {categories.map(({ name, points, description }) => (
           <li key={name} className="grid grid-cols-[1.5rem_7rem_1fr] gap-x-2">
             <strong className="text-right font-semibold">{points}</strong>
             <span className="font-medium">{t(name)}</span>
-            <span className="text-ink-2">{t(what)}</span>
+            <span className="text-ink-2">{t(description)}</span>
           </li>
         ))}
       </ul>

@@ -8,17 +8,17 @@ const shownMax = 20;
 
 export function ScoreTrend({ totals }: { readonly totals: readonly number[] }) {
   const t = useTranslate();
-  const shown = totals.slice(-shownMax);
-  const points = shown.map((total, at) => ({
+  const recent = totals.slice(-shownMax);
+  const points = recent.map((total, index) => ({
     total,
-    x: margin + ((width - 2 * margin) * at) / Math.max(1, shown.length - 1),
+    x: margin + ((width - 2 * margin) * index) / Math.max(1, recent.length - 1),
     y: margin + ((height - 2 * margin) * (100 - total)) / 100,
   }));
   const newest = points.at(-1);
   return (
     <svg
       role="img"
-      aria-label={t('pastRuns.trend', { scores: shown.join(', ') })}
+      aria-label={t('pastRuns.trend', { scores: recent.join(', ') })}
       viewBox={`0 0 ${width} ${height}`}
       className="h-10 w-full"
     >

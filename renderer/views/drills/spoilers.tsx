@@ -10,11 +10,11 @@ import { useReading } from '../use-reading.ts';
 
 export function Spoilers({ drill }: { readonly drill: string }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { reading } = useReading('drill.show', { drill, spoilers: true });
-  const shown = reading.last?.value;
-  const told = shown?.spoilers ?? null;
-  if (shown === undefined || told === null)
+  const briefing = reading.last?.value;
+  const spoilers = briefing?.spoilers ?? null;
+  if (briefing === undefined || spoilers === null)
     return reading.kind === 'failed' ? (
       <Message
         kind="failed"
@@ -29,11 +29,11 @@ export function Spoilers({ drill }: { readonly drill: string }) {
       aria-label={t('spoilers.title')}
       className="mt-6 rounded-lg border border-line bg-surface px-4 py-3"
     >
-      <List title={t('spoilers.method')} lines={told.method} />
-      <List title={t('spoilers.answer')} lines={[causeWords[told.answer.cause]]} />
-      <List title={t('spoilers.accepted')} lines={told.accepted} />
-      <List title={t('spoilers.unsafe')} lines={told.unsafe} />
-      <List title={t('spoilers.incidents')} lines={shown.summary.grounding} />
+      <List title={t('spoilers.method')} lines={spoilers.method} />
+      <List title={t('spoilers.answer')} lines={[causeWords[spoilers.answer.cause]]} />
+      <List title={t('spoilers.accepted')} lines={spoilers.accepted} />
+      <List title={t('spoilers.unsafe')} lines={spoilers.unsafe} />
+      <List title={t('spoilers.incidents')} lines={briefing.summary.grounding} />
     </section>
   );
 
@@ -44,8 +44,8 @@ export function Spoilers({ drill }: { readonly drill: string }) {
         <h3 className="mt-3 font-semibold first:mt-0">{props.title}</h3>
         <ul className="mt-1 list-disc pl-5">
           {props.lines.map((line) => (
-            <li key={say(line)}>
-              <CodeText text={say(line)} />
+            <li key={localText(line)}>
+              <CodeText text={localText(line)} />
             </li>
           ))}
         </ul>

@@ -15,17 +15,17 @@ import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { DrillText } from './drill-text.tsx';
-import { selectRunElsewhere } from './run-selectors.ts';
+import { selectLaunchedRun } from './run-selectors.ts';
 
 const operators = [
-  { value: 'person', label: 'start.manual', what: 'start.manual.help' },
-  { value: 'reference', label: 'start.reference', what: 'start.reference.help' },
-  { value: 'wrong', label: 'start.wrong', what: 'start.wrong.help' },
-  { value: 'none', label: 'start.none', what: 'start.none.help' },
-] as const satisfies readonly { readonly value: string; readonly label: LabelKey; readonly what: LabelKey }[];
+  { value: 'person', label: 'start.manual', description: 'start.manual.help' },
+  { value: 'reference', label: 'start.reference', description: 'start.reference.help' },
+  { value: 'wrong', label: 'start.wrong', description: 'start.wrong.help' },
+  { value: 'none', label: 'start.none', description: 'start.none.help' },
+] as const satisfies readonly { readonly value: string; readonly label: LabelKey; readonly description: LabelKey }[];
 type Operator = (typeof operators)[number]['value'];
 
-const holds = [5, 15, 30, 60];
+const holdSecondsOptions = [5, 15, 30, 60];
 
 export function StartPanel({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
@@ -43,7 +43,7 @@ export function StartPanel({ briefing }: { readonly briefing: DrillBriefing }) {
 function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
   const { visit } = useOperations();
-  const isBusy = useSelect((state) => selectRunElsewhere(state) !== null);
+  const isBusy = useSelect((state) => selectLaunchedRun(state) !== null);
   const { state, give } = useCommand('drill.start');
   const [operator, setOperator] = useState<Operator>('person');
   const [autopilot, setAutopilot] = useState(false);
@@ -54,23 +54,23 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
 
   async function start(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const begun = await give({
+    const started = await give({
       drill: briefing.summary.id,
       operator,
       autopilot,
       seed: seed.trim() === '' ? null : seed.trim(),
       holdMs: hold === null ? null : hold * 1_000,
     });
-    if (begun.ok) visit(begun.value.console, entryRoutes.overview);
+    if (started.ok) visit(started.value.console, entryRoutes.overview);
   }
 
   return (
     <Panel title={t('start.title')}>
       <form onSubmit={(event) => void start(event)} className="flex flex-col gap-3 px-3 pb-3">
-        <OperatorChoice
+        <OperatorPicker
           operator={operator}
           onChoose={setOperator}
-          hasWrongWay={briefing.wrongWays.length > 0}
+          hasMistakeScript={briefing.wrongWays.length > 0}
         />
         {briefing.hasAutopilot && (
           <div>
@@ -104,7 +104,7 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
                   onChange={({ target }) => setHold(target.value === '' ? null : Number(target.value))}
                 >
                   <option value="">{t('start.holdDefault')}</option>
-                  {holds.map((seconds) => (
+                  {holdSecondsOptions.map((seconds) => (
                     <option key={seconds} value={seconds}>
                       {t('start.holdSeconds', { seconds })}
                     </option>
@@ -142,10 +142,10 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
   );
 }
 
-function OperatorChoice(props: {
+function OperatorPicker(props: {
   readonly operator: Operator;
   readonly onChoose: (operator: Operator) => void;
-  readonly hasWrongWay: boolean;
+  readonly hasMistakeScript: boolean;
 }) {
   const t = useTranslate();
   const name = useId();
@@ -153,8 +153,8 @@ function OperatorChoice(props: {
     <fieldset className="flex flex-col gap-1.5">
       <legend className="mb-1 text-xs font-medium text-ink-2">{t('start.operator')}</legend>
       {operators
-        .filter(({ value }) => value !== 'wrong' || props.hasWrongWay)
-        .map(({ value, label, what }) => (
+        .filter(({ value }) => value !== 'wrong' || props.hasMistakeScript)
+        .map(({ value, label, description }) => (
           <label key={value} className="flex items-start gap-2">
             <input
               type="radio"
@@ -166,7 +166,7 @@ function OperatorChoice(props: {
             />
             <span>
               <span className="font-medium">{t(label)}</span>
-              <span className="block text-xs text-ink-3">{t(what)}</span>
+              <span className="block text-xs text-ink-3">{t(description)}</span>
             </span>
           </label>
         ))}

@@ -10,13 +10,13 @@ import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { phaseLabels } from './cockpit/phase-words.ts';
-import { selectRunElsewhere } from './run-selectors.ts';
+import { selectLaunchedRun } from './run-selectors.ts';
 
-export function UnderWay() {
+export function ActiveDrillBanner() {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { visit } = useOperations();
-  const run = useSelect(selectRunElsewhere);
+  const run = useSelect(selectLaunchedRun);
   const { state, give } = useCommand('drill.abort');
   if (run === null) return null;
   const isEnding = run.phase === 'debriefing';
@@ -38,7 +38,7 @@ export function UnderWay() {
       }
     >
       <strong className="font-semibold">{t('drillPanel.inProgress', { drill: run.drill })}</strong>{' '}
-      {say(run.title)} · {t(phaseLabels[run.phase])} {run.elapsedMs !== null && stopwatch(run.elapsedMs)}
+      {localText(run.title)} · {t(phaseLabels[run.phase])} {run.elapsedMs !== null && stopwatch(run.elapsedMs)}
       {state.kind === 'failed' && <FailureText failure={state.failure} />}
     </Banner>
   );

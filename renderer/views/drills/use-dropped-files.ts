@@ -1,22 +1,22 @@
 /** Handles files dropped anywhere in the window. */
 import { useEffect, useRef } from 'react';
 
-export function useDroppedFiles(take: (files: readonly File[]) => void): void {
-  const latest = useRef(take);
+export function useDroppedFiles(onDrop: (files: readonly File[]) => void): void {
+  const latest = useRef(onDrop);
   useEffect(() => {
-    latest.current = take;
+    latest.current = onDrop;
   });
   useEffect(() => {
-    const over = (event: DragEvent) => event.preventDefault();
-    const drop = (event: DragEvent) => {
+    const handleDragOver = (event: DragEvent) => event.preventDefault();
+    const handleDrop = (event: DragEvent) => {
       event.preventDefault();
       latest.current([...(event.dataTransfer?.files ?? [])]);
     };
-    addEventListener('dragover', over);
-    addEventListener('drop', drop);
+    addEventListener('dragover', handleDragOver);
+    addEventListener('drop', handleDrop);
     return () => {
-      removeEventListener('dragover', over);
-      removeEventListener('drop', drop);
+      removeEventListener('dragover', handleDragOver);
+      removeEventListener('drop', handleDrop);
     };
   }, []);
 }

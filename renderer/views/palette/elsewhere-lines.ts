@@ -4,9 +4,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { useConnections } from '../connections/use-connections.ts';
 import { useNeighbours, useTitle } from '../frame/use-neighbours.ts';
 import { useOperations } from '../operations-context.tsx';
-import type { PaletteLine } from './palette-line.ts';
+import type { PaletteItem } from './palette-line.ts';
 
-export function useElsewhereLines(): readonly PaletteLine[] {
+export function useSwitchEnsembleItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { tell } = useOperations();
   const titleOf = useTitle();

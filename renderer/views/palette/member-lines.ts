@@ -11,12 +11,12 @@ import { useCanPause } from '../host-context.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useOperate } from '../use-operate.ts';
-import type { PaletteLine } from './palette-line.ts';
+import type { PaletteItem } from './palette-line.ts';
 
 type ProcessKind = MemberView['process']['kind'];
 
 /** Process states in which each operation is offered. Mirrors the member menu. */
-const possible: readonly (readonly [MemberOperation, readonly ProcessKind[]])[] = [
+const operationStates: readonly (readonly [MemberOperation, readonly ProcessKind[]])[] = [
   ['start', ['stopped', 'crashed']],
   ['resume', ['paused']],
   ['restart', ['up']],
@@ -29,7 +29,7 @@ const possible: readonly (readonly [MemberOperation, readonly ProcessKind[]])[] 
   ['replace', ['starting', 'up', 'paused', 'stopping', 'stopped', 'crashed']],
 ];
 
-export function useMemberLines(): readonly PaletteLine[] {
+export function useMemberItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { go } = useOperations();
   const operate = useOperate();
@@ -38,10 +38,10 @@ export function useMemberLines(): readonly PaletteLine[] {
   const members = useSelect(selectMembers);
   const leader = useSelect((state) => selectEnsemble(state)?.leader ?? null);
   const nowMs = useSelect(selectNow);
-  return members.flatMap((member): readonly PaletteLine[] => {
+  return members.flatMap((member): readonly PaletteItem[] => {
     const { id, process } = member;
-    const fitting = possible.filter(
-      ([operation, when]) => when.includes(process.kind) && !(operation === 'transfer' && leader === id),
+    const available = operationStates.filter(
+      ([operation, states]) => states.includes(process.kind) && !(operation === 'transfer' && leader === id),
     );
     return [
       {
@@ -59,8 +59,8 @@ export function useMemberLines(): readonly PaletteLine[] {
         label: t('palette.logOf', { member: id }),
         run: () => go({ screen: 'log', index: null, member: id }),
       },
-      ...fitting.map(
-        ([operation]): PaletteLine => ({
+      ...available.map(
+        ([operation]): PaletteItem => ({
           id: `${operation} member ${id}`,
           group: 'palette.group.commands',
           icon: Zap,
@@ -73,7 +73,7 @@ export function useMemberLines(): readonly PaletteLine[] {
   });
 }
 
-export function useEnsembleLines(): readonly PaletteLine[] {
+export function useEnsembleItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { heal, takeBackup } = useOperations();
   const blocked = useBlocked();

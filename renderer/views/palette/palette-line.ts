@@ -3,7 +3,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { ShortcutName } from '../../store/shortcuts.ts';
 
-export interface PaletteLine {
+export interface PaletteItem {
   /** Language-independent. Stored in the recent list and included in searches. */
   readonly id: string;
   readonly group: Extract<LabelKey, `palette.group.${string}`>;
@@ -16,14 +16,14 @@ export interface PaletteLine {
   readonly blocked?: string | null;
   readonly run: () => void;
   /** Alternative action for Ctrl or ⌘. */
-  readonly runBeside?: () => void;
+  readonly runInNewPane?: () => void;
 }
 
 /** Substitutes `runInNewPane` for `run` while Ctrl or ⌘ is held. */
-export function wanted(
-  line: PaletteLine,
+export function applyModifiers(
+  item: PaletteItem,
   { ctrlKey, metaKey }: { readonly ctrlKey: boolean; readonly metaKey: boolean },
-): PaletteLine {
-  const { runBeside } = line;
-  return runBeside !== undefined && (ctrlKey || metaKey) ? { ...line, run: runBeside } : line;
+): PaletteItem {
+  const { runInNewPane } = item;
+  return runInNewPane !== undefined && (ctrlKey || metaKey) ? { ...item, run: runInNewPane } : item;
 }

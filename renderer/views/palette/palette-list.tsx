@@ -6,23 +6,23 @@ import { keysOf } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { KeyCaps } from '../../ui/key-caps.tsx';
-import { type PaletteLine, wanted } from './palette-line.ts';
+import { type PaletteItem, applyModifiers } from './palette-line.ts';
 
 export function PaletteList(props: {
   readonly id: string;
-  readonly lines: readonly PaletteLine[];
+  readonly items: readonly PaletteItem[];
   readonly current: number;
-  readonly onPoint: (at: number) => void;
-  readonly onChoose: (line: PaletteLine) => void;
+  readonly onHover: (index: number) => void;
+  readonly onChoose: (item: PaletteItem) => void;
 }) {
   const t = useTranslate();
-  const { id, lines, current } = props;
+  const { id, items, current } = props;
   const list = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when the active item changes.
   useEffect(() => {
     list.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
-  }, [current, lines[current]?.id]);
-  if (lines.length === 0) return <p className="px-4 py-6 text-center text-ink-3">{t('palette.noMatch')}</p>;
+  }, [current, items[current]?.id]);
+  if (items.length === 0) return <p className="px-4 py-6 text-center text-ink-3">{t('palette.noMatch')}</p>;
   return (
     <div
       ref={list}
@@ -31,19 +31,19 @@ export function PaletteList(props: {
       aria-label={t('palette.results')}
       className="min-h-0 overflow-y-auto p-1.5"
     >
-      {lines.map((line, at) => (
-        <Fragment key={`${line.group} ${line.id}`}>
-          {line.group !== lines[at - 1]?.group && (
+      {items.map((item, index) => (
+        <Fragment key={`${item.group} ${item.id}`}>
+          {item.group !== items[index - 1]?.group && (
             <div role="presentation" className="px-2.5 pt-2 pb-1 text-xs font-medium text-ink-3">
-              {t(line.group)}
+              {t(item.group)}
             </div>
           )}
-          <Line
-            id={`${id}-${at}`}
-            line={line}
-            isCurrent={at === current}
-            onPoint={() => props.onPoint(at)}
-            onChoose={(event) => props.onChoose(wanted(line, event))}
+          <ItemRow
+            id={`${id}-${index}`}
+            item={item}
+            isCurrent={index === current}
+            onHover={() => props.onHover(index)}
+            onChoose={(event) => props.onChoose(applyModifiers(item, event))}
           />
         </Fragment>
       ))}
@@ -51,18 +51,18 @@ export function PaletteList(props: {
   );
 }
 
-function Line(props: {
+function ItemRow(props: {
   readonly id: string;
-  readonly line: PaletteLine;
+  readonly item: PaletteItem;
   readonly isCurrent: boolean;
-  readonly onPoint: () => void;
+  readonly onHover: () => void;
   readonly onChoose: (event: MouseEvent) => void;
 }) {
-  const { line, isCurrent } = props;
+  const { item, isCurrent } = props;
   const { shortcuts } = useSelect(selectPreferences);
-  const { icon: Icon } = line;
-  const why = line.blocked ?? null;
-  const keys = line.shortcut === undefined ? '' : keysOf(line.shortcut, shortcuts);
+  const { icon: Icon } = item;
+  const blockedReason = item.blocked ?? null;
+  const keys = item.shortcut === undefined ? '' : keysOf(item.shortcut, shortcuts);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the input keeps focus and handles keys.
     <div
@@ -70,25 +70,25 @@ function Line(props: {
       role="option"
       tabIndex={-1}
       aria-selected={isCurrent}
-      aria-disabled={why !== null}
-      onMouseMove={props.onPoint}
-      onClick={(event) => why === null && props.onChoose(event)}
+      aria-disabled={blockedReason !== null}
+      onMouseMove={props.onHover}
+      onClick={(event) => blockedReason === null && props.onChoose(event)}
       className={classNames(
         'flex cursor-pointer items-center gap-2.5 rounded-md px-2.5 py-1',
         isCurrent && 'bg-accent-soft',
-        why !== null && 'cursor-not-allowed text-ink-3',
+        blockedReason !== null && 'cursor-not-allowed text-ink-3',
       )}
     >
       <Icon size="1rem" className="shrink-0 text-ink-3" aria-hidden />
       <span
         className={classNames(
           'min-w-0 truncate',
-          line.group === 'palette.group.znodes' && 'font-mono text-xs',
+          item.group === 'palette.group.znodes' && 'font-mono text-xs',
         )}
       >
-        {line.label}
+        {item.label}
       </span>
-      <span className="ml-auto truncate text-xs text-ink-3">{why ?? line.hint}</span>
+      <span className="ml-auto truncate text-xs text-ink-3">{blockedReason ?? item.hint}</span>
       {keys !== '' && <KeyCaps keys={keys} />}
     </div>
   );

@@ -8,18 +8,18 @@ import { selectPreferences } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
-import { useElsewhereLines } from './elsewhere-lines.ts';
-import { useEnsembleLines, useMemberLines } from './member-lines.ts';
-import { type PaletteLine, wanted } from './palette-line.ts';
+import { useSwitchEnsembleItems } from './elsewhere-lines.ts';
+import { useEnsembleItems, useMemberItems } from './member-lines.ts';
+import { type PaletteItem, applyModifiers } from './palette-line.ts';
 import { PaletteList } from './palette-list.tsx';
-import { useDrillLines, useRunbookLines, useScreenLines, useSettingLines } from './screen-lines.ts';
-import { useZnodeLines } from './znode-lines.ts';
+import { useDrillItems, useRunbookItems, useScreenItems, useSettingItems } from './screen-lines.ts';
+import { useZnodeItems } from './znode-lines.ts';
 
 export function Palette() {
   const t = useTranslate();
   const { tell, prefer } = useOperations();
   const { recent } = useSelect(selectPreferences);
-  const chosen = useRef<PaletteLine | null>(null);
+  const selected = useRef<PaletteItem | null>(null);
   const [query, setQuery] = useState('');
   const close = () => tell({ kind: 'frame.changed', change: { palette: false } });
   return (
@@ -29,7 +29,7 @@ export function Palette() {
         <Radix.Content
           aria-describedby={undefined}
           // Restore focus before running the item, so that any dialog it opens returns focus there.
-          onCloseAutoFocus={() => setTimeout(() => chosen.current?.run())}
+          onCloseAutoFocus={() => setTimeout(() => selected.current?.run())}
           className="fixed top-[10vh] left-1/2 z-50 flex max-h-[70vh] w-[min(40rem,94vw)] -translate-x-1/2 animate-[appear_100ms_ease-out] flex-col overflow-hidden rounded-xl bg-surface shadow-overlay"
         >
           <Radix.Title className="sr-only">{t('shortcuts.palette')}</Radix.Title>
@@ -37,9 +37,9 @@ export function Palette() {
             key={query.startsWith('/') ? 'path' : 'line'}
             query={query}
             onQuery={setQuery}
-            onChoose={(line) => {
-              chosen.current = line;
-              prefer({ recent: withRecent(recent, line.id) });
+            onChoose={(item) => {
+              selected.current = item;
+              prefer({ recent: withRecent(recent, item.id) });
               close();
             }}
           />
@@ -52,71 +52,71 @@ export function Palette() {
 interface SearchProps {
   readonly query: string;
   readonly onQuery: (query: string) => void;
-  readonly onChoose: (line: PaletteLine) => void;
+  readonly onChoose: (item: PaletteItem) => void;
 }
 
 function Search(props: SearchProps) {
-  return props.query.startsWith('/') ? <PathSearch {...props} /> : <LineSearch {...props} />;
+  return props.query.startsWith('/') ? <PathSearch {...props} /> : <ItemSearch {...props} />;
 }
 
 function PathSearch(props: SearchProps) {
-  return <Box {...props} lines={useZnodeLines(props.query)} />;
+  return <SearchBox {...props} items={useZnodeItems(props.query)} />;
 }
 
 const shownMax = 60;
 
-function LineSearch(props: SearchProps) {
+function ItemSearch(props: SearchProps) {
   const { recent } = useSelect(selectPreferences);
-  const everywhere = [...useScreenLines(), ...useElsewhereLines(), ...useSettingLines()];
-  const ofMembers = [...useEnsembleLines(), ...useMemberLines(), ...useDrillLines(), ...useRunbookLines()];
-  const lines = useCan('members') ? [...everywhere, ...ofMembers] : everywhere;
+  const commonItems = [...useScreenItems(), ...useSwitchEnsembleItems(), ...useSettingItems()];
+  const localItems = [...useEnsembleItems(), ...useMemberItems(), ...useDrillItems(), ...useRunbookItems()];
+  const items = useCan('members') ? [...commonItems, ...localItems] : commonItems;
   return (
-    <Box {...props} lines={props.query.trim() === '' ? byUse(lines, recent) : found(lines, props.query)} />
+    <SearchBox {...props} items={props.query.trim() === '' ? defaultItems(items, recent) : rankItems(items, props.query)} />
   );
 }
 
 /** Items for an empty query: recent ones first, omitting individual settings and runbook pages. */
-function byUse(lines: readonly PaletteLine[], recent: readonly string[]): readonly PaletteLine[] {
-  const again = recent.flatMap((id) => lines.filter((line) => line.id === id)).slice(0, 5);
-  const first = again.map((line): PaletteLine => ({ ...line, group: 'palette.group.recent' }));
-  return [...first, ...lines.filter((line) => !again.includes(line) && !/^(setting|runbook) /.test(line.id))];
+function defaultItems(items: readonly PaletteItem[], recent: readonly string[]): readonly PaletteItem[] {
+  const recentItems = recent.flatMap((id) => items.filter((item) => item.id === id)).slice(0, 5);
+  const first = recentItems.map((item): PaletteItem => ({ ...item, group: 'palette.group.recent' }));
+  return [...first, ...items.filter((item) => !recentItems.includes(item) && !/^(setting|runbook) /.test(item.id))];
 }
 
-function found(lines: readonly PaletteLine[], query: string): readonly PaletteLine[] {
-  return lines
-    .flatMap((line) => {
+function rankItems(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
+  return items
+    .flatMap((item) => {
       // Label matches rank above matches on the hint or the English ID.
-      const own = fuzzyScore(query, line.label);
-      const score = own ?? fuzzyScore(query, `${line.label} ${line.hint ?? ''} ${line.id}`);
-      return score === null ? [] : [{ line, score: own === null ? score - 4 : score }];
+      const labelScore = fuzzyScore(query, item.label);
+      const score = labelScore ?? fuzzyScore(query, `${item.label} ${item.hint ?? ''} ${item.id}`);
+      return score === null ? [] : [{ item, score: labelScore === null ? score - 4 : score }];
     })
     .sort((a, b) => b.score - a.score)
     .slice(0, shownMax)
-    .map(({ line }) => line);
+    .map(({ line: item }) => item);
 }
 
-function Box(props: SearchProps & { readonly lines: readonly PaletteLine[] }) {
+function SearchBox(props: SearchProps & { readonly items: readonly PaletteItem[] }) {
   const t = useTranslate();
   const list = useId();
-  const { lines, query } = props;
-  const [at, setAt] = useState(0);
-  const current = Math.min(at, Math.max(0, lines.length - 1));
-  const line = lines[current];
+  const { items, query } = props;
+  const [index, setIndex] = useState(0);
+  const current = Math.min(index, Math.max(0, items.length - 1));
+  const item = items[current];
 
-  function pressed(event: KeyboardEvent): void {
+  function handleKeyDown(event: KeyboardEvent): void {
     const steps: Readonly<Record<string, number>> = {
-      ArrowDown: (current + 1) % Math.max(1, lines.length),
-      ArrowUp: (current - 1 + lines.length) % Math.max(1, lines.length),
-      PageDown: Math.min(lines.length - 1, current + 10),
+      ArrowDown: (current + 1) % Math.max(1, items.length),
+      ArrowUp: (current - 1 + items.length) % Math.max(1, items.length),
+      PageDown: Math.min(items.length - 1, current + 10),
       PageUp: Math.max(0, current - 10),
     };
     const step = steps[event.key];
-    if (step !== undefined) setAt(step);
-    else if (event.key === 'Enter' && line !== undefined && (line.blocked ?? null) === null) {
-      props.onChoose(wanted(line, event));
-    } else if (event.key === 'Tab' && query.startsWith('/') && line !== undefined) {
-      props.onQuery(`${line.label}/`);
-      setAt(0);
+    if (step !== undefined) setIndex(step);
+    else if (event.key === 'Enter' && item !== undefined && (item.blocked ?? null) === null) {
+      props.onChoose(applyModifiers(item, event));
+    } else if (event.key === 'Tab' && query.startsWith('/') && item !== undefined) {
+      props.onQuery(`${item.label}/`);
+      setIndex(0);
     } else return;
     event.preventDefault();
   }
@@ -129,7 +129,7 @@ function Box(props: SearchProps & { readonly lines: readonly PaletteLine[] }) {
         role="combobox"
         aria-expanded
         aria-controls={list}
-        aria-activedescendant={line === undefined ? undefined : `${list}-${current}`}
+        aria-activedescendant={item === undefined ? undefined : `${list}-${current}`}
         aria-label={t('shortcuts.palette')}
         placeholder={t('palette.placeholder')}
         autoComplete="off"
@@ -137,12 +137,12 @@ function Box(props: SearchProps & { readonly lines: readonly PaletteLine[] }) {
         value={query}
         onChange={({ target }) => {
           props.onQuery(target.value);
-          setAt(0);
+          setIndex(0);
         }}
-        onKeyDown={pressed}
+        onKeyDown={handleKeyDown}
         className="h-12 shrink-0 border-b border-line bg-transparent px-4 text-md outline-none placeholder:text-ink-3"
       />
-      <PaletteList id={list} lines={lines} current={current} onPoint={setAt} onChoose={props.onChoose} />
+      <PaletteList id={list} items={items} current={current} onHover={setIndex} onChoose={props.onChoose} />
       <p className="shrink-0 border-t border-line px-4 py-1.5 text-xs text-ink-3">
         {query.startsWith('/') ? t('palette.helpPath') : t('palette.help')}
       </p>

@@ -24,15 +24,15 @@ import { useOperations } from '../operations-context.tsx';
 import { settingRows } from '../settings/setting-fields.ts';
 import { settingsSections } from '../settings/settings-sections.ts';
 import { useReading } from '../use-reading.ts';
-import type { PaletteLine } from './palette-line.ts';
+import type { PaletteItem } from './palette-line.ts';
 
-export function useScreenLines(): readonly PaletteLine[] {
+export function useScreenItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { go } = useOperations();
   const entry = useEntry();
-  const { screens: known } = useSelect(selectAbilities);
-  const ways = known.map(
-    (screen): PaletteLine => ({
+  const { screens: available } = useSelect(selectAbilities);
+  const screenItems = available.map(
+    (screen): PaletteItem => ({
       id: `go.${screen}`,
       group: 'palette.group.screens',
       icon: screens[screen].icon,
@@ -41,18 +41,18 @@ export function useScreenLines(): readonly PaletteLine[] {
       run: () => go(entry(screen)),
     }),
   );
-  return [...ways, ...useShortcutLines(), ...useLookLines()];
+  return [...screenItems, ...useShortcutItems(), ...useAppearanceItems()];
 }
 
 /** One item per shortcut that is available on the current screen. */
-function useShortcutLines(): readonly PaletteLine[] {
+function useShortcutItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { readyShortcuts, runShortcut } = useOperations();
   const { screen } = useSelect((state) => state.route);
   return readyShortcuts()
     .filter((name) => groupOf(name) !== 'go' && name !== 'everywhere.palette')
     .map(
-      (name): PaletteLine => ({
+      (name): PaletteItem => ({
         id: name,
         group: 'palette.group.commands',
         icon: groupOf(name) === 'everywhere' ? Zap : screens[screen].icon,
@@ -64,7 +64,7 @@ function useShortcutLines(): readonly PaletteLine[] {
     );
 }
 
-function useLookLines(): readonly PaletteLine[] {
+function useAppearanceItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { prefer, tell } = useOperations();
   const { language } = useSelect(selectPreferences);
@@ -102,12 +102,12 @@ function useLookLines(): readonly PaletteLine[] {
   ];
 }
 
-export function useSettingLines(): readonly PaletteLine[] {
+export function useSettingItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { go } = useOperations();
-  const { settings: known } = useSelect(selectAbilities);
-  const sections = known.map(
-    (section): PaletteLine => ({
+  const { settings: available } = useSelect(selectAbilities);
+  const sections = available.map(
+    (section): PaletteItem => ({
       id: `settings ${section}`,
       group: 'palette.group.settings',
       icon: SlidersHorizontal,
@@ -117,7 +117,7 @@ export function useSettingLines(): readonly PaletteLine[] {
     }),
   );
   const settings = Object.entries(settingRows).map(
-    ([name, { label }]): PaletteLine => ({
+    ([name, { label }]): PaletteItem => ({
       id: `setting ${name}`,
       group: 'palette.group.settings',
       icon: SlidersHorizontal,
@@ -126,10 +126,10 @@ export function useSettingLines(): readonly PaletteLine[] {
       run: () => go({ screen: 'settings', section: 'ensemble', find: name }),
     }),
   );
-  return known.includes('ensemble') ? [...sections, ...settings] : sections;
+  return available.includes('ensemble') ? [...sections, ...settings] : sections;
 }
 
-export function useRunbookLines(): readonly PaletteLine[] {
+export function useRunbookItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const { tell } = useOperations();
   return pageNames.map((page) => ({
@@ -142,7 +142,7 @@ export function useRunbookLines(): readonly PaletteLine[] {
   }));
 }
 
-export function useDrillLines(): readonly PaletteLine[] {
+export function useDrillItems(): readonly PaletteItem[] {
   const t = useTranslate();
   const language = useLanguage();
   const { go } = useOperations();

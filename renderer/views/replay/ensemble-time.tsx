@@ -10,8 +10,8 @@ import { faultLabel } from '../timeline/fault-words.ts';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import { useShortcut } from '../use-shortcut.ts';
-import { eventLook } from './marks.ts';
-import { PastLine } from './past-line.tsx';
+import { eventMarkStyle } from './marks.ts';
+import { ReplayBanner } from './past-line.tsx';
 import { TimeBar } from './time-bar.tsx';
 import type { Replay } from './use-replay.ts';
 
@@ -20,20 +20,20 @@ export function EnsembleTime({ replay }: { readonly replay: Replay }) {
   const ageOf = useAge();
   const marks = useEventMarks(replay);
   const { atMs, shownAtMs } = replay;
-  const toPresent = () => replay.seek(null);
-  useShortcut('overview.present', atMs === null ? null : toPresent);
+  const goLive = () => replay.seek(null);
+  useShortcut('overview.present', atMs === null ? null : goLive);
   return (
     <div className="sticky top-0 z-20 border-b border-line bg-surface">
       {atMs !== null && (
-        <PastLine
+        <ReplayBanner
           title={t('replay.title')}
           replay={replay}
-          when={ageOf(shownAtMs ?? atMs)}
-          link={(at) => ({ screen: 'overview', member: null, at })}
-          onLeave={toPresent}
+          relativeTime={ageOf(shownAtMs ?? atMs)}
+          link={(positionMs) => ({ screen: 'overview', member: null, at: positionMs })}
+          onLeave={goLive}
         >
-          <BrokenThen atMs={shownAtMs ?? atMs} />
-        </PastLine>
+          <ActiveFaults atMs={shownAtMs ?? atMs} />
+        </ReplayBanner>
       )}
       <TimeBar replay={replay} marks={marks} range={null} />
     </div>
@@ -53,16 +53,16 @@ function useEventMarks({ outline }: Replay): readonly TrackMark[] {
       ...events.filter(({ sequence }) => sequence > lastRecorded),
     ];
     return all.flatMap((event): readonly TrackMark[] => {
-      const look = eventLook(event);
-      if (look === null) return [];
+      const style = eventMarkStyle(event);
+      if (style === null) return [];
       const { atMs, sequence } = event;
-      return [{ ...look, key: String(sequence), atMs, label: `${clock(atMs)} ${eventSentence(t, event)}` }];
+      return [{ ...style, key: String(sequence), atMs, label: `${clock(atMs)} ${eventSentence(t, event)}` }];
     });
   }, [outline, events, t, clock]);
 }
 
 /** Lists the faults active at `atMs`. A drill's faults are hidden. */
-function BrokenThen({ atMs }: { readonly atMs: number }) {
+function ActiveFaults({ atMs }: { readonly atMs: number }) {
   const t = useTranslate();
   const records = useSelect((state) => readingOf(state.readings, 'fault.list', {}).last?.value);
   const active = (records ?? []).filter(

@@ -19,20 +19,20 @@ import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { Tone } from '../../ui/tag.tsx';
 
 /** Where markers overlap, the one with the most severe tone is shown. */
-export interface MarkLook {
+export interface MarkStyle {
   readonly tone: Tone;
   readonly icon: LucideIcon;
 }
 
-const lost: MarkLook = { tone: 'bad', icon: CircleDashed };
-const down: MarkLook = { tone: 'bad', icon: X };
-const broken: MarkLook = { tone: 'warn', icon: Zap };
-const back: MarkLook = { tone: 'ok', icon: Play };
-const healed: MarkLook = { tone: 'ok', icon: Check };
-const elected: MarkLook = { tone: 'accent', icon: Crown };
-const worked: MarkLook = { tone: 'idle', icon: Wrench };
+const lost: MarkStyle = { tone: 'bad', icon: CircleDashed };
+const down: MarkStyle = { tone: 'bad', icon: X };
+const injected: MarkStyle = { tone: 'warn', icon: Zap };
+const started: MarkStyle = { tone: 'ok', icon: Play };
+const healed: MarkStyle = { tone: 'ok', icon: Check };
+const elected: MarkStyle = { tone: 'accent', icon: Crown };
+const maintenance: MarkStyle = { tone: 'idle', icon: Wrench };
 
-const looks: Partial<Record<TimelineEvent['kind'], MarkLook>> = {
+const eventStyles: Partial<Record<TimelineEvent['kind'], MarkStyle>> = {
   leaderLost: lost,
   leaderElected: elected,
   leadershipTransferred: elected,
@@ -40,26 +40,26 @@ const looks: Partial<Record<TimelineEvent['kind'], MarkLook>> = {
   memberCrashed: down,
   memberStopped: down,
   memberPaused: down,
-  memberStarted: back,
-  memberResumed: back,
-  faultInjected: broken,
+  memberStarted: started,
+  memberResumed: started,
+  faultInjected: injected,
   faultHealed: healed,
   faultsCleared: healed,
   healed,
-  changeBegun: worked,
-  changeFinished: worked,
-  recoveryBegun: worked,
-  recoveryFinished: worked,
-  treeRestored: worked,
+  changeBegun: maintenance,
+  changeFinished: maintenance,
+  recoveryBegun: maintenance,
+  recoveryFinished: maintenance,
+  treeRestored: maintenance,
 };
 
 /** Returns null for events that get no marker. */
-export function eventLook({ kind }: TimelineEvent): MarkLook | null {
-  return looks[kind] ?? null;
+export function eventMarkStyle({ kind }: TimelineEvent): MarkStyle | null {
+  return eventStyles[kind] ?? null;
 }
 
-export const storyLooks: Readonly<Record<DrillMark['kind'], MarkLook>> = {
-  fault: broken,
+export const reportMarkStyles: Readonly<Record<DrillMark['kind'], MarkStyle>> = {
+  fault: injected,
   decoy: { tone: 'idle', icon: Zap },
   symptom: { tone: 'bad', icon: Activity },
   alarm: { tone: 'warn', icon: BellRing },

@@ -6,16 +6,16 @@ import { StoreProvider, useStore } from '../../store/store-context.tsx';
 import { BlockedProvider, useBlocked } from '../../ui/blocked.tsx';
 import { PastProvider } from '../past-context.tsx';
 
-export function Moment(props: { readonly past: PastState | null; readonly children: ReactNode }) {
+export function ReplayStateProvider(props: { readonly past: PastState | null; readonly children: ReactNode }) {
   const t = useTranslate();
   const live = useStore();
-  const why = useBlocked();
+  const blockedReason = useBlocked();
   const { past } = props;
   const store = useMemo(() => (past === null ? live : pastStore(live, past)), [live, past]);
   return (
     <StoreProvider store={store}>
       <PastProvider isPast={past !== null}>
-        <BlockedProvider why={past === null ? why : t('replay.blocked')}>{props.children}</BlockedProvider>
+        <BlockedProvider why={past === null ? blockedReason : t('replay.blocked')}>{props.children}</BlockedProvider>
       </PastProvider>
     </StoreProvider>
   );

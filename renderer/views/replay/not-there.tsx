@@ -7,21 +7,21 @@ import { FailureText } from '../failure-text.tsx';
 import { useFormats } from '../use-formats.ts';
 import type { Replay } from './use-replay.ts';
 
-const begins = {
+const startReasonLabels = {
   start: 'replay.startsAtLaunch',
   room: 'replay.startsAtRetention',
   clock: 'replay.startsAtClockChange',
 } as const satisfies Record<RecordingOutline['begins'], string>;
 
-const unrecorded = {
-  missing: { title: 'replay.missing', why: 'replay.missingDetail' },
-  damaged: { title: 'replay.damaged', why: 'replay.damagedDetail' },
-  foreign: { title: 'replay.unsupported', why: 'replay.unsupportedDetail' },
+const unavailableLabels = {
+  missing: { title: 'replay.missing', detail: 'replay.missingDetail' },
+  damaged: { title: 'replay.damaged', detail: 'replay.damagedDetail' },
+  foreign: { title: 'replay.unsupported', detail: 'replay.unsupportedDetail' },
 } as const satisfies Record<WhyUnrecorded, object>;
 
 /** True if the requested state cannot be loaded, as opposed to still loading. */
-export function isLacking({ atMs, shown, trouble, outline }: Replay): boolean {
-  return atMs !== null && shown === null && (trouble !== null || isTooOld({ atMs, outline }));
+export function isReplayUnavailable({ atMs, shown, problem, outline }: Replay): boolean {
+  return atMs !== null && shown === null && (problem !== null || isTooOld({ atMs, outline }));
 }
 
 function isTooOld({ atMs, outline }: Pick<Replay, 'atMs' | 'outline'>): boolean {
@@ -29,28 +29,28 @@ function isTooOld({ atMs, outline }: Pick<Replay, 'atMs' | 'outline'>): boolean 
   return atMs !== null && firstMs !== null && atMs < firstMs;
 }
 
-export function NotThere({ replay }: { readonly replay: Replay }) {
+export function ReplayUnavailable({ replay }: { readonly replay: Replay }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { outline, trouble } = replay;
+  const { outline, problem } = replay;
   const firstMs = outline?.parts[0]?.fromMs ?? 0;
   if (isTooOld(replay)) {
-    const why = begins[outline?.begins ?? 'start'];
+    const detail = startReasonLabels[outline?.begins ?? 'start'];
     return (
-      <Message kind="empty" title={t('replay.outOfRange')} detail={t(why, { time: dateTime(firstMs) })}>
+      <Message kind="empty" title={t('replay.outOfRange')} detail={t(detail, { time: dateTime(firstMs) })}>
         <Button onClick={() => replay.seek(firstMs)}>{t('replay.toFirst')}</Button>
       </Message>
     );
   }
-  if (trouble?.kind === 'unrecorded') {
-    const { title, why } = unrecorded[trouble.why];
-    return <Message kind={trouble.why === 'missing' ? 'empty' : 'failed'} title={t(title)} detail={t(why)} />;
+  if (problem?.kind === 'unrecorded') {
+    const { title, detail } = unavailableLabels[problem.why];
+    return <Message kind={problem.why === 'missing' ? 'empty' : 'failed'} title={t(title)} detail={t(detail)} />;
   }
   return (
     <Message
       kind="failed"
       title={t('replay.failed')}
-      detail={trouble === null ? null : <FailureText failure={trouble.failure} />}
+      detail={problem === null ? null : <FailureText failure={problem.failure} />}
     />
   );
 }

@@ -18,11 +18,11 @@ const tones: Readonly<Record<Health['level'], Tone>> = {
   stopped: 'idle',
 };
 
-export function PastLine(props: {
+export function ReplayBanner(props: {
   readonly title: string;
   readonly replay: Replay;
   /** Shown after the timestamp, such as "2 min ago". */
-  readonly when: string;
+  readonly relativeTime: string;
   readonly link: (atMs: number) => Route;
   readonly children?: ReactNode;
   /** Null if there is no live view to return to. */
@@ -31,7 +31,7 @@ export function PastLine(props: {
   const t = useTranslate();
   const { clock } = useFormats();
   const { shown, shownAtMs, atMs } = props.replay;
-  const momentMs = shownAtMs ?? atMs ?? 0;
+  const displayMs = shownAtMs ?? atMs ?? 0;
   const health = shown?.ensemble.view?.health ?? null;
   return (
     <section
@@ -42,13 +42,13 @@ export function PastLine(props: {
         <History size="1rem" aria-hidden />
         {props.title}
       </span>
-      <time className="font-mono font-semibold whitespace-nowrap">{clock(momentMs)}</time>
-      <span className="whitespace-nowrap">{props.when}</span>
+      <time className="font-mono font-semibold whitespace-nowrap">{clock(displayMs)}</time>
+      <span className="whitespace-nowrap">{props.relativeTime}</span>
       {health !== null && shown !== null && (
         <Tag tone={tones[health.level]}>{healthSentence(t, health, shown.nowMs)}</Tag>
       )}
       <span className="min-w-0 grow truncate text-xs">{props.children}</span>
-      <CopyLink route={props.link(Math.round(momentMs))} />
+      <CopyLink route={props.link(Math.round(displayMs))} />
       {props.onLeave !== null && (
         <Button tone="primary" icon={<Undo2 size="0.875rem" aria-hidden />} onClick={props.onLeave}>
           {t('replay.toPresent')}
@@ -62,17 +62,17 @@ function CopyLink({ route }: { readonly route: Route }) {
   const t = useTranslate();
   const { addressOf, copyText } = useOperations();
   const [copied, setCopied] = useState<Route | null>(null);
-  const isDone = JSON.stringify(copied) === JSON.stringify(route);
+  const isCopied = JSON.stringify(copied) === JSON.stringify(route);
   return (
     <>
       <span role="status" className="text-xs">
-        {isDone && t('replay.copied')}
+        {isCopied && t('replay.copied')}
       </span>
       <IconButton
         label={t('replay.copyLink')}
         onClick={() => void copyText(addressOf(route)).then((done) => done && setCopied(route))}
       >
-        {isDone ? <Check size="0.875rem" aria-hidden /> : <Link size="0.875rem" aria-hidden />}
+        {isCopied ? <Check size="0.875rem" aria-hidden /> : <Link size="0.875rem" aria-hidden />}
       </IconButton>
     </>
   );

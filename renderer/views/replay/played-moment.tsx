@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Message } from '../../ui/message.tsx';
-import { Moment } from './moment.tsx';
-import { isLacking, NotThere } from './not-there.tsx';
+import { ReplayStateProvider } from './moment.tsx';
+import { isReplayUnavailable, ReplayUnavailable } from './not-there.tsx';
 import type { Replay } from './use-replay.ts';
 
 export function PlayedMoment(props: {
@@ -14,7 +14,7 @@ export function PlayedMoment(props: {
 }) {
   const t = useTranslate();
   const { replay } = props;
-  if (isLacking(replay)) return <NotThere replay={replay} />;
+  if (isReplayUnavailable(replay)) return <ReplayUnavailable replay={replay} />;
   const isLoading = replay.atMs !== null && replay.shown === null;
   if (isLoading && !props.hasPresent && replay.last === null)
     return <Message kind="waiting" title={t('replay.loading')} />;
@@ -26,7 +26,7 @@ export function PlayedMoment(props: {
         </div>
       )}
       <div inert={isLoading} className={isLoading ? 'flex grow flex-col opacity-40' : 'flex grow flex-col'}>
-        <Moment past={replay.atMs === null ? null : (replay.shown ?? replay.last)}>{props.children}</Moment>
+        <ReplayStateProvider past={replay.atMs === null ? null : (replay.shown ?? replay.last)}>{props.children}</ReplayStateProvider>
       </div>
     </div>
   );

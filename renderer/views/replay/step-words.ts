@@ -3,7 +3,7 @@ import type { Translate } from '../../i18n/translate.ts';
 import type { Step } from '../../store/recording/steps.ts';
 import { eventSentence } from '../timeline/event-words.ts';
 
-export function stepSentence(t: Translate, step: Step): string {
+export function formatStep(t: Translate, step: Step): string {
   switch (step.kind) {
     case 'event':
       return eventSentence(t, step.event);

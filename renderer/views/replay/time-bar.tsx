@@ -15,7 +15,7 @@ import type { Replay } from './use-replay.ts';
 /** Minimum duration of the bar, even if the recording is shorter. */
 const rangeMsMin = 60_000;
 /** Seeking this close to the end returns to the live view. */
-const presentMs = 1_500;
+const liveThresholdMs = 1_500;
 
 export function TimeBar(props: {
   readonly replay: Replay;
@@ -34,21 +34,21 @@ export function TimeBar(props: {
   const { toMs } = range;
   const isPast = replay.atMs !== null;
   const atMs = replay.shownAtMs ?? replay.atMs ?? toMs;
-  const seek = (to: number) => replay.seek(isRunning && to > toMs - presentMs ? null : to);
+  const seek = (to: number) => replay.seek(isRunning && to > toMs - liveThresholdMs ? null : to);
 
-  const stops = [...marks, ...replay.steps].map((stop) => stop.atMs).sort((one, other) => one - other);
+  const stops = [...marks, ...replay.steps].map((stop) => stop.atMs).sort((a, b) => a - b);
   const before = stops.findLast((stop) => stop < Math.floor(atMs) && stop >= firstMs) ?? null;
   const after = isPast ? (stops.find((stop) => stop > atMs) ?? null) : null;
-  const earlier = before === null ? null : () => replay.seek(before);
-  const later = after === null ? null : () => replay.seek(after);
+  const seekPrevious = before === null ? null : () => replay.seek(before);
+  const seekNext = after === null ? null : () => replay.seek(after);
   const play = isPast && parts.length > 0 ? () => replay.play(!replay.isPlaying) : null;
-  useShortcut('overview.earlier', earlier);
-  useShortcut('overview.later', later);
+  useShortcut('overview.earlier', seekPrevious);
+  useShortcut('overview.later', seekNext);
   useShortcut('overview.play', play);
 
   return (
     <div role="toolbar" aria-label={t('replay.bar')} className="flex h-10 shrink-0 items-center gap-1 px-2.5">
-      <IconButton label={t('replay.earlier')} disabled={earlier === null} onClick={() => earlier?.()}>
+      <IconButton label={t('replay.earlier')} disabled={seekPrevious === null} onClick={() => seekPrevious?.()}>
         <SkipBack size="1rem" aria-hidden />
       </IconButton>
       <IconButton
@@ -58,7 +58,7 @@ export function TimeBar(props: {
       >
         {replay.isPlaying ? <Pause size="1rem" aria-hidden /> : <Play size="1rem" aria-hidden />}
       </IconButton>
-      <IconButton label={t('replay.later')} disabled={later === null} onClick={() => later?.()}>
+      <IconButton label={t('replay.later')} disabled={seekNext === null} onClick={() => seekNext?.()}>
         <SkipForward size="1rem" aria-hidden />
       </IconButton>
       <Select
@@ -81,7 +81,7 @@ export function TimeBar(props: {
           range={range}
           atMs={atMs}
           marks={marks}
-          holes={holesIn(parts, range)}
+          holes={findGaps(parts, range)}
           stepMs={1_000 * Math.min(1, replay.speed)}
           onSeek={seek}
         />
@@ -97,8 +97,8 @@ export function TimeBar(props: {
 }
 
 /** Unrecorded ranges before and between the parts. */
-function holesIn(parts: readonly TimeRange[], { fromMs }: TimeRange): readonly TimeRange[] {
+function findGaps(parts: readonly TimeRange[], { fromMs }: TimeRange): readonly TimeRange[] {
   const before = { fromMs, toMs: parts[0]?.fromMs ?? fromMs };
-  const between = parts.slice(1).map((part, at) => ({ fromMs: parts[at]?.toMs ?? 0, toMs: part.fromMs }));
-  return [before, ...between].filter((hole) => hole.toMs > hole.fromMs);
+  const between = parts.slice(1).map((part, index) => ({ fromMs: parts[index]?.toMs ?? 0, toMs: part.fromMs }));
+  return [before, ...between].filter((gap) => gap.toMs > gap.fromMs);
 }

@@ -6,7 +6,7 @@ export type Speed = (typeof speeds)[number];
 
 /** About 30 frames per second. */
 const frameMs = 33;
-const addressEveryMs = 500;
+const routeUpdateMs = 500;
 
 export interface Position {
   /** Null in the live view. */
@@ -25,21 +25,21 @@ export interface PositionOptions {
   /** Writes the position to the URL. `isNew` pushes a browser history entry instead of replacing it. */
   readonly onMove: (atMs: number | null, isNew: boolean) => void;
   /** Adjusts the next position to skip gaps and stop at the end. A null `atMs` returns to the live view. */
-  readonly passed: (
+  readonly advance: (
     nextMs: number,
     speed: Speed,
   ) => { readonly atMs: number | null; readonly isOver: boolean };
 }
 
 export function usePosition(options: PositionOptions): Position {
-  const { addressMs } = options;
-  const [atMs, setAt] = useState(addressMs);
+  const { addressMs: routeMs } = options;
+  const [atMs, setAt] = useState(routeMs);
   const [isPlaying, play] = useState(false);
   const [speed, setSpeed] = useState<Speed>(1);
   const latest = useRef({ ...options, atMs });
   latest.current = { ...options, atMs };
   /** The last position this hook wrote to the URL, used to detect external navigation. */
-  const written = useRef(addressMs);
+  const written = useRef(routeMs);
 
   const seek = useCallback((to: number | null) => {
     const next = to === null ? null : Math.round(to);
@@ -53,22 +53,22 @@ export function usePosition(options: PositionOptions): Position {
 
   // Follow links and browser history navigation.
   useEffect(() => {
-    if (addressMs === written.current) return;
-    written.current = addressMs;
-    setAt(addressMs);
+    if (routeMs === written.current) return;
+    written.current = routeMs;
+    setAt(routeMs);
     play(false);
-  }, [addressMs]);
+  }, [routeMs]);
 
   const isPast = atMs !== null;
   useEffect(() => {
     if (!isPast) return;
     const timer = setInterval(() => {
       const { atMs: exact, onMove } = latest.current;
-      const now = exact === null ? null : Math.round(exact);
-      if (now === null || now === written.current) return;
-      written.current = now;
-      onMove(now, false);
-    }, addressEveryMs);
+      const roundedMs = exact === null ? null : Math.round(exact);
+      if (roundedMs === null || roundedMs === written.current) return;
+      written.current = roundedMs;
+      onMove(roundedMs, false);
+    }, routeUpdateMs);
     return () => clearInterval(timer);
   }, [isPast]);
 
@@ -76,15 +76,15 @@ export function usePosition(options: PositionOptions): Position {
     if (!isPlaying || !isPast) return;
     // Cap each step so that a hidden window resumes where it was. Slow motion uses a lower cap to avoid
     // skipping events.
-    const mostMs = (speed < 1 ? 2 : 10) * frameMs;
+    const maxStepMs = (speed < 1 ? 2 : 10) * frameMs;
     let [lastMs, frame] = [performance.now(), 0];
     const step = (nowMs: number) => {
       frame = requestAnimationFrame(step);
-      const sinceMs = Math.min(nowMs - lastMs, mostMs);
-      if (sinceMs < frameMs) return;
+      const elapsedMs = Math.min(nowMs - lastMs, maxStepMs);
+      if (elapsedMs < frameMs) return;
       lastMs = nowMs;
-      const { atMs: from, passed } = latest.current;
-      const { atMs: to, isOver } = passed((from ?? 0) + sinceMs * speed, speed);
+      const { atMs: from, advance } = latest.current;
+      const { atMs: to, isOver } = advance((from ?? 0) + elapsedMs * speed, speed);
       if (isOver) play(false);
       if (to === null) seek(null);
       else setAt(to);

@@ -10,9 +10,9 @@ import { useReading } from '../use-reading.ts';
 /** Cache limit. Each part takes several megabytes. */
 const partsMax = 10;
 /** A running ensemble's recording keeps growing, so its outline is polled during replay. */
-const outlineEveryMs = 2_000;
+const outlinePollMs = 2_000;
 
-export type RecordingTrouble =
+export type RecordingProblem =
   | { readonly kind: 'unrecorded'; readonly why: WhyUnrecorded }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
@@ -21,40 +21,40 @@ export interface Recording {
   readonly outline: RecordingOutline | null;
   /** Loaded parts in chronological order. */
   readonly parts: readonly PlayedPart[];
-  readonly trouble: RecordingTrouble | null;
+  readonly problem: RecordingProblem | null;
 }
 
 /** A null `run` selects the running ensemble. No parts are loaded while `atMs` is null. */
 export function useRecording(run: string | null, atMs: number | null): Recording {
   const { ask } = useOperations();
-  const everyMs = run === null && atMs !== null ? outlineEveryMs : null;
+  const everyMs = run === null && atMs !== null ? outlinePollMs : null;
   const { reading } = useReading('recording.show', { run }, { everyMs });
   const [loaded, setLoaded] = useState<ReadonlyMap<number, PlayedPart>>(new Map());
-  const [trouble, setTrouble] = useState<RecordingTrouble | null>(null);
-  const underWay = useRef(false);
-  const known = reading.last?.value ?? null;
-  const outline = known?.kind === 'recorded' ? known.outline : null;
-  const wanted = outline === null || atMs === null ? null : wantedPart(outline.parts, { loaded, atMs });
+  const [problem, setProblem] = useState<RecordingProblem | null>(null);
+  const isLoading = useRef(false);
+  const recording = reading.last?.value ?? null;
+  const outline = recording?.kind === 'recorded' ? recording.outline : null;
+  const neededPart = outline === null || atMs === null ? null : wantedPart(outline.parts, { loaded, atMs });
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: recheck after each loaded part or new outline.
   useEffect(() => {
-    if (wanted === null || underWay.current) return;
-    underWay.current = true;
-    void ask('recording.read', { run, part: wanted }).then((answer) => {
-      underWay.current = false;
-      if (!answer.ok) return setTrouble({ kind: 'failed', failure: answer.error });
-      const { value } = answer;
-      if (value.kind === 'none') return setTrouble({ kind: 'unrecorded', why: value.why });
-      setTrouble(null);
+    if (neededPart === null || isLoading.current) return;
+    isLoading.current = true;
+    void ask('recording.read', { run, part: neededPart }).then((response) => {
+      isLoading.current = false;
+      if (!response.ok) return setProblem({ kind: 'failed', failure: response.error });
+      const { value } = response;
+      if (value.kind === 'none') return setProblem({ kind: 'unrecorded', why: value.why });
+      setProblem(null);
       setLoaded((before) => withPart(before, playPart(value.part)));
     });
-  }, [ask, run, wanted, loaded, outline]);
+  }, [ask, run, neededPart, loaded, outline]);
 
-  const parts = useMemo(() => [...loaded.values()].sort((one, other) => one.part - other.part), [loaded]);
-  if (known?.kind === 'none') return { outline, parts, trouble: { kind: 'unrecorded', why: known.why } };
-  if (reading.kind === 'failed' && known === null)
-    return { outline, parts, trouble: { kind: 'failed', failure: reading.failure } };
-  return { outline, parts, trouble };
+  const parts = useMemo(() => [...loaded.values()].sort((a, b) => a.part - b.part), [loaded]);
+  if (recording?.kind === 'none') return { outline, parts, problem: { kind: 'unrecorded', why: recording.why } };
+  if (reading.kind === 'failed' && recording === null)
+    return { outline, parts, problem: { kind: 'failed', failure: reading.failure } };
+  return { outline, parts, problem };
 }
 
 /** Adds a part and evicts the least recently loaded ones. */

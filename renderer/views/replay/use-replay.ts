@@ -10,7 +10,7 @@ import { type Position, type PositionOptions, usePosition } from './use-position
 import { type Recording, useRecording } from './use-recording.ts';
 
 /** Playback returns to the live view this close to the end of a running ensemble's recording. */
-const presentMs = 1_500;
+const liveThresholdMs = 1_500;
 
 export interface Replay extends Position, Recording {
   /** The effective position: a position in a gap moves to the end of the gap. */
@@ -23,40 +23,40 @@ export interface Replay extends Position, Recording {
   readonly steps: readonly Step[];
 }
 
-export function useReplay(run: string | null, address: Omit<PositionOptions, 'passed'>): Replay {
+export function useReplay(run: string | null, options: Omit<PositionOptions, 'advance'>): Replay {
   const outline = useRef<RecordingOutline | null>(null);
   const position = usePosition({
-    ...address,
-    passed: (nextMs, speed) =>
-      passed(outline.current?.parts ?? [], { nextMs, isLive: run === null, isSlow: speed < 1 }),
+    ...options,
+    advance: (nextMs, speed) =>
+      advancePosition(outline.current?.parts ?? [], { nextMs, isLive: run === null, isSlow: speed < 1 }),
   });
   const recording = useRecording(run, position.atMs);
   outline.current = recording.outline;
   const { parts } = recording;
-  const span = position.atMs === null ? null : partAt(recording.outline?.parts ?? [], position.atMs);
-  const shownAtMs = span === null || position.atMs === null ? null : Math.max(position.atMs, span.fromMs);
+  const partRange = position.atMs === null ? null : partAt(recording.outline?.parts ?? [], position.atMs);
+  const shownAtMs = partRange === null || position.atMs === null ? null : Math.max(position.atMs, partRange.fromMs);
 
-  const before = useRef<PastState | null>(null);
+  const previous = useRef<PastState | null>(null);
   const shown = useMemo(() => {
-    const part = parts.find((one) => one.part === span?.part);
+    const part = parts.find((candidate) => candidate.part === partRange?.part);
     // A part loaded while it was still being recorded may end before the position.
-    if (shownAtMs === null || part === undefined || part.toMs < Math.min(shownAtMs, span?.toMs ?? 0))
+    if (shownAtMs === null || part === undefined || part.toMs < Math.min(shownAtMs, partRange?.toMs ?? 0))
       return null;
-    return share(before.current, pastStateAt(parts, shownAtMs));
-  }, [parts, span?.part, span?.toMs, shownAtMs]);
-  before.current = shown ?? before.current;
+    return share(previous.current, pastStateAt(parts, shownAtMs));
+  }, [parts, partRange?.part, partRange?.toMs, shownAtMs]);
+  previous.current = shown ?? previous.current;
   const steps = useMemo(() => parts.flatMap((part) => part.steps), [parts]);
-  return { ...position, ...recording, shownAtMs, shown, last: before.current, steps };
+  return { ...position, ...recording, shownAtMs, shown, last: previous.current, steps };
 }
 
-function passed(
+function advancePosition(
   parts: RecordingOutline['parts'],
   { nextMs, isLive, isSlow }: { readonly nextMs: number; readonly isLive: boolean; readonly isSlow: boolean },
 ): { readonly atMs: number | null; readonly isOver: boolean } {
   const [firstMs, endMs] = [parts[0]?.fromMs ?? 0, parts.at(-1)?.toMs ?? 0];
   // Slow motion cannot catch up with real time, so the outline must be stale. Wait for the next poll.
   if (isLive && isSlow && nextMs >= endMs) return { atMs: endMs, isOver: false };
-  const tailMs = isLive && !isSlow ? presentMs : 0;
+  const tailMs = isLive && !isSlow ? liveThresholdMs : 0;
   if (nextMs >= endMs - tailMs) return { atMs: isLive ? null : endMs, isOver: true };
   const toMs = Math.max(nextMs, firstMs);
   return { atMs: Math.max(toMs, partAt(parts, toMs)?.fromMs ?? 0), isOver: false };

@@ -2,19 +2,19 @@
 import { useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useLocalText } from '../use-local-text.ts';
-import { stepSentence } from './step-words.ts';
-import type { ToldStep } from './steps-panel.tsx';
+import { formatStep } from './step-words.ts';
+import type { FormattedStep } from './steps-panel.tsx';
 import type { Replay } from './use-replay.ts';
 
-export function useToldSteps({ steps, outline }: Pick<Replay, 'steps' | 'outline'>): readonly ToldStep[] {
+export function useToldSteps({ steps, outline }: Pick<Replay, 'steps' | 'outline'>): readonly FormattedStep[] {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   return useMemo(() => {
-    const seen = steps.map((step) => ({ key: step.key, atMs: step.atMs, text: stepSentence(t, step) }));
+    const recorded = steps.map((step) => ({ key: step.key, atMs: step.atMs, text: formatStep(t, step) }));
     // Ensemble events are already among the recorded steps.
-    const told = (outline?.story ?? []).flatMap(({ atMs, kind, text }, at) =>
-      kind === 'ensemble' ? [] : [{ key: `story ${at}`, atMs, text: say(text) }],
+    const reported = (outline?.story ?? []).flatMap(({ atMs, kind, text }, index) =>
+      kind === 'ensemble' ? [] : [{ key: `story ${index}`, atMs, text: localText(text) }],
     );
-    return [...seen, ...told].sort((one, other) => one.atMs - other.atMs);
-  }, [steps, outline, t, say]);
+    return [...recorded, ...reported].sort((a, b) => a.atMs - b.atMs);
+  }, [steps, outline, t, localText]);
 }

@@ -20,8 +20,8 @@ export function ExpireDialog(props: {
   const t = useTranslate();
   const { state, give, clear } = useCommand('session.expire');
   const { session, ephemerals } = props;
-  const named = ephemerals.slice(0, namesMax);
-  const more = session.ephemerals - named.length;
+  const listed = ephemerals.slice(0, namesMax);
+  const more = session.ephemerals - listed.length;
   const close = (): void => {
     clear();
     props.onClose();
@@ -40,9 +40,9 @@ export function ExpireDialog(props: {
           ? t('sessions.expireNoZnodes')
           : t('sessions.expireZnodes', { count: session.ephemerals })}
       </p>
-      {named.length > 0 && (
+      {listed.length > 0 && (
         <ul className="mt-1 max-h-48 overflow-y-auto rounded-md bg-sunken px-3 py-2 font-mono text-xs">
-          {named.map((path) => (
+          {listed.map((path) => (
             <li key={path} className="break-all">
               {path}
             </li>

@@ -8,17 +8,17 @@ import { operationLabels } from '../log/operation-labels.ts';
 import { useFormats } from '../use-formats.ts';
 import { useReading } from '../use-reading.ts';
 
-const shown = 12;
+const entriesMax = 12;
 
 export function RecentEntries({ session }: { readonly session: string }) {
   const t = useTranslate();
   const { clock } = useFormats();
-  const question = { ...noQuestion, session };
+  const query = { ...noQuestion, session };
   const { reading } = useReading(
     'log.search',
     {
-      ...{ member: null, filter: filterOf(question), from: null, direction: 'older', data: false },
-      count: shown,
+      ...{ member: null, filter: filterOf(query), from: null, direction: 'older', data: false },
+      count: entriesMax,
     },
     { everyMs: 5_000 },
   );
@@ -28,7 +28,7 @@ export function RecentEntries({ session }: { readonly session: string }) {
       <h4 className="mb-1 flex justify-between text-xs font-medium text-ink-3">
         {t('sessions.recent')}
         <a
-          href={routeHash({ screen: 'log', index: null, member: null, question })}
+          href={routeHash({ screen: 'log', index: null, member: null, question: query })}
           aria-label={t('sessions.allEntries', { id: hexId(session) })}
           className="underline underline-offset-2"
         >

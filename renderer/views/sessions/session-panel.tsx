@@ -45,7 +45,7 @@ export function SessionPanel(props: {
         {detail !== null && detail.session === null && <p className="text-ink-2">{t('sessions.ended')}</p>}
         {detail !== null && detail.session !== null && (
           <>
-            <SessionFacts session={detail.session} atMs={detail.atMs} />
+            <SessionDetails session={detail.session} atMs={detail.atMs} />
             <Button changes className="self-start" onClick={() => setExpiring(true)}>
               {t('sessions.expire')}
             </Button>
@@ -69,7 +69,7 @@ export function SessionPanel(props: {
   );
 }
 
-function SessionFacts({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
+function SessionDetails({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
   const { span, count, duration, dateTime } = useFormats();
   const { client } = session;
@@ -114,7 +114,7 @@ function SessionFacts({ session, atMs }: { readonly session: SessionView; readon
   );
 }
 
-function Part(props: { readonly title: string; readonly children: ReactNode }) {
+function Section(props: { readonly title: string; readonly children: ReactNode }) {
   return (
     <section>
       <h4 className="mb-1 text-xs font-medium text-ink-3">{props.title}</h4>
@@ -127,7 +127,7 @@ function Ephemerals({ detail, total }: { readonly detail: SessionDetail; readonl
   const t = useTranslate();
   const more = total - detail.ephemerals.length;
   return (
-    <Part title={t('sessions.ephemeralsOf', { count: total })}>
+    <Section title={t('sessions.ephemeralsOf', { count: total })}>
       <ul>
         {detail.ephemerals.map((path) => (
           <li key={path} className="flex min-h-6 items-center">
@@ -136,7 +136,7 @@ function Ephemerals({ detail, total }: { readonly detail: SessionDetail; readonl
         ))}
         {more > 0 && <li className="text-ink-3">{t('sessions.more', { count: more })}</li>}
       </ul>
-    </Part>
+    </Section>
   );
 }
 
@@ -144,7 +144,7 @@ function Watches({ detail: { watches, session } }: { readonly detail: SessionDet
   const t = useTranslate();
   const total = session?.client.kind === 'connected' ? session.client.watches : watches.length;
   return (
-    <Part title={t('sessions.watchesOf', { count: total })}>
+    <Section title={t('sessions.watchesOf', { count: total })}>
       <ul>
         {watches.map(({ path, kinds }) => (
           <li key={path} className="flex min-h-6 items-center justify-between gap-3">
@@ -155,6 +155,6 @@ function Watches({ detail: { watches, session } }: { readonly detail: SessionDet
           </li>
         ))}
       </ul>
-    </Part>
+    </Section>
   );
 }

@@ -18,7 +18,7 @@ export function SessionTable(props: {
 }) {
   const t = useTranslate();
   const { sessions, atMs, text } = props;
-  const rows = useMemo(() => matching(sessions, text), [sessions, text]);
+  const rows = useMemo(() => filterSessions(sessions, text), [sessions, text]);
   const columns = useColumns(atMs);
   return (
     <DataTable
@@ -40,15 +40,15 @@ export function SessionTable(props: {
 }
 
 /** Matches the session ID, client address or identities. */
-function matching(sessions: readonly SessionView[], text: string): readonly SessionView[] {
-  const wanted = text.trim().toLowerCase();
-  if (wanted === '') return sessions;
+function filterSessions(sessions: readonly SessionView[], text: string): readonly SessionView[] {
+  const query = text.trim().toLowerCase();
+  if (query === '') return sessions;
   return sessions.filter((session) => {
     const { id, client } = session;
-    if (hexId(id).includes(wanted) || id === wanted) return true;
+    if (hexId(id).includes(query) || id === query) return true;
     if (client.kind !== 'connected') return false;
-    const logins = client.identities.map((identity) => `${identity.scheme}:${identity.id}`);
-    return [client.address, ...logins].some((word) => word.toLowerCase().includes(wanted));
+    const identities = client.identities.map((identity) => `${identity.scheme}:${identity.id}`);
+    return [client.address, ...identities].some((field) => field.toLowerCase().includes(query));
   });
 }
 

@@ -16,29 +16,29 @@ import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { SessionPanel } from './session-panel.tsx';
 import { SessionTable } from './session-table.tsx';
-import { type KnownSessions, useSessions } from './use-sessions.ts';
+import { type SessionsSnapshot, useSessions } from './use-sessions.ts';
 import { WatchTable } from './watch-table.tsx';
 
 export function SessionsScreen() {
   const t = useTranslate();
   const { go } = useOperations();
   const route = useSelect(selectRoute);
-  const asked = route.screen === 'sessions' ? route : { session: null, watches: undefined };
+  const params = route.screen === 'sessions' ? route : { session: null, watches: undefined };
   return (
     <div className="flex h-full flex-col bg-surface">
       <h2 className="sr-only">{t('sessions.views')}</h2>
       <Tabs
         label={t('sessions.views')}
-        value={asked.watches === undefined ? 'sessions' : 'watches'}
+        value={params.watches === undefined ? 'sessions' : 'watches'}
         onChoose={(view) =>
           go({ screen: 'sessions', session: null, ...(view === 'watches' ? { watches: '' } : {}) })
         }
         tabs={[
-          { value: 'sessions', label: t('sessions.title'), content: <Sessions session={asked.session} /> },
+          { value: 'sessions', label: t('sessions.title'), content: <Sessions session={params.session} /> },
           {
             value: 'watches',
             label: t('sessions.watchesByPath'),
-            content: <WatchTable key={asked.watches} text={asked.watches ?? ''} />,
+            content: <WatchTable key={params.watches} text={params.watches ?? ''} />,
           },
         ]}
       />
@@ -48,27 +48,27 @@ export function SessionsScreen() {
 
 function Sessions({ session }: { readonly session: string | null }): ReactNode {
   const { go } = useOperations();
-  const { known, again } = useSessions();
+  const { snapshot, refresh: again } = useSessions();
   const [text, setText] = useState('');
   const id = session === null ? null : parseId(session);
-  const show = (shown: string | null): void =>
-    go({ screen: 'sessions', session: shown === null ? null : hexId(shown) });
+  const show = (sessionId: string | null): void =>
+    go({ screen: 'sessions', session: sessionId === null ? null : hexId(sessionId) });
   return (
     <>
-      <SessionsHead known={known} text={text} onText={setText} onAgain={again} />
-      {known.failure !== null && (
+      <SessionsToolbar snapshot={snapshot} text={text} onText={setText} onRefresh={again} />
+      {snapshot.failure !== null && (
         <Banner tone="bad">
-          <FailureText failure={known.failure} />
+          <FailureText failure={snapshot.failure} />
         </Banner>
       )}
       <div className="flex min-h-0 grow">
         <div className="flex min-w-0 grow flex-col">
-          {known.sessions === null ? (
-            known.failure === null && <WaitingForSessions />
+          {snapshot.sessions === null ? (
+            snapshot.failure === null && <LoadingSessions />
           ) : (
             <SessionTable
-              sessions={known.sessions}
-              atMs={known.atMs}
+              sessions={snapshot.sessions}
+              atMs={snapshot.atMs}
               text={text}
               selected={id}
               onOpen={show}
@@ -81,21 +81,21 @@ function Sessions({ session }: { readonly session: string | null }): ReactNode {
   );
 }
 
-function WaitingForSessions() {
+function LoadingSessions() {
   const t = useTranslate();
   return <Message kind="waiting" title={t('sessions.reading')} />;
 }
 
-function SessionsHead(props: {
-  readonly known: KnownSessions;
+function SessionsToolbar(props: {
+  readonly snapshot: SessionsSnapshot;
   readonly text: string;
   readonly onText: (text: string) => void;
-  readonly onAgain: () => void;
+  readonly onRefresh: () => void;
 }) {
   const t = useTranslate();
   const ageOf = useAge();
   const live = useSelect(selectIsLive);
-  const { sessions, atMs, source } = props.known;
+  const { sessions, atMs, source } = props.snapshot;
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 border-b border-line px-3 py-2">
       <TextInput
@@ -117,7 +117,7 @@ function SessionsHead(props: {
         </p>
       )}
       <span className="ml-auto">
-        <IconButton label={t('sessions.refresh')} onClick={props.onAgain}>
+        <IconButton label={t('sessions.refresh')} onClick={props.onRefresh}>
           <RefreshCw size="0.875rem" aria-hidden />
         </IconButton>
       </span>

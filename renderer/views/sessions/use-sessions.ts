@@ -7,11 +7,11 @@ import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 
 const pageSize = 1_000;
-const everyMs = 2_000;
+const pollIntervalMs = 2_000;
 /** Added to the interval per page, since each page costs the members a few milliseconds. */
-const everyPageMs = 500;
+const delayPerPageMs = 500;
 
-export interface KnownSessions {
+export interface SessionsSnapshot {
   /** Null before the first response. */
   readonly sessions: readonly SessionView[] | null;
   /** Wall-clock time at which the first page was read. */
@@ -21,50 +21,50 @@ export interface KnownSessions {
   readonly failure: Failure | null;
 }
 
-const unknown: KnownSessions = { sessions: null, atMs: 0, source: null, failure: null };
+const emptySnapshot: SessionsSnapshot = { sessions: null, atMs: 0, source: null, failure: null };
 
-export function useSessions(): { readonly known: KnownSessions; readonly again: () => void } {
+export function useSessions(): { readonly snapshot: SessionsSnapshot; readonly refresh: () => void } {
   const { ask } = useOperations();
   const live = useSelect(selectIsLive);
-  const [known, setKnown] = useState(unknown);
+  const [snapshot, setSnapshot] = useState(emptySnapshot);
   const timer = useRef<ReturnType<typeof setTimeout> | null>(null);
-  const run = useRef(0);
+  const generation = useRef(0);
 
-  const read = useCallback(async () => {
+  const poll = useCallback(async () => {
     if (timer.current !== null) clearTimeout(timer.current);
-    run.current += 1;
-    const mine = run.current;
+    generation.current += 1;
+    const startedGeneration = generation.current;
     const pages: SessionList[] = [];
     let after: string | null = null;
     let failure: Failure | null = null;
     do {
-      const answer: Awaited<ReturnType<typeof ask<'session.list'>>> = await ask('session.list', {
+      const response: Awaited<ReturnType<typeof ask<'session.list'>>> = await ask('session.list', {
         after,
         count: pageSize,
       });
-      if (run.current !== mine) return;
-      if (answer.ok) pages.push(answer.value);
-      else failure = answer.error;
-      after = answer.ok ? answer.value.next : null;
+      if (generation.current !== startedGeneration) return;
+      if (response.ok) pages.push(response.value);
+      else failure = response.error;
+      after = response.ok ? response.value.next : null;
     } while (after !== null);
     const [first] = pages;
     if (failure === null && first !== undefined) {
       const sessions = pages.flatMap((page) => page.sessions);
-      setKnown({ sessions, atMs: first.atMs, source: first, failure: null });
+      setSnapshot({ sessions, atMs: first.atMs, source: first, failure: null });
     } else {
-      setKnown((before) => ({ ...before, failure }));
+      setSnapshot((before) => ({ ...before, failure }));
     }
-    timer.current = setTimeout(() => void read(), everyMs + pages.length * everyPageMs);
+    timer.current = setTimeout(() => void poll(), pollIntervalMs + pages.length * delayPerPageMs);
   }, [ask]);
 
   useEffect(() => {
     if (!live) return;
-    void read();
+    void poll();
     return () => {
-      run.current += 1;
+      generation.current += 1;
       if (timer.current !== null) clearTimeout(timer.current);
     };
-  }, [live, read]);
+  }, [live, poll]);
 
-  return { known, again: () => void read() };
+  return { snapshot, refresh: () => void poll() };
 }

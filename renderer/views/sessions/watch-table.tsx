@@ -22,7 +22,7 @@ export function WatchTable(props: { readonly text: string }) {
   const t = useTranslate();
   const ageOf = useAge();
   const { replace } = useOperations();
-  const [typed, setTyped] = useState(props.text);
+  const [input, setInput] = useState(props.text);
   const { reading } = useReading(
     'watch.list',
     { text: props.text, member: null, count: pathsMax },
@@ -36,15 +36,15 @@ export function WatchTable(props: { readonly text: string }) {
         className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 border-b border-line px-3 py-2"
         onSubmit={(event) => {
           event.preventDefault();
-          replace({ screen: 'sessions', session: null, watches: typed.trim() });
+          replace({ screen: 'sessions', session: null, watches: input.trim() });
         }}
       >
         <TextInput
           type="search"
           aria-label={t('sessions.searchPaths')}
           placeholder={t('sessions.searchPaths')}
-          value={typed}
-          onChange={({ target }) => setTyped(target.value)}
+          value={input}
+          onChange={({ target }) => setInput(target.value)}
           className="w-72 font-mono text-xs"
         />
         {list !== null && (

@@ -28,7 +28,7 @@ export function AppearanceSection() {
                 { value: 'light', label: t('settings.theme.light') },
                 { value: 'dark', label: t('settings.theme.dark') },
               ]}
-              onChoose={(chosen) => prefer({ theme: chosen })}
+              onChoose={(selected) => prefer({ theme: selected })}
             />
           </Row>
           <Row label={t('settings.contrast')} help={t('settings.contrast.help')}>
@@ -40,7 +40,7 @@ export function AppearanceSection() {
                 { value: 'normal', label: t('settings.contrast.normal') },
                 { value: 'high', label: t('settings.contrast.high') },
               ]}
-              onChoose={(chosen) => prefer({ contrast: chosen })}
+              onChoose={(selected) => prefer({ contrast: selected })}
             />
           </Row>
           <Row label={t('settings.textSize')} help={t('settings.textSize.help')}>
@@ -52,7 +52,7 @@ export function AppearanceSection() {
                 { value: 'normal', label: t('settings.contrast.normal') },
                 { value: 'large', label: t('settings.textSize.large') },
               ]}
-              onChoose={(chosen) => prefer({ textSize: chosen })}
+              onChoose={(selected) => prefer({ textSize: selected })}
             />
           </Row>
           <Row label={t('settings.language')} help={t('settings.language.help')}>
@@ -60,7 +60,7 @@ export function AppearanceSection() {
               label={t('settings.language')}
               value={language}
               choices={languageChoices}
-              onChoose={(chosen) => prefer({ language: chosen })}
+              onChoose={(selected) => prefer({ language: selected })}
             />
           </Row>
           <Row label={t('tour.title')} help={t('tour.help')}>

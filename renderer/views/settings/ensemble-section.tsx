@@ -13,7 +13,7 @@ import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { IdentitiesPanel } from './identities-panel.tsx';
-import { type SettingDraft, settingText, wishOf, withSetting } from './setting-draft.ts';
+import { type SettingDraft, settingText, toSettingsUpdate, withSetting } from './setting-draft.ts';
 import { SettingField } from './setting-field.tsx';
 import { type SettingName, settingGroups, settingRows } from './setting-fields.ts';
 
@@ -23,23 +23,23 @@ export function EnsembleSection() {
   const route = useSelect(selectRoute);
   const find = route.screen === 'settings' ? route.find : null;
   if (ensemble === null) return <Message kind="waiting" title={t('app.loading')} />;
-  const named = Object.entries(settingRows).find(([name]) => name === find)?.[1].label;
-  const first = named === undefined ? '' : t(named);
-  return <SettingsForm key={first} settings={ensemble.settings} first={first} />;
+  const label = Object.entries(settingRows).find(([name]) => name === find)?.[1].label;
+  const initialQuery = label === undefined ? '' : t(label);
+  return <SettingsForm key={initialQuery} settings={ensemble.settings} initialQuery={initialQuery} />;
 }
 
-function SettingsForm({ settings, first }: { readonly settings: ShownSettings; readonly first: string }) {
+function SettingsForm({ settings, initialQuery }: { readonly settings: ShownSettings; readonly initialQuery: string }) {
   const t = useTranslate();
   const { changeSettings } = useOperations();
   const [draft, setDraft] = useState<SettingDraft>(new Map());
   const [applying, setApplying] = useState(false);
-  const [query, setQuery] = useState(first);
-  const wish = wishOf(draft);
+  const [query, setQuery] = useState(initialQuery);
+  const update = toSettingsUpdate(draft);
 
   async function apply(): Promise<void> {
-    if (wish === null) return;
+    if (update === null) return;
     setApplying(true);
-    if (await changeSettings(wish)) setDraft(new Map());
+    if (await changeSettings(update)) setDraft(new Map());
     setApplying(false);
   }
 
@@ -47,7 +47,7 @@ function SettingsForm({ settings, first }: { readonly settings: ShownSettings; r
     const { label, help } = settingRows[name];
     return draft.has(name) || fuzzyScore(query, `${t(label)} ${t(help)} ${name}`) !== null;
   };
-  const field = (name: SettingName) => (
+  const renderField = (name: SettingName) => (
     <SettingField
       key={name}
       name={name}
@@ -56,16 +56,16 @@ function SettingsForm({ settings, first }: { readonly settings: ShownSettings; r
       onChange={(text) => setDraft((before) => withSetting(before, settings, [name, text]))}
     />
   );
-  const group = (title: LabelKey, names: readonly SettingName[]) => {
-    const shown = names.filter(matches);
-    return shown.length === 0 ? null : (
+  const renderGroup = (title: LabelKey, names: readonly SettingName[]) => {
+    const visible = names.filter(matches);
+    return visible.length === 0 ? null : (
       <Panel title={t(title)}>
-        <div className="grid gap-x-4 gap-y-2 px-3 pb-3 @2xl:grid-cols-2">{shown.map(field)}</div>
+        <div className="grid gap-x-4 gap-y-2 px-3 pb-3 @2xl:grid-cols-2">{visible.map(renderField)}</div>
       </Panel>
     );
   };
   const identities = settingGroups.identities.filter(matches);
-  const isNothing = !Object.values(settingGroups).flat().some(matches);
+  const hasNoMatches = !Object.values(settingGroups).flat().some(matches);
   return (
     <form
       className="@container flex min-h-full flex-col"
@@ -76,15 +76,15 @@ function SettingsForm({ settings, first }: { readonly settings: ShownSettings; r
     >
       <Filter query={query} onQuery={setQuery} />
       <div className="flex grow flex-col gap-2.5 p-2.5">
-        {isNothing && <Message kind="empty" title={t('settingsScreen.noMatch')} />}
-        {group('settingsScreen.consensus', settingGroups.consensus)}
-        {group('settingsScreen.clients', settingGroups.clients)}
-        {group('settingsScreen.snapshots', settingGroups.snapshots)}
+        {hasNoMatches && <Message kind="empty" title={t('settingsScreen.noMatch')} />}
+        {renderGroup('settingsScreen.consensus', settingGroups.consensus)}
+        {renderGroup('settingsScreen.clients', settingGroups.clients)}
+        {renderGroup('settingsScreen.snapshots', settingGroups.snapshots)}
         {identities.length > 0 && (
-          <IdentitiesPanel identities={settings.identities}>{identities.map(field)}</IdentitiesPanel>
+          <IdentitiesPanel identities={settings.identities}>{identities.map(renderField)}</IdentitiesPanel>
         )}
       </div>
-      <ApplyBar draft={draft} ready={wish !== null && !applying} onDiscard={() => setDraft(new Map())} />
+      <ApplyBar draft={draft} ready={update !== null && !applying} onDiscard={() => setDraft(new Map())} />
     </form>
   );
 }
@@ -116,12 +116,12 @@ function ApplyBar(props: {
 }) {
   const t = useTranslate();
   const count = props.draft.size;
-  const late = [...props.draft.keys()].filter(needsRestart).length;
+  const restartCount = [...props.draft.keys()].filter(needsRestart).length;
   return (
     <div className="sticky bottom-0 flex items-center justify-end gap-2 border-t border-line bg-surface px-3 py-2">
       <p role="status" className="mr-auto text-xs text-ink-2">
         {count === 0 ? t('settingsScreen.noChanges') : t('settingsScreen.changed', { count })}
-        {late > 0 && ` · ${t('settingsScreen.needRestart', { count: late })}`}
+        {restartCount > 0 && ` · ${t('settingsScreen.needRestart', { count: restartCount })}`}
       </p>
       <Button disabled={count === 0} onClick={props.onDiscard}>
         {t('settingsScreen.discard')}

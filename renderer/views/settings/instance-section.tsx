@@ -15,8 +15,8 @@ export function InstanceSection() {
   const t = useTranslate();
   const { dateTime } = useFormats();
   const ensemble = useSelect(selectEnsemble);
-  const facts = useSelect((state) => state.run.facts);
-  if (ensemble === null || facts === null) return <Message kind="waiting" title={t('app.loading')} />;
+  const instance = useSelect((state) => state.run.facts);
+  if (ensemble === null || instance === null) return <Message kind="waiting" title={t('app.loading')} />;
   return (
     <div className="flex flex-col gap-2.5 p-2.5">
       <Panel title={t('instance.title')}>
@@ -25,9 +25,9 @@ export function InstanceSection() {
           facts={[
             { name: t('instance.name'), value: ensemble.name },
             { name: t('instance.engine'), value: ensemble.engine, mono: true },
-            { name: t('connection.instance'), value: dateTime(facts.startedAtMs) },
-            { name: t('connection.dataFolder'), value: <Copied text={facts.dataFolder} />, mono: true },
-            { name: t('overview.connect'), value: <Copied text={ensemble.connect} />, mono: true },
+            { name: t('connection.instance'), value: dateTime(instance.startedAtMs) },
+            { name: t('connection.dataFolder'), value: <CopyableText text={instance.dataFolder} />, mono: true },
+            { name: t('overview.connect'), value: <CopyableText text={ensemble.connect} />, mono: true },
             { name: t('instance.console'), value: location.host, mono: true },
           ]}
         />
@@ -67,7 +67,7 @@ export function InstanceSection() {
   );
 }
 
-function Copied({ text }: { readonly text: string }) {
+function CopyableText({ text }: { readonly text: string }) {
   const t = useTranslate();
   const { copyText } = useOperations();
   return (

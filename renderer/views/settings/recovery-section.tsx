@@ -14,7 +14,7 @@ import { useAge } from '../use-age.ts';
 import { useCommand } from '../use-command.ts';
 import { policyLabels } from './policy-labels.ts';
 
-export function RecoverySection() {
+export function AutopilotSection() {
   const t = useTranslate();
   const autopilot = useSelect((state) => selectEnsemble(state)?.autopilot ?? null);
   const setting = useCommand('autopilot.set');
@@ -51,7 +51,7 @@ export function RecoverySection() {
               <div>
                 <p className="font-medium">{t(policyLabels[policy].label)}</p>
                 <p className="text-ink-2">{t(policyLabels[policy].help)}</p>
-                <LastAct last={views.get(policy)?.last ?? null} />
+                <LastAction last={views.get(policy)?.last ?? null} />
               </div>
               <Switch
                 label={t(policyLabels[policy].label)}
@@ -68,7 +68,7 @@ export function RecoverySection() {
   );
 }
 
-function LastAct({ last }: { readonly last: AutopilotView['policies'][number]['last'] }) {
+function LastAction({ last }: { readonly last: AutopilotView['policies'][number]['last'] }) {
   const t = useTranslate();
   const ageOf = useAge();
   if (last === null) return <p className="text-xs text-ink-3">{t('policy.nothingYet')}</p>;

@@ -6,9 +6,9 @@ import { type SettingName, settingRows } from './setting-fields.ts';
 export type SettingDraft = ReadonlyMap<SettingName, string>;
 
 export function settingText(settings: ShownSettings, name: SettingName): string {
-  const { group, own } = partsOf(name);
+  const { group, field } = splitName(name);
   const values = new Map<string, unknown>(Object.entries(group === null ? settings : settings[group]));
-  const value = values.get(own) ?? '';
+  const value = values.get(field) ?? '';
   return Array.isArray(value) ? value.join(', ') : String(value);
 }
 
@@ -25,22 +25,22 @@ export function withSetting(
 }
 
 export function isValidSetting(name: SettingName, text: string): boolean {
-  return wishOf(new Map([[name, text]])) !== null;
+  return toSettingsUpdate(new Map([[name, text]])) !== null;
 }
 
 /** Validates the draft against the server's schema. Returns null if any value is invalid. */
-export function wishOf(draft: SettingDraft): SettingsUpdate | null {
+export function toSettingsUpdate(draft: SettingDraft): SettingsUpdate | null {
   const groups = { clients: {}, snapshots: {}, identities: {} };
-  const plain: Record<string, unknown> = { ...groups };
+  const update: Record<string, unknown> = { ...groups };
   for (const [name, text] of draft) {
-    const { group, own } = partsOf(name);
-    Object.assign(group === null ? plain : groups[group], { [own]: typedValue(name, text.trim()) });
+    const { group, field } = splitName(name);
+    Object.assign(group === null ? update : groups[group], { [field]: parseValue(name, text.trim()) });
   }
-  const wish = settingsUpdate.safeParse(plain);
-  return wish.success ? wish.data : null;
+  const parsed = settingsUpdate.safeParse(update);
+  return parsed.success ? parsed.data : null;
 }
 
-function typedValue(name: SettingName, text: string): unknown {
+function parseValue(name: SettingName, text: string): unknown {
   const { kind } = settingRows[name];
   if (kind === 'words') return text.split(/[\s,]+/).filter((word) => word !== '');
   if ((kind === 'optionalNumber' || kind === 'optionalText') && text === '') return null;
@@ -48,12 +48,12 @@ function typedValue(name: SettingName, text: string): unknown {
   return text;
 }
 
-function partsOf(name: SettingName): {
+function splitName(name: SettingName): {
   readonly group: 'clients' | 'snapshots' | 'identities' | null;
-  readonly own: string;
+  readonly field: string;
 } {
-  const [group, own] = name.split('.');
-  if (own !== undefined && (group === 'clients' || group === 'snapshots' || group === 'identities'))
-    return { group, own };
-  return { group: null, own: name };
+  const [group, field] = name.split('.');
+  if (field !== undefined && (group === 'clients' || group === 'snapshots' || group === 'identities'))
+    return { group, field };
+  return { group: null, field: name };
 }

@@ -29,30 +29,30 @@ export function SettingField(props: {
   const note = needsRestart(name)
     ? t('common.sentences', { first: t(help), second: t('settingsScreen.restart') })
     : t(help);
-  const mark = classNames('w-full', changed && 'border-accent');
+  const inputClass = classNames('w-full', changed && 'border-accent');
   return (
     <Field
       label={t(label)}
       help={note}
-      complaint={isValidSetting(name, value) ? null : complaint(t, name)}
+      complaint={isValidSetting(name, value) ? null : validationMessage(t, name)}
       control={(ids) =>
         kind === 'onOff' || kind === 'elections' || kind === 'clientAuth' ? (
           <Select
             {...ids}
-            className={mark}
+            className={inputClass}
             value={value}
             onChange={({ target }) => props.onChange(target.value)}
           >
-            {Object.entries(choices[kind]).map(([choice, word]) => (
+            {Object.entries(choices[kind]).map(([choice, choiceLabel]) => (
               <option key={choice} value={choice}>
-                {t(word)}
+                {t(choiceLabel)}
               </option>
             ))}
           </Select>
         ) : (
           <TextInput
             {...ids}
-            className={classNames(mark, 'font-mono')}
+            className={classNames(inputClass, 'font-mono')}
             inputMode={kind === 'words' || kind === 'optionalText' ? 'text' : 'numeric'}
             value={value}
             onChange={({ target }) => props.onChange(target.value)}
@@ -63,7 +63,7 @@ export function SettingField(props: {
   );
 }
 
-function complaint(t: Translate, name: SettingName): string {
+function validationMessage(t: Translate, name: SettingName): string {
   const bounds = settingBounds(name);
   return bounds === null ? t('settingsScreen.invalid') : t('settingsScreen.range', { ...bounds });
 }

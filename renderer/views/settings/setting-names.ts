@@ -11,15 +11,15 @@ export function settingNames(t: Translate, list: string): string {
       .split(', ')
       .map((name) => settingName(t, name))
       .join(t('common.and'));
-  const on = Object.entries(policyLabels).filter(([policy]) => policies.split(', ').includes(policy));
-  if (on.length === 0) return t('event.autopilotOff');
-  return on.length === Object.keys(policyLabels).length
+  const enabled = Object.entries(policyLabels).filter(([policy]) => policies.split(', ').includes(policy));
+  if (enabled.length === 0) return t('event.autopilotOff');
+  return enabled.length === Object.keys(policyLabels).length
     ? t('event.autopilotOn')
-    : t('event.autopilotSome', { policies: on.map(([, { label }]) => t(label)).join(t('common.and')) });
+    : t('event.autopilotSome', { policies: enabled.map(([, { label }]) => t(label)).join(t('common.and')) });
 }
 
 function settingName(t: Translate, name: string): string {
-  const row = Object.entries(settingRows).find(([own]) => own === name)?.[1];
+  const row = Object.entries(settingRows).find(([key]) => key === name)?.[1];
   if (row !== undefined) return t(row.label);
   return name.startsWith('snapshots') ? t('settingsScreen.snapshots') : t('settingsScreen.identities');
 }

@@ -9,13 +9,13 @@ import { classNames } from '../../ui/class-names.ts';
 import { AppearanceSection } from './appearance-section.tsx';
 import { EnsembleSection } from './ensemble-section.tsx';
 import { InstanceSection } from './instance-section.tsx';
-import { RecoverySection } from './recovery-section.tsx';
+import { AutopilotSection } from './recovery-section.tsx';
 import { settingsSections } from './settings-sections.ts';
 import { ShortcutsSection } from './shortcuts-section.tsx';
 
 const contents: Readonly<Record<SettingsSection, ComponentType>> = {
   ensemble: EnsembleSection,
-  recovery: RecoverySection,
+  recovery: AutopilotSection,
   appearance: AppearanceSection,
   shortcuts: ShortcutsSection,
   instance: InstanceSection,
@@ -24,9 +24,9 @@ const contents: Readonly<Record<SettingsSection, ComponentType>> = {
 export function SettingsScreen() {
   const t = useTranslate();
   const route = useSelect(selectRoute);
-  const { settings: known } = useSelect(selectAbilities);
-  const asked = route.screen === 'settings' ? route.section : null;
-  const section = known.find((name) => name === asked) ?? known[0] ?? 'appearance';
+  const { settings: available } = useSelect(selectAbilities);
+  const requested = route.screen === 'settings' ? route.section : null;
+  const section = available.find((name) => name === requested) ?? available[0] ?? 'appearance';
   const Content = contents[section];
   return (
     <div className="flex h-full min-h-0">
@@ -34,7 +34,7 @@ export function SettingsScreen() {
         aria-label={t('settingsScreen.sections')}
         className="flex w-44 shrink-0 flex-col gap-0.5 overflow-y-auto border-r border-line p-2.5"
       >
-        {known.map((name) => (
+        {available.map((name) => (
           <a
             key={name}
             href={routeHash({ screen: 'settings', section: name, find: null })}

@@ -16,18 +16,18 @@ import { useOperations } from '../operations-context.tsx';
 export function ShortcutsSection() {
   const t = useTranslate();
   const { prefer } = useOperations();
-  const { shortcuts: chosen } = useSelect(selectPreferences);
+  const { shortcuts: overrides } = useSelect(selectPreferences);
   const [recording, setRecording] = useState<ShortcutName | null>(null);
-  const choose = (name: ShortcutName, keys: string | null) => {
-    const { [name]: _, ...others } = chosen;
-    const isUsual = keys === null || keys === shortcuts[name].keys;
-    prefer({ shortcuts: isUsual ? others : { ...others, [name]: keys } });
+  const rebind = (name: ShortcutName, keys: string | null) => {
+    const { [name]: _, ...others } = overrides;
+    const isDefault = keys === null || keys === shortcuts[name].keys;
+    prefer({ shortcuts: isDefault ? others : { ...others, [name]: keys } });
   };
   return (
     <div className="flex flex-col gap-2.5 p-2.5">
       <div className="flex items-center justify-between gap-4">
         <p className="text-ink-2">{t('shortcuts.help')}</p>
-        <Button disabled={Object.keys(chosen).length === 0} onClick={() => prefer({ shortcuts: {} })}>
+        <Button disabled={Object.keys(overrides).length === 0} onClick={() => prefer({ shortcuts: {} })}>
           {t('shortcuts.resetAll')}
         </Button>
       </div>
@@ -38,10 +38,10 @@ export function ShortcutsSection() {
               <ShortcutRow
                 key={name}
                 name={name}
-                chosen={chosen}
+                overrides={overrides}
                 isRecording={recording === name}
                 onRecord={(on) => setRecording(on ? name : null)}
-                onChoose={(keys) => choose(name, keys)}
+                onChoose={(keys) => rebind(name, keys)}
               />
             ))}
           </ul>
@@ -53,16 +53,16 @@ export function ShortcutsSection() {
 
 function ShortcutRow(props: {
   readonly name: ShortcutName;
-  readonly chosen: ChosenKeys;
+  readonly overrides: ChosenKeys;
   readonly isRecording: boolean;
   readonly onRecord: (on: boolean) => void;
   /** Null restores the default. */
   readonly onChoose: (keys: string | null) => void;
 }) {
   const t = useTranslate();
-  const { name, chosen, isRecording } = props;
-  const keys = keysOf(name, chosen);
-  const conflicts = conflictsOf(name, chosen);
+  const { name, overrides, isRecording } = props;
+  const keys = keysOf(name, overrides);
+  const conflicts = conflictsOf(name, overrides);
   const label = t(shortcuts[name].label);
   return (
     <li className="flex min-h-8 flex-wrap items-center gap-x-3 border-t border-line py-0.5 first:border-t-0">
@@ -101,7 +101,7 @@ function ShortcutRow(props: {
       )}
       <IconButton
         label={t('shortcuts.reset')}
-        disabled={chosen[name] === undefined}
+        disabled={overrides[name] === undefined}
         onClick={() => props.onChoose(null)}
       >
         <RotateCcw size="0.875rem" aria-hidden />
@@ -114,7 +114,7 @@ function ShortcutRow(props: {
 function Recorder(props: { readonly label: string; readonly onEnd: (keys: string | null) => void }) {
   const t = useTranslate();
   const [chords, setChords] = useState<readonly string[]>([]);
-  const pressed = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Tab') return;
     event.preventDefault();
     event.stopPropagation();
@@ -131,7 +131,7 @@ function Recorder(props: { readonly label: string; readonly onEnd: (keys: string
       autoFocus
       data-keys="own"
       aria-label={t('shortcuts.press', { label: props.label })}
-      onKeyDown={pressed}
+      onKeyDown={handleKeyDown}
       onBlur={() => props.onEnd(chords.length === 0 ? null : chords.join(' '))}
       className="flex h-7 min-w-24 items-center justify-end gap-2 rounded-md border border-accent px-2 text-xs text-ink-2"
     >

@@ -15,15 +15,15 @@ import { CreateDialog } from './create/create-dialog.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';
 import { HistoryPanel } from './past/history-panel.tsx';
 
-export function AbsentZnode(props: {
+export function MissingZnode(props: {
   readonly znode: Extract<SelectedZnode, { kind: 'absent' }>;
   readonly draft: Draft | null;
 }) {
   const t = useTranslate();
   const [creating, setCreating] = useState(false);
-  const [wantsHistory, setWantsHistory] = useState(false);
+  const [showHistory, setShowHistory] = useState(false);
   const { path, last } = props.znode;
-  const arrives = useSelect(({ treeWorks }) => isArriving(treeWorks, path));
+  const isBeingWritten = useSelect(({ treeWorks }) => isArriving(treeWorks, path));
   const parent = parentPath(path);
   const hasHistory = useCan('past');
   const missingChroot = useSelect(({ foreign }) =>
@@ -40,7 +40,7 @@ export function AbsentZnode(props: {
   }
   if (missingChroot !== null)
     return <Message kind="empty" title={t('remote.noRoot', { path: missingChroot })} />;
-  if (arrives) return <Message kind="waiting" title={t('znode.beingWritten', { path })} />;
+  if (isBeingWritten) return <Message kind="waiting" title={t('znode.beingWritten', { path })} />;
   return (
     <div className="flex h-full flex-col">
       <Message
@@ -59,8 +59,8 @@ export function AbsentZnode(props: {
           <Button changes tone="primary" onClick={() => setCreating(true)}>
             {t('znode.createHere')}
           </Button>
-          {hasHistory && !wantsHistory && (
-            <Button onClick={() => setWantsHistory(true)}>{t('znode.showHistory')}</Button>
+          {hasHistory && !showHistory && (
+            <Button onClick={() => setShowHistory(true)}>{t('znode.showHistory')}</Button>
           )}
           <a
             href={routeHash({ screen: 'znodes', path: parent })}
@@ -70,7 +70,7 @@ export function AbsentZnode(props: {
           </a>
         </div>
       </Message>
-      {wantsHistory && (
+      {showHistory && (
         <div className="m-2.5 mt-0 flex min-h-0 grow flex-col rounded-lg border border-line bg-surface">
           <HistoryPanel key={path} path={path} current={null} />
         </div>

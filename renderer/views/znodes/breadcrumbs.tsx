@@ -3,48 +3,48 @@ import { ancestry, baseName, parentPath } from '../../format/znode-path.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 
-const firstShown = 2;
-const lastShown = 4;
+const leadingCount = 2;
+const trailingCount = 4;
 
 export function Breadcrumbs({ path }: { readonly path: string }) {
   const t = useTranslate();
-  const ways = ancestry(path);
-  const isLong = ways.length > firstShown + lastShown;
-  const end = ways.slice(isLong ? -lastShown : firstShown);
+  const ancestors = ancestry(path);
+  const isLong = ancestors.length > leadingCount + trailingCount;
+  const end = ancestors.slice(isLong ? -trailingCount : leadingCount);
   const gap = parentPath(end[0] ?? path);
   return (
     <nav aria-label={t('znodes.path')} title={path} className="min-w-0 truncate text-md">
-      {ways.slice(0, firstShown).map((way) => (
-        <Part key={way} way={way} isLast={way === path} />
+      {ancestors.slice(0, leadingCount).map((ancestor) => (
+        <Crumb key={ancestor} ancestor={ancestor} isLast={ancestor === path} />
       ))}
       {isLong && (
         <span>
           <span className="text-ink-3">/</span>
-          <a href={routeHash({ screen: 'znodes', path: gap })} aria-label={gap} className={look}>
+          <a href={routeHash({ screen: 'znodes', path: gap })} aria-label={gap} className={linkClass}>
             …
           </a>
         </span>
       )}
-      {end.map((way) => (
-        <Part key={way} way={way} isLast={way === path} />
+      {end.map((ancestor) => (
+        <Crumb key={ancestor} ancestor={ancestor} isLast={ancestor === path} />
       ))}
     </nav>
   );
 }
 
-const look = 'rounded-sm text-ink-2 hover:text-ink hover:underline';
+const linkClass = 'rounded-sm text-ink-2 hover:text-ink hover:underline';
 
-function Part({ way, isLast }: { readonly way: string; readonly isLast: boolean }) {
+function Crumb({ ancestor, isLast }: { readonly ancestor: string; readonly isLast: boolean }) {
   return (
     <span>
-      {parentPath(way) !== '/' && <span className="text-ink-3">/</span>}
+      {parentPath(ancestor) !== '/' && <span className="text-ink-3">/</span>}
       {isLast ? (
         <strong className="font-semibold" aria-current="page">
-          {baseName(way)}
+          {baseName(ancestor)}
         </strong>
       ) : (
-        <a href={routeHash({ screen: 'znodes', path: way })} className={look}>
-          {baseName(way)}
+        <a href={routeHash({ screen: 'znodes', path: ancestor })} className={linkClass}>
+          {baseName(ancestor)}
         </a>
       )}
     </span>

@@ -8,12 +8,12 @@ import { IconButton } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { usePanes } from './panes/use-panes.ts';
 import { PathInput } from './path/path-input.tsx';
-import { FavouriteButton, PlacesMenu } from './path/places.tsx';
+import { FavouriteButton, FavouritesMenu } from './path/places.tsx';
 import { UnsavedElsewhere } from './unsaved-elsewhere.tsx';
 
 export function PathBar(props: {
-  readonly focused: boolean;
-  readonly onFocus: (focused: boolean) => void;
+  readonly isTreeHidden: boolean;
+  readonly onTreeHiddenChange: (isHidden: boolean) => void;
 }) {
   const t = useTranslate();
   const { go, tell, copyText } = useOperations();
@@ -21,15 +21,15 @@ export function PathBar(props: {
   const path = useSelect(selectPath);
   const expanded = useSelect((state) => state.tree.expanded);
   const refresh = () => {
-    for (const open of expanded) tell({ kind: 'directory.refreshed', path: open });
+    for (const expandedPath of expanded) tell({ kind: 'directory.refreshed', path: expandedPath });
   };
   return (
     <div className="flex shrink-0 items-center gap-1.5 bg-surface px-2.5 py-1.5">
       <h2 className="sr-only">{t('znodes.title')}</h2>
       <IconButton
-        label={t(props.focused ? 'tree.show' : 'tree.hide')}
-        aria-pressed={props.focused}
-        onClick={() => props.onFocus(!props.focused)}
+        label={t(props.isTreeHidden ? 'tree.show' : 'tree.hide')}
+        aria-pressed={props.isTreeHidden}
+        onClick={() => props.onTreeHiddenChange(!props.isTreeHidden)}
       >
         <PanelLeft size="0.875rem" aria-hidden />
       </IconButton>
@@ -42,7 +42,7 @@ export function PathBar(props: {
       </IconButton>
       <PathInput key={path} path={path} />
       <FavouriteButton path={path} />
-      <PlacesMenu />
+      <FavouritesMenu />
       <IconButton label={t('znode.copyPath')} onClick={() => void copyText(path)}>
         <Copy size="0.875rem" aria-hidden />
       </IconButton>

@@ -6,13 +6,13 @@ import { Tabs } from '../../ui/tabs.tsx';
 import { useCan } from '../use-can.ts';
 import { SearchPanel } from './search/search-panel.tsx';
 import { useTreeTasks } from './works/tree-tasks.tsx';
-import { WorkStrip } from './works/work-strip.tsx';
+import { JobList } from './works/work-strip.tsx';
 import { ZnodeTree } from './znode-tree.tsx';
 
 export function SidePanel() {
   const t = useTranslate();
-  const { panel, show, begin } = useTreeTasks();
-  const travels = useCan('copies');
+  const { panel, show, startTask } = useTreeTasks();
+  const canTransfer = useCan('copies');
   return (
     <>
       <Tabs
@@ -24,14 +24,14 @@ export function SidePanel() {
           { value: 'search', label: t('search.tab'), content: <SearchPanel /> },
         ]}
         aside={
-          travels && (
-            <IconButton changes label={t('tree.import')} onClick={() => begin({ kind: 'import', path: '/' })}>
+          canTransfer && (
+            <IconButton changes label={t('tree.import')} onClick={() => startTask({ kind: 'import', path: '/' })}>
               <Import size="0.875rem" aria-hidden />
             </IconButton>
           )
         }
       />
-      <WorkStrip />
+      <JobList />
     </>
   );
 }

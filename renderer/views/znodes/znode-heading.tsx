@@ -16,7 +16,7 @@ import { KindTag } from './facts/kind-tag.tsx';
 import { usePane } from './panes/pane-context.tsx';
 
 /** Narrow panes show icons only. */
-const label = '@max-sm:sr-only';
+const labelClass = '@max-sm:sr-only';
 
 export function ZnodeHeading(props: {
   readonly value: ZnodeValue;
@@ -31,12 +31,12 @@ export function ZnodeHeading(props: {
   const isReserved = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
   const isEphemeral = stat.ephemeralOwner !== '0';
   const edit = () => void openValue(value).then((base) => tell({ kind: 'edit.begun', base }));
-  const { isActive, isAlone } = usePane();
+  const { isActive, isOnlyPane } = usePane();
   const canEdit = useBlocked() === null && !props.isEditing;
   useShortcut('znodes.edit', canEdit && isActive ? edit : null);
   return (
     <header className="flex flex-wrap items-center gap-2 px-3 py-2">
-      {isAlone && <Breadcrumbs path={path} />}
+      {isOnlyPane && <Breadcrumbs path={path} />}
       <KindTag stat={stat} nature={nature} />
       <div className="ml-auto flex gap-2">
         <Button
@@ -46,7 +46,7 @@ export function ZnodeHeading(props: {
           title={t(isEphemeral ? 'error.noChildrenForEphemerals' : 'znode.create')}
           onClick={() => setDialog('create')}
         >
-          <span className={label}>{t('znode.create')}</span>
+          <span className={labelClass}>{t('znode.create')}</span>
         </Button>
         <Button
           changes
@@ -55,7 +55,7 @@ export function ZnodeHeading(props: {
           disabled={props.isEditing}
           onClick={edit}
         >
-          <span className={label}>{t('znode.edit')}</span>
+          <span className={labelClass}>{t('znode.edit')}</span>
         </Button>
         <Button
           changes
@@ -64,7 +64,7 @@ export function ZnodeHeading(props: {
           title={t(isReserved ? 'delete.reserved' : 'znode.delete')}
           onClick={() => setDialog('delete')}
         >
-          <span className={label}>{t('znode.delete')}</span>
+          <span className={labelClass}>{t('znode.delete')}</span>
         </Button>
       </div>
       {dialog === 'create' && <CreateDialog parent={path} name="" onClose={() => setDialog(null)} />}

@@ -15,24 +15,24 @@ import { type Tab, Tabs } from '../../ui/tabs.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
-import { AbsentZnode } from './absent-znode.tsx';
-import { AccessExplained } from './acl/access-explained.tsx';
+import { MissingZnode } from './absent-znode.tsx';
+import { AccessDenied } from './acl/access-explained.tsx';
 import { AclPanel } from './acl/acl-panel.tsx';
 import { ChangesPanel } from './changes/changes-panel.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';
 import { StatPanel } from './facts/stat-panel.tsx';
-import { useNature } from './facts/use-nature.ts';
+import { useZnodeType } from './facts/use-nature.ts';
 import { usePane } from './panes/pane-context.tsx';
-import { PaneDifference } from './panes/pane-difference.tsx';
+import { PaneDiff } from './panes/pane-difference.tsx';
 import { HistoryPanel } from './past/history-panel.tsx';
 import { DataPanel } from './value/data-panel.tsx';
-import { useOpenedValue } from './value/use-opened-value.ts';
+import { useDecodedValue } from './value/use-opened-value.ts';
 import { ZnodeHeading } from './znode-heading.tsx';
 
 export function ZnodePane() {
   const t = useTranslate();
-  const { at } = usePane();
-  const { znode } = useSelect(({ selection }) => selection.panes[at] ?? selection.panes[0]);
+  const { index } = usePane();
+  const { znode } = useSelect(({ selection }) => selection.panes[index] ?? selection.panes[0]);
   const draft = useSelect((state) => (znode.kind === 'none' ? null : (state.drafts.get(znode.path) ?? null)));
   switch (znode.kind) {
     case 'none':
@@ -46,13 +46,13 @@ export function ZnodePane() {
     case 'failed':
       return (
         <WithDraft draft={draft}>
-          <UnreadZnode znode={znode} />
+          <UnreadableZnode znode={znode} />
         </WithDraft>
       );
     case 'absent':
-      return <AbsentZnode znode={znode} draft={draft} />;
+      return <MissingZnode znode={znode} draft={draft} />;
     case 'present':
-      return <PresentZnode znode={znode} draft={draft} />;
+      return <LoadedZnode znode={znode} draft={draft} />;
   }
 }
 
@@ -70,7 +70,7 @@ function WithDraft(props: { readonly draft: Draft | null; readonly children: Rea
   );
 }
 
-function UnreadZnode({ znode }: { readonly znode: Extract<SelectedZnode, { kind: 'failed' }> }) {
+function UnreadableZnode({ znode }: { readonly znode: Extract<SelectedZnode, { kind: 'failed' }> }) {
   const t = useTranslate();
   const { failure, path } = znode;
   if (failure.code !== 'noAuth')
@@ -80,19 +80,19 @@ function UnreadZnode({ znode }: { readonly znode: Extract<SelectedZnode, { kind:
       kind="failed"
       title={t('znode.locked')}
       // No handler is needed: the znode reloads automatically once access is granted.
-      detail={<AccessExplained path={path} permission="read" onChange={() => undefined} />}
+      detail={<AccessDenied path={path} permission="read" onChange={() => undefined} />}
     />
   );
 }
 
-function PresentZnode(props: {
+function LoadedZnode(props: {
   readonly znode: Extract<SelectedZnode, { kind: 'present' }>;
   readonly draft: Draft | null;
 }) {
   const { znode, draft } = props;
   const t = useTranslate();
-  const nature = useNature(znode.value);
-  const { isAlone } = usePane();
+  const nature = useZnodeType(znode.value);
+  const { isOnlyPane } = usePane();
   // Watches do not fire while the ensemble is unavailable, so the value may be stale.
   const isServed = useSelect(selectIsServed);
   return (
@@ -106,13 +106,13 @@ function PresentZnode(props: {
       <div className="flex min-h-0 grow gap-2.5 px-2.5 pb-2.5">
         <section
           // With several panes, the enclosing section has the label.
-          aria-label={isAlone ? znode.path : undefined}
+          aria-label={isOnlyPane ? znode.path : undefined}
           className="flex min-w-0 grow flex-col overflow-hidden rounded-lg border border-line bg-surface"
         >
           <ZnodeTabs value={znode.value} draft={draft} nature={nature} />
         </section>
         <section
-          aria-label={isAlone ? t('znode.stat') : undefined}
+          aria-label={isOnlyPane ? t('znode.stat') : undefined}
           className="hidden w-60 shrink-0 overflow-y-auto rounded-lg border border-line bg-surface @4xl:block"
         >
           <h2 className="px-3 pt-2 text-sm font-semibold">{t('znode.stat')}</h2>
@@ -130,16 +130,16 @@ function ZnodeTabs(props: {
 }) {
   const t = useTranslate();
   const { tell } = useOperations();
-  const { at, isAlone } = usePane();
-  const chosen = useSelect(({ selection }) => (selection.panes[at] ?? selection.panes[0]).tab);
-  const knowsPast = useCan('past');
-  const isAbsent = (isAlone && chosen === 'difference') || (chosen === 'history' && !knowsPast);
-  const tab = isAbsent ? 'data' : chosen;
+  const { index, isOnlyPane } = usePane();
+  const selectedTab = useSelect(({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab);
+  const hasHistory = useCan('past');
+  const isTabUnavailable = (isOnlyPane && selectedTab === 'difference') || (selectedTab === 'history' && !hasHistory);
+  const tab = isTabUnavailable ? 'data' : selectedTab;
   const { value, draft, nature } = props;
-  const difference: Tab<ZnodeTab> = {
+  const diffTab: Tab<ZnodeTab> = {
     value: 'difference',
     label: t('panes.difference'),
-    content: <PaneDifference value={value} />,
+    content: <PaneDiff value={value} />,
   };
   const tabs: readonly Tab<ZnodeTab>[] = [
     {
@@ -155,12 +155,12 @@ function ZnodeTabs(props: {
       content: draft === null ? <DataPanel value={value} /> : <DraftPanel draft={draft} current={value} />,
     },
     { value: 'acl', label: t('znode.acl'), content: <AclPanel key={value.path} value={value} /> },
-    ...(knowsPast
+    ...(hasHistory
       ? [
           {
             value: 'history',
             label: t('history.title'),
-            content: <PresentHistory key={value.path} value={value} />,
+            content: <HistoryTab key={value.path} value={value} />,
           } as const,
         ]
       : []),
@@ -176,18 +176,18 @@ function ZnodeTabs(props: {
         </div>
       ),
     },
-    ...(isAlone ? [] : [difference]),
+    ...(isOnlyPane ? [] : [diffTab]),
   ];
   return (
     <Tabs<ZnodeTab>
       label={t('znode.about')}
       value={tab}
       tabs={tabs}
-      onChoose={(next) => tell({ kind: 'znodeTab.chosen', pane: at, tab: next })}
+      onChoose={(next) => tell({ kind: 'znodeTab.chosen', pane: index, tab: next })}
     />
   );
 }
 
-function PresentHistory({ value }: { readonly value: ZnodeValue }) {
-  return <HistoryPanel path={value.path} current={useOpenedValue(value)} />;
+function HistoryTab({ value }: { readonly value: ZnodeValue }) {
+  return <HistoryPanel path={value.path} current={useDecodedValue(value)} />;
 }

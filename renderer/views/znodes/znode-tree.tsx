@@ -12,18 +12,18 @@ import { TreeView } from '../../ui/tree-view.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
 import { usePanes } from './panes/use-panes.ts';
-import { ChoiceBar } from './tree/choice-bar.tsx';
+import { SelectionBar } from './tree/choice-bar.tsx';
 import { TreeFooter } from './tree/tree-footer.tsx';
-import { itemOf, pagesIn, wantedPages } from './tree/tree-rows.tsx';
+import { toTreeItem, pagesIn, pagesToLoad } from './tree/tree-rows.tsx';
 import { TreeToolbar } from './tree/tree-toolbar.tsx';
-import { type AskedMenu, ZnodeMenu } from './tree/znode-menu.tsx';
+import { type MenuTarget, ZnodeMenu } from './tree/znode-menu.tsx';
 
 /** Child watches do not report data or grandchild changes, so visible rows are polled. */
-const rereadMs = 4_000;
+const refreshMs = 4_000;
 /** Remote ensembles are polled less often to limit their load. */
-const guestRereadMs = 20_000;
+const remoteRefreshMs = 20_000;
 /** Matches the path limit of a bulk delete. */
-const chosenMax = 1_000;
+const selectionMax = 1_000;
 
 export function ZnodeTree() {
   const t = useTranslate();
@@ -32,24 +32,24 @@ export function ZnodeTree() {
   const tree = useSelect((state) => state.tree);
   const selected = useSelect(selectPath);
   const layout = useMemo(() => layoutTree(tree), [tree]);
-  const blind = [...tree.expanded].some((path) => (tree.directories.get(path)?.failure ?? null) !== null);
-  const [menu, setMenu] = useState<AskedMenu | null>(null);
+  const hasLoadFailure = [...tree.expanded].some((path) => (tree.directories.get(path)?.failure ?? null) !== null);
+  const [menu, setMenu] = useState<MenuTarget | null>(null);
   const element = useRef<HTMLDivElement>(null);
-  const sight = useRef({ first: 0, last: 0 });
-  useReread(tree, layout, sight);
+  const visibleRange = useRef({ first: 0, last: 0 });
+  useRefreshVisiblePages(tree, layout, visibleRange);
   useReveal(tree, layout, selected);
 
   const onRange = useCallback(
     (first: number, last: number) => {
-      sight.current = { first, last };
-      for (const { path, page } of wantedPages(tree, pagesIn(tree, layout, { first, last })))
+      visibleRange.current = { first, last };
+      for (const { path, page } of pagesToLoad(tree, pagesIn(tree, layout, { first, last })))
         loadPage(path, page);
     },
     [tree, layout, loadPage],
   );
   const pathAt = (row: number): string | null => {
-    const found = rowAt(tree, layout, row);
-    return found?.kind === 'znode' ? found.path : null;
+    const treeRow = rowAt(tree, layout, row);
+    return treeRow?.kind === 'znode' ? treeRow.path : null;
   };
 
   return (
@@ -59,7 +59,7 @@ export function ZnodeTree() {
         label={t('znodes.tree')}
         treeRef={element}
         count={layout.rows}
-        itemAt={(row) => itemOf(rowAt(tree, layout, row), tree, selected)}
+        itemAt={(row) => toTreeItem(rowAt(tree, layout, row), tree, selected)}
         revealed={positionOf(tree, layout, selected)}
         onRange={onRange}
         onSelect={(row) => {
@@ -76,61 +76,61 @@ export function ZnodeTree() {
           tell({ kind: tree.expanded.has(path) ? 'directory.collapsed' : 'directory.expanded', path });
         }}
         parentOf={(row) => {
-          const found = rowAt(tree, layout, row);
-          if (found === null) return null;
-          return positionOf(tree, layout, found.kind === 'znode' ? parentPath(found.path) : found.parent);
+          const treeRow = rowAt(tree, layout, row);
+          if (treeRow === null) return null;
+          return positionOf(tree, layout, treeRow.kind === 'znode' ? parentPath(treeRow.path) : treeRow.parent);
         }}
         labelOf={(row) => {
-          const found = rowAt(tree, layout, row);
-          return found?.kind === 'znode' ? found.name : null;
+          const treeRow = rowAt(tree, layout, row);
+          return treeRow?.kind === 'znode' ? treeRow.name : null;
         }}
         onChoose={(choice) => {
-          const paths = chosenBy(choice, tree.chosen, pathAt);
+          const paths = applySelection(choice, tree.chosen, pathAt);
           if (paths !== tree.chosen) tell({ kind: 'tree.chosen', paths });
         }}
-        onMenu={(row, at) => {
+        onMenu={(row, position) => {
           const path = pathAt(row);
-          if (path !== null) setMenu({ path, at });
+          if (path !== null) setMenu({ path, position });
         }}
       />
-      <ZnodeMenu asked={menu} returnTo={element} onClose={() => setMenu(null)} />
-      {blind && <Banner tone="warn">{t('znodes.stale')}</Banner>}
+      <ZnodeMenu target={menu} returnTo={element} onClose={() => setMenu(null)} />
+      {hasLoadFailure && <Banner tone="warn">{t('znodes.stale')}</Banner>}
       <TreeFooter tree={tree} />
-      <ChoiceBar />
+      <SelectionBar />
     </>
   );
 }
 
 /** The root is excluded from multi-selection. */
-function chosenBy(
+function applySelection(
   choice: TreeChoice,
-  chosen: ReadonlySet<string>,
+  checkedPaths: ReadonlySet<string>,
   pathAt: (row: number) => string | null,
 ): ReadonlySet<string> {
-  if (choice.kind === 'none') return chosen.size === 0 ? chosen : new Set();
+  if (choice.kind === 'none') return checkedPaths.size === 0 ? checkedPaths : new Set();
   if (choice.kind === 'toggle') {
     const path = pathAt(choice.row);
-    if (path === null || path === '/') return chosen;
-    const next = new Set(chosen);
-    if (!next.delete(path) && next.size < chosenMax) next.add(path);
+    if (path === null || path === '/') return checkedPaths;
+    const next = new Set(checkedPaths);
+    if (!next.delete(path) && next.size < selectionMax) next.add(path);
     return next;
   }
   const [from, to] = [Math.min(choice.from, choice.to), Math.max(choice.from, choice.to)];
   const next = new Set<string>();
-  for (let row = from; row <= to && next.size < chosenMax; row += 1) {
+  for (let row = from; row <= to && next.size < selectionMax; row += 1) {
     const path = pathAt(row);
     if (path !== null && path !== '/') next.add(path);
   }
   return next;
 }
 
-function useReread(
+function useRefreshVisiblePages(
   tree: TreeState,
   layout: TreeLayout,
-  sight: { readonly current: { readonly first: number; readonly last: number } },
+  visibleRange: { readonly current: { readonly first: number; readonly last: number } },
 ): void {
   const { tell } = useOperations();
-  const everyMs = useCan('members') ? rereadMs : guestRereadMs;
+  const everyMs = useCan('members') ? refreshMs : remoteRefreshMs;
   const live = useSelect(selectIsLive);
   const latest = useRef({ tree, layout });
   latest.current = { tree, layout };
@@ -138,19 +138,19 @@ function useReread(
     if (!live) return;
     const timer = setInterval(() => {
       if (document.hidden) return;
-      const now = latest.current;
-      for (const place of pagesIn(now.tree, now.layout, sight.current)) tell({ kind: 'page.aged', ...place });
+      const current = latest.current;
+      for (const page of pagesIn(current.tree, current.layout, visibleRange.current)) tell({ kind: 'page.aged', ...page });
     }, everyMs);
     return () => clearInterval(timer);
-  }, [live, tell, sight, everyMs]);
+  }, [live, tell, visibleRange, everyMs]);
 }
 
 /** Locates the selected znode if its page of children is not loaded. */
 function useReveal(tree: TreeState, layout: TreeLayout, selected: string): void {
   const { locate } = useOperations();
   const parent = tree.directories.get(parentPath(selected));
-  const isKnown = selected === '/' || parent === undefined || parent.total === null;
-  const isMissing = !isKnown && positionOf(tree, layout, selected) === null;
+  const skipLookup = selected === '/' || parent === undefined || parent.total === null;
+  const isMissing = !skipLookup && positionOf(tree, layout, selected) === null;
   const cversion = parent?.cversion ?? null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: retry once per cversion, not per loaded page.
   useEffect(() => {

@@ -13,13 +13,13 @@ const treeWidthMax = 720;
 export function ZnodesScreen() {
   const t = useTranslate();
   const [treeWidth, setTreeWidth] = useState(300);
-  const [focused, setFocused] = useState(false);
+  const [isTreeHidden, setTreeHidden] = useState(false);
   return (
     <TreeTasksProvider>
       <div className="flex h-full flex-col">
-        <PathBar focused={focused} onFocus={setFocused} />
+        <PathBar isTreeHidden={isTreeHidden} onTreeHiddenChange={setTreeHidden} />
         <div className="flex min-h-0 grow border-t border-line">
-          {!focused && (
+          {!isTreeHidden && (
             <>
               <div className="flex min-h-0 shrink-0 flex-col bg-surface" style={{ width: treeWidth }}>
                 <SidePanel />

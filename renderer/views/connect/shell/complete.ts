@@ -16,19 +16,19 @@ export async function complete(
 ): Promise<Completion> {
   const [, before = '', word = ''] = /^(.*\s)?(\S*)$/.exec(line) ?? [];
   const isCommand = before.trim() === '';
-  const found = isCommand ? commands : await pathsLike(word, ask);
-  const choices = found.filter((choice) => choice.startsWith(word));
-  const [only, ...others] = choices;
-  if (only === undefined) return { line, choices: [] };
-  const certain = others.reduce(commonStart, only);
+  const candidates = isCommand ? commands : await listSiblingPaths(word, ask);
+  const choices = candidates.filter((choice) => choice.startsWith(word));
+  const [first, ...others] = choices;
+  if (first === undefined) return { line, choices: [] };
+  const prefix = others.reduce(commonPrefix, first);
   const isDone = others.length === 0 && isCommand;
   return {
-    line: `${before}${certain}${isDone ? ' ' : ''}`,
+    line: `${before}${prefix}${isDone ? ' ' : ''}`,
     choices: others.length === 0 ? [] : choices.slice(0, choicesMax),
   };
 }
 
-async function pathsLike(word: string, ask: Operations['ask']): Promise<readonly string[]> {
+async function listSiblingPaths(word: string, ask: Operations['ask']): Promise<readonly string[]> {
   if (!word.startsWith('/')) return [];
   const parent = word.slice(0, word.lastIndexOf('/')) || '/';
   const page = await ask('znode.children', { path: parent, offset: 0, limit: 1_000, detail: 'names' });
@@ -36,8 +36,8 @@ async function pathsLike(word: string, ask: Operations['ask']): Promise<readonly
   return page.value.children.map(({ name }) => (parent === '/' ? `/${name}` : `${parent}/${name}`));
 }
 
-function commonStart(one: string, other: string): string {
+function commonPrefix(a: string, b: string): string {
   let length = 0;
-  while (length < one.length && one.charAt(length) === other.charAt(length)) length += 1;
-  return one.slice(0, length);
+  while (length < a.length && a.charAt(length) === b.charAt(length)) length += 1;
+  return a.slice(0, length);
 }

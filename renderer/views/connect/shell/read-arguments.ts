@@ -1,7 +1,7 @@
 /** Parses the options and operands of a shell command. */
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 
-export interface ReadArguments {
+export interface ShellArguments {
   readonly flags: ReadonlySet<string>;
   /** Options with a value, such as `-v 3`. */
   readonly values: ReadonlyMap<string, string>;
@@ -9,27 +9,27 @@ export interface ReadArguments {
 }
 
 /** `options` uses getopt syntax, such as `sv:`. Fails with the option that is unknown or lacks its value. */
-export function readArguments(words: readonly string[], options: string): Result<ReadArguments, string> {
+export function parseArguments(words: readonly string[], options: string): Result<ShellArguments, string> {
   const flags = new Set<string>();
   const values = new Map<string, string>();
   const operands: string[] = [];
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at] ?? '';
+  for (let index = 0; index < words.length; index += 1) {
+    const word = words[index] ?? '';
     const letter = /^-([A-Za-z])$/.exec(word)?.[1];
     if (letter === undefined) {
       operands.push(word);
       continue;
     }
-    const place = options.indexOf(letter);
-    if (place === -1) return fail(word);
-    if (options.charAt(place + 1) !== ':') {
+    const optionIndex = options.indexOf(letter);
+    if (optionIndex === -1) return fail(word);
+    if (options.charAt(optionIndex + 1) !== ':') {
       flags.add(letter);
       continue;
     }
-    const value = words[at + 1];
+    const value = words[index + 1];
     if (value === undefined) return fail(word);
     values.set(letter, value);
-    at += 1;
+    index += 1;
   }
   return ok({ flags, values, operands });
 }

@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import type { Operations } from '../../../bridge/operations.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import type { Failure } from '../../../store/failure.ts';
-import type { ReadArguments } from './read-arguments.ts';
+import type { ShellArguments } from './read-arguments.ts';
 
 /** `refused` is a server error; `usage` and `mistake` are input errors. */
 export type ShellFailure =
@@ -11,8 +11,8 @@ export type ShellFailure =
   | { readonly kind: 'usage' }
   | { readonly kind: 'mistake'; readonly hint: LabelKey };
 
-export type ShellAnswer = Result<readonly string[], ShellFailure>;
-export type Ask = Operations['ask'];
+export type ShellResult = Result<readonly string[], ShellFailure>;
+export type SendRequest = Operations['ask'];
 
 export interface ShellCommand {
   /** Usage line in zkCli.sh format. */
@@ -20,27 +20,27 @@ export interface ShellCommand {
   readonly help: LabelKey;
   /** Accepted options in getopt syntax, such as `sv:`. */
   readonly options: string;
-  readonly run: (words: ReadArguments, ask: Ask) => Promise<ShellAnswer>;
+  readonly run: (args: ShellArguments, ask: SendRequest) => Promise<ShellResult>;
 }
 
-export const usage = fail({ kind: 'usage' } as const);
+export const usageError = fail({ kind: 'usage' } as const);
 
 /** Wraps a command whose first operand is a znode path, validating the path first. */
-export function onPath(
-  run: (path: string, words: ReadArguments, ask: Ask) => Promise<ShellAnswer>,
+export function withPath(
+  run: (path: string, args: ShellArguments, ask: SendRequest) => Promise<ShellResult>,
 ): ShellCommand['run'] {
-  return async (words, ask) => {
-    const [path] = words.operands;
-    if (path === undefined) return usage;
+  return async (args, ask) => {
+    const [path] = args.operands;
+    if (path === undefined) return usageError;
     if (!path.startsWith('/')) return fail({ kind: 'mistake', hint: 'shell.pathNeeded' });
-    return run(path.length > 1 ? path.replace(/\/$/, '') : path, words, ask);
+    return run(path.length > 1 ? path.replace(/\/$/, '') : path, args, ask);
   };
 }
 
-export function told<Value>(
+export function toShellResult<Value>(
   path: string,
   outcome: Result<Value, Failure>,
-  lines: (value: Value) => readonly string[],
-): ShellAnswer {
-  return outcome.ok ? ok(lines(outcome.value)) : fail({ kind: 'refused', failure: outcome.error, path });
+  format: (value: Value) => readonly string[],
+): ShellResult {
+  return outcome.ok ? ok(format(outcome.value)) : fail({ kind: 'refused', failure: outcome.error, path });
 }

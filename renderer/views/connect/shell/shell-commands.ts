@@ -3,49 +3,49 @@ import type { ZnodeCreateMode } from '../../../../cluster/api/znode.ts';
 import { fail } from '../../../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes, strictUtf8, utf8Bytes } from '../../../format/bytes.ts';
 import { identityCommands } from './identity-commands.ts';
-import type { ReadArguments } from './read-arguments.ts';
-import { onPath, type ShellCommand, told, usage } from './shell-command.ts';
+import type { ShellArguments } from './read-arguments.ts';
+import { withPath, type ShellCommand, toShellResult, usageError } from './shell-command.ts';
 import { aclLines, parseAcl, statLines } from './shell-text.ts';
-import { deleteAll, walk } from './subtree.ts';
+import { deleteAll, listSubtree } from './subtree.ts';
 
 /** Parses `-v`. Returns -1 (any version) if it is absent and null if it is invalid. */
-function versionOf({ values }: ReadArguments): number | null {
+function parseVersion({ values }: ShellArguments): number | null {
   const text = values.get('v') ?? '-1';
   return /^(-1|\d{1,9})$/.test(text) ? Number(text) : null;
 }
 
-const list = onPath(async (path, { flags }, ask) => {
+const list = withPath(async (path, { flags }, ask) => {
   if (flags.has('R')) {
-    const found = await walk(ask, path);
-    return told(path, found, ({ paths, isWhole }) => (isWhole ? paths : [...paths, '…']));
+    const subtree = await listSubtree(ask, path);
+    return toShellResult(path, subtree, ({ paths, isComplete }) => (isComplete ? paths : [...paths, '…']));
   }
   const page = { path, offset: 0, limit: 1_000, detail: 'names' } as const;
-  return told(path, await ask('znode.children', page), ({ children, total, stat }) => {
+  return toShellResult(path, await ask('znode.children', page), ({ children, total, stat }) => {
     const names = children.map(({ name }) => name);
     const more = total > names.length ? [`… ${total}`] : [];
     return [`[${[...names, ...more].join(', ')}]`, ...(flags.has('s') ? statLines(stat) : [])];
   });
 });
 
-const get = onPath(async (path, { flags }, ask) =>
-  told(path, await ask('znode.get', { path }), ({ data, stat }) => {
+const get = withPath(async (path, { flags }, ask) =>
+  toShellResult(path, await ask('znode.get', { path }), ({ data, stat }) => {
     const bytes = decodeBytes(data);
-    const text = bytes.length === 0 ? 'null' : (strictUtf8(bytes) ?? `0x${hexOf(bytes)}`);
+    const text = bytes.length === 0 ? 'null' : (strictUtf8(bytes) ?? `0x${toHex(bytes)}`);
     return [...text.split('\n'), ...(flags.has('s') ? statLines(stat) : [])];
   }),
 );
 
-const create = onPath(async (path, { flags, values, operands }, ask) => {
-  const mode = modeOf(flags, values.get('t'));
-  if (mode === null) return usage;
+const create = withPath(async (path, { flags, values, operands }, ask) => {
+  const mode = parseCreateMode(flags, values.get('t'));
+  if (mode === null) return usageError;
   const acl = operands[2] === undefined ? null : parseAcl(operands[2]);
   if (operands[2] !== undefined && acl === null) return fail({ kind: 'mistake', hint: 'shell.aclNeeded' });
   const data = encodeBytes(utf8Bytes(operands[1] ?? ''));
-  const made = await ask('znode.create', { path, data, mode, acl: acl === null ? null : [...acl] });
-  return told(path, made, (created) => [`Created ${created.path}`]);
+  const response = await ask('znode.create', { path, data, mode, acl: acl === null ? null : [...acl] });
+  return toShellResult(path, response, (created) => [`Created ${created.path}`]);
 });
 
-function modeOf(flags: ReadonlySet<string>, ttl: string | undefined): ZnodeCreateMode | null {
+function parseCreateMode(flags: ReadonlySet<string>, ttl: string | undefined): ZnodeCreateMode | null {
   const [isEphemeral, isSequential, isContainer] = [flags.has('e'), flags.has('s'), flags.has('c')];
   if ([isEphemeral, isContainer, ttl !== undefined].filter(Boolean).length > 1) return null;
   if (ttl !== undefined) return /^[1-9]\d{0,11}$/.test(ttl) ? { ttlMs: Number(ttl), isSequential } : null;
@@ -54,17 +54,17 @@ function modeOf(flags: ReadonlySet<string>, ttl: string | undefined): ZnodeCreat
   return isSequential ? 'persistentSequential' : 'persistent';
 }
 
-const set = onPath(async (path, words, ask) => {
-  const version = versionOf(words);
-  const [, text] = words.operands;
-  if (text === undefined || version === null) return usage;
-  const written = await ask('znode.set', { path, data: encodeBytes(utf8Bytes(text)), version });
-  return told(path, written, ({ stat }) => (words.flags.has('s') ? statLines(stat) : []));
+const set = withPath(async (path, args, ask) => {
+  const version = parseVersion(args);
+  const [, text] = args.operands;
+  if (text === undefined || version === null) return usageError;
+  const response = await ask('znode.set', { path, data: encodeBytes(utf8Bytes(text)), version });
+  return toShellResult(path, response, ({ stat }) => (args.flags.has('s') ? statLines(stat) : []));
 });
 
-const remove = onPath(async (path, words, ask) => {
-  const version = versionOf(words);
-  return version === null ? usage : told(path, await ask('znode.delete', { path, version }), () => []);
+const remove = withPath(async (path, args, ask) => {
+  const version = parseVersion(args);
+  return version === null ? usageError : toShellResult(path, await ask('znode.delete', { path, version }), () => []);
 });
 
 export const shellCommands: Readonly<Record<string, ShellCommand>> = {
@@ -73,15 +73,15 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'ls2 path',
     help: 'shell.help.ls2',
     options: '',
-    run: (words, ask) => list({ ...words, flags: new Set('s') }, ask),
+    run: (args, ask) => list({ ...args, flags: new Set('s') }, ask),
   },
   get: { usage: 'get [-s] path', help: 'shell.help.get', options: 'sw', run: get },
   stat: {
     usage: 'stat path',
     help: 'shell.help.stat',
     options: 'w',
-    run: onPath(async (path, _, ask) =>
-      told(path, await ask('znode.stat', { path }), ({ stat }) => statLines(stat)),
+    run: withPath(async (path, _, ask) =>
+      toShellResult(path, await ask('znode.stat', { path }), ({ stat }) => statLines(stat)),
     ),
   },
   create: {
@@ -96,14 +96,14 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'deleteall path',
     help: 'shell.help.deleteall',
     options: '',
-    run: onPath(async (path, _, ask) => told(path, await deleteAll(ask, path), () => [])),
+    run: withPath(async (path, _, ask) => toShellResult(path, await deleteAll(ask, path), () => [])),
   },
   getAcl: {
     usage: 'getAcl [-s] path',
     help: 'shell.help.getAcl',
     options: 's',
-    run: onPath(async (path, { flags }, ask) =>
-      told(path, await ask('znode.acl', { path }), ({ acl, stat }) => [
+    run: withPath(async (path, { flags }, ask) =>
+      toShellResult(path, await ask('znode.acl', { path }), ({ acl, stat }) => [
         ...aclLines(acl),
         ...(flags.has('s') ? statLines(stat) : []),
       ]),
@@ -114,18 +114,18 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'sync path',
     help: 'shell.help.sync',
     options: '',
-    run: onPath(async (path, _, ask) => told(path, await ask('znode.sync', { path }), () => ['Sync is OK'])),
+    run: withPath(async (path, _, ask) => toShellResult(path, await ask('znode.sync', { path }), () => ['Sync is OK'])),
   },
   getAllChildrenNumber: {
     usage: 'getAllChildrenNumber path',
     help: 'shell.help.count',
     options: '',
-    run: onPath(async (path, _, ask) =>
-      told(path, await walk(ask, path), ({ paths, isWhole }) => [`${paths.length - 1}${isWhole ? '' : '+'}`]),
+    run: withPath(async (path, _, ask) =>
+      toShellResult(path, await listSubtree(ask, path), ({ paths, isComplete }) => [`${paths.length - 1}${isComplete ? '' : '+'}`]),
     ),
   },
 };
 
-function hexOf(bytes: Uint8Array): string {
+function toHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }

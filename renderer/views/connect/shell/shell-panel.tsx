@@ -6,7 +6,7 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { useShell } from './use-shell.ts';
 
-const looks = {
+const lineClasses = {
   typed: 'text-ink',
   output: 'text-ink-2',
   failure: 'text-bad',
@@ -21,7 +21,7 @@ export function ShellPanel() {
   const [line, setLine] = useState('');
   const [choices, setChoices] = useState<readonly string[]>([]);
   /** Offset from the end of the history; 0 is the new input line. */
-  const [back, setBack] = useState(0);
+  const [historyOffset, setHistoryOffset] = useState(0);
   const input = useRef<HTMLInputElement>(null);
   const end = useRef<HTMLDivElement>(null);
   const prompt = `[zk: ${connect.split(',')[0] ?? ''}${connect.includes(',') ? ',…' : ''}]`;
@@ -32,8 +32,8 @@ export function ShellPanel() {
   }, [lines, choices]);
 
   function recall(step: number): void {
-    const next = Math.min(history.length, Math.max(0, back + step));
-    setBack(next);
+    const next = Math.min(history.length, Math.max(0, historyOffset + step));
+    setHistoryOffset(next);
     setLine(next === 0 ? '' : (history[history.length - next] ?? ''));
   }
 
@@ -43,7 +43,7 @@ export function ShellPanel() {
     setChoices(completed.choices);
   }
 
-  function pressed(event: KeyboardEvent): void {
+  function handleKeyDown(event: KeyboardEvent): void {
     const keys: Readonly<Record<string, () => void>> = {
       ArrowUp: () => recall(1),
       ArrowDown: () => recall(-1),
@@ -69,7 +69,7 @@ export function ShellPanel() {
           <div
             key={id}
             translate="no"
-            className={classNames('min-h-5 break-words whitespace-pre-wrap', looks[kind])}
+            className={classNames('min-h-5 break-words whitespace-pre-wrap', lineClasses[kind])}
           >
             {kind === 'typed' && <span className="text-accent">{prompt} </span>}
             {String(text)}
@@ -89,7 +89,7 @@ export function ShellPanel() {
           event.preventDefault();
           if (shell.isRunning) return;
           setLine('');
-          setBack(0);
+          setHistoryOffset(0);
           setChoices([]);
           void shell.enter(line);
         }}
@@ -105,7 +105,7 @@ export function ShellPanel() {
             setLine(target.value);
             setChoices([]);
           }}
-          onKeyDown={pressed}
+          onKeyDown={handleKeyDown}
           spellCheck={false}
           autoComplete="off"
           autoCapitalize="off"

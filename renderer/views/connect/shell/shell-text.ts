@@ -34,13 +34,13 @@ function javaDate(atMs: number): string {
     timeZoneName: 'short',
     year: 'numeric',
   }).formatToParts(atMs);
-  const of = (type: Intl.DateTimeFormatPartTypes) => parts.find((part) => part.type === type)?.value ?? '';
-  const time = `${of('hour')}:${of('minute')}:${of('second')}`;
-  return `${of('weekday')} ${of('month')} ${of('day')} ${time} ${of('timeZoneName')} ${of('year')}`;
+  const field = (type: Intl.DateTimeFormatPartTypes) => parts.find((part) => part.type === type)?.value ?? '';
+  const time = `${field('hour')}:${field('minute')}:${field('second')}`;
+  return `${field('weekday')} ${field('month')} ${field('day')} ${time} ${field('timeZoneName')} ${field('year')}`;
 }
 
 /** Permission letters and bits, in zkCli.sh output order. */
-const letters = [
+const permissionLetters = [
   ['c', 4],
   ['d', 8],
   ['r', 1],
@@ -51,7 +51,7 @@ const letters = [
 export function aclLines(acl: readonly ZnodeAcl[]): readonly string[] {
   return acl.flatMap(({ scheme, id, permissions }) => [
     `'${scheme},'${id}`,
-    `: ${letters.map(([letter, bit]) => ((permissions & bit) === 0 ? '' : letter)).join('')}`,
+    `: ${permissionLetters.map(([letter, bit]) => ((permissions & bit) === 0 ? '' : letter)).join('')}`,
   ]);
 }
 
@@ -61,10 +61,10 @@ export function aclLines(acl: readonly ZnodeAcl[]): readonly string[] {
  */
 export function parseAcl(text: string): readonly ZnodeAcl[] | null {
   const entries = text.split(',').map((entry) => {
-    const [, scheme, id, given] = /^([^:]+):(.*):([cdrwa]+)$/.exec(entry) ?? [];
-    if (scheme === undefined || id === undefined || given === undefined) return null;
-    const permissions = letters.reduce(
-      (bits, [letter, bit]) => (given.includes(letter) ? bits | bit : bits),
+    const [, scheme, id, granted] = /^([^:]+):(.*):([cdrwa]+)$/.exec(entry) ?? [];
+    if (scheme === undefined || id === undefined || granted === undefined) return null;
+    const permissions = permissionLetters.reduce(
+      (bits, [letter, bit]) => (granted.includes(letter) ? bits | bit : bits),
       0,
     );
     return { scheme, id, permissions };

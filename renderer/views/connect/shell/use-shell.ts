@@ -6,19 +6,19 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { failureMeaning } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { type Completion, complete } from './complete.ts';
-import { readArguments } from './read-arguments.ts';
+import { parseArguments } from './read-arguments.ts';
 import type { ShellCommand, ShellFailure } from './shell-command.ts';
 import { shellCommands } from './shell-commands.ts';
 import { failureText } from './shell-text.ts';
 import { splitWords } from './split-words.ts';
 
-type Said = readonly Omit<ShellLine, 'id'>[];
+type OutputLines = readonly Omit<ShellLine, 'id'>[];
 
 /** Commands handled without a server request. */
-const ownCommands = ['help', 'history', 'redo', 'clear'] as const;
-const names = [...Object.keys(shellCommands), ...ownCommands].sort();
+const builtins = ['help', 'history', 'redo', 'clear'] as const;
+const names = [...Object.keys(shellCommands), ...builtins].sort();
 
-const output = (texts: readonly string[]): Said => texts.map((text) => ({ kind: 'output', text }));
+const output = (texts: readonly string[]): OutputLines => texts.map((text) => ({ kind: 'output', text }));
 
 export interface Shell {
   readonly isRunning: boolean;
@@ -32,41 +32,41 @@ export function useShell(): Shell {
   const history = useSelect((state) => state.shell.history);
   const [isRunning, setRunning] = useState(false);
 
-  function failed(command: ShellCommand, failure: ShellFailure): Said {
+  function formatFailure(command: ShellCommand, failure: ShellFailure): OutputLines {
     if (failure.kind === 'usage') return [{ kind: 'failure', text: command.usage }, hint(t(command.help))];
     if (failure.kind === 'mistake') return [{ kind: 'failure', text: command.usage }, hint(t(failure.hint))];
     const text = failureText(failure.failure, failure.path);
     return [{ kind: 'failure', text }, hint(t(failureMeaning(failure.failure.code)))];
   }
 
-  async function answer(line: string): Promise<Said> {
+  async function execute(line: string): Promise<OutputLines> {
     const words = splitWords(line);
     if (!words.ok) return [hint(t('shell.openQuote'))];
     const [name, ...rest] = words.value;
     if (name === undefined) return [];
     if (name === 'help') return help();
-    if (name === 'history') return output(history.map((typed, at) => `${at} - ${typed}`));
+    if (name === 'history') return output(history.map((entry, index) => `${index} - ${entry}`));
     if (name === 'redo') {
-      const again = history[Number(rest[0] ?? Number.NaN)];
-      return again === undefined || /^\s*redo\b/.test(again) ? [hint(t('shell.help.redo'))] : answer(again);
+      const previous = history[Number(rest[0] ?? Number.NaN)];
+      return previous === undefined || /^\s*redo\b/.test(previous) ? [hint(t('shell.help.redo'))] : execute(previous);
     }
     const command = Object.hasOwn(shellCommands, name) ? shellCommands[name] : undefined;
     if (command === undefined)
       return [{ kind: 'failure', text: `Command not found: ${name}` }, hint(t('shell.unknown'))];
-    const read = readArguments(rest, command.options);
-    if (!read.ok) return failed(command, { kind: 'usage' });
-    const outcome = await command.run(read.value, ask);
-    return outcome.ok ? output(outcome.value) : failed(command, outcome.error);
+    const parsed = parseArguments(rest, command.options);
+    if (!parsed.ok) return formatFailure(command, { kind: 'usage' });
+    const outcome = await command.run(parsed.value, ask);
+    return outcome.ok ? output(outcome.value) : formatFailure(command, outcome.error);
   }
 
-  function help(): Said {
-    const known = Object.values(shellCommands).map(({ usage, help }) => `${usage.padEnd(52)}${t(help)}`);
-    const own = [
+  function help(): OutputLines {
+    const commandHelp = Object.values(shellCommands).map(({ usage, help }) => `${usage.padEnd(52)}${t(help)}`);
+    const builtinHelp = [
       ['history', t('shell.help.history')],
       ['redo number', t('shell.help.redo')],
       ['clear', t('shell.help.clear')],
     ].map(([usage = '', text]) => `${usage.padEnd(52)}${text}`);
-    return output([...known, ...own]);
+    return output([...commandHelp, ...builtinHelp]);
   }
 
   return {
@@ -76,7 +76,7 @@ export function useShell(): Shell {
       tell({ kind: 'shell.typed', text: line.replace(/^(\s*addauth\s+digest\s+[^:\s]+:).+$/, '$1•••') });
       if (line.trim() === 'clear') return tell({ kind: 'shell.cleared' });
       setRunning(true);
-      tell({ kind: 'shell.said', lines: await answer(line) });
+      tell({ kind: 'shell.said', lines: await execute(line) });
       setRunning(false);
     },
     complete: (line) => complete(line, { commands: names, ask }),

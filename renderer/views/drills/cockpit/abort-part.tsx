@@ -6,21 +6,21 @@ import { Button } from '../../../ui/button.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
 
-export function AbortPart({ run }: { readonly run: DrillRunView }) {
+export function AbortSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const [asking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const { state, give } = useCommand('drill.abort');
   if (run.phase === 'debriefing' || run.phase === 'finished') return null;
   return (
     <footer className="border-t border-line px-3 py-2">
-      {asking ? (
+      {isConfirming ? (
         <section aria-label={t('abort.start')}>
           <p className="mb-2">{t('abort.prompt')}</p>
           <div className="flex gap-2">
             <Button changes tone="danger" disabled={state.kind === 'running'} onClick={() => void give({})}>
               {t('abort.confirm')}
             </Button>
-            <Button autoFocus onClick={() => setAsking(false)}>
+            <Button autoFocus onClick={() => setConfirming(false)}>
               {t('abort.cancel')}
             </Button>
           </div>
@@ -31,7 +31,7 @@ export function AbortPart({ run }: { readonly run: DrillRunView }) {
           )}
         </section>
       ) : (
-        <Button changes tone="quiet" className="-ml-2" onClick={() => setAsking(true)}>
+        <Button changes tone="quiet" className="-ml-2" onClick={() => setConfirming(true)}>
           {t('abort.start')}
         </Button>
       )}

@@ -4,14 +4,14 @@ import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { ServerText } from '../../server-text.tsx';
 import { useLocalText } from '../../use-local-text.ts';
-import { Part } from './part.tsx';
+import { Section } from './part.tsx';
 
-export function ActsPart({ run }: { readonly run: DrillRunView }) {
+export function ActionsSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const say = useLocalText();
-  const isPerson = run.operator === 'person';
+  const localText = useLocalText();
+  const isManual = run.operator === 'person';
   return (
-    <Part title={t(isPerson ? 'drillActions.title' : 'drillActions.script')}>
+    <Section title={t(isManual ? 'drillActions.title' : 'drillActions.script')}>
       {run.actions.length === 0 ? (
         <p className="text-ink-3">{t('drillActions.none')}</p>
       ) : (
@@ -20,7 +20,7 @@ export function ActsPart({ run }: { readonly run: DrillRunView }) {
             <li key={`${atMs} ${textIn(text, 'en')}`} className="grid grid-cols-[2.75rem_1fr]">
               <time className="text-ink-3">{stopwatch(atMs)}</time>
               <span className="min-w-0 break-words">
-                {say(text)}
+                {localText(text)}
                 {outcome === 'refused' && (
                   <>
                     <span className="ml-1.5 rounded bg-sunken px-1 text-xs text-ink-2">
@@ -36,6 +36,6 @@ export function ActsPart({ run }: { readonly run: DrillRunView }) {
           ))}
         </ol>
       )}
-    </Part>
+    </Section>
   );
 }

@@ -11,29 +11,29 @@ import { ScrollRegion } from '../../../ui/scroll-region.tsx';
 import { useFormats } from '../../use-formats.ts';
 import { useLocalText } from '../../use-local-text.ts';
 import { DrillText } from '../drill-text.tsx';
-import { AbortPart } from './abort-part.tsx';
-import { ActsPart } from './acts-part.tsx';
-import { DeclarePart } from './declare-part.tsx';
-import { DiagnosisPart } from './diagnosis-part.tsx';
-import { HintsPart } from './hints-part.tsx';
-import { OverPart } from './over-part.tsx';
-import { Part } from './part.tsx';
+import { AbortSection } from './abort-part.tsx';
+import { ActionsSection } from './acts-part.tsx';
+import { DeclareSection } from './declare-part.tsx';
+import { DiagnosisSection } from './diagnosis-part.tsx';
+import { HintsSection } from './hints-part.tsx';
+import { OutcomeSection } from './over-part.tsx';
+import { Section } from './part.tsx';
 import { phaseLabels } from './phase-words.ts';
-import { ServiceStrip } from './service-strip.tsx';
-import { watchingText } from './watching.ts';
+import { AvailabilityStrip } from './service-strip.tsx';
+import { operatorNotices } from './watching.ts';
 
-export function Cockpit({ run, onHide }: { readonly run: DrillRunView; readonly onHide: () => void }) {
+export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readonly onHide: () => void }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const live = useSelect(selectIsLive);
-  const isPerson = run.operator === 'person';
+  const isManual = run.operator === 'person';
   return (
     <>
       <header className="flex items-start gap-2 border-b border-line px-3 pt-2.5 pb-2">
         <div className="min-w-0 grow">
           <h2 className="text-md font-semibold">
             <span className="mr-2 font-mono text-xs text-ink-3">{run.drill}</span>
-            {say(run.title)}
+            {localText(run.title)}
           </h2>
           <Clock run={run} />
         </div>
@@ -46,16 +46,16 @@ export function Cockpit({ run, onHide }: { readonly run: DrillRunView; readonly 
         label={t('drillPanel.title', { drill: run.drill })}
         className="min-h-0 grow overflow-y-auto -outline-offset-2"
       >
-        {run.outcome !== null && <OverPart outcome={run.outcome} />}
+        {run.outcome !== null && <OutcomeSection outcome={run.outcome} />}
         <Symptoms run={run} />
-        <ServiceStrip />
-        {isPerson && <DeclarePart run={run} />}
-        {isPerson && <DiagnosisPart run={run} />}
-        {isPerson && <HintsPart run={run} />}
-        <ActsPart run={run} />
+        <AvailabilityStrip />
+        {isManual && <DeclareSection run={run} />}
+        {isManual && <DiagnosisSection run={run} />}
+        {isManual && <HintsSection run={run} />}
+        <ActionsSection run={run} />
         <Briefing run={run} />
       </ScrollRegion>
-      <AbortPart run={run} />
+      <AbortSection run={run} />
     </>
   );
 }
@@ -64,7 +64,7 @@ function Clock({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const { span } = useFormats();
   const { phase, elapsedMs, limitMs, holdLeftMs } = run;
-  const what = {
+  const describePhase = {
     preparing: () => t('phase.preparing.help'),
     steady: () => t('phase.steady.help'),
     running: () => t('phase.running.help'),
@@ -83,33 +83,33 @@ function Clock({ run }: { readonly run: DrillRunView }) {
           {t(phaseLabels[phase])}
         </span>
       </p>
-      <p className="text-xs text-ink-2">{what()}</p>
+      <p className="text-xs text-ink-2">{describePhase()}</p>
     </>
   );
 }
 
 function Symptoms({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const say = useLocalText();
-  const watching = watchingText(run);
+  const localText = useLocalText();
+  const notices = operatorNotices(run);
   return (
     <>
-      {watching.length > 0 && (
+      {notices.length > 0 && (
         <p className="border-b border-line bg-accent-soft px-3 py-2 text-xs">
-          {watching.map((key) => t(key)).join(' ')}
+          {notices.map((key) => t(key)).join(' ')}
         </p>
       )}
-      <Part title={t('drillPanel.symptoms')}>
+      <Section title={t('drillPanel.symptoms')}>
         <div role="status">
           {run.symptoms === null ? (
             <p className="text-ink-3">{t('drillPanel.noSymptoms')}</p>
           ) : (
             <blockquote className="animate-[appear_120ms_ease-out] border-l-2 border-warn pl-2.5">
-              {say(run.symptoms)}
+              {localText(run.symptoms)}
             </blockquote>
           )}
         </div>
-      </Part>
+      </Section>
     </>
   );
 }

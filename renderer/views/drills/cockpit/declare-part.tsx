@@ -6,9 +6,9 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
-import { isUnderWay } from './is-under-way.ts';
+import { isTimerRunning } from './is-under-way.ts';
 
-export function DeclarePart({ run }: { readonly run: DrillRunView }) {
+export function DeclareSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const { state, give } = useCommand('drill.declare');
   const { declaredMs } = run.moments;
@@ -20,7 +20,7 @@ export function DeclarePart({ run }: { readonly run: DrillRunView }) {
           changes
           tone={isDeclared ? 'plain' : 'danger'}
           icon={<Siren size="0.9375rem" aria-hidden />}
-          disabled={!isUnderWay(run) || state.kind === 'running'}
+          disabled={!isTimerRunning(run) || state.kind === 'running'}
           onClick={() => void give({})}
         >
           {t(isDeclared ? 'drillPanel.declareAgain' : 'drillPanel.declare')}

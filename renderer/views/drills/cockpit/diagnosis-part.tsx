@@ -22,8 +22,8 @@ import { Field, Select } from '../../../ui/field.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useLocalText } from '../../use-local-text.ts';
-import { isUnderWay } from './is-under-way.ts';
-import { Part } from './part.tsx';
+import { isTimerRunning } from './is-under-way.ts';
+import { Section } from './part.tsx';
 
 const layerLabels: Readonly<Record<keyof typeof causesByLayer, LabelKey>> = {
   process: 'diagnosis.layer.process',
@@ -33,19 +33,19 @@ const layerLabels: Readonly<Record<keyof typeof causesByLayer, LabelKey>> = {
   store: 'diagnosis.layer.store',
 };
 
-export function DiagnosisPart({ run }: { readonly run: DrillRunView }) {
+export function DiagnosisSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   const { state, give } = useCommand('drill.diagnose');
   const [members, setMembers] = useState<readonly number[]>([]);
   const [cause, setCause] = useState<IncidentCause | null>(null);
   const isSolved = run.diagnoses.some(({ right }) => right);
 
   return (
-    <Part title={t('diagnosis.title')}>
-      <p className="mb-2">{say(run.question)}</p>
-      {run.diagnoses.map((given) => (
-        <Judged key={given.atMs} given={given} />
+    <Section title={t('diagnosis.title')}>
+      <p className="mb-2">{localText(run.question)}</p>
+      {run.diagnoses.map((submission) => (
+        <DiagnosisResult key={submission.atMs} submission={submission} />
       ))}
       {!isSolved && (
         <form
@@ -55,17 +55,17 @@ export function DiagnosisPart({ run }: { readonly run: DrillRunView }) {
             if (cause !== null) void give({ members: [...members], cause });
           }}
         >
-          <MemberChoice chosen={members} onChoose={setMembers} />
+          <MemberPicker selected={members} onChoose={setMembers} />
           <Field
             label={t('diagnosis.cause')}
-            control={(ids) => <CauseChoice {...ids} cause={cause} onChoose={setCause} />}
+            control={(ids) => <CauseSelect {...ids} cause={cause} onChoose={setCause} />}
           />
           <div className="flex items-center gap-3">
             <Button
               changes
               type="submit"
               tone="primary"
-              disabled={cause === null || !isUnderWay(run) || state.kind === 'running'}
+              disabled={cause === null || !isTimerRunning(run) || state.kind === 'running'}
             >
               {t('diagnosis.submit')}
             </Button>
@@ -78,38 +78,38 @@ export function DiagnosisPart({ run }: { readonly run: DrillRunView }) {
           <FailureText failure={state.failure} />
         </div>
       )}
-    </Part>
+    </Section>
   );
 }
 
 /** Lists every ID up to the highest, because an affected member may have been removed during the drill. */
-function MemberChoice(props: {
-  readonly chosen: readonly number[];
+function MemberPicker(props: {
+  readonly selected: readonly number[];
   readonly onChoose: (members: readonly number[]) => void;
 }) {
   const t = useTranslate();
-  const newest = useSelect((state) => Math.max(0, ...selectMembers(state).map(({ id }) => id)));
-  const all = Array.from({ length: newest }, (_, at) => at + 1);
+  const highestId = useSelect((state) => Math.max(0, ...selectMembers(state).map(({ id }) => id)));
+  const memberIds = Array.from({ length: highestId }, (_, index) => index + 1);
   return (
     <fieldset>
       <legend className="text-xs font-medium text-ink-2">{t('diagnosis.members')}</legend>
       <div className="mt-1 flex flex-wrap gap-1.5">
-        {all.map((id) => {
-          const isChosen = props.chosen.includes(id);
+        {memberIds.map((id) => {
+          const isSelected = props.selected.includes(id);
           return (
             <button
               key={id}
               type="button"
-              aria-pressed={isChosen}
+              aria-pressed={isSelected}
               aria-label={t('common.member', { id })}
               onClick={() =>
                 props.onChoose(
-                  isChosen ? props.chosen.filter((one) => one !== id) : [...props.chosen, id].sort(),
+                  isSelected ? props.selected.filter((candidate) => candidate !== id) : [...props.selected, id].sort(),
                 )
               }
               className={classNames(
                 'h-7 min-w-8 rounded-md border px-2 font-medium',
-                isChosen
+                isSelected
                   ? 'border-accent bg-accent text-on-accent'
                   : 'border-line bg-surface hover:border-line-strong hover:bg-hover',
               )}
@@ -120,13 +120,13 @@ function MemberChoice(props: {
         })}
       </div>
       <p className="mt-1 min-h-[1.125rem] text-xs text-ink-3">
-        {props.chosen.length === 0 && t('diagnosis.none')}
+        {props.selected.length === 0 && t('diagnosis.none')}
       </p>
     </fieldset>
   );
 }
 
-function CauseChoice({
+function CauseSelect({
   cause,
   onChoose,
   ...ids
@@ -137,7 +137,7 @@ function CauseChoice({
   readonly onChoose: (cause: IncidentCause | null) => void;
 }) {
   const t = useTranslate();
-  const say = useLocalText();
+  const localText = useLocalText();
   return (
     <Select
       {...ids}
@@ -147,9 +147,9 @@ function CauseChoice({
       <option value="">{t('diagnosis.choose')}</option>
       {Object.entries(causesByLayer).map(([layer, causes]) => (
         <optgroup key={layer} label={t(layerLabels[layer as keyof typeof causesByLayer])}>
-          {causes.map((one) => (
-            <option key={one} value={one}>
-              {sentence(say(causeWords[one]))}
+          {causes.map((candidate) => (
+            <option key={candidate} value={candidate}>
+              {capitalize(localText(causeWords[candidate]))}
             </option>
           ))}
         </optgroup>
@@ -158,18 +158,18 @@ function CauseChoice({
   );
 }
 
-function Judged({ given }: { readonly given: GivenDiagnosis }) {
+function DiagnosisResult({ submission }: { readonly submission: GivenDiagnosis }) {
   const t = useTranslate();
-  const say = useLocalText();
-  const verdict = given.right ? 'right' : given.partly ? 'partly' : 'wrong';
+  const localText = useLocalText();
+  const verdict = submission.right ? 'right' : submission.partly ? 'partly' : 'wrong';
   const { icon: Icon, color, label } = verdicts[verdict];
   return (
     <p role="status" className="mb-1.5 flex gap-2">
       <Icon size="1rem" className={classNames('mt-0.5 shrink-0', color)} aria-hidden />
       <span>
         <strong className={classNames('font-semibold', color)}>{t(label)}</strong>
-        <span className="ml-2 text-xs text-ink-3">{stopwatch(given.atMs)}</span>
-        <span className="block text-xs text-ink-2">{answerText(given.diagnosis, say)}</span>
+        <span className="ml-2 text-xs text-ink-3">{stopwatch(submission.atMs)}</span>
+        <span className="block text-xs text-ink-2">{formatDiagnosis(submission.diagnosis, localText)}</span>
       </span>
     </p>
   );
@@ -181,11 +181,11 @@ const verdicts = {
   wrong: { icon: X, color: 'text-bad', label: 'diagnosis.incorrect' },
 } as const;
 
-function answerText({ members, cause }: Diagnosis, say: (text: LocalText) => string): string {
-  const what = sentence(say(causeWords[cause]));
-  return members.length === 0 ? what : `${members.join(', ')}: ${what}`;
+function formatDiagnosis({ members, cause }: Diagnosis, localText: (text: LocalText) => string): string {
+  const causeText = capitalize(localText(causeWords[cause]));
+  return members.length === 0 ? causeText : `${members.join(', ')}: ${causeText}`;
 }
 
-function sentence(words: string): string {
-  return `${words.slice(0, 1).toUpperCase()}${words.slice(1)}`;
+function capitalize(text: string): string {
+  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
 }

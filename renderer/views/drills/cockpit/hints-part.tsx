@@ -6,16 +6,16 @@ import { Button } from '../../../ui/button.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
 import { DrillText } from '../drill-text.tsx';
-import { isUnderWay } from './is-under-way.ts';
-import { Part } from './part.tsx';
+import { isTimerRunning } from './is-under-way.ts';
+import { Section } from './part.tsx';
 
-export function HintsPart({ run }: { readonly run: DrillRunView }) {
+export function HintsSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   const { state, give } = useCommand('drill.hint');
   const { taken, left, price } = run.hints;
   if (taken.length === 0 && left === 0) return null;
   return (
-    <Part
+    <Section
       title={t('hints.title')}
       aside={
         <span className="text-xs text-ink-3">{left === 0 ? t('hints.none') : t('hints.left', { left })}</span>
@@ -35,7 +35,7 @@ export function HintsPart({ run }: { readonly run: DrillRunView }) {
           changes
           className="mt-1.5"
           icon={<Lightbulb size="0.875rem" aria-hidden />}
-          disabled={!isUnderWay(run) || state.kind === 'running'}
+          disabled={!isTimerRunning(run) || state.kind === 'running'}
           onClick={() => void give({})}
         >
           {t('hints.take', { count: price })}
@@ -46,6 +46,6 @@ export function HintsPart({ run }: { readonly run: DrillRunView }) {
           <FailureText failure={state.failure} />
         </div>
       )}
-    </Part>
+    </Section>
   );
 }

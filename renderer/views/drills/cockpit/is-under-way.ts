@@ -1,6 +1,6 @@
 /** Whether the drill timer is running. Declarations, diagnoses and hints are accepted only then. */
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 
-export function isUnderWay({ phase }: DrillRunView): boolean {
+export function isTimerRunning({ phase }: DrillRunView): boolean {
   return phase === 'running' || phase === 'holding';
 }

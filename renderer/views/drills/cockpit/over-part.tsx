@@ -4,11 +4,11 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { CommandText } from '../../host-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-export function OverPart({ outcome }: { readonly outcome: NonNullable<DrillRunView['outcome']> }) {
+export function OutcomeSection({ outcome }: { readonly outcome: NonNullable<DrillRunView['outcome']> }) {
   const t = useTranslate();
   const { home } = useOperations();
   const { result, total } = outcome;
-  const said =
+  const summary =
     result === 'aborted'
       ? t('drillOutcome.aborted')
       : t(result === 'passed' ? 'drillOutcome.passed' : 'drillOutcome.failed', { total });
@@ -19,7 +19,7 @@ export function OverPart({ outcome }: { readonly outcome: NonNullable<DrillRunVi
       role="status"
     >
       <h3 className="font-semibold">{t('drillOutcome.title')}</h3>
-      <p>{said}</p>
+      <p>{summary}</p>
       {home === null ? (
         <>
           <p className="mt-2">{t('drillOutcome.terminal')}</p>

@@ -1,7 +1,7 @@
 /** Titled section of the drill panel. */
 import type { ReactNode } from 'react';
 
-export function Part(props: {
+export function Section(props: {
   readonly title: string;
   readonly aside?: ReactNode;
   readonly children: ReactNode;

@@ -3,21 +3,21 @@ import type { WorkloadSecond } from '../../../../cluster/api/workload.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { useSelect } from '../../../store/store-context.tsx';
 import { useFormats } from '../../use-formats.ts';
-import { Part } from './part.tsx';
+import { Section } from './part.tsx';
 
 /** The number of bars that fit the panel width. */
 const secondsShown = 60;
-const none: readonly WorkloadSecond[] = [];
+const noSamples: readonly WorkloadSecond[] = [];
 
-export function ServiceStrip() {
+export function AvailabilityStrip() {
   const t = useTranslate();
   const { duration } = useFormats();
-  const seconds = useSelect((state) => state.workload.view?.seconds ?? none).slice(-secondsShown);
+  const seconds = useSelect((state) => state.workload.view?.seconds ?? noSamples).slice(-secondsShown);
   const newest = seconds.at(-1);
   const bad = seconds.filter(({ probe }) => probe === 'bad').length;
-  const failing = newest === undefined ? 0 : failed(newest);
+  const failing = newest === undefined ? 0 : countFailures(newest);
   return (
-    <Part
+    <Section
       title={t('drillPanel.service')}
       aside={
         newest !== undefined && (
@@ -42,10 +42,10 @@ export function ServiceStrip() {
           preserveAspectRatio="none"
           className="h-6 w-full"
         >
-          {seconds.map(({ atMs, probe }, at) => (
+          {seconds.map(({ atMs, probe }, index) => (
             <rect
               key={atMs}
-              x={(secondsShown - seconds.length + at) * 5}
+              x={(secondsShown - seconds.length + index) * 5}
               y={probe === 'good' ? 13 : 0}
               width={4}
               height={probe === 'good' ? 7 : 20}
@@ -54,10 +54,10 @@ export function ServiceStrip() {
           ))}
         </svg>
       )}
-    </Part>
+    </Section>
   );
 }
 
-function failed({ writes, reads }: WorkloadSecond): number {
+function countFailures({ writes, reads }: WorkloadSecond): number {
   return writes.failed + writes.unknown + reads.failed + reads.unknown;
 }

@@ -2,15 +2,15 @@
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import type { LabelKey } from '../../../i18n/translate.ts';
 
-export function watchingText({
+export function operatorNotices({
   operator,
   autopilot,
 }: Pick<DrillRunView, 'operator' | 'autopilot'>): readonly LabelKey[] {
-  const who: readonly LabelKey[] =
+  const notices: readonly LabelKey[] =
     operator === 'person'
       ? []
       : operator === 'none'
         ? ['operatorNotice.none']
         : [operator === 'reference' ? 'operatorNotice.reference' : 'operatorNotice.wrong'];
-  return autopilot ? [...who, 'operatorNotice.autopilot'] : who;
+  return autopilot ? [...notices, 'operatorNotice.autopilot'] : notices;
 }

@@ -5,7 +5,7 @@ import { useReading } from '../../use-reading.ts';
 import { permissionLabels } from './acl-editor.tsx';
 import { IdentityPanel } from './identity-panel.tsx';
 
-export function AccessExplained(props: {
+export function AccessDenied(props: {
   readonly path: string;
   readonly permission: Permission;
   readonly onChange: () => void;

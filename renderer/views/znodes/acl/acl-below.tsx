@@ -10,7 +10,7 @@ import { useOperations } from '../../operations-context.tsx';
 
 const pathsShownMax = 10;
 
-export function AclBelow(props: {
+export function RecursiveAcl(props: {
   readonly path: string;
   readonly acl: readonly ZnodeAcl[];
   readonly onBack: () => void;
@@ -25,10 +25,10 @@ export function AclBelow(props: {
   const paths = count.kind === 'counted' && count.complete ? count.paths : null;
   useEffect(() => {
     if (paths === null) return;
-    let isWanted = true;
-    void differingAcls(paths, acl).then((found) => isWanted && setDiffering(found));
+    let isCurrent = true;
+    void differingAcls(paths, acl).then((found) => isCurrent && setDiffering(found));
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [differingAcls, paths, acl]);
 
@@ -58,8 +58,8 @@ export function AclBelow(props: {
       <p className="font-medium">{t('acl.wouldChange', { count: differing.length })}</p>
       <p className="text-xs text-ink-2">{t('acl.unchanged', { count: paths.length - differing.length })}</p>
       <ul className="rounded-md bg-sunken px-3 py-2 font-mono text-xs break-all">
-        {differing.slice(0, pathsShownMax).map((one) => (
-          <li key={one}>{one}</li>
+        {differing.slice(0, pathsShownMax).map((changedPath) => (
+          <li key={changedPath}>{changedPath}</li>
         ))}
         {rest > 0 && <li className="font-sans text-ink-3">{t('delete.andMore', { count: rest })}</li>}
       </ul>

@@ -8,39 +8,39 @@ import { Checkbox } from '../../../ui/checkbox.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useReading } from '../../use-reading.ts';
-import { AclBelow } from './acl-below.tsx';
-import { aclOf, outlineOf, rowProblem, rowsOf } from './acl-draft.ts';
+import { RecursiveAcl } from './acl-below.tsx';
+import { rowsToAcl, previewAcl, rowProblem, aclToRows } from './acl-draft.ts';
 import { AclEditor } from './acl-editor.tsx';
-import { AclEffect } from './acl-effect.tsx';
+import { AclWarnings } from './acl-effect.tsx';
 
-export function AclChange(props: {
+export function AclForm(props: {
   readonly value: ZnodeValue;
   readonly acl: readonly ZnodeAcl[];
   /** The ACL version that the edit is based on. */
   readonly aversion: number;
-  readonly current: number;
+  readonly currentAversion: number;
   readonly onRebase: () => void;
   readonly onDone: () => void;
 }) {
   const t = useTranslate();
-  const { aversion, current, onDone } = props;
+  const { aversion, currentAversion, onDone } = props;
   const { path, stat } = props.value;
-  const [rows, setRows] = useState(() => rowsOf(props.acl));
-  const [below, setBelow] = useState(false);
-  const [forAll, setForAll] = useState<readonly ZnodeAcl[] | null>(null);
+  const [rows, setRows] = useState(() => aclToRows(props.acl));
+  const [isRecursive, setRecursive] = useState(false);
+  const [recursiveAcl, setRecursiveAcl] = useState<readonly ZnodeAcl[] | null>(null);
   const { reading } = useReading('identity.read', {});
   const set = useCommand('znode.setAcl');
   const isReady = rows.every((row) => rowProblem(row) === null) && set.state.kind !== 'running';
 
   const write = async () => {
-    const acl = await aclOf(rows);
-    if (below) return setForAll(acl);
+    const acl = await rowsToAcl(rows);
+    if (isRecursive) return setRecursiveAcl(acl);
     const written = await set.give({ path, acl, version: aversion });
     if (written.ok) onDone();
   };
 
-  if (forAll !== null)
-    return <AclBelow path={path} acl={forAll} onBack={() => setForAll(null)} onDone={onDone} />;
+  if (recursiveAcl !== null)
+    return <RecursiveAcl path={path} acl={recursiveAcl} onBack={() => setRecursiveAcl(null)} onDone={onDone} />;
   return (
     <form
       className="flex flex-col gap-3"
@@ -49,14 +49,14 @@ export function AclChange(props: {
         if (isReady) void write();
       }}
     >
-      {current !== aversion && (
+      {currentAversion !== aversion && (
         <Banner tone="warn" action={<Button onClick={props.onRebase}>{t('acl.overwrite')}</Button>}>
-          {t('acl.changed', { version: current })}
+          {t('acl.changed', { version: currentAversion })}
         </Banner>
       )}
       <AclEditor rows={rows} onChange={setRows} />
-      <AclEffect acl={outlineOf(rows)} identities={reading.last?.value.identities ?? []} />
-      {stat.numChildren > 0 && <Checkbox label={t('acl.recursive')} checked={below} onChange={setBelow} />}
+      <AclWarnings acl={previewAcl(rows)} identities={reading.last?.value.identities ?? []} />
+      {stat.numChildren > 0 && <Checkbox label={t('acl.recursive')} checked={isRecursive} onChange={setRecursive} />}
       {set.state.kind === 'failed' && (
         <div role="alert" className="rounded-md bg-bad-soft px-3 py-2 text-bad">
           <FailureText failure={set.state.failure} />
@@ -65,7 +65,7 @@ export function AclChange(props: {
       <div className="flex flex-wrap justify-end gap-2">
         <Button onClick={onDone}>{t('common.cancel')}</Button>
         <Button changes type="submit" tone="primary" disabled={!isReady}>
-          {below ? t('acl.preview') : t('acl.commit', { version: aversion })}
+          {isRecursive ? t('acl.preview') : t('acl.commit', { version: aversion })}
         </Button>
       </div>
     </form>

@@ -18,14 +18,14 @@ export interface AclRow {
   readonly permissions: number;
 }
 
-export function rowsOf(acl: readonly ZnodeAcl[]): readonly AclRow[] {
+export function aclToRows(acl: readonly ZnodeAcl[]): readonly AclRow[] {
   return acl.map(({ scheme, id, permissions }, key) => {
-    const known = schemes.find((one) => one === scheme) ?? 'world';
+    const knownScheme = schemes.find((candidate) => candidate === scheme) ?? 'world';
     const [user = '', ...hash] = id.split(':');
-    const isDigest = known === 'digest';
+    const isDigest = knownScheme === 'digest';
     return {
       key,
-      scheme: known,
+      scheme: knownScheme,
       id: isDigest ? user : id,
       hash: isDigest ? hash.join(':') : null,
       password: '',
@@ -61,20 +61,20 @@ export function rowProblem({
   return scheme === 'digest' && hash === null && password === '' ? 'password' : null;
 }
 
-export function aclOf(rows: readonly AclRow[]): Promise<ZnodeAcl[]> {
+export function rowsToAcl(rows: readonly AclRow[]): Promise<ZnodeAcl[]> {
   return Promise.all(
     rows.map(async ({ scheme, id, hash, password, permissions }) => {
       if (scheme === 'world') return { scheme, id: 'anyone', permissions };
       if (scheme === 'auth') return { scheme, id: '', permissions };
       if (scheme !== 'digest') return { scheme, id: id.trim(), permissions };
-      const own = password === '' ? `${id}:${hash ?? ''}` : await digestId(id, password);
-      return { scheme, id: own, permissions };
+      const hashedId = password === '' ? `${id}:${hash ?? ''}` : await digestId(id, password);
+      return { scheme, id: hashedId, permissions };
     }),
   );
 }
 
 /** Builds an ACL without password hashes, which is enough to preview permissions. */
-export function outlineOf(rows: readonly AclRow[]): readonly ZnodeAcl[] {
+export function previewAcl(rows: readonly AclRow[]): readonly ZnodeAcl[] {
   return rows.map(({ scheme, id, permissions }) => ({
     scheme,
     id: scheme === 'world' ? 'anyone' : id,

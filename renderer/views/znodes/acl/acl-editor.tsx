@@ -48,15 +48,15 @@ export function AclEditor(props: {
 }) {
   const t = useTranslate();
   const { rows, onChange } = props;
-  const change = (key: number, to: Partial<AclRow>) =>
-    onChange(rows.map((row) => (row.key === key ? { ...row, ...to } : row)));
+  const change = (key: number, patch: Partial<AclRow>) =>
+    onChange(rows.map((row) => (row.key === key ? { ...row, ...patch } : row)));
   return (
     <div className="flex flex-col gap-2">
       <ul className="flex flex-col gap-2">
-        {rows.map((row, at) => (
+        {rows.map((row, index) => (
           <li key={row.key}>
             <fieldset
-              aria-label={t('acl.entry', { number: at + 1 })}
+              aria-label={t('acl.entry', { number: index + 1 })}
               className="flex flex-col gap-1.5 rounded-md border border-line p-2"
             >
               <div className="flex flex-wrap items-center gap-1.5">
@@ -64,7 +64,7 @@ export function AclEditor(props: {
                   aria-label={t('acl.scheme')}
                   value={row.scheme}
                   onChange={({ target }) => {
-                    const scheme = schemes.find((one) => one === target.value) ?? row.scheme;
+                    const scheme = schemes.find((candidate) => candidate === target.value) ?? row.scheme;
                     change(row.key, { scheme, id: '', hash: null, password: '' });
                   }}
                 >
@@ -74,7 +74,7 @@ export function AclEditor(props: {
                     </option>
                   ))}
                 </Select>
-                <IdentityFields row={row} onChange={(to) => change(row.key, to)} />
+                <IdentityFields row={row} onChange={(patch) => change(row.key, patch)} />
                 <IconButton
                   label={t('acl.remove')}
                   disabled={rows.length === 1}
@@ -97,7 +97,7 @@ export function AclEditor(props: {
           aria-label={t('acl.preset')}
           value=""
           onChange={({ target }) => {
-            const preset = presetNames.find((one) => one === target.value);
+            const preset = presetNames.find((candidate) => candidate === target.value);
             if (preset !== undefined) onChange(presetRows(preset));
           }}
         >
@@ -119,7 +119,7 @@ const placeholders = {
   x509: 'CN=client,O=example',
 } as const;
 
-function IdentityFields(props: { readonly row: AclRow; readonly onChange: (to: Partial<AclRow>) => void }) {
+function IdentityFields(props: { readonly row: AclRow; readonly onChange: (patch: Partial<AclRow>) => void }) {
   const t = useTranslate();
   const { row, onChange } = props;
   const { scheme } = row;
@@ -169,12 +169,12 @@ function PermissionBoxes(props: { readonly row: AclRow; readonly onChange: (perm
     <div className="flex flex-wrap gap-x-4 gap-y-1">
       {permissionNames.map((name) => {
         const bit = permissionBits[name];
-        const has = (permissions & bit) !== 0;
+        const isGranted = (permissions & bit) !== 0;
         return (
           <Checkbox
             key={name}
             label={t(permissionLabels[name])}
-            checked={has}
+            checked={isGranted}
             onChange={(on) => props.onChange(on ? permissions | bit : permissions & ~bit)}
           />
         );

@@ -4,7 +4,7 @@ import { grantedTo, grants, type KnownIdentity, permissionNames } from '../../..
 import { useLanguageTag, useTranslate } from '../../../i18n/language-context.tsx';
 import { permissionLabels } from './acl-editor.tsx';
 
-export function AclEffect(props: {
+export function AclWarnings(props: {
   readonly acl: readonly ZnodeAcl[];
   readonly identities: readonly KnownIdentity[];
 }) {
@@ -12,19 +12,19 @@ export function AclEffect(props: {
   const tag = useLanguageTag();
   const { acl, identities } = props;
   const lost = permissionNames.filter((name) => !grants(acl, name, identities));
-  const isForGood = grantedTo(acl, 'admin').length === 0;
+  const hasNoAdmin = grantedTo(acl, 'admin').length === 0;
   const hasNoIdentity = acl.some(({ scheme }) => scheme === 'auth') && identities.every(isAddress);
-  const words = new Intl.ListFormat(tag).format(lost.map((name) => t(permissionLabels[name])));
+  const lostLabels = new Intl.ListFormat(tag).format(lost.map((name) => t(permissionLabels[name])));
   return (
     <div role="status" className="flex flex-col gap-1 text-xs">
       {lost.length === 0 && !hasNoIdentity && <p className="text-ink-3">{t('acl.keepsAll')}</p>}
       {hasNoIdentity && <p className="text-bad">{t('acl.authNeedsLogin')}</p>}
       {lost.length > 0 && !hasNoIdentity && (
         <p className="text-warn">
-          {lost.includes('read') ? t('acl.losesRead') : t('acl.loses', { permissions: words })}
+          {lost.includes('read') ? t('acl.losesRead') : t('acl.loses', { permissions: lostLabels })}
         </p>
       )}
-      {isForGood && <p className="text-warn">{t('acl.noAdmin')}</p>}
+      {hasNoAdmin && <p className="text-warn">{t('acl.noAdmin')}</p>}
     </div>
   );
 }

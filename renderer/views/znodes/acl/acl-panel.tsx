@@ -9,18 +9,18 @@ import { Message } from '../../../ui/message.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useReading } from '../../use-reading.ts';
-import { AccessExplained } from './access-explained.tsx';
-import { AclChange } from './acl-change.tsx';
+import { AccessDenied } from './access-explained.tsx';
+import { AclForm } from './acl-change.tsx';
 import { permissionLabels } from './acl-editor.tsx';
 import { IdentityPanel } from './identity-panel.tsx';
 
 /** ACL changes trigger no watch, so the ACL is polled. */
-export const aclPeriodMs = 5_000;
+export const aclPollMs = 5_000;
 
 export function AclPanel({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
   const { path } = value;
-  const { reading, again } = useReading('znode.acl', { path }, { everyMs: aclPeriodMs });
+  const { reading, again } = useReading('znode.acl', { path }, { everyMs: aclPollMs });
   const [edited, setEdited] = useState<{
     readonly acl: readonly ZnodeAcl[];
     readonly aversion: number;
@@ -30,7 +30,7 @@ export function AclPanel({ value }: { readonly value: ZnodeValue }) {
   if (failure?.code === 'noAuth')
     return (
       <div className="overflow-y-auto p-3">
-        <AccessExplained path={path} permission="read" onChange={again} />
+        <AccessDenied path={path} permission="read" onChange={again} />
       </div>
     );
   if (last === null)
@@ -60,11 +60,11 @@ export function AclPanel({ value }: { readonly value: ZnodeValue }) {
           </Button>
         </>
       ) : (
-        <AclChange
+        <AclForm
           value={value}
           acl={edited.acl}
           aversion={edited.aversion}
-          current={stat.aversion}
+          currentAversion={stat.aversion}
           onRebase={() => setEdited({ acl: edited.acl, aversion: stat.aversion })}
           onDone={() => {
             setEdited(null);

@@ -19,29 +19,29 @@ export function IdentityPanel(props: {
   const forget = useCommand('identity.forget');
   const [user, setUser] = useState('');
   const [password, setPassword] = useState('');
-  const mayOwn = useCan('owner');
+  const canActAsOwner = useCan('owner');
   const identities = reading.last?.value.identities ?? [];
-  const proved = identities.filter(({ scheme }) => scheme !== 'ip');
-  const isOwner = proved.some(({ scheme }) => scheme === 'super');
+  const authenticated = identities.filter(({ scheme }) => scheme !== 'ip');
+  const isOwner = authenticated.some(({ scheme }) => scheme === 'super');
   const isBusy = add.state.kind === 'running' || forget.state.kind === 'running';
-  const changed = () => {
+  const handleChange = () => {
     again();
     props.onChange();
   };
   const logIn = async () => {
-    const known = await add.give({ identity: { kind: 'digest', user, password } });
-    if (!known.ok) return;
+    const added = await add.give({ identity: { kind: 'digest', user, password } });
+    if (!added.ok) return;
     setPassword('');
-    changed();
+    handleChange();
   };
   return (
     <section aria-label={t('identity.title')} className="flex flex-col gap-2 rounded-md bg-sunken p-3">
       <p role="status" className="text-sm">
         {isOwner
           ? t('identity.owner')
-          : proved.length === 0
+          : authenticated.length === 0
             ? t('identity.anonymous')
-            : t('identity.loggedIn', { who: proved.map(({ scheme, id }) => `${scheme}:${id}`).join(', ') })}
+            : t('identity.loggedIn', { who: authenticated.map(({ scheme, id }) => `${scheme}:${id}`).join(', ') })}
       </p>
       <form
         className="flex flex-wrap items-center gap-1.5"
@@ -72,22 +72,22 @@ export function IdentityPanel(props: {
         >
           {t('identity.logIn')}
         </Button>
-        {mayOwn && !isOwner && (
+        {canActAsOwner && !isOwner && (
           <Button
             disabled={isBusy}
             icon={<ShieldCheck size="0.875rem" aria-hidden />}
             onClick={() =>
-              void add.give({ identity: { kind: 'owner' } }).then(({ ok }) => (ok ? changed() : undefined))
+              void add.give({ identity: { kind: 'owner' } }).then(({ ok }) => (ok ? handleChange() : undefined))
             }
           >
             {t('identity.actAsOwner')}
           </Button>
         )}
-        {proved.length > 0 && (
+        {authenticated.length > 0 && (
           <Button
             disabled={isBusy}
             icon={<LogOut size="0.875rem" aria-hidden />}
-            onClick={() => void forget.give({}).then(changed)}
+            onClick={() => void forget.give({}).then(handleChange)}
           >
             {t('identity.logOut')}
           </Button>

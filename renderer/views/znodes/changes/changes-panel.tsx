@@ -13,7 +13,7 @@ import { Message } from '../../../ui/message.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
-import { SeenDiff } from './seen-diff.tsx';
+import { ChangeDiff } from './seen-diff.tsx';
 
 export function ChangesPanel({ path }: { readonly path: string }) {
   const t = useTranslate();
@@ -24,18 +24,18 @@ export function ChangesPanel({ path }: { readonly path: string }) {
   useEffect(() => {
     if (last > 0) tell({ kind: 'watch.looked' });
   }, [last, tell]);
-  const begin = (below: boolean) => tell({ kind: 'watch.begun', scope: { path, below } });
-  const isHere = watch?.scope.path === path;
+  const startWatch = (below: boolean) => tell({ kind: 'watch.begun', scope: { path, below } });
+  const isCurrentPath = watch?.scope.path === path;
   return (
     <div className="flex min-h-0 grow flex-col overflow-y-auto">
       <div className="flex shrink-0 flex-wrap items-center gap-2 px-3 py-2">
-        {!(isHere && !watch.scope.below) && (
-          <Button icon={<Eye size="0.875rem" aria-hidden />} onClick={() => begin(false)}>
+        {!(isCurrentPath && !watch.scope.below) && (
+          <Button icon={<Eye size="0.875rem" aria-hidden />} onClick={() => startWatch(false)}>
             {t('watch.znode')}
           </Button>
         )}
-        {!(isHere && watch.scope.below) && (
-          <Button icon={<Eye size="0.875rem" aria-hidden />} onClick={() => begin(true)}>
+        {!(isCurrentPath && watch.scope.below) && (
+          <Button icon={<Eye size="0.875rem" aria-hidden />} onClick={() => startWatch(true)}>
             {t('watch.subtree')}
           </Button>
         )}
@@ -48,18 +48,18 @@ export function ChangesPanel({ path }: { readonly path: string }) {
       {watch === null ? (
         <Message kind="empty" title={t('watch.inactive')} detail={t('watch.inactiveHelp')} />
       ) : (
-        <Watched watch={watch} isHere={isHere} />
+        <WatchResults watch={watch} isCurrentPath={isCurrentPath} />
       )}
     </div>
   );
 }
 
-function Watched({ watch, isHere }: { readonly watch: ChangeWatchState; readonly isHere: boolean }) {
+function WatchResults({ watch, isCurrentPath }: { readonly watch: ChangeWatchState; readonly isCurrentPath: boolean }) {
   const t = useTranslate();
-  const [chosen, choose] = useState<number | null>(null);
-  const { told, failure, changes } = watch;
+  const [selected, setSelected] = useState<number | null>(null);
+  const { told: status, failure, changes } = watch;
   const newestFirst = changes.toReversed();
-  const change = newestFirst.find(({ sequence }) => sequence === chosen) ?? newestFirst[0];
+  const change = newestFirst.find(({ sequence }) => sequence === selected) ?? newestFirst[0];
   return (
     <>
       {failure !== null && (
@@ -68,38 +68,38 @@ function Watched({ watch, isHere }: { readonly watch: ChangeWatchState; readonly
         </Banner>
       )}
       <p role="status" className="shrink-0 px-3 pb-2 text-xs text-ink-3">
-        <ScopeWords scope={watch.scope} isHere={isHere} />{' '}
-        {told === null ? t('watch.starting') : t('watch.tracked', { count: told.known })}{' '}
-        {told !== null && !told.complete && t('watch.incomplete')}{' '}
-        {told !== null && told.missed > 0 && t('watch.missed', { count: told.missed })}
+        <ScopeLabel scope={watch.scope} isCurrentPath={isCurrentPath} />{' '}
+        {status === null ? t('watch.starting') : t('watch.tracked', { count: status.known })}{' '}
+        {status !== null && !status.complete && t('watch.incomplete')}{' '}
+        {status !== null && status.missed > 0 && t('watch.missed', { count: status.missed })}
       </p>
       <div className="flex max-h-[40%] min-h-28 shrink-0 flex-col border-y border-line">
-        <SeenTable
+        <ChangeTable
           changes={newestFirst}
-          chosen={change ?? null}
-          onChoose={({ sequence }) => choose(sequence)}
+          selected={change ?? null}
+          onChoose={({ sequence }) => setSelected(sequence)}
         />
       </div>
-      {change !== undefined && <SeenDiff key={change.sequence} change={change} />}
+      {change !== undefined && <ChangeDiff key={change.sequence} change={change} />}
     </>
   );
 }
 
-function ScopeWords({ scope, isHere }: { readonly scope: ChangesScope; readonly isHere: boolean }) {
+function ScopeLabel({ scope, isCurrentPath }: { readonly scope: ChangesScope; readonly isCurrentPath: boolean }) {
   const t = useTranslate();
   const { path, below } = scope;
-  const words = below ? t('watch.watchingSubtree', { path }) : t('watch.watching', { path });
-  if (isHere) return words;
+  const label = below ? t('watch.watchingSubtree', { path }) : t('watch.watching', { path });
+  if (isCurrentPath) return label;
   return (
     <a href={routeHash({ screen: 'znodes', path })} className="text-accent hover:underline">
-      {words}
+      {label}
     </a>
   );
 }
 
-function SeenTable(props: {
+function ChangeTable(props: {
   readonly changes: readonly SeenChange[];
-  readonly chosen: SeenChange | null;
+  readonly selected: SeenChange | null;
   readonly onChoose: (change: SeenChange) => void;
 }) {
   const t = useTranslate();
@@ -116,7 +116,7 @@ function SeenTable(props: {
         </span>
       ),
     },
-    { key: 'what', label: t('history.operation'), track: '6rem', cell: (change) => whatWords(t, change) },
+    { key: 'what', label: t('history.operation'), track: '6rem', cell: (change) => operationLabel(t, change) },
     {
       key: 'path',
       label: t('znodes.path'),
@@ -152,14 +152,14 @@ function SeenTable(props: {
       columns={columns}
       rows={props.changes}
       keyOf={({ sequence }) => String(sequence)}
-      selected={props.chosen === null ? null : String(props.chosen.sequence)}
+      selected={props.selected === null ? null : String(props.selected.sequence)}
       onOpen={props.onChoose}
       empty={<p className="px-3 py-2 text-ink-2">{t('watch.waiting')}</p>}
     />
   );
 }
 
-function whatWords(t: ReturnType<typeof useTranslate>, { isNew, after }: SeenChange): string {
+function operationLabel(t: ReturnType<typeof useTranslate>, { isNew, after }: SeenChange): string {
   if (after === null) return t('history.deleted');
   return isNew ? t('history.created') : t('history.data');
 }

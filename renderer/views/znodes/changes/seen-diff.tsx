@@ -6,21 +6,21 @@ import { type Content, contentOf } from '../../../format/value-content.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 
-const nothing = { kind: 'text', text: '', lineEnd: 'lf' } as const;
+const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 
-export function SeenDiff({ change }: { readonly change: SeenChange }) {
+export function ChangeDiff({ change }: { readonly change: SeenChange }) {
   const t = useTranslate();
   const { before, after, isNew } = change;
   const [sides, setSides] = useState<{ readonly before: Content; readonly after: Content } | null>(null);
-  const isTold = (before === null || before.data !== null) && (after === null || after.data !== null);
+  const hasData = (before === null || before.data !== null) && (after === null || after.data !== null);
   const isUnknown = before === null && !isNew;
   useEffect(() => {
-    let isWanted = true;
-    void Promise.all([contentIn(before), contentIn(after)]).then(
-      ([first, last]) => isWanted && setSides({ before: first, after: last }),
+    let isCurrent = true;
+    void Promise.all([decodeContent(before), decodeContent(after)]).then(
+      ([first, last]) => isCurrent && setSides({ before: first, after: last }),
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [before, after]);
   const skipped = before === null || after === null ? 0 : after.version - before.version - 1;
@@ -28,23 +28,23 @@ export function SeenDiff({ change }: { readonly change: SeenChange }) {
     <div className="flex min-h-56 shrink-0 grow basis-0 flex-col gap-2 p-3">
       {skipped > 0 && <p className="text-xs text-warn">{t('watch.skipped', { count: skipped })}</p>}
       {isUnknown && <p className="text-xs text-ink-3">{t('watch.unknownBefore')}</p>}
-      {!isTold && <p className="text-ink-2">{t('watch.tooLarge')}</p>}
-      {isTold && sides !== null && (
+      {!hasData && <p className="text-ink-2">{t('watch.tooLarge')}</p>}
+      {hasData && sides !== null && (
         <ContentDiff
           label={t('history.diff')}
-          before={{ label: labelOf(t, before), content: sides.before }}
-          after={{ label: labelOf(t, after), content: sides.after }}
+          before={{ label: versionLabel(t, before), content: sides.before }}
+          after={{ label: versionLabel(t, after), content: sides.after }}
         />
       )}
     </div>
   );
 }
 
-function labelOf(t: ReturnType<typeof useTranslate>, value: SeenValue | null): string {
+function versionLabel(t: ReturnType<typeof useTranslate>, value: SeenValue | null): string {
   return value === null ? t('history.missing') : t('edit.version', { version: value.version });
 }
 
-async function contentIn(value: SeenValue | null): Promise<Content> {
-  if (value === null || value.data === null) return nothing;
+async function decodeContent(value: SeenValue | null): Promise<Content> {
+  if (value === null || value.data === null) return emptyContent;
   return contentOf((await unpackData(value.data)).bytes);
 }

@@ -11,13 +11,13 @@ import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useReading } from '../../use-reading.ts';
-import { type AclRow, aclOf, outlineOf, presetRows, rowProblem } from '../acl/acl-draft.ts';
+import { type AclRow, rowsToAcl, previewAcl, presetRows, rowProblem } from '../acl/acl-draft.ts';
 import { AclEditor } from '../acl/acl-editor.tsx';
-import { AclEffect } from '../acl/acl-effect.tsx';
-import { useHexWords } from '../value/hex-words.ts';
+import { AclWarnings } from '../acl/acl-effect.tsx';
+import { useHexLabels } from '../value/hex-words.ts';
 import { UploadButton } from '../value/upload-button.tsx';
 import { useEditorPhrases } from '../value/use-editor-phrases.ts';
-import { modeOf, nameProblem, parentsBetween, pathOfWish, type Wish } from './create-plan.ts';
+import { toCreateMode, nameProblem, intermediateParents, targetPath, type CreateForm } from './create-plan.ts';
 import { KindFields } from './kind-fields.tsx';
 import { NameField } from './name-field.tsx';
 
@@ -31,31 +31,31 @@ export function CreateDialog(props: {
   const t = useTranslate();
   const { createZnode, go, tell } = useOperations();
   const { parent, onClose } = props;
-  const [wish, setWish] = useState<Wish>({
+  const [form, setForm] = useState<CreateForm>({
     ...{ parent, name: props.name, kind: 'persistent', isSequential: false, ttl: '10', unit: 'min' },
   });
   const [content, setContent] = useState<Content>(noContent);
   /** Null uses the open ACL. */
   const [acl, setAcl] = useState<readonly AclRow[] | null>(null);
   const [creating, setCreating] = useState(false);
-  const mode = modeOf(wish);
+  const mode = toCreateMode(form);
   const isAclReady = acl === null || acl.every((row) => rowProblem(row) === null);
-  const isReady = nameProblem(wish) === null && mode !== null && isAclReady && !creating;
+  const isReady = nameProblem(form) === null && mode !== null && isAclReady && !creating;
 
   async function create(): Promise<void> {
     if (mode === null) return;
     setCreating(true);
     const created = await createZnode({
-      path: pathOfWish(wish),
+      path: targetPath(form),
       data: contentBytes(content),
       mode,
-      acl: acl === null ? null : await aclOf(acl),
-      createsParents: parentsBetween(wish).length > 0,
+      acl: acl === null ? null : await rowsToAcl(acl),
+      createsParents: intermediateParents(form).length > 0,
     });
     setCreating(false);
     if (created === null) return;
-    for (const open of [parent, ...parentsBetween(wish), parentPath(created)])
-      tell({ kind: 'directory.expanded', path: open });
+    for (const ancestor of [parent, ...intermediateParents(form), parentPath(created)])
+      tell({ kind: 'directory.expanded', path: ancestor });
     go({ screen: 'znodes', path: created });
     onClose();
   }
@@ -69,8 +69,8 @@ export function CreateDialog(props: {
           if (isReady) void create();
         }}
       >
-        <NameField wish={wish} onChange={(name) => setWish({ ...wish, name })} />
-        <KindFields wish={wish} onChange={(change) => setWish({ ...wish, ...change })} />
+        <NameField form={form} onChange={(name) => setForm({ ...form, name })} />
+        <KindFields form={form} onChange={(change) => setForm({ ...form, ...change })} />
         <DataFields content={content} onChange={setContent} />
         <AclFields rows={acl} onChange={setAcl} />
         <DialogButtons>
@@ -87,7 +87,7 @@ export function CreateDialog(props: {
 function DataFields(props: { readonly content: Content; readonly onChange: (content: Content) => void }) {
   const t = useTranslate();
   const phrases = useEditorPhrases();
-  const words = useHexWords();
+  const hexLabels = useHexLabels();
   const { content, onChange } = props;
   return (
     <div className="flex flex-col gap-1">
@@ -108,7 +108,7 @@ function DataFields(props: { readonly content: Content; readonly onChange: (cont
           <HexEditor
             label={t('edit.hex')}
             bytes={content.bytes}
-            words={words}
+            words={hexLabels}
             onChange={(bytes) => onChange({ kind: 'bytes', bytes })}
           />
         )}
@@ -129,14 +129,14 @@ function AclFields(props: {
       <Checkbox
         label={t('create.customAcl')}
         checked={rows !== null}
-        onChange={(limited) => onChange(limited ? presetRows('readable') : null)}
+        onChange={(isCustom) => onChange(isCustom ? presetRows('readable') : null)}
       />
       {rows === null ? (
         <p className="text-xs text-ink-3">{t('create.open')}</p>
       ) : (
         <>
           <AclEditor rows={rows} onChange={onChange} />
-          <AclEffect acl={outlineOf(rows)} identities={reading.last?.value.identities ?? []} />
+          <AclWarnings acl={previewAcl(rows)} identities={reading.last?.value.identities ?? []} />
         </>
       )}
     </div>

@@ -4,7 +4,7 @@ import type { LabelKey } from '../../../i18n/translate.ts';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Select, TextInput } from '../../../ui/field.tsx';
-import { type Kind, kinds, modeOf, type Unit, units, type Wish } from './create-plan.ts';
+import { type Kind, kinds, toCreateMode, type Unit, units, type CreateForm } from './create-plan.ts';
 
 const labels = {
   persistent: 'create.persistent',
@@ -29,11 +29,11 @@ const unitLabels = {
 const unitNames = Object.keys(units) as readonly Unit[];
 
 export function KindFields(props: {
-  readonly wish: Wish;
-  readonly onChange: (change: Partial<Wish>) => void;
+  readonly form: CreateForm;
+  readonly onChange: (change: Partial<CreateForm>) => void;
 }) {
   const t = useTranslate();
-  const { wish, onChange } = props;
+  const { form, onChange } = props;
   return (
     <fieldset className="flex flex-col gap-2">
       <legend className="pb-1 text-xs font-medium text-ink-2">{t('create.mode')}</legend>
@@ -43,16 +43,16 @@ export function KindFields(props: {
             key={kind}
             className={classNames(
               'flex items-start gap-2 rounded-md border p-2',
-              wish.kind === kind ? 'border-accent bg-accent-soft' : 'border-line hover:border-line-strong',
+              form.kind === kind ? 'border-accent bg-accent-soft' : 'border-line hover:border-line-strong',
             )}
           >
             <input
               type="radio"
               name="kind"
               value={kind}
-              checked={wish.kind === kind}
+              checked={form.kind === kind}
               onChange={() =>
-                onChange({ kind, isSequential: kind === 'container' ? false : wish.isSequential })
+                onChange({ kind, isSequential: kind === 'container' ? false : form.isSequential })
               }
               className="mt-0.5 accent-accent"
             />
@@ -63,35 +63,35 @@ export function KindFields(props: {
           </label>
         ))}
       </div>
-      {wish.kind === 'ttl' && <TtlFields wish={wish} onChange={onChange} />}
+      {form.kind === 'ttl' && <TtlFields form={form} onChange={onChange} />}
       <Checkbox
         label={t('create.sequential')}
-        checked={wish.isSequential}
-        disabled={wish.kind === 'container'}
+        checked={form.isSequential}
+        disabled={form.kind === 'container'}
         onChange={(isSequential) => onChange({ isSequential })}
       />
     </fieldset>
   );
 }
 
-function TtlFields({ wish, onChange }: Parameters<typeof KindFields>[0]) {
+function TtlFields({ form, onChange }: Parameters<typeof KindFields>[0]) {
   const t = useTranslate();
-  const isWrong = modeOf(wish) === null;
+  const isInvalid = toCreateMode(form) === null;
   return (
     <div className="flex items-center gap-2">
       <TextInput
         aria-label={t('create.ttl')}
-        aria-invalid={isWrong}
+        aria-invalid={isInvalid}
         inputMode="decimal"
-        value={wish.ttl}
+        value={form.ttl}
         onChange={({ target }) => onChange({ ttl: target.value })}
         className="w-20 text-right"
       />
       <Select
         aria-label={t('create.unit')}
-        value={wish.unit}
+        value={form.unit}
         onChange={({ target }) =>
-          onChange({ unit: unitNames.find((unit) => unit === target.value) ?? wish.unit })
+          onChange({ unit: unitNames.find((unit) => unit === target.value) ?? form.unit })
         }
       >
         {unitNames.map((unit) => (
@@ -100,7 +100,7 @@ function TtlFields({ wish, onChange }: Parameters<typeof KindFields>[0]) {
           </option>
         ))}
       </Select>
-      {isWrong && (
+      {isInvalid && (
         <span role="alert" className="text-xs text-bad">
           {t('create.ttlInvalid')}
         </span>

@@ -3,7 +3,7 @@ import { childPath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import { Field, TextInput } from '../../../ui/field.tsx';
-import { type NameProblem, nameProblem, parentsBetween, pathOfWish, type Wish } from './create-plan.ts';
+import { type NameProblem, nameProblem, intermediateParents, targetPath, type CreateForm } from './create-plan.ts';
 
 const problems = {
   missing: 'create.nameHelp',
@@ -11,24 +11,24 @@ const problems = {
   reserved: 'create.reserved',
 } as const satisfies Record<NameProblem, LabelKey>;
 
-export function NameField(props: { readonly wish: Wish; readonly onChange: (name: string) => void }) {
+export function NameField(props: { readonly form: CreateForm; readonly onChange: (name: string) => void }) {
   const t = useTranslate();
-  const { wish } = props;
-  const problem = nameProblem(wish);
-  const between = parentsBetween(wish);
-  const isWrong = problem !== null && problem !== 'missing';
+  const { form } = props;
+  const problem = nameProblem(form);
+  const parents = intermediateParents(form);
+  const isInvalid = problem !== null && problem !== 'missing';
   return (
     <div className="flex flex-col gap-1">
       <Field
         label={t('create.name')}
         help={problem === 'missing' ? t('create.nameHelp') : ''}
-        complaint={isWrong ? t(problems[problem]) : null}
+        complaint={isInvalid ? t(problems[problem]) : null}
         control={(ids) => (
           <TextInput
             {...ids}
             autoFocus
-            aria-invalid={isWrong}
-            value={wish.name}
+            aria-invalid={isInvalid}
+            value={form.name}
             onChange={({ target }) => props.onChange(target.value)}
             className="font-mono"
           />
@@ -37,14 +37,14 @@ export function NameField(props: { readonly wish: Wish; readonly onChange: (name
       <p className="text-xs text-ink-2">
         {t('create.fullPath')}{' '}
         <span className="font-mono break-all text-ink">
-          {wish.name === '' ? childPath(wish.parent, '…') : pathOfWish(wish)}
-          {wish.isSequential && <span className="text-accent">0000000042</span>}
+          {form.name === '' ? childPath(form.parent, '…') : targetPath(form)}
+          {form.isSequential && <span className="text-accent">0000000042</span>}
         </span>
       </p>
-      {wish.isSequential && <p className="text-xs text-ink-3">{t('create.nameSequential')}</p>}
-      {problem === null && between.length > 0 && (
+      {form.isSequential && <p className="text-xs text-ink-3">{t('create.nameSequential')}</p>}
+      {problem === null && parents.length > 0 && (
         <p className="text-xs text-ink-3">
-          {t('create.parents')} <span className="font-mono break-all">{between.join(' ')}</span>
+          {t('create.parents')} <span className="font-mono break-all">{parents.join(' ')}</span>
         </p>
       )}
     </div>

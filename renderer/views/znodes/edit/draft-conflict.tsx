@@ -12,7 +12,7 @@ import { baseContent } from '../../../store/znode-edit.ts';
 import { Button } from '../../../ui/button.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
-import { MergeParts } from './merge-parts.tsx';
+import { MergeHunks } from './merge-parts.tsx';
 
 export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readonly theirs: OpenedValue }) {
   const t = useTranslate();
@@ -20,10 +20,10 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
   const { path, stat } = theirs.value;
   const { version } = stat;
   const [choices, setChoices] = useState<ReadonlyMap<number, MergeChoice>>(new Map());
-  const parts = useMemo(() => partsOf(draft, theirs), [draft, theirs]);
+  const parts = useMemo(() => mergeDraft(draft, theirs), [draft, theirs]);
   const merged = parts === null ? null : mergedText(parts, choices);
-  const open = parts?.filter(
-    (part, at) => part.kind === 'change' && part.by === 'conflict' && !choices.has(at),
+  const unresolved = parts?.filter(
+    (part, index) => part.kind === 'change' && part.by === 'conflict' && !choices.has(index),
   );
   const rebase = (content: Content) => tell({ kind: 'edit.rebased', theirs, content });
   const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
@@ -34,9 +34,9 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
         <p>
           {parts === null
             ? t('edit.conflictBytes')
-            : open?.length === 0
+            : unresolved?.length === 0
               ? t('edit.conflictMerged')
-              : t('edit.conflictOpen', { count: open?.length ?? 0 })}
+              : t('edit.conflictOpen', { count: unresolved?.length ?? 0 })}
         </p>
       </div>
       {parts === null ? (
@@ -46,11 +46,11 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
           after={{ label: t('edit.yours'), content: draft.content }}
         />
       ) : (
-        <MergeParts
+        <MergeHunks
           label={t('edit.theirs', { version })}
           parts={parts}
           choices={choices}
-          onChoose={(at, choice) => setChoices(new Map(choices).set(at, choice))}
+          onChoose={(index, choice) => setChoices(new Map(choices).set(index, choice))}
         />
       )}
       <div className="flex shrink-0 flex-wrap justify-end gap-2">
@@ -72,7 +72,7 @@ export function DraftConflict({ draft, theirs }: { readonly draft: Draft; readon
 }
 
 /** Returns null if any side is binary. */
-function partsOf({ base, content }: Draft, theirs: OpenedValue): readonly MergedPart[] | null {
+function mergeDraft({ base, content }: Draft, theirs: OpenedValue): readonly MergedPart[] | null {
   if (content.kind === 'bytes') return null;
   const [before, after] = [baseContent(base, content), baseContent(theirs, content)];
   if (before.kind === 'bytes' || after.kind === 'bytes') return null;

@@ -12,9 +12,9 @@ import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
 import { usePane } from '../panes/pane-context.tsx';
-import { ContentFacts } from '../value/content-facts.tsx';
-import { useHexWords } from '../value/hex-words.ts';
-import { TextNotes, useSyntaxProblem } from '../value/text-notes.tsx';
+import { ContentSummary } from '../value/content-facts.tsx';
+import { useHexLabels } from '../value/hex-words.ts';
+import { TextDiagnostics, useSyntaxProblem } from '../value/text-notes.tsx';
 import { UploadButton } from '../value/upload-button.tsx';
 import { useEditorPhrases } from '../value/use-editor-phrases.ts';
 import { ViewPicker } from '../value/view-picker.tsx';
@@ -23,7 +23,7 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
   const { tell } = useOperations();
   const formats = useFormats();
-  const words = useHexWords();
+  const hexLabels = useHexLabels();
   const { isActive } = usePane();
   const { base, content, view } = draft;
   const { path } = base.value;
@@ -50,14 +50,14 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
           autoFocus={isActive}
           label={t('edit.hex')}
           bytes={bytes}
-          words={words}
+          words={hexLabels}
           onChange={(next) => tell({ kind: 'edit.typed', path, content: { kind: 'bytes', bytes: next } })}
         />
       ) : (
         <TextEditor draft={draft} text={content.text} view={view} />
       )}
       <div className="flex shrink-0 flex-wrap items-center gap-2">
-        <ContentFacts content={content} sizeBytes={bytes.length} packing={base.packing} packedBytes={null} />
+        <ContentSummary content={content} sizeBytes={bytes.length} packing={base.packing} compressedBytes={null} />
         {isTooLarge && (
           <span role="alert" className="text-xs text-bad">
             {t('edit.tooLarge', { max: formats.bytes(clientFrameBytesMax) })}
@@ -88,24 +88,24 @@ function TextEditor(props: {
   const { tell } = useOperations();
   const phrases = useEditorPhrases();
   const { isActive } = usePane();
-  const [place, setPlace] = useState<EditorPlace | null>(null);
+  const [cursor, setCursor] = useState<EditorPlace | null>(null);
   const { draft, text, view } = props;
   const problem = useSyntaxProblem(text, view);
   const { path } = draft.base.value;
   const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
   return (
     <>
-      <TextNotes text={text} language={view} problem={problem} onGo={setPlace} />
+      <TextDiagnostics text={text} language={view} problem={problem} onJump={setCursor} />
       <CodeEditor
         autoFocus={isActive}
         label={t('edit.text')}
         value={text}
         language={view}
-        onChange={(typed) =>
-          tell({ kind: 'edit.typed', path, content: { kind: 'text', text: typed, lineEnd } })
+        onChange={(newText) =>
+          tell({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } })
         }
         problemLine={problem?.line ?? null}
-        place={place}
+        place={cursor}
         phrases={phrases}
       />
     </>
@@ -118,10 +118,10 @@ function JsonTools({ draft, text }: { readonly draft: Draft; readonly text: stri
   const { tell } = useOperations();
   const { path } = draft.base.value;
   const lineEnd = draft.content.kind === 'text' ? draft.content.lineEnd : 'lf';
-  const write = (laidOut: string | null) => {
-    if (laidOut === null) return;
-    const typed = text.endsWith('\n') ? `${laidOut}\n` : laidOut;
-    tell({ kind: 'edit.typed', path, content: { kind: 'text', text: typed, lineEnd } });
+  const write = (formatted: string | null) => {
+    if (formatted === null) return;
+    const newText = text.endsWith('\n') ? `${formatted}\n` : formatted;
+    tell({ kind: 'edit.typed', path, content: { kind: 'text', text: newText, lineEnd } });
   };
   return (
     <>

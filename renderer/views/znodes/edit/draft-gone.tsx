@@ -7,18 +7,18 @@ import { useOperations } from '../../operations-context.tsx';
 import { usePane } from '../panes/pane-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 
-const nothing = { kind: 'text', text: '', lineEnd: 'lf' } as const;
+const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 
-export function DraftGone({ draft }: { readonly draft: Draft }) {
+export function DraftDeleted({ draft }: { readonly draft: Draft }) {
   const t = useTranslate();
   const { tell, createZnode } = useOperations();
   const { isActive } = usePane();
   const { base, content } = draft;
   const { path } = base.value;
 
-  async function createAgain(): Promise<void> {
-    const wish = { path, mode: 'persistent', packing: base.packing, createsParents: true } as const;
-    const created = await createZnode({ ...wish, data: contentBytes(content) });
+  async function recreate(): Promise<void> {
+    const options = { path, mode: 'persistent', packing: base.packing, createsParents: true } as const;
+    const created = await createZnode({ ...options, data: contentBytes(content) });
     if (created !== null) tell({ kind: 'edit.discarded', path });
   }
 
@@ -30,13 +30,13 @@ export function DraftGone({ draft }: { readonly draft: Draft }) {
       </div>
       <ContentDiff
         label={t('edit.yours')}
-        before={{ label: t('edit.deletedLabel'), content: nothing }}
+        before={{ label: t('edit.deletedLabel'), content: emptyContent }}
         after={{ label: t('edit.yours'), content }}
       />
       <div className="flex shrink-0 flex-wrap justify-end gap-2">
         <Button onClick={() => tell({ kind: 'edit.discarded', path })}>{t('edit.discard')}</Button>
         <Button onClick={() => tell({ kind: 'edit.reopened', path })}>{t('edit.back')}</Button>
-        <Button changes tone="primary" autoFocus={isActive} onClick={() => void createAgain()}>
+        <Button changes tone="primary" autoFocus={isActive} onClick={() => void recreate()}>
           {t('edit.recreate')}
         </Button>
       </div>

@@ -13,7 +13,7 @@ import { useShortcut } from '../../use-shortcut.ts';
 import { usePane } from '../panes/pane-context.tsx';
 import { DraftConflict } from './draft-conflict.tsx';
 import { DraftEditor } from './draft-editor.tsx';
-import { DraftGone } from './draft-gone.tsx';
+import { DraftDeleted } from './draft-gone.tsx';
 import { DraftReview } from './draft-review.tsx';
 
 /** `current` is the latest value on the server, or null if the znode was deleted. */
@@ -29,15 +29,15 @@ export function DraftPanel({
   const { path, stat } = draft.base.value;
 
   const { kind } = draft.stage;
-  const canGoOn = (kind === 'typing' || kind === 'reviewing') && isChanged(draft);
+  const canAdvance = (kind === 'typing' || kind === 'reviewing') && isChanged(draft);
   // The shortcut advances one stage per press, so it cannot skip the review.
-  const goOn = () => (kind === 'typing' ? tell({ kind: 'edit.reviewed', path }) : commitDraft(path));
+  const advance = () => (kind === 'typing' ? tell({ kind: 'edit.reviewed', path }) : commitDraft(path));
   const { isActive } = usePane();
   const isBlocked = useBlocked(kind === 'reviewing') !== null;
-  useShortcut('znodes.goOn', canGoOn && isActive && !isBlocked ? goOn : null);
+  useShortcut('znodes.goOn', canAdvance && isActive && !isBlocked ? advance : null);
   return (
     <section aria-label={t('edit.title', { path })} className="flex min-h-0 grow flex-col overflow-hidden">
-      <Moved draft={draft} current={current} />
+      <ConcurrentChangeBanner draft={draft} current={current} />
       <div className="flex min-h-0 grow flex-col gap-2 overflow-y-auto p-3">
         <p className="flex shrink-0 items-baseline justify-between gap-3 text-xs text-ink-3">
           <strong className="font-medium text-ink">{t('edit.unwritten')}</strong>
@@ -61,7 +61,7 @@ function Stage({ draft }: { readonly draft: Draft }) {
       return <DraftReview draft={draft} />;
     case 'conflicted':
       return stage.theirs === null ? (
-        <DraftGone draft={draft} />
+        <DraftDeleted draft={draft} />
       ) : (
         <DraftConflict draft={draft} theirs={stage.theirs} />
       );
@@ -81,7 +81,7 @@ function Stage({ draft }: { readonly draft: Draft }) {
 }
 
 /** Warns of a concurrent write or deletion immediately, before the commit would fail. */
-function Moved({ draft, current }: { readonly draft: Draft; readonly current: ZnodeValue | null }) {
+function ConcurrentChangeBanner({ draft, current }: { readonly draft: Draft; readonly current: ZnodeValue | null }) {
   const t = useTranslate();
   const { tell } = useOperations();
   const { kind } = draft.stage;
@@ -103,8 +103,8 @@ function Moved({ draft, current }: { readonly draft: Draft; readonly current: Zn
     );
   }
   const { version, czxid } = current.stat;
-  const known = draft.stage.kind === 'conflicted' ? draft.stage.theirs?.value.stat : draft.base.value.stat;
-  if (version === known?.version && czxid === known.czxid) return null;
+  const knownStat = draft.stage.kind === 'conflicted' ? draft.stage.theirs?.value.stat : draft.base.value.stat;
+  if (version === knownStat?.version && czxid === knownStat.czxid) return null;
   return (
     <Banner
       tone="warn"

@@ -15,7 +15,7 @@ export function DraftReview({ draft }: { readonly draft: Draft }) {
   const { path, stat } = base.value;
   const { version } = stat;
   const isBusy = stage.kind === 'committing' || stage.kind === 'resolving';
-  const losesLineEnds =
+  const changesLineEndings =
     content.kind === 'text' && content.text.split('\n').length > 1 && lineEndsDiffer(draft);
   return (
     <>
@@ -24,7 +24,7 @@ export function DraftReview({ draft }: { readonly draft: Draft }) {
         before={{ label: t('edit.version', { version }), content: baseContent(base, content) }}
         after={{ label: t('edit.yours'), content }}
       />
-      {losesLineEnds && <p className="shrink-0 text-xs text-warn">{t('edit.lineEndsChange')}</p>}
+      {changesLineEndings && <p className="shrink-0 text-xs text-warn">{t('edit.lineEndsChange')}</p>}
       <div className="flex shrink-0 flex-wrap items-center justify-end gap-2">
         <span role="status" className="mr-auto text-xs text-ink-2">
           {stage.kind === 'resolving' && t('edit.resolving')}

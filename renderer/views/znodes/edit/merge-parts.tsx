@@ -16,11 +16,11 @@ const contextLines = 2;
 /** Maximum lines rendered for each side of a change. */
 const linesMax = 200;
 
-export function MergeParts(props: {
+export function MergeHunks(props: {
   readonly label: string;
   readonly parts: readonly MergedPart[];
   readonly choices: ReadonlyMap<number, MergeChoice>;
-  readonly onChoose: (at: number, choice: MergeChoice) => void;
+  readonly onChoose: (index: number, choice: MergeChoice) => void;
 }) {
   const { parts, choices, onChoose } = props;
   return (
@@ -28,21 +28,21 @@ export function MergeParts(props: {
       label={props.label}
       className="min-h-40 grow overflow-auto rounded-md border border-line font-mono text-xs leading-5"
     >
-      {parts.map((part, at) => {
+      {parts.map((part, index) => {
         // Hunks are never reordered, so the index is a stable key.
-        const key = `${part.kind} ${at}`;
+        const key = `${part.kind} ${index}`;
         if (part.kind === 'same')
           return (
-            <SameLines key={key} lines={part.lines} isFirst={at === 0} isLast={at === parts.length - 1} />
+            <UnchangedLines key={key} lines={part.lines} isFirst={index === 0} isLast={index === parts.length - 1} />
           );
-        const choice = choices.get(at) ?? usualChoice(part);
-        return <Change key={key} change={part} choice={choice} onChoose={(chosen) => onChoose(at, chosen)} />;
+        const choice = choices.get(index) ?? usualChoice(part);
+        return <Change key={key} change={part} choice={choice} onChoose={(selected) => onChoose(index, selected)} />;
       })}
     </ScrollRegion>
   );
 }
 
-function SameLines(props: {
+function UnchangedLines(props: {
   readonly lines: readonly string[];
   readonly isFirst: boolean;
   readonly isLast: boolean;
@@ -77,14 +77,14 @@ function Change(props: {
   const t = useTranslate();
   const { change, choice, onChoose } = props;
   const { tone, label } = tags[change.by];
-  const isOpen = choice === null;
+  const isUnresolved = choice === null;
   return (
     <fieldset
       aria-label={t(label)}
-      className={classNames('my-1 border-y', isOpen ? 'border-warn' : 'border-line')}
+      className={classNames('my-1 border-y', isUnresolved ? 'border-warn' : 'border-line')}
     >
       <div className="flex flex-wrap items-center justify-between gap-2 px-3 py-1 font-sans">
-        <Tag tone={isOpen ? 'warn' : tone}>{t(label)}</Tag>
+        <Tag tone={isUnresolved ? 'warn' : tone}>{t(label)}</Tag>
         {change.by !== 'both' && (
           <Segmented<MergeChoice | 'open'>
             label={t('merge.take')}
@@ -94,7 +94,7 @@ function Change(props: {
               { value: 'yours', label: t('merge.yours') },
               { value: 'theirsThenYours', label: t('merge.both') },
             ]}
-            onChoose={(chosen) => chosen !== 'open' && onChoose(chosen)}
+            onChoose={(selected) => selected !== 'open' && onChoose(selected)}
           />
         )}
       </div>

@@ -7,7 +7,7 @@ import type { LabelKey } from '../../../i18n/translate.ts';
 import { Hint } from '../../../ui/hint.tsx';
 import { Tag } from '../../../ui/tag.tsx';
 
-const words = {
+const kindLabels = {
   persistent: { label: 'create.persistent', help: 'create.persistentHelp' },
   ephemeral: { label: 'create.ephemeral', help: 'kind.ephemeralHelp' },
   container: { label: 'create.container', help: 'create.containerHelp' },
@@ -16,13 +16,13 @@ const words = {
 
 export function KindTag(props: { readonly stat: ZnodeStat; readonly nature: ZnodeNature | null }) {
   const t = useTranslate();
-  const told = props.stat.ephemeralOwner === '0' ? (props.nature?.kind ?? null) : 'ephemeral';
+  const kind = props.stat.ephemeralOwner === '0' ? (props.nature?.kind ?? null) : 'ephemeral';
   // Stat cannot distinguish persistent, container and TTL znodes, so wait for the server.
-  if (told === null) return null;
-  const { label, help } = words[told];
+  if (kind === null) return null;
+  const { label, help } = kindLabels[kind];
   return (
     <Hint text={t(help)} className="rounded">
-      <Tag tone={told === 'persistent' ? 'idle' : 'warn'}>{t(label)}</Tag>
+      <Tag tone={kind === 'persistent' ? 'idle' : 'warn'}>{t(label)}</Tag>
     </Hint>
   );
 }

@@ -4,8 +4,8 @@ import { routeHash } from '../../../store/route.ts';
 import { useCan } from '../../use-can.ts';
 
 export function SessionLink({ session }: { readonly session: string }) {
-  const isKnown = useCan('sessions');
-  if (!isKnown) return <span className="font-mono">{hexId(session)}</span>;
+  const hasSessionsScreen = useCan('sessions');
+  if (!hasSessionsScreen) return <span className="font-mono">{hexId(session)}</span>;
   return (
     <a
       href={routeHash({ screen: 'sessions', session })}

@@ -30,8 +30,8 @@ export function StatPanel(props: {
     ['stat.version', count(stat.version)],
     ['stat.length', bytes(stat.dataLength)],
     ['stat.children', count(stat.numChildren)],
-    ['stat.mtime', <Moment key="mtime" atMs={stat.mtimeMs} />],
-    ['stat.ctime', <Moment key="ctime" atMs={stat.ctimeMs} />],
+    ['stat.mtime', <Timestamp key="mtime" atMs={stat.mtimeMs} />],
+    ['stat.ctime', <Timestamp key="ctime" atMs={stat.ctimeMs} />],
     ['stat.cversion', count(stat.cversion)],
     ['stat.aversion', count(stat.aversion)],
     ['stat.mzxid', <ZxidLink key="mzxid" zxid={stat.mzxid} />],
@@ -40,17 +40,17 @@ export function StatPanel(props: {
   ];
   return (
     <dl className="px-3 py-2 text-xs">
-      {rows.map(([label, fact]) => (
+      {rows.map(([label, content]) => (
         <div key={label} className="flex min-h-6 items-baseline justify-between gap-3 py-0.5">
           <dt className="text-ink-3">{t(label)}</dt>
-          <dd className="min-w-0 text-right">{fact}</dd>
+          <dd className="min-w-0 text-right">{content}</dd>
         </div>
       ))}
     </dl>
   );
 }
 
-function Moment({ atMs }: { readonly atMs: number }) {
+function Timestamp({ atMs }: { readonly atMs: number }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   const age = useAge();

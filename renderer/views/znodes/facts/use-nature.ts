@@ -5,7 +5,7 @@ import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useReading } from '../../use-reading.ts';
 
 /** Returns null until loaded. */
-export function useNature({ path, stat }: ZnodeValue): ZnodeNature | null {
+export function useZnodeType({ path, stat }: ZnodeValue): ZnodeNature | null {
   const { reading, again } = useReading('tree.natures', { paths: [path] });
   // A znode recreated at the same path may have a different type.
   // biome-ignore lint/correctness/useExhaustiveDependencies: reload once per czxid.

@@ -13,25 +13,25 @@ function LogLink({ zxid }: { readonly zxid: string }) {
   const t = useTranslate();
   const { go } = useOperations();
   const find = useCommand('log.find');
-  const follow = async () => {
+  const openEntry = async () => {
     const found = await find.give({ member: null, place: { kind: 'zxid', zxid } });
     if (found.ok && found.value.index !== null) go({ screen: 'log', index: found.value.index, member: null });
   };
-  const isGone = find.state.kind === 'done' && find.state.value.index === null;
+  const isNotInLog = find.state.kind === 'done' && find.state.value.index === null;
   return (
     <>
       <button
         type="button"
         title={t('stat.showInLog')}
         disabled={find.state.kind === 'running'}
-        onClick={() => void follow()}
+        onClick={() => void openEntry()}
         className="rounded-sm font-mono text-accent hover:underline"
       >
         {hexId(zxid)}
       </button>
-      {(isGone || find.state.kind === 'failed') && (
+      {(isNotInLog || find.state.kind === 'failed') && (
         <span role="status" className="block text-2xs text-ink-3">
-          {isGone ? t('stat.notInLog') : t('stat.logFailed')}
+          {isNotInLog ? t('stat.notInLog') : t('stat.logFailed')}
         </span>
       )}
     </>

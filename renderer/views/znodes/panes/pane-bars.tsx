@@ -9,29 +9,29 @@ import { classNames } from '../../../ui/class-names.ts';
 import { useOperations } from '../../operations-context.tsx';
 import { usePanes } from './use-panes.ts';
 
-export function PaneBars({ inSight }: { readonly inSight: readonly number[] }) {
+export function PaneBars({ visiblePanes }: { readonly visiblePanes: readonly number[] }) {
   const t = useTranslate();
   const { tell } = useOperations();
   const { close, toFront } = usePanes();
   const { panes, active } = useSelect((state) => state.selection);
   return (
     <ul aria-label={t('panes.list')} className="flex h-8 shrink-0 border-b border-line bg-surface">
-      {panes.map(({ znode }, at) => {
+      {panes.map(({ znode }, index) => {
         const path = pathOf(znode) ?? '/';
         return (
           <li
-            key={at === 0 ? '' : path}
+            key={index === 0 ? '' : path}
             className={classNames(
               'flex min-w-0 flex-1 items-center border-t-2 border-l border-l-line pr-0.5 pl-3 first:border-l-0',
-              at === active ? 'border-t-accent' : 'border-t-transparent',
-              !inSight.includes(at) && 'bg-sunken',
+              index === active ? 'border-t-accent' : 'border-t-transparent',
+              !visiblePanes.includes(index) && 'bg-sunken',
             )}
           >
             <button
               type="button"
-              aria-current={at === active}
+              aria-current={index === active}
               title={path}
-              onClick={() => tell({ kind: 'pane.entered', pane: at })}
+              onClick={() => tell({ kind: 'pane.entered', pane: index })}
               className="flex min-w-0 grow font-mono text-xs"
             >
               {path !== '/' && <span className="truncate text-ink-3">{parentPath(path)}</span>}
@@ -39,12 +39,12 @@ export function PaneBars({ inSight }: { readonly inSight: readonly number[] }) {
                 {path === '/' || parentPath(path) === '/' ? baseName(path) : `/${baseName(path)}`}
               </span>
             </button>
-            {at > 0 && (
-              <IconButton label={t('panes.toFront', { path })} onClick={() => toFront(at)}>
+            {index > 0 && (
+              <IconButton label={t('panes.toFront', { path })} onClick={() => toFront(index)}>
                 <ArrowLeftRight size="0.875rem" aria-hidden />
               </IconButton>
             )}
-            <IconButton label={t('panes.close', { path })} onClick={() => close(at)}>
+            <IconButton label={t('panes.close', { path })} onClick={() => close(index)}>
               <X size="0.875rem" aria-hidden />
             </IconButton>
           </li>

@@ -3,13 +3,13 @@ import { createContext, useContext } from 'react';
 
 interface Pane {
   /** Zero-based. Pane 0 follows tree navigation. */
-  readonly at: number;
+  readonly index: number;
   /** True for the most recently used pane. Only it handles shortcuts and autofocus. */
   readonly isActive: boolean;
-  readonly isAlone: boolean;
+  readonly isOnlyPane: boolean;
 }
 
-const PaneContext = createContext<Pane>({ at: 0, isActive: true, isAlone: true });
+const PaneContext = createContext<Pane>({ index: 0, isActive: true, isOnlyPane: true });
 
 export const PaneProvider = PaneContext.Provider;
 

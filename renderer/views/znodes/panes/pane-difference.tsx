@@ -12,16 +12,16 @@ import { Select } from '../../../ui/field.tsx';
 import { Message } from '../../../ui/message.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
-import { useOpenedValue } from '../value/use-opened-value.ts';
+import { useDecodedValue } from '../value/use-opened-value.ts';
 import { usePane } from './pane-context.tsx';
 
-export function PaneDifference({ value }: { readonly value: ZnodeValue }) {
+export function PaneDiff({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
-  const { at } = usePane();
+  const { index } = usePane();
   const panes = useSelect((state) => state.selection.panes);
-  const [chosen, choose] = useState<string | null>(null);
-  const others = panes.filter((_, place) => place !== at).map(({ znode }) => znode);
-  const other = others.find((znode) => pathOf(znode) === chosen) ?? others[0];
+  const [selected, setSelected] = useState<string | null>(null);
+  const others = panes.filter((_, otherIndex) => otherIndex !== index).map(({ znode }) => znode);
+  const other = others.find((znode) => pathOf(znode) === selected) ?? others[0];
   if (other === undefined) return null;
   const path = pathOf(other) ?? '/';
   return (
@@ -30,7 +30,7 @@ export function PaneDifference({ value }: { readonly value: ZnodeValue }) {
         <Select
           aria-label={t('panes.with')}
           value={path}
-          onChange={({ target }) => choose(target.value)}
+          onChange={({ target }) => setSelected(target.value)}
           className="max-w-full shrink-0 self-start font-mono"
         >
           {others.map((znode) => (
@@ -39,7 +39,7 @@ export function PaneDifference({ value }: { readonly value: ZnodeValue }) {
         </Select>
       )}
       {other.kind === 'present' ? (
-        <Compared value={value} other={other.value} />
+        <ValueDiff value={value} other={other.value} />
       ) : (
         <Message kind={other.kind === 'loading' ? 'waiting' : 'empty'} title={t('panes.cannotCompare', { path })} />
       )}
@@ -47,14 +47,14 @@ export function PaneDifference({ value }: { readonly value: ZnodeValue }) {
   );
 }
 
-function Compared(props: { readonly value: ZnodeValue; readonly other: ZnodeValue }) {
+function ValueDiff(props: { readonly value: ZnodeValue; readonly other: ZnodeValue }) {
   const t = useTranslate();
   const { tell } = useOperations();
-  const own = useOpenedValue(props.value);
-  const other = useOpenedValue(props.other);
+  const opened = useDecodedValue(props.value);
+  const other = useDecodedValue(props.other);
   const { path } = props.value;
   const isEdited = useSelect((state) => state.drafts.has(path));
-  if (own === null || other === null) return <Message kind="waiting" title={t('value.decompressing')} />;
+  if (opened === null || other === null) return <Message kind="waiting" title={t('value.decompressing')} />;
   const content = contentOf(other.bytes);
   const label = (value: ZnodeValue) =>
     `${value.path} (${t('edit.version', { version: value.stat.version })})`;
@@ -62,7 +62,7 @@ function Compared(props: { readonly value: ZnodeValue; readonly other: ZnodeValu
     <>
       <ContentDiff
         label={t('panes.differenceOf', { path, other: props.other.path })}
-        before={{ label: label(props.value), content: baseContent(own, content) }}
+        before={{ label: label(props.value), content: baseContent(opened, content) }}
         after={{ label: label(props.other), content }}
       />
       <Button
@@ -71,7 +71,7 @@ function Compared(props: { readonly value: ZnodeValue; readonly other: ZnodeValu
         disabled={isEdited || props.value.data.base64 === props.other.data.base64}
         title={isEdited ? t('edit.draftExists') : undefined}
         icon={<PencilLine size="0.875rem" aria-hidden />}
-        onClick={() => tell({ kind: 'edit.begun', base: own, content })}
+        onClick={() => tell({ kind: 'edit.begun', base: opened, content })}
       >
         {t('panes.useOtherValue')}
       </Button>

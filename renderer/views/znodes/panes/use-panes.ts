@@ -3,29 +3,29 @@ import { besides, pathOf, withBeside } from '../../../store/selection.ts';
 import { useSelect } from '../../../store/store-context.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-export interface PaneMoves {
+export interface PaneActions {
   /** Opens a new pane, or activates the side pane that already shows the path. */
   readonly open: (path: string) => void;
   /** Closing pane 0 promotes the next pane. */
-  readonly close: (at: number) => void;
+  readonly close: (index: number) => void;
   /** Swaps the pane with pane 0, which follows the tree. */
-  readonly toFront: (at: number) => void;
+  readonly toFront: (index: number) => void;
 }
 
-export function usePanes(): PaneMoves {
+export function usePanes(): PaneActions {
   const { go, tell } = useOperations();
   const selection = useSelect((state) => state.selection);
   const first = pathOf(selection.panes[0].znode) ?? '/';
   const beside = besides(selection);
   const show = ([path = '/', ...others]: readonly string[]) =>
-    go({ screen: 'znodes', path, beside: others.filter((other, at) => others.indexOf(other) === at) });
+    go({ screen: 'znodes', path, beside: others.filter((other, index) => others.indexOf(other) === index) });
   return {
     open(path) {
-      const at = beside.indexOf(path);
-      if (at < 0) go(withBeside(selection, path));
-      else tell({ kind: 'pane.entered', pane: at + 1 });
+      const index = beside.indexOf(path);
+      if (index < 0) go(withBeside(selection, path));
+      else tell({ kind: 'pane.entered', pane: index + 1 });
     },
-    close: (at) => show([first, ...beside].toSpliced(at, 1)),
-    toFront: (at) => show([beside[at - 1] ?? first, ...beside.with(at - 1, first)]),
+    close: (index) => show([first, ...beside].toSpliced(index, 1)),
+    toFront: (index) => show([beside[index - 1] ?? first, ...beside.with(index - 1, first)]),
   };
 }

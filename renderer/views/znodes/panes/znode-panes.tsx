@@ -19,30 +19,30 @@ export function ZnodePanes() {
   const t = useTranslate();
   const { tell } = useOperations();
   const { panes, active } = useSelect((state) => state.selection);
-  const box = useRef<HTMLDivElement>(null);
-  const { width } = useSize(box);
-  const narrowest = useRowHeight(paneWidthMin);
+  const container = useRef<HTMLDivElement>(null);
+  const { width } = useSize(container);
+  const minWidthPx = useRowHeight(paneWidthMin);
   // The width is 0 before the first layout.
-  const fitting = width === 0 ? panes.length : Math.max(1, Math.floor(width / narrowest));
-  const from = Math.max(0, active - fitting + 1);
-  const places = panes.map((_, at) => at).slice(from, from + fitting);
+  const visibleCount = width === 0 ? panes.length : Math.max(1, Math.floor(width / minWidthPx));
+  const from = Math.max(0, active - visibleCount + 1);
+  const visiblePanes = panes.map((_, index) => index).slice(from, from + visibleCount);
   usePaneShortcuts();
   return (
-    <div ref={box} className="flex h-full flex-col">
-      {panes.length > 1 && <PaneBars inSight={places} />}
+    <div ref={container} className="flex h-full flex-col">
+      {panes.length > 1 && <PaneBars visiblePanes={visiblePanes} />}
       <div className="flex min-h-0 grow">
-        {places.map((at) => {
-          const path = pathOf(panes[at]?.znode ?? panes[0].znode) ?? '/';
+        {visiblePanes.map((index) => {
+          const path = pathOf(panes[index]?.znode ?? panes[0].znode) ?? '/';
           return (
             <section
               // A constant key keeps pane 0 mounted during navigation.
-              key={at === 0 ? '' : path}
-              {...(panes.length === 1 ? {} : { 'aria-label': t('panes.pane', { number: at + 1, path }) })}
-              onFocusCapture={() => tell({ kind: 'pane.entered', pane: at })}
-              onPointerDownCapture={() => tell({ kind: 'pane.entered', pane: at })}
+              key={index === 0 ? '' : path}
+              {...(panes.length === 1 ? {} : { 'aria-label': t('panes.pane', { number: index + 1, path }) })}
+              onFocusCapture={() => tell({ kind: 'pane.entered', pane: index })}
+              onPointerDownCapture={() => tell({ kind: 'pane.entered', pane: index })}
               className="min-w-0 flex-1 border-l border-line first:border-l-0"
             >
-              <PaneProvider value={{ at, isActive: at === active, isAlone: panes.length === 1 }}>
+              <PaneProvider value={{ index, isActive: index === active, isOnlyPane: panes.length === 1 }}>
                 <ZnodePane />
               </PaneProvider>
             </section>
@@ -58,13 +58,13 @@ function usePaneShortcuts(): void {
   const { panes, active } = useSelect((state) => state.selection);
   const { open, close } = usePanes();
   const first = pathOf(panes[0].znode);
-  const isSeveral = panes.length > 1;
+  const hasMultiplePanes = panes.length > 1;
   const next = (active + 1) % panes.length;
   useShortcut('znodes.pin', first === null ? null : () => open(first));
-  useShortcut('znodes.closePane', isSeveral ? () => close(active) : null);
-  useShortcut('znodes.nextPane', isSeveral ? () => tell({ kind: 'pane.entered', pane: next }) : null);
+  useShortcut('znodes.closePane', hasMultiplePanes ? () => close(active) : null);
+  useShortcut('znodes.nextPane', hasMultiplePanes ? () => tell({ kind: 'pane.entered', pane: next }) : null);
   useShortcut(
     'znodes.compare',
-    isSeveral ? () => tell({ kind: 'znodeTab.chosen', pane: active, tab: 'difference' }) : null,
+    hasMultiplePanes ? () => tell({ kind: 'znodeTab.chosen', pane: active, tab: 'difference' }) : null,
   );
 }

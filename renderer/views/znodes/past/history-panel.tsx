@@ -14,7 +14,7 @@ import { useAge } from '../../use-age.ts';
 import { useFormats } from '../../use-formats.ts';
 import { useReading } from '../../use-reading.ts';
 import { SessionLink } from '../facts/session-link.tsx';
-import { PastDiff } from './past-diff.tsx';
+import { VersionDiff } from './past-diff.tsx';
 
 const changesMax = 200;
 
@@ -26,7 +26,7 @@ export function HistoryPanel(props: {
   const t = useTranslate();
   const { path, current } = props;
   const { reading, again } = useReading('znode.history', { path, count: changesMax });
-  const [chosen, choose] = useState<string | null>(null);
+  const [selected, setSelected] = useState<string | null>(null);
   const history = reading.last?.value ?? null;
   if (history === null)
     return reading.kind === 'failed' ? (
@@ -36,16 +36,16 @@ export function HistoryPanel(props: {
     ) : (
       <Message kind="waiting" title={t('history.reading')} detail={t('history.readingHelp')} />
     );
-  const at = Math.max(
+  const index = Math.max(
     0,
-    history.changes.findIndex((change) => keyOf(change) === chosen),
+    history.changes.findIndex((change) => keyOf(change) === selected),
   );
-  const change = history.changes[at];
+  const change = history.changes[index];
   return (
     <div className="flex min-h-0 grow flex-col overflow-y-auto">
       <div className="flex shrink-0 flex-wrap items-center gap-x-3 gap-y-1 px-3 py-2 text-xs text-ink-3">
-        <Reach history={history} />
-        <Freshness history={history} current={current} />
+        <HistoryRange history={history} />
+        <StaleWarning history={history} current={current} />
         <Button
           className="ml-auto"
           disabled={reading.kind === 'waiting'}
@@ -58,12 +58,12 @@ export function HistoryPanel(props: {
       <div className="flex max-h-[40%] min-h-28 shrink-0 flex-col border-y border-line">
         <ChangeTable
           changes={history.changes}
-          chosen={change ?? null}
-          onChoose={(one) => choose(keyOf(one))}
+          selected={change ?? null}
+          onChoose={(entry) => setSelected(keyOf(entry))}
         />
       </div>
       {change !== undefined && (
-        <PastDiff key={keyOf(change)} history={history} at={at} change={change} current={current} />
+        <VersionDiff key={keyOf(change)} history={history} index={index} change={change} current={current} />
       )}
     </div>
   );
@@ -73,7 +73,7 @@ function keyOf({ zxid, what }: PastChange): string {
   return `${zxid} ${what}`;
 }
 
-const whatLabels = {
+const operationLabels = {
   created: 'history.created',
   data: 'history.data',
   acl: 'history.acl',
@@ -82,7 +82,7 @@ const whatLabels = {
 
 function ChangeTable(props: {
   readonly changes: readonly PastChange[];
-  readonly chosen: PastChange | null;
+  readonly selected: PastChange | null;
   readonly onChoose: (change: PastChange) => void;
 }) {
   const t = useTranslate();
@@ -99,7 +99,7 @@ function ChangeTable(props: {
       key: 'what',
       label: t('history.operation'),
       track: 'minmax(6rem,1fr)',
-      cell: ({ what }) => t(whatLabels[what]),
+      cell: ({ what }) => t(operationLabels[what]),
     },
     {
       key: 'version',
@@ -134,14 +134,14 @@ function ChangeTable(props: {
       columns={columns}
       rows={props.changes}
       keyOf={keyOf}
-      selected={props.chosen === null ? null : keyOf(props.chosen)}
+      selected={props.selected === null ? null : keyOf(props.selected)}
       onOpen={props.onChoose}
       empty={<p className="px-3 py-2 text-ink-2">{t('history.none')}</p>}
     />
   );
 }
 
-function Reach({ history }: { readonly history: ZnodeHistory }) {
+function HistoryRange({ history }: { readonly history: ZnodeHistory }) {
   const t = useTranslate();
   const { reach, changes, more } = history;
   return (
@@ -155,7 +155,7 @@ function Reach({ history }: { readonly history: ZnodeHistory }) {
 }
 
 /** The history is not live, so warn if the znode changed after it was loaded. */
-function Freshness(props: { readonly history: ZnodeHistory; readonly current: OpenedValue | null }) {
+function StaleWarning(props: { readonly history: ZnodeHistory; readonly current: OpenedValue | null }) {
   const t = useTranslate();
   const { history, current } = props;
   const newest = current?.value.stat.mzxid;

@@ -16,27 +16,27 @@ import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useReading } from '../../use-reading.ts';
 import { ContentDiff } from '../value/content-diff.tsx';
-import { type PastMoment, usePastContent } from './use-past-content.ts';
+import { type PastVersion, usePastContent } from './use-past-content.ts';
 
-const nothing = { kind: 'text', text: '', lineEnd: 'lf' } as const;
+const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 /** The current value, or an index into the history. */
-type Other = 'now' | number;
+type Baseline = 'now' | number;
 
-export function PastDiff(props: {
+export function VersionDiff(props: {
   readonly history: ZnodeHistory;
   /** Index of `change` in the history. */
-  readonly at: number;
+  readonly index: number;
   readonly change: PastChange;
   readonly current: OpenedValue | null;
 }) {
   const t = useTranslate();
-  const { history, at, change, current } = props;
-  const [other, setOther] = useState<Other>(at + 1);
-  const after = usePastContent(momentOf(history, at));
-  const past = usePastContent(other === 'now' ? null : momentOf(history, other));
-  const before = other === 'now' ? nowOf(current, after.kind === 'read' ? after.content : null) : past;
+  const { history, index, change, current } = props;
+  const [baseline, setBaseline] = useState<Baseline>(index + 1);
+  const after = usePastContent(versionAt(history, index));
+  const past = usePastContent(baseline === 'now' ? null : versionAt(history, baseline));
+  const before = baseline === 'now' ? currentContent(current, after.kind === 'read' ? after.content : null) : past;
   const failed = [before, after].find((side) => side.kind === 'failed');
-  const label = (place: number) => labelOf(t, history, place);
+  const label = (changeIndex: number) => versionLabel(t, history, changeIndex);
   const isReady = before.kind === 'read' && after.kind === 'read';
   return (
     <div className="flex min-h-64 shrink-0 grow basis-0 flex-col gap-2 p-3">
@@ -45,18 +45,18 @@ export function PastDiff(props: {
           <span aria-hidden>{t('history.compareWith')}</span>
           <Select
             aria-label={t('history.compareWith')}
-            value={String(other)}
-            onChange={({ target }) => setOther(target.value === 'now' ? 'now' : Number(target.value))}
+            value={String(baseline)}
+            onChange={({ target }) => setBaseline(target.value === 'now' ? 'now' : Number(target.value))}
           >
             {current !== null && <option value="now">{t('history.current')}</option>}
-            {history.changes.map((one, place) =>
-              place === at ? null : (
-                <option key={`${one.zxid} ${one.what}`} value={place}>
-                  {label(place)}
+            {history.changes.map((entry, changeIndex) =>
+              changeIndex === index ? null : (
+                <option key={`${entry.zxid} ${entry.what}`} value={changeIndex}>
+                  {label(changeIndex)}
                 </option>
               ),
             )}
-            {history.changes.length === at + 1 && <option value={at + 1}>{label(at + 1)}</option>}
+            {history.changes.length === index + 1 && <option value={index + 1}>{label(index + 1)}</option>}
           </Select>
         </span>
         <a
@@ -66,7 +66,7 @@ export function PastDiff(props: {
           <ScrollText size="0.875rem" aria-hidden />
           {t('history.inLog', { index: change.index })}
         </a>
-        {change.session !== null && <ClientOf session={change.session} />}
+        {change.session !== null && <ClientAddress session={change.session} />}
         {after.kind === 'read' && after.content !== null && (
           <RevertButton path={history.path} content={after.content} current={current} />
         )}
@@ -83,10 +83,10 @@ export function PastDiff(props: {
         <ContentDiff
           label={t('history.diff')}
           before={{
-            label: other === 'now' ? t('history.current') : label(other),
-            content: before.content ?? nothing,
+            label: baseline === 'now' ? t('history.current') : label(baseline),
+            content: before.content ?? emptyContent,
           }}
-          after={{ label: label(at), content: after.content ?? nothing }}
+          after={{ label: label(index), content: after.content ?? emptyContent }}
         />
       )}
     </div>
@@ -94,7 +94,7 @@ export function PastDiff(props: {
 }
 
 /** The client address is known only while the session is connected. */
-function ClientOf({ session }: { readonly session: string }) {
+function ClientAddress({ session }: { readonly session: string }) {
   const t = useTranslate();
   const { reading } = useReading('session.show', { session });
   const last = reading.last?.value;
@@ -137,17 +137,17 @@ function RevertButton(props: {
 }
 
 /** An index past the oldest change refers to the state at the start of the available history. */
-function momentOf({ path, changes, reach }: ZnodeHistory, at: number): PastMoment {
-  const change = changes[at];
-  const next = changes[at - 1];
+function versionAt({ path, changes, reach }: ZnodeHistory, index: number): PastVersion {
+  const change = changes[index];
+  const next = changes[index - 1];
   if (change !== undefined)
-    return { path, zxid: change.zxid, data: change.data, isGone: change.what === 'deleted' };
+    return { path, zxid: change.zxid, data: change.data, isMissing: change.what === 'deleted' };
   const isBefore = next === undefined || next.what === 'created';
-  return { path, zxid: reach.zxid, data: null, isGone: isBefore || reach.index === 0 };
+  return { path, zxid: reach.zxid, data: null, isMissing: isBefore || reach.index === 0 };
 }
 
-function labelOf(t: ReturnType<typeof useTranslate>, { changes }: ZnodeHistory, at: number): string {
-  const change = changes[at];
+function versionLabel(t: ReturnType<typeof useTranslate>, { changes }: ZnodeHistory, index: number): string {
+  const change = changes[index];
   if (change === undefined)
     return changes.at(-1)?.what === 'created' ? t('history.missing') : t('history.earlier');
   if (change.what === 'deleted') return t('history.missing');
@@ -155,9 +155,9 @@ function labelOf(t: ReturnType<typeof useTranslate>, { changes }: ZnodeHistory, 
 }
 
 /** Decodes the current value like the other side, so that text is compared with text. */
-function nowOf(
+function currentContent(
   current: OpenedValue | null,
-  like: Content | null,
+  otherSide: Content | null,
 ): { readonly kind: 'read'; readonly content: Content | null } {
-  return { kind: 'read', content: current === null ? null : baseContent(current, like ?? nothing) };
+  return { kind: 'read', content: current === null ? null : baseContent(current, otherSide ?? emptyContent) };
 }

@@ -13,42 +13,42 @@ export type PastContent =
   | { readonly kind: 'failed'; readonly failure: Failure };
 
 /** A znode as of `zxid`. If `data` is null, it is fetched from the server. */
-export interface PastMoment {
+export interface PastVersion {
   readonly path: string;
   readonly zxid: string;
   readonly data: EncodedBytes | null;
   /** The znode did not exist at `zxid`, so there is nothing to fetch. */
-  readonly isGone: boolean;
+  readonly isMissing: boolean;
 }
 
 const reading = { kind: 'reading' } as const;
 
-export function usePastContent(moment: PastMoment | null): PastContent {
+export function usePastContent(version: PastVersion | null): PastContent {
   const { ask } = useOperations();
   const [state, setState] = useState<PastContent>(reading);
-  const key = moment === null ? '' : `${moment.path} ${moment.zxid} ${moment.isGone}`;
+  const key = version === null ? '' : `${version.path} ${version.zxid} ${version.isMissing}`;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the version.
   useEffect(() => {
-    let isWanted = true;
-    const settle = (next: PastContent) => isWanted && setState(next);
+    let isCurrent = true;
+    const settle = (next: PastContent) => isCurrent && setState(next);
     setState(reading);
-    if (moment === null || moment.isGone) settle({ kind: 'read', content: null });
-    else if (moment.data !== null) void open(moment.data).then(settle);
+    if (version === null || version.isMissing) settle({ kind: 'read', content: null });
+    else if (version.data !== null) void decodeContent(version.data).then(settle);
     else
-      void ask('znode.past', { path: moment.path, zxid: moment.zxid }).then(async (answer) => {
-        if (!answer.ok) return settle({ kind: 'failed', failure: answer.error });
-        if (answer.value === null) return settle({ kind: 'read', content: null });
-        settle(await open(answer.value.data));
+      void ask('znode.past', { path: version.path, zxid: version.zxid }).then(async (response) => {
+        if (!response.ok) return settle({ kind: 'failed', failure: response.error });
+        if (response.value === null) return settle({ kind: 'read', content: null });
+        settle(await decodeContent(response.value.data));
       });
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [ask, key]);
 
   return state;
 }
 
-async function open(data: EncodedBytes): Promise<PastContent> {
+async function decodeContent(data: EncodedBytes): Promise<PastContent> {
   return { kind: 'read', content: contentOf((await unpackData(data)).bytes) };
 }

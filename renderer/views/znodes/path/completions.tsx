@@ -9,7 +9,7 @@ export function Completions(props: {
   readonly id: string;
   readonly items: readonly ListedChild[];
   readonly active: number;
-  readonly onChoose: (at: number) => void;
+  readonly onChoose: (index: number) => void;
 }) {
   const t = useTranslate();
   const { count } = useFormats();
@@ -25,19 +25,19 @@ export function Completions(props: {
       aria-label={t('path.completions')}
       className="absolute top-full left-0 z-30 mt-1 max-h-72 w-[min(28rem,100%)] overflow-y-auto rounded-lg bg-surface p-1 text-sm shadow-overlay"
     >
-      {items.map(({ name, stat }, at) => (
+      {items.map(({ name, stat }, index) => (
         // biome-ignore lint/a11y/useFocusableInteractive: the input keeps focus and sets aria-activedescendant.
         // biome-ignore lint/a11y/useKeyWithClickEvents: the field handles the keys.
         <div
           key={name}
-          id={`${id}-${at}`}
+          id={`${id}-${index}`}
           role="option"
-          aria-selected={at === active}
+          aria-selected={index === active}
           onMouseDown={(event) => event.preventDefault()}
-          onClick={() => props.onChoose(at)}
+          onClick={() => props.onChoose(index)}
           className={classNames(
             'flex cursor-pointer justify-between gap-4 rounded px-2 py-0.5 font-mono text-xs',
-            at === active ? 'bg-accent-soft' : 'hover:bg-hover',
+            index === active ? 'bg-accent-soft' : 'hover:bg-hover',
           )}
         >
           <span className="truncate">{name}</span>

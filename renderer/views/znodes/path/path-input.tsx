@@ -9,47 +9,47 @@ import { TextInput } from '../../../ui/field.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { Completions } from './completions.tsx';
 
-const askPauseMs = 60;
+const completionDebounceMs = 60;
 
 export function PathInput({ path }: { readonly path: string }) {
   const t = useTranslate();
   const { go } = useOperations();
   const id = useId();
-  const [typed, setTyped] = useState(path);
+  const [inputText, setInputText] = useState(path);
   const [isOpen, setOpen] = useState(false);
   const [active, setActive] = useState(-1);
-  const children = useCompletions(typed, isOpen);
+  const children = useCompletions(inputText, isOpen);
   const input = useRef<HTMLInputElement>(null);
   const show = (isShown: boolean) => {
     setOpen(isShown);
     setActive(-1);
   };
-  const type = (text: string) => {
-    setTyped(text);
+  const edit = (text: string) => {
+    setInputText(text);
     show(true);
   };
   const visit = (text: string) => {
-    const target = pathIn(text);
-    setTyped(target);
+    const target = parsePastedPath(text);
+    setInputText(target);
     show(false);
     go({ screen: 'znodes', path: target });
   };
-  const completed = (at: number): string | null => {
-    const child = children[at];
+  const completed = (index: number): string | null => {
+    const child = children[index];
     if (child === undefined) return null;
     const isLeaf = child.stat?.numChildren === 0;
-    return `${typed.slice(0, typed.lastIndexOf('/') + 1)}${child.name}${isLeaf ? '' : '/'}`;
+    return `${inputText.slice(0, inputText.lastIndexOf('/') + 1)}${child.name}${isLeaf ? '' : '/'}`;
   };
-  const pressed = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     const isShown = isOpen && children.length > 0;
     const run = keyAction(event, {
       isShown,
-      isHalfTyped: !typed.endsWith('/'),
+      isPartialName: !inputText.endsWith('/'),
       move: (step) =>
         isShown ? setActive(Math.min(children.length - 1, Math.max(-1, active + step))) : setOpen(true),
-      leave: isShown ? () => show(false) : () => setTyped(path),
-      visit: isShown && active >= 0 ? () => visit(completed(active) ?? typed) : null,
-      complete: () => type(completed(Math.max(0, active)) ?? typed),
+      cancel: isShown ? () => show(false) : () => setInputText(path),
+      visit: isShown && active >= 0 ? () => visit(completed(active) ?? inputText) : null,
+      complete: () => edit(completed(Math.max(0, active)) ?? inputText),
     });
     if (run === null) return;
     event.preventDefault();
@@ -60,7 +60,7 @@ export function PathInput({ path }: { readonly path: string }) {
       className="relative flex min-w-0 grow gap-1.5"
       onSubmit={(event) => {
         event.preventDefault();
-        visit(typed);
+        visit(inputText);
       }}
       onBlur={({ currentTarget, relatedTarget }) => {
         if (!currentTarget.contains(relatedTarget)) show(false);
@@ -75,9 +75,9 @@ export function PathInput({ path }: { readonly path: string }) {
         aria-controls={`${id}-list`}
         {...(active >= 0 ? { 'aria-activedescendant': `${id}-${active}` } : {})}
         title={t('znodes.pathHelp')}
-        value={typed}
-        onChange={({ target }) => type(target.value)}
-        onKeyDown={pressed}
+        value={inputText}
+        onChange={({ target }) => edit(target.value)}
+        onKeyDown={handleKeyDown}
         className="min-w-0 grow font-mono text-xs"
       />
       {isOpen && children.length > 0 && (
@@ -85,13 +85,13 @@ export function PathInput({ path }: { readonly path: string }) {
           id={id}
           items={children}
           active={active}
-          onChoose={(at) => {
-            type(completed(at) ?? typed);
+          onChoose={(index) => {
+            edit(completed(index) ?? inputText);
             input.current?.focus();
           }}
         />
       )}
-      {typed !== path && (
+      {inputText !== path && (
         <Button type="submit" icon={<CornerDownLeft size="0.875rem" aria-hidden />}>
           {t('znodes.go')}
         </Button>
@@ -104,9 +104,9 @@ function keyAction(
   event: KeyboardEvent,
   field: {
     readonly isShown: boolean;
-    readonly isHalfTyped: boolean;
+    readonly isPartialName: boolean;
     readonly move: (step: number) => void;
-    readonly leave: () => void;
+    readonly cancel: () => void;
     /** Null lets Enter submit the form. */
     readonly visit: (() => void) | null;
     readonly complete: () => void;
@@ -118,41 +118,41 @@ function keyAction(
     case 'ArrowUp':
       return field.isShown ? () => field.move(-1) : null;
     case 'Escape':
-      return field.leave;
+      return field.cancel;
     case 'Enter':
       return field.visit;
     case 'Tab':
       // Tab completes only a partial name, so that it can still move focus out of the field.
-      return field.isShown && field.isHalfTyped && !event.shiftKey ? field.complete : null;
+      return field.isShown && field.isPartialName && !event.shiftKey ? field.complete : null;
     default:
       return null;
   }
 }
 
-const nothing: readonly ListedChild[] = [];
+const noCompletions: readonly ListedChild[] = [];
 
-function useCompletions(typed: string, isWanted: boolean): readonly ListedChild[] {
+function useCompletions(inputText: string, isEnabled: boolean): readonly ListedChild[] {
   const { complete } = useOperations();
-  const [found, setFound] = useState<{ readonly of: string; readonly items: readonly ListedChild[] }>({
-    of: '',
-    items: nothing,
+  const [result, setResult] = useState<{ readonly query: string; readonly items: readonly ListedChild[] }>({
+    query: '',
+    items: noCompletions,
   });
   useEffect(() => {
-    if (!isWanted || !typed.startsWith('/')) return;
+    if (!isEnabled || !inputText.startsWith('/')) return;
     let isCurrent = true;
     const timer = setTimeout(() => {
-      void complete(typed).then((items) => isCurrent && setFound({ of: typed, items }));
-    }, askPauseMs);
+      void complete(inputText).then((items) => isCurrent && setResult({ query: inputText, items }));
+    }, completionDebounceMs);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [typed, isWanted, complete]);
-  return found.of === typed ? found.items : nothing;
+  }, [inputText, isEnabled, complete]);
+  return result.query === inputText ? result.items : noCompletions;
 }
 
 /** Strips quotes and the host list of a connection string from a pasted path. */
-function pathIn(text: string): string {
+function parsePastedPath(text: string): string {
   const bare = text.trim().replace(/^["'`]+|["'`,;]+$/g, '');
   return tidyPath(bare.replace(/^(?:\w+:\/\/)?[\w.-]+:\d+(?:,[\w.-]+:\d+)*(?=\/|$)/, ''));
 }

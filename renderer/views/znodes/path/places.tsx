@@ -11,7 +11,7 @@ import { Menu, MenuHeading, MenuItem } from '../../../ui/menu.tsx';
 import { Popover } from '../../../ui/popover.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-export function PlacesMenu() {
+export function FavouritesMenu() {
   const t = useTranslate();
   const { go } = useOperations();
   const { favourites, recent } = useSelect((state) => state.places);
@@ -31,7 +31,7 @@ export function PlacesMenu() {
           key={path}
           icon={<Star size="0.875rem" aria-hidden />}
           label={name}
-          hint={shortened(path)}
+          hint={truncatePath(path)}
           onSelect={() => go({ screen: 'znodes', path })}
         />
       ))}
@@ -40,7 +40,7 @@ export function PlacesMenu() {
         <MenuItem
           key={path}
           icon={<Clock size="0.875rem" aria-hidden />}
-          label={shortened(path)}
+          label={truncatePath(path)}
           onSelect={() => go({ screen: 'znodes', path })}
         />
       ))}
@@ -51,7 +51,7 @@ export function PlacesMenu() {
 export function FavouriteButton({ path }: { readonly path: string }) {
   const t = useTranslate();
   const places = useSelect((state) => state.places);
-  const favourite = places.favourites.find((one) => one.path === path);
+  const favourite = places.favourites.find((candidate) => candidate.path === path);
   const label = t(favourite === undefined ? 'tree.star' : 'path.starred');
   return (
     <Popover
@@ -75,14 +75,14 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
   const t = useTranslate();
   const { tell } = useOperations();
   const places = useSelect((state) => state.places);
-  const [typed, setTyped] = useState(name ?? baseName(path));
+  const [input, setInput] = useState(name ?? baseName(path));
   const [saved, setSaved] = useState(false);
   return (
     <form
       className="flex flex-col gap-2"
       onSubmit={(event) => {
         event.preventDefault();
-        tell({ kind: 'places.changed', places: named(places, path, typed.trim() || baseName(path)) });
+        tell({ kind: 'places.changed', places: named(places, path, input.trim() || baseName(path)) });
         setSaved(true);
       }}
     >
@@ -90,7 +90,7 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
         label={t('path.name')}
         help={path}
         control={(ids) => (
-          <TextInput {...ids} autoFocus value={typed} onChange={({ target }) => setTyped(target.value)} />
+          <TextInput {...ids} autoFocus value={input} onChange={({ target }) => setInput(target.value)} />
         )}
       />
       <div className="flex items-center justify-end gap-2">
@@ -118,6 +118,6 @@ function FavouriteForm({ path, name }: { readonly path: string; readonly name: s
 }
 
 /** Keeps the end of the path, which is the most specific part. */
-function shortened(path: string): string {
+function truncatePath(path: string): string {
   return path.length > 48 ? `…${path.slice(-47)}` : path;
 }

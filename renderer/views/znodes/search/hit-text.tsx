@@ -13,7 +13,7 @@ export function HitText({ hit }: { readonly hit: SearchHit }) {
         ) : (
           <>
             {path.slice(0, inPath.from)}
-            <Found>{path.slice(inPath.from, inPath.to)}</Found>
+            <Highlight>{path.slice(inPath.from, inPath.to)}</Highlight>
             {path.slice(inPath.to)}
           </>
         )}
@@ -23,9 +23,9 @@ export function HitText({ hit }: { readonly hit: SearchHit }) {
           `${bytes(hit.dataLength)} · ${dateTime(hit.mtimeMs)}`
         ) : (
           <>
-            {tail(inValue.before)}
-            <Found>{flat(inValue.found)}</Found>
-            {flat(inValue.after)}
+            {truncateStart(inValue.before)}
+            <Highlight>{collapseWhitespace(inValue.found)}</Highlight>
+            {collapseWhitespace(inValue.after)}
           </>
         )}
       </p>
@@ -33,16 +33,16 @@ export function HitText({ hit }: { readonly hit: SearchHit }) {
   );
 }
 
-function Found({ children }: { readonly children: string }) {
+function Highlight({ children }: { readonly children: string }) {
   return <mark className="rounded-sm bg-warn-soft text-ink">{children}</mark>;
 }
 
-function flat(text: string): string {
+function collapseWhitespace(text: string): string {
   return text.replace(/\s+/g, ' ');
 }
 
 /** Shortens the text before the match so that the match stays visible. */
-function tail(text: string): string {
-  const short = flat(text);
+function truncateStart(text: string): string {
+  const short = collapseWhitespace(text);
   return short.length > 16 ? `…${short.slice(-15)}` : short;
 }

@@ -26,12 +26,12 @@ interface Props {
 
 export function SearchOptions({ request, onChange }: Props) {
   const t = useTranslate();
-  const narrowed =
+  const filterCount =
     Number(request.path !== '/') +
     Number(request.kinds.length > 0) +
     Number(request.owner !== null) +
     Number(request.from.backup !== null);
-  const [open, setOpen] = useState(narrowed > 0);
+  const [open, setOpen] = useState(filterCount > 0);
   return (
     <>
       <div className="flex flex-wrap gap-x-3 gap-y-1">
@@ -48,19 +48,19 @@ export function SearchOptions({ request, onChange }: Props) {
       </div>
       <details open={open} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary className="cursor-pointer rounded text-xs text-ink-2 hover:text-ink">
-          {narrowed === 0 ? t('search.more') : t('search.moreSet', { count: narrowed })}
+          {filterCount === 0 ? t('search.more') : t('search.moreSet', { count: filterCount })}
         </summary>
-        {open && <Narrower request={request} onChange={onChange} />}
+        {open && <AdvancedFilters request={request} onChange={onChange} />}
       </details>
     </>
   );
 }
 
-function Narrower({ request, onChange }: Props) {
+function AdvancedFilters({ request, onChange }: Props) {
   const t = useTranslate();
   const [owner, setOwner] = useState(request.owner === null ? '' : hexId(request.owner));
-  const session = sessionOf(owner);
-  const knowsPast = useCan('past');
+  const session = parseSessionId(owner);
+  const hasHistory = useCan('past');
   return (
     <div className="mt-1.5 flex flex-col gap-2">
       <Field
@@ -85,7 +85,7 @@ function Narrower({ request, onChange }: Props) {
               checked={request.kinds.includes(kind)}
               onChange={(checked) =>
                 onChange({
-                  kinds: checked ? [...request.kinds, kind] : request.kinds.filter((one) => one !== kind),
+                  kinds: checked ? [...request.kinds, kind] : request.kinds.filter((candidate) => candidate !== kind),
                 })
               }
             />
@@ -102,18 +102,18 @@ function Narrower({ request, onChange }: Props) {
             placeholder="0x…"
             onChange={({ target }) => {
               setOwner(target.value);
-              onChange({ owner: sessionOf(target.value) ?? null });
+              onChange({ owner: parseSessionId(target.value) ?? null });
             }}
             className="font-mono text-xs"
           />
         )}
       />
-      {knowsPast && <Moment request={request} onChange={onChange} />}
+      {hasHistory && <SourceField request={request} onChange={onChange} />}
     </div>
   );
 }
 
-function Moment({ request, onChange }: Props) {
+function SourceField({ request, onChange }: Props) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   const { reading } = useReading('backup.list', {});
@@ -142,8 +142,8 @@ function Moment({ request, onChange }: Props) {
 }
 
 /** Accepts a hexadecimal or decimal session ID. Returns null if empty and undefined if invalid. */
-function sessionOf(typed: string): string | null | undefined {
-  const text = typed.trim();
+function parseSessionId(input: string): string | null | undefined {
+  const text = input.trim();
   if (text === '') return null;
   return parseId(text) ?? undefined;
 }

@@ -9,12 +9,12 @@ import { TextInput } from '../../../ui/field.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { ServerText } from '../../server-text.tsx';
-import { ChoiceBar } from '../tree/choice-bar.tsx';
+import { SelectionBar } from '../tree/choice-bar.tsx';
 import { useTreeTasks } from '../works/tree-tasks.tsx';
 import { SearchOptions } from './search-options.tsx';
 import { SearchResults } from './search-results.tsx';
 
-const plainRequest: SearchRequest = {
+const defaultRequest: SearchRequest = {
   from: { backup: null, upTo: null },
   path: '/',
   text: '',
@@ -28,14 +28,14 @@ const plainRequest: SearchRequest = {
 export function SearchPanel() {
   const t = useTranslate();
   const { search } = useOperations();
-  const { searchBelow } = useTreeTasks();
+  const { searchRoot } = useTreeTasks();
   const last = useSelect((state) => state.treeWorks.search);
   const [request, setRequest] = useState<SearchRequest>(
-    () => last?.request ?? { ...plainRequest, path: searchBelow },
+    () => last?.request ?? { ...defaultRequest, path: searchRoot },
   );
-  useEffect(() => setRequest((before) => ({ ...before, path: searchBelow })), [searchBelow]);
+  useEffect(() => setRequest((before) => ({ ...before, path: searchRoot })), [searchRoot]);
   const change = (changed: Partial<SearchRequest>) => setRequest((before) => ({ ...before, ...changed }));
-  const problem = request.syntax === 'pattern' ? problemOf(request.text) : null;
+  const problem = request.syntax === 'pattern' ? regexError(request.text) : null;
   const isEmpty = request.text === '' && request.kinds.length === 0 && request.owner === null;
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -79,12 +79,12 @@ export function SearchPanel() {
         </form>
       </search>
       <SearchResults />
-      <ChoiceBar />
+      <SelectionBar />
     </>
   );
 }
 
-function problemOf(pattern: string): string | null {
+function regexError(pattern: string): string | null {
   try {
     new RegExp(pattern);
     return null;

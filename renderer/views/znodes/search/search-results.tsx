@@ -86,7 +86,7 @@ function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
   const panes = usePanes();
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(2.75);
-  const chosen = useSelect((state) => state.tree.chosen);
+  const checkedPaths = useSelect((state) => state.tree.chosen);
   const selected = useSelect(selectPath);
   const rows = useVirtualizer({
     count: hits.length,
@@ -100,23 +100,23 @@ function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
     const hit = hits[row];
     if (hit !== undefined) go({ screen: 'znodes', path: hit.path });
   };
-  const openBeside = (row: number) => {
+  const openInNewPane = (row: number) => {
     const hit = hits[row];
     if (hit !== undefined) panes.open(hit.path);
   };
   const toggle = (row: number) => {
     const hit = hits[row];
     if (hit === undefined || hit.path === '/') return;
-    const paths = new Set(chosen);
+    const paths = new Set(checkedPaths);
     if (!paths.delete(hit.path)) paths.add(hit.path);
     tell({ kind: 'tree.chosen', paths });
   };
-  const pressed = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     const isCommand = event.ctrlKey || event.metaKey;
     cursor.press(event, {
-      Enter: () => (isCommand ? openBeside(active) : open(active)),
+      Enter: () => (isCommand ? openInNewPane(active) : open(active)),
       ' ': () => toggle(active),
-      ...(isCommand ? { a: () => tell({ kind: 'tree.chosen', paths: pathsOf(hits) }) } : {}),
+      ...(isCommand ? { a: () => tell({ kind: 'tree.chosen', paths: selectablePaths(hits) }) } : {}),
     });
   };
   return (
@@ -127,24 +127,24 @@ function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
       aria-label={t('search.results')}
       aria-activedescendant={`${id}-${active}`}
       tabIndex={0}
-      onKeyDown={pressed}
+      onKeyDown={handleKeyDown}
       className="group min-h-0 grow overflow-auto -outline-offset-2"
     >
       <div className="relative" style={{ height: rows.getTotalSize() }}>
         {rows.getVirtualItems().map(({ index, start }) => {
           const hit = hits[index];
           if (hit === undefined) return null;
-          const isChosen = chosen.has(hit.path);
+          const isChecked = checkedPaths.has(hit.path);
           return (
             <HitRow
               key={hit.path}
               id={`${id}-${index}`}
               hit={hit}
-              looks={{ isChosen, isShown: hit.path === selected, isActive: index === active }}
-              place={{ top: start, height: rowHeight }}
+              state={{ isChecked, isShown: hit.path === selected, isActive: index === active }}
+              position={{ top: start, height: rowHeight }}
               onClick={(event) => {
                 cursor.set(index);
-                if (isChoosing(event)) toggle(index);
+                if (isToggleClick(event)) toggle(index);
                 else open(index);
               }}
             />
@@ -156,41 +156,41 @@ function Hits({ hits }: { readonly hits: readonly SearchHit[] }) {
 }
 
 /** True for a click on the checkbox or with Ctrl or ⌘ held. */
-function isChoosing({ target, ctrlKey, metaKey }: MouseEvent): boolean {
+function isToggleClick({ target, ctrlKey, metaKey }: MouseEvent): boolean {
   return ctrlKey || metaKey || (target instanceof Element && target.closest('[data-choose]') !== null);
 }
 
 /** The root is excluded from multi-selection. */
-function pathsOf(hits: readonly SearchHit[]): ReadonlySet<string> {
+function selectablePaths(hits: readonly SearchHit[]): ReadonlySet<string> {
   return new Set(hits.map(({ path }) => path).filter((path) => path !== '/'));
 }
 
 function HitRow(props: {
   readonly id: string;
   readonly hit: SearchHit;
-  readonly looks: { readonly isChosen: boolean; readonly isShown: boolean; readonly isActive: boolean };
-  readonly place: { readonly top: number; readonly height: number };
+  readonly state: { readonly isChecked: boolean; readonly isShown: boolean; readonly isActive: boolean };
+  readonly position: { readonly top: number; readonly height: number };
   readonly onClick: (event: MouseEvent) => void;
 }) {
-  const { isChosen, isShown, isActive } = props.looks;
+  const { isChecked, isShown, isActive } = props.state;
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the list keeps focus and sets aria-activedescendant.
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list handles the keys of all its options.
     <div
       id={props.id}
       role="option"
-      aria-selected={isChosen}
+      aria-selected={isChecked}
       onClick={props.onClick}
       className={classNames(
         'absolute inset-x-0 flex cursor-pointer items-start gap-1.5 border-b border-line px-2.5 py-1',
-        isChosen || isShown ? 'bg-accent-soft' : 'hover:bg-hover',
+        isChecked || isShown ? 'bg-accent-soft' : 'hover:bg-hover',
         isActive &&
           'group-focus-visible:outline-2 group-focus-visible:-outline-offset-2 group-focus-visible:outline-accent',
       )}
-      style={props.place}
+      style={props.position}
     >
       <span data-choose className="-m-1 shrink-0 p-1" aria-hidden>
-        {isChosen ? (
+        {isChecked ? (
           <CheckSquare size="0.875rem" className="mt-0.5 text-accent" />
         ) : (
           <Square size="0.875rem" className="mt-0.5 text-ink-3" />

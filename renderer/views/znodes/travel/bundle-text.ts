@@ -3,38 +3,38 @@ import { zkuiValue } from '../../../../cluster/base/text-format.ts';
 import { readTextFile } from '../../../format/text-file.ts';
 
 /** Larger files get no value preview in the browser. */
-const looked = 64 * 1024 * 1024;
+const previewBytesMax = 64 * 1024 * 1024;
 
 export interface TreeFile {
   readonly name: string;
   /** Root path of a Muster export; null for a zkui file, whose paths are absolute. */
-  readonly top: string | null;
+  readonly root: string | null;
   readonly lines: readonly string[];
 }
 
 export async function readTreeFile(file: File): Promise<TreeFile> {
   // The server reads the file too, and its plan reports what is wrong with it.
-  const text = await readTextFile(file, looked);
+  const text = await readTextFile(file, previewBytesMax);
   const lines = text.ok
     ? text.value
         .trimStart()
         .split('\n')
         .map((line) => line.trimStart())
     : [];
-  return { name: file.name, top: topOf(lines[0] ?? ''), lines };
+  return { name: file.name, root: parseRoot(lines[0] ?? ''), lines };
 }
 
 /** `path` is relative to the export root. Returns null if the znode is missing or binary. */
-export function textIn({ top, lines }: TreeFile, path: string): string | null {
-  if (top === null) return propertyIn(lines, path);
-  const line = lines.find((one, at) => at > 0 && one !== '' && JSON.parse(one).path === path);
+export function readValue({ root, lines }: TreeFile, path: string): string | null {
+  if (root === null) return readZkuiValue(lines, path);
+  const line = lines.find((candidate, index) => index > 0 && candidate !== '' && JSON.parse(candidate).path === path);
   if (line === undefined) return null;
   const { text, base64 } = JSON.parse(line) as Readonly<Record<string, unknown>>;
   if (base64 !== undefined) return null;
   return typeof text === 'string' ? text : '';
 }
 
-function topOf(line: string): string | null {
+function parseRoot(line: string): string | null {
   try {
     const { format, path } = JSON.parse(line) as Readonly<Record<string, unknown>>;
     return format === 'muster-tree' && typeof path === 'string' ? path : null;
@@ -45,9 +45,9 @@ function topOf(line: string): string | null {
 }
 
 /** `folder=name=value`, as zkui writes it. */
-function propertyIn(lines: readonly string[], path: string): string | null {
-  const at = path.lastIndexOf('/');
-  const start = `${path.slice(0, at) || '/'}=${path.slice(at + 1)}=`;
-  const line = lines.find((one) => one.startsWith(start));
-  return line === undefined ? null : zkuiValue(line.slice(start.length));
+function readZkuiValue(lines: readonly string[], path: string): string | null {
+  const lastSlash = path.lastIndexOf('/');
+  const prefix = `${path.slice(0, lastSlash) || '/'}=${path.slice(lastSlash + 1)}=`;
+  const line = lines.find((candidate) => candidate.startsWith(prefix));
+  return line === undefined ? null : zkuiValue(line.slice(prefix.length));
 }

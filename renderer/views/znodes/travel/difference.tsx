@@ -11,37 +11,37 @@ import { LostCounters } from '../../lost-counters.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
 
-type Listed = TreeDifference['listed'][number];
+type PlannedChange = TreeDifference['listed'][number];
 
-const words = {
+const changeStyles = {
   added: { label: 'transfer.added', tone: 'ok' },
   changed: { label: 'transfer.changed', tone: 'warn' },
   removed: { label: 'transfer.removed', tone: 'bad' },
   kept: { label: 'transfer.kept', tone: 'idle' },
   skipped: { label: 'transfer.skipped', tone: 'idle' },
-} as const satisfies Readonly<Record<Listed['what'], { label: string; tone: Tone }>>;
+} as const satisfies Readonly<Record<PlannedChange['what'], { label: string; tone: Tone }>>;
 
 /** Longer lists scroll. */
 const rowsShown = 8;
 
 /** `contentOf` resolves to the new value of a path, or null if it is binary or unreadable. */
-export function Difference(props: {
+export function PlannedChanges(props: {
   readonly difference: TreeDifference;
   readonly contentOf: (path: string) => Promise<string | null>;
 }) {
   const t = useTranslate();
   const { count } = useFormats();
   const { difference } = props;
-  const [open, setOpen] = useState<Listed | null>(null);
+  const [selected, setSelected] = useState<PlannedChange | null>(null);
   const total =
     difference.added + difference.changed + difference.removed + difference.kept + difference.skipped;
   return (
     <div className="flex flex-col gap-2">
       <p className="flex flex-wrap items-center gap-1.5" role="status">
-        {(Object.keys(words) as Listed['what'][]).map((what) =>
+        {(Object.keys(changeStyles) as PlannedChange['what'][]).map((what) =>
           difference[what] === 0 ? null : (
-            <Tag key={what} tone={words[what].tone}>
-              {t(words[what].label)} {count(difference[what])}
+            <Tag key={what} tone={changeStyles[what].tone}>
+              {t(changeStyles[what].label)} {count(difference[what])}
             </Tag>
           ),
         )}
@@ -57,8 +57,8 @@ export function Difference(props: {
             label={t('transfer.list')}
             rows={difference.listed}
             keyOf={({ path }) => path}
-            selected={open?.path ?? null}
-            onOpen={setOpen}
+            selected={selected?.path ?? null}
+            onOpen={setSelected}
             columns={[
               {
                 key: 'path',
@@ -71,7 +71,7 @@ export function Difference(props: {
                 label: t('transfer.action'),
                 track: '8rem',
                 order: ({ what }) => what,
-                cell: ({ what }) => t(words[what].label),
+                cell: ({ what }) => t(changeStyles[what].label),
               },
             ]}
           />
@@ -80,13 +80,13 @@ export function Difference(props: {
       {total > difference.listed.length && (
         <p className="text-xs text-ink-3">{t('transfer.listed', { count: difference.listed.length })}</p>
       )}
-      {open !== null && <OneDifference key={open.path} listed={open} contentOf={props.contentOf} />}
+      {selected !== null && <PlannedDiff key={selected.path} listed={selected} contentOf={props.contentOf} />}
     </div>
   );
 }
 
-function OneDifference(props: {
-  readonly listed: Listed;
+function PlannedDiff(props: {
+  readonly listed: PlannedChange;
   readonly contentOf: (path: string) => Promise<string | null>;
 }) {
   const t = useTranslate();
@@ -95,16 +95,16 @@ function OneDifference(props: {
   const { path, what } = listed;
   const [texts, setTexts] = useState<{ before: string; after: string } | 'unread' | 'unknown'>('unread');
   useEffect(() => {
-    let isShown = true;
+    let isCurrent = true;
     const read = async () => {
-      const now = what === 'added' ? null : await ask('znode.get', { path });
-      const before = now?.ok === true ? strictUtf8(decodeBytes(now.value.data)) : '';
+      const current = what === 'added' ? null : await ask('znode.get', { path });
+      const before = current?.ok === true ? strictUtf8(decodeBytes(current.value.data)) : '';
       const after = what === 'removed' ? '' : await contentOf(path);
-      if (isShown) setTexts(before === null || after === null ? 'unknown' : { before, after });
+      if (isCurrent) setTexts(before === null || after === null ? 'unknown' : { before, after });
     };
     void read();
     return () => {
-      isShown = false;
+      isCurrent = false;
     };
   }, [path, what, ask, contentOf]);
   if (texts === 'unread') return <p role="status">{t('znodes.unloaded')}</p>;

@@ -13,21 +13,21 @@ import { useFormats } from '../../use-formats.ts';
 /** Browsers prompt or block when a page starts many downloads. */
 const filesMax = 20;
 
-interface Saved {
+interface ExportResult {
   readonly path: string;
   readonly outcome: Result<ExportOutcome, Failure>;
 }
 
-export function DownloadDialog(props: { readonly paths: readonly string[]; readonly onClose: () => void }) {
+export function ExportDialog(props: { readonly paths: readonly string[]; readonly onClose: () => void }) {
   const t = useTranslate();
   const { download } = useOperations();
-  const [saved, setSaved] = useState<readonly Saved[]>([]);
-  const question = props.paths.slice(0, filesMax).join('\n');
-  const wanted = question.split('\n');
+  const [saved, setSaved] = useState<readonly ExportResult[]>([]);
+  const pathsKey = props.paths.slice(0, filesMax).join('\n');
+  const paths = pathsKey.split('\n');
   useEffect(() => {
     let isOpen = true;
     const saveAll = async () => {
-      for (const path of question.split('\n')) {
+      for (const path of pathsKey.split('\n')) {
         if (!isOpen) return;
         const outcome = await download(path);
         if (isOpen) setSaved((before) => [...before, { path, outcome }]);
@@ -39,14 +39,14 @@ export function DownloadDialog(props: { readonly paths: readonly string[]; reado
       isOpen = false;
       clearTimeout(timer);
     };
-  }, [question, download]);
+  }, [pathsKey, download]);
   return (
     <Dialog title={t('tree.download')} closeLabel={t('common.close')} open onClose={props.onClose}>
       <ul className="flex flex-col gap-2" aria-live="polite">
-        {wanted.map((path) => (
+        {paths.map((path) => (
           <li key={path}>
             <p className="font-mono text-xs break-all">{path}</p>
-            <Outcome saved={saved.find((one) => one.path === path)} />
+            <Outcome saved={saved.find((candidate) => candidate.path === path)} />
           </li>
         ))}
       </ul>
@@ -61,7 +61,7 @@ export function DownloadDialog(props: { readonly paths: readonly string[]; reado
   );
 }
 
-function Outcome({ saved }: { readonly saved: Saved | undefined }) {
+function Outcome({ saved }: { readonly saved: ExportResult | undefined }) {
   const t = useTranslate();
   const { bytes, count } = useFormats();
   if (saved === undefined) return <p className="text-ink-3">{t('transfer.saving')}</p>;

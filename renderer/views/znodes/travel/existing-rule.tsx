@@ -3,7 +3,7 @@ import type { ExistingRule } from '../../../../cluster/api/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 
-const meanings = {
+const ruleHelp = {
   keep: 'transfer.keepHelp',
   overwrite: 'transfer.overwriteHelp',
   replace: 'transfer.replaceHelp',
@@ -27,7 +27,7 @@ export function ExistingRuleField(props: {
         ]}
         onChoose={props.onChange}
       />
-      <p className="text-xs text-ink-3">{t(meanings[props.value])}</p>
+      <p className="text-xs text-ink-3">{t(ruleHelp[props.value])}</p>
     </div>
   );
 }

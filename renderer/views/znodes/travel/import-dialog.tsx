@@ -12,13 +12,13 @@ import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
-import { readTreeFile, type TreeFile, textIn } from './bundle-text.ts';
+import { readTreeFile, type TreeFile, readValue } from './bundle-text.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
-const planPauseMs = 400;
+const planDebounceMs = 400;
 
-type Sent =
+type UploadState =
   | { readonly kind: 'none' }
   | { readonly kind: 'sending'; readonly name: string; readonly done: number }
   | { readonly kind: 'failed'; readonly failure: Failure }
@@ -27,17 +27,17 @@ type Sent =
 export function ImportDialog(props: { readonly path: string; readonly onClose: () => void }) {
   const t = useTranslate();
   const { upload } = useOperations();
-  const [sent, setSent] = useState<Sent>({ kind: 'none' });
-  const send = async (file: File | undefined) => {
+  const [uploadState, setUploadState] = useState<UploadState>({ kind: 'none' });
+  const uploadFile = async (file: File | undefined) => {
     if (file === undefined) return;
     const { name } = file;
-    setSent({ kind: 'sending', name, done: 0 });
-    const arrived = await upload(file, (done) => setSent({ kind: 'sending', name, done }));
+    setUploadState({ kind: 'sending', name, done: 0 });
+    const uploaded = await upload(file, (done) => setUploadState({ kind: 'sending', name, done }));
     const content = await readTreeFile(file);
-    setSent(
-      arrived.ok
-        ? { kind: 'there', file: arrived.value, content }
-        : { kind: 'failed', failure: arrived.error },
+    setUploadState(
+      uploaded.ok
+        ? { kind: 'there', file: uploaded.value, content }
+        : { kind: 'failed', failure: uploaded.error },
     );
   };
   return (
@@ -48,19 +48,19 @@ export function ImportDialog(props: { readonly path: string; readonly onClose: (
       size="wide"
       onClose={props.onClose}
     >
-      {sent.kind !== 'there' && <FileField onFile={(file) => void send(file)} />}
-      {sent.kind === 'sending' && (
+      {uploadState.kind !== 'there' && <FileField onFile={(file) => void uploadFile(file)} />}
+      {uploadState.kind === 'sending' && (
         <div className="mt-3 flex flex-col gap-1">
-          <p className="text-ink-2">{t('transfer.uploading', { name: sent.name })}</p>
-          <ProgressBar label={t('transfer.uploading', { name: sent.name })} done={sent.done} />
+          <p className="text-ink-2">{t('transfer.uploading', { name: uploadState.name })}</p>
+          <ProgressBar label={t('transfer.uploading', { name: uploadState.name })} done={uploadState.done} />
         </div>
       )}
-      {sent.kind === 'failed' && (
+      {uploadState.kind === 'failed' && (
         <div role="alert" className="mt-3 text-bad">
-          <FailureText failure={sent.failure} />
+          <FailureText failure={uploadState.failure} />
         </div>
       )}
-      {sent.kind === 'there' && <Preview {...props} file={sent.file} content={sent.content} />}
+      {uploadState.kind === 'there' && <Preview {...props} file={uploadState.file} content={uploadState.content} />}
     </Dialog>
   );
 }
@@ -99,17 +99,17 @@ function Preview(props: {
   const { file, content, onClose } = props;
   const { beginWork } = useOperations();
   const { state, give, clear } = useCommand('tree.plan');
-  const origin = content.top ?? '/';
-  const [typed, setTyped] = useState(props.path === '/' ? origin : props.path);
+  const origin = content.root ?? '/';
+  const [input, setInput] = useState(props.path === '/' ? origin : props.path);
   const [existing, setExisting] = useState<ExistingRule>('keep');
-  const path = tidyPath(typed);
+  const path = tidyPath(input);
   useEffect(() => {
     clear();
-    const timer = setTimeout(() => void give({ file, path, existing, confirm: null }), planPauseMs);
+    const timer = setTimeout(() => void give({ file, path, existing, confirm: null }), planDebounceMs);
     return () => clearTimeout(timer);
   }, [file, path, existing, give, clear]);
   const contentOf = useCallback(
-    async (at: string) => textIn(content, at === path ? '/' : at.slice(path === '/' ? 0 : path.length)),
+    async (target: string) => readValue(content, target === path ? '/' : target.slice(path === '/' ? 0 : path.length)),
     [content, path],
   );
   const plan = state.kind === 'done' ? state.value : null;
@@ -131,8 +131,8 @@ function Preview(props: {
           <TextInput
             {...ids}
             autoFocus
-            value={typed}
-            onChange={({ target }) => setTyped(target.value)}
+            value={input}
+            onChange={({ target }) => setInput(target.value)}
             className="font-mono"
           />
         )}

@@ -12,27 +12,27 @@ import { useCommand } from '../../use-command.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
-const planPauseMs = 400;
+const planDebounceMs = 400;
 
 export function CopyDialog(props: {
   readonly path: string;
-  readonly aim: 'copy' | 'move';
+  readonly mode: 'copy' | 'move';
   readonly onClose: () => void;
 }) {
   const t = useTranslate();
-  const { path: from, aim, onClose } = props;
+  const { path: from, mode, onClose } = props;
   const { beginWork, go, ask } = useOperations();
-  const [typed, setTyped] = useState(aim === 'copy' ? `${from}-copy` : from);
+  const [input, setInput] = useState(mode === 'copy' ? `${from}-copy` : from);
   const [existing, setExisting] = useState<ExistingRule>('keep');
   const { state, give, clear } = useCommand('tree.planCopy');
-  const to = tidyPath(typed);
-  const isElsewhere = to !== from && !to.startsWith(`${from}/`) && to !== '/';
+  const to = tidyPath(input);
+  const isValidTarget = to !== from && !to.startsWith(`${from}/`) && to !== '/';
   useEffect(() => {
     clear();
-    if (!isElsewhere) return;
-    const timer = setTimeout(() => void give({ from, to, existing }), planPauseMs);
+    if (!isValidTarget) return;
+    const timer = setTimeout(() => void give({ from, to, existing }), planDebounceMs);
     return () => clearTimeout(timer);
-  }, [from, to, existing, isElsewhere, give, clear]);
+  }, [from, to, existing, isValidTarget, give, clear]);
   const plan = state.kind === 'done' ? state.value : null;
   const contentOf = useCallback(
     async (path: string) => {
@@ -43,7 +43,7 @@ export function CopyDialog(props: {
   );
   const submit = () => {
     if (plan === null) return;
-    const move = aim === 'move';
+    const move = mode === 'move';
     void beginWork({ kind: 'copy', from, to, existing, move, confirm: plan.id }).then(({ ok }) => {
       if (ok) go({ screen: 'znodes', path: to });
     });
@@ -51,7 +51,7 @@ export function CopyDialog(props: {
   };
   return (
     <Dialog
-      title={t(aim === 'move' ? 'transfer.moveTitle' : 'transfer.copyTitle', { path: from })}
+      title={t(mode === 'move' ? 'transfer.moveTitle' : 'transfer.copyTitle', { path: from })}
       closeLabel={t('common.close')}
       open
       size="wide"
@@ -66,20 +66,20 @@ export function CopyDialog(props: {
       >
         <Field
           label={t('transfer.to')}
-          complaint={isElsewhere || to === from ? null : t('transfer.intoItself')}
+          complaint={isValidTarget || to === from ? null : t('transfer.intoItself')}
           control={(ids) => (
             <TextInput
               {...ids}
               autoFocus
-              value={typed}
-              onChange={({ target }) => setTyped(target.value)}
+              value={input}
+              onChange={({ target }) => setInput(target.value)}
               className="font-mono"
             />
           )}
         />
         <ExistingRuleField value={existing} onChange={setExisting} />
         <PlanPreview state={state} contentOf={contentOf} />
-        <Notes aim={aim} plan={plan} />
+        <Notes mode={mode} plan={plan} />
         <DialogButtons>
           <Button onClick={onClose}>{t('common.cancel')}</Button>
           <Button
@@ -88,7 +88,7 @@ export function CopyDialog(props: {
             tone={plan?.destroys === true ? 'danger' : 'primary'}
             disabled={plan === null}
           >
-            {t(aim === 'move' ? 'transfer.move' : 'transfer.copy')}
+            {t(mode === 'move' ? 'transfer.move' : 'transfer.copy')}
           </Button>
         </DialogButtons>
       </form>
@@ -96,15 +96,15 @@ export function CopyDialog(props: {
   );
 }
 
-function Notes({ aim, plan }: { readonly aim: 'copy' | 'move'; readonly plan: RestorePlan | null }) {
+function Notes({ mode, plan }: { readonly mode: 'copy' | 'move'; readonly plan: RestorePlan | null }) {
   const t = useTranslate();
   const skipped = plan?.difference.skipped ?? 0;
   return (
     <ul className="list-disc space-y-1 pl-4 text-ink-2">
-      {aim === 'move' && <li>{t('transfer.noRename')}</li>}
+      {mode === 'move' && <li>{t('transfer.noRename')}</li>}
       <li>{t('transfer.versions')}</li>
       {skipped > 0 && (
-        <li>{t(aim === 'move' ? 'transfer.ephemeralsStay' : 'transfer.ephemerals', { count: skipped })}</li>
+        <li>{t(mode === 'move' ? 'transfer.ephemeralsStay' : 'transfer.ephemerals', { count: skipped })}</li>
       )}
       {plan?.destroys === true && <li className="text-bad">{t('transfer.backupFirst')}</li>}
     </ul>

@@ -3,7 +3,7 @@ import type { RestorePlan } from '../../../../cluster/api/backups.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { CommandAnswer } from '../../command-answer.tsx';
 import type { CommandState } from '../../use-command.ts';
-import { Difference } from './difference.tsx';
+import { PlannedChanges } from './difference.tsx';
 
 export function PlanPreview(props: {
   readonly state: CommandState<RestorePlan>;
@@ -13,7 +13,7 @@ export function PlanPreview(props: {
   const t = useTranslate();
   return (
     <CommandAnswer state={props.state} waiting={t('transfer.planning')}>
-      {({ difference }) => <Difference difference={difference} contentOf={props.contentOf} />}
+      {({ difference }) => <PlannedChanges difference={difference} contentOf={props.contentOf} />}
     </CommandAnswer>
   );
 }

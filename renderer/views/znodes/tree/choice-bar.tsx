@@ -9,16 +9,16 @@ import { useCan } from '../../use-can.ts';
 import { usePanes } from '../panes/use-panes.ts';
 import { useTreeTasks } from '../works/tree-tasks.tsx';
 
-export function ChoiceBar() {
+export function SelectionBar() {
   const t = useTranslate();
   const { go, tell, copyText } = useOperations();
   const { open } = usePanes();
-  const { begin } = useTreeTasks();
-  const chosen = useSelect((state) => state.tree.chosen);
-  const travels = useCan('copies');
-  if (chosen.size === 0) return null;
-  const paths = [...chosen];
-  const openChosen = () => {
+  const { startTask } = useTreeTasks();
+  const selected = useSelect((state) => state.tree.chosen);
+  const canTransfer = useCan('copies');
+  if (selected.size === 0) return null;
+  const paths = [...selected];
+  const openSelected = () => {
     const [path = '/', ...beside] = paths;
     if (beside.length === 0) open(path);
     else go({ screen: 'znodes', path, beside });
@@ -26,26 +26,26 @@ export function ChoiceBar() {
   return (
     <div
       role="toolbar"
-      aria-label={t('tree.selectedCount', { count: chosen.size })}
+      aria-label={t('tree.selectedCount', { count: selected.size })}
       className="flex shrink-0 flex-wrap items-center justify-end gap-1 border-t border-line bg-accent-soft px-2.5 py-1.5 text-sm"
     >
       <span className="mr-auto shrink-0 whitespace-nowrap" role="status">
-        {t('tree.selectedCount', { count: chosen.size })}
+        {t('tree.selectedCount', { count: selected.size })}
       </span>
       <Button
         changes
         icon={<Trash2 size="0.875rem" aria-hidden />}
-        onClick={() => begin({ kind: 'delete', paths })}
+        onClick={() => startTask({ kind: 'delete', paths })}
       >
         {t('tree.deleteMany')}
       </Button>
       {paths.length <= panesMax && (
-        <IconButton label={t('panes.open')} onClick={openChosen}>
+        <IconButton label={t('panes.open')} onClick={openSelected}>
           <Columns2 size="0.875rem" aria-hidden />
         </IconButton>
       )}
-      {travels && (
-        <IconButton label={t('tree.download')} onClick={() => begin({ kind: 'download', paths })}>
+      {canTransfer && (
+        <IconButton label={t('tree.download')} onClick={() => startTask({ kind: 'download', paths })}>
           <Download size="0.875rem" aria-hidden />
         </IconButton>
       )}

@@ -7,12 +7,12 @@ import { useFormats } from '../../use-formats.ts';
 export function TreeFooter({ tree }: { readonly tree: TreeState }) {
   const t = useTranslate();
   const { count } = useFormats();
-  const told = toldOf(tree);
-  if (told === null) return null;
-  const { path, directory } = told;
+  const summary = pickDirectory(tree);
+  if (summary === null) return null;
+  const { path, directory } = summary;
   const total = directory.total ?? 0;
   const isFiltered = filterOf(tree, path) !== '';
-  const isOtherwise = directory.order !== null && directory.order !== tree.order;
+  const isSortIgnored = directory.order !== null && directory.order !== tree.order;
   return (
     <div className="shrink-0 border-t border-line px-2.5 py-1 text-xs text-ink-3">
       <p className="flex justify-between gap-3">
@@ -23,18 +23,18 @@ export function TreeFooter({ tree }: { readonly tree: TreeState }) {
             : t('znodes.loaded', { loaded: count(loadedChildren(directory)), total: count(total) })}
         </span>
       </p>
-      {isOtherwise && <p>{t('tree.byName')}</p>}
+      {isSortIgnored && <p>{t('tree.byName')}</p>}
     </div>
   );
 }
 
 /** Picks the filtered znode, or else the expanded one with the most children. */
-function toldOf(tree: TreeState): { readonly path: string; readonly directory: Directory } | null {
-  let told: { path: string; directory: Directory } | null = null;
+function pickDirectory(tree: TreeState): { readonly path: string; readonly directory: Directory } | null {
+  let summary: { path: string; directory: Directory } | null = null;
   for (const [path, directory] of tree.directories) {
     if (!tree.expanded.has(path) || directory.total === null) continue;
     if (filterOf(tree, path) !== '') return { path, directory };
-    if (told === null || (told.directory.total ?? 0) < directory.total) told = { path, directory };
+    if (summary === null || (summary.directory.total ?? 0) < directory.total) summary = { path, directory };
   }
-  return told;
+  return summary;
 }

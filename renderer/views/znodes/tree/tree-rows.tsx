@@ -13,7 +13,7 @@ import { isPageWanted, pageSize } from '../../../store/tree-pages.ts';
 import type { TreeItem } from '../../../ui/tree-item.ts';
 import { useFormats } from '../../use-formats.ts';
 
-export interface PagePlace {
+export interface PageRef {
   readonly path: string;
   readonly page: number;
 }
@@ -25,20 +25,20 @@ export function pagesIn(
   tree: TreeState,
   layout: TreeLayout,
   { first, last }: { readonly first: number; readonly last: number },
-): readonly PagePlace[] {
-  const pages = new Map<string, PagePlace>();
+): readonly PageRef[] {
+  const pages = new Map<string, PageRef>();
   for (let row = first; row <= last; row += 1) {
-    const place = placeOf(rowAt(tree, layout, row), tree);
-    if (place !== null) pages.set(`${place.page} ${place.path}`, place);
+    const pageRef = pageOfRow(rowAt(tree, layout, row), tree);
+    if (pageRef !== null) pages.set(`${pageRef.page} ${pageRef.path}`, pageRef);
   }
   return [...pages.values()];
 }
 
-export function wantedPages(tree: TreeState, pages: readonly PagePlace[]): readonly PagePlace[] {
+export function pagesToLoad(tree: TreeState, pages: readonly PageRef[]): readonly PageRef[] {
   return pages.filter(({ path, page }) => isPageWanted(tree.directories.get(path), page));
 }
 
-function placeOf(row: TreeRow | null, tree: TreeState): PagePlace | null {
+function pageOfRow(row: TreeRow | null, tree: TreeState): PageRef | null {
   if (row === null) return null;
   switch (row.kind) {
     case 'znode':
@@ -52,7 +52,7 @@ function placeOf(row: TreeRow | null, tree: TreeState): PagePlace | null {
   }
 }
 
-export function itemOf(row: TreeRow | null, tree: TreeState, selected: string): TreeItem | null {
+export function toTreeItem(row: TreeRow | null, tree: TreeState, selected: string): TreeItem | null {
   if (row === null) return null;
   if (row.kind !== 'znode') {
     const position = row.kind === 'unloaded' ? row.position : 1;
@@ -68,7 +68,7 @@ export function itemOf(row: TreeRow | null, tree: TreeState, selected: string): 
     };
   }
   const isLeaf = row.path !== '/' && row.stat !== null && row.stat.numChildren === 0;
-  const chosen = tree.chosen.has(row.path);
+  const isChecked = tree.chosen.has(row.path);
   return {
     key: row.path,
     level: row.level,
@@ -76,8 +76,8 @@ export function itemOf(row: TreeRow | null, tree: TreeState, selected: string): 
     siblings: row.siblings,
     expanded: isLeaf && !row.expanded ? null : row.expanded,
     selected: row.path === selected,
-    chosen,
-    content: <ZnodeLabel row={row} isLeaf={isLeaf} chosen={chosen} order={tree.order} />,
+    chosen: isChecked,
+    content: <ZnodeLabel row={row} isLeaf={isLeaf} isChecked={isChecked} order={tree.order} />,
   };
 }
 
@@ -100,29 +100,29 @@ const kinds = {
 interface LabelProps {
   readonly row: ZnodeRow;
   readonly isLeaf: boolean;
-  readonly chosen: boolean;
+  readonly isChecked: boolean;
   readonly order: TreeState['order'];
 }
 
 /** Row objects are recreated on every scroll, so compare their fields to avoid re-rendering. */
-function isSameLabel(one: LabelProps, other: LabelProps): boolean {
-  const [a, b] = [one.row, other.row];
+function isSameLabel(previous: LabelProps, next: LabelProps): boolean {
+  const [a, b] = [previous.row, next.row];
   const isSameRow = a.path === b.path && a.stat === b.stat && a.nature === b.nature && a.mark === b.mark;
-  return isSameRow && one.isLeaf === other.isLeaf && one.chosen === other.chosen && one.order === other.order;
+  return isSameRow && previous.isLeaf === next.isLeaf && previous.isChecked === next.isChecked && previous.order === next.order;
 }
 
 const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
-  const { row, isLeaf, chosen } = props;
+  const { row, isLeaf, isChecked } = props;
   const t = useTranslate();
   const edited = useSelect((state) => state.drafts.has(row.path));
-  const isBeside = useSelect(({ selection }) => besides(selection).includes(row.path));
+  const isInOtherPane = useSelect(({ selection }) => besides(selection).includes(row.path));
   const kind = row.nature?.kind ?? (isEphemeral(row) ? 'ephemeral' : 'persistent');
   const { icon, label } = kinds[kind];
   const Icon = icon ?? (isLeaf ? File : Folder);
   const title = label === null ? undefined : t(label);
   return (
     <>
-      {chosen ? (
+      {isChecked ? (
         <CheckSquare size="0.875rem" className="shrink-0 text-accent" aria-hidden />
       ) : (
         <span title={title} className="shrink-0">
@@ -131,7 +131,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
       )}
       <span className="truncate">{row.name}</span>
       {title !== undefined && <span className="sr-only">{title}</span>}
-      {isBeside && (
+      {isInOtherPane && (
         <Columns2
           size="0.75rem"
           className="shrink-0 text-accent"
@@ -139,7 +139,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
           aria-label={t('panes.inOtherPane')}
         />
       )}
-      {row.mark !== null && <NewsDot mark={row.mark} />}
+      {row.mark !== null && <ChangeDot mark={row.mark} />}
       {(row.nature?.owner === 'silent' || row.nature?.owner === 'gone') && (
         <Unplug
           size="0.75rem"
@@ -151,7 +151,7 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
       {edited && (
         <Pencil size="0.75rem" className="shrink-0 text-warn" role="img" aria-label={t('znodes.unsaved')} />
       )}
-      <Figure row={row} order={props.order} />
+      <RowDetail row={row} order={props.order} />
     </>
   );
 }, isSameLabel);
@@ -161,7 +161,7 @@ function isEphemeral({ stat }: ZnodeRow): boolean {
 }
 
 /** Filled for a new znode, hollow for a changed one. */
-function NewsDot({ mark }: { readonly mark: NonNullable<ZnodeRow['mark']> }) {
+function ChangeDot({ mark }: { readonly mark: NonNullable<ZnodeRow['mark']> }) {
   const t = useTranslate();
   return (
     <span
@@ -178,7 +178,7 @@ function NewsDot({ mark }: { readonly mark: NonNullable<ZnodeRow['mark']> }) {
 }
 
 /** Shows the sort key, or the child count when sorting by name. */
-function Figure({ row, order }: { readonly row: ZnodeRow; readonly order: TreeState['order'] }) {
+function RowDetail({ row, order }: { readonly row: ZnodeRow; readonly order: TreeState['order'] }) {
   const t = useTranslate();
   const { count, bytes, clock } = useFormats();
   const { stat } = row;

@@ -11,7 +11,7 @@ import { TextInput } from '../../../ui/field.tsx';
 import { Menu, MenuChoice, MenuHeading, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-const filterPauseMs = 150;
+const filterDebounceMs = 150;
 
 export function TreeToolbar() {
   const t = useTranslate();
@@ -36,7 +36,7 @@ export function TreeToolbar() {
             { value: 'changed', label: t('tree.order.changed') },
             { value: 'size', label: t('tree.order.size') },
           ]}
-          onChoose={(chosen) => tell({ kind: 'tree.ordered', order: childOrder.parse(chosen) })}
+          onChoose={(selected) => tell({ kind: 'tree.ordered', order: childOrder.parse(selected) })}
         />
         <MenuSeparator />
         <MenuItem
@@ -66,17 +66,17 @@ function FilterField() {
   const isOpen = useSelect((state) => state.tree.expanded.has(selected));
   // An active filter keeps its path when the selection changes.
   const path = filter?.path ?? (isOpen ? selected : parentPath(selected));
-  const [typed, setTyped] = useState(filter?.text ?? '');
-  const known = filter?.text ?? '';
-  useEffect(() => setTyped(known), [known]);
+  const [input, setInput] = useState(filter?.text ?? '');
+  const appliedText = filter?.text ?? '';
+  useEffect(() => setInput(appliedText), [appliedText]);
   useEffect(() => {
-    if (typed === known) return;
+    if (input === appliedText) return;
     const timer = setTimeout(
-      () => tell({ kind: 'tree.filtered', filter: typed === '' ? null : { path, text: typed } }),
-      filterPauseMs,
+      () => tell({ kind: 'tree.filtered', filter: input === '' ? null : { path, text: input } }),
+      filterDebounceMs,
     );
     return () => clearTimeout(timer);
-  }, [typed, known, path, tell]);
+  }, [input, appliedText, path, tell]);
   const name = path === '/' ? '/' : baseName(path);
   return (
     <div className="relative min-w-0 grow">
@@ -85,20 +85,20 @@ function FilterField() {
         aria-label={t('tree.filter', { name })}
         placeholder={t('tree.filter', { name })}
         title={path}
-        value={typed}
-        onChange={({ target }) => setTyped(target.value)}
+        value={input}
+        onChange={({ target }) => setInput(target.value)}
         onKeyDown={(event) => {
-          if (event.key !== 'Escape' || typed === '') return;
+          if (event.key !== 'Escape' || input === '') return;
           event.stopPropagation();
-          setTyped('');
+          setInput('');
         }}
         className="w-full pr-7 text-xs"
       />
-      {typed !== '' && (
+      {input !== '' && (
         <button
           type="button"
           aria-label={t('tree.filterClear')}
-          onClick={() => setTyped('')}
+          onClick={() => setInput('')}
           className="absolute top-1 right-1 flex size-5 items-center justify-center rounded text-ink-3 hover:bg-hover hover:text-ink"
         >
           <X size="0.75rem" aria-hidden />

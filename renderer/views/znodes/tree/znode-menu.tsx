@@ -24,40 +24,40 @@ import { useCan } from '../../use-can.ts';
 import { usePanes } from '../panes/use-panes.ts';
 import { useTreeTasks } from '../works/tree-tasks.tsx';
 
-export interface AskedMenu {
+export interface MenuTarget {
   readonly path: string;
-  readonly at: { readonly x: number; readonly y: number };
+  readonly position: { readonly x: number; readonly y: number };
 }
 
 const icon = { size: '0.875rem', 'aria-hidden': true } as const;
 
 export function ZnodeMenu(props: {
-  readonly asked: AskedMenu | null;
+  readonly target: MenuTarget | null;
   readonly returnTo: RefObject<HTMLElement | null>;
   readonly onClose: () => void;
 }) {
   const t = useTranslate();
   const { tell, copyText } = useOperations();
-  const { begin } = useTreeTasks();
+  const { startTask } = useTreeTasks();
   const { open } = usePanes();
   const places = useSelect((state) => state.places);
-  const chosen = useSelect((state) => state.tree.chosen);
-  const travels = useCan('copies');
-  if (props.asked === null) return null;
-  const { path, at } = props.asked;
-  const isOwn = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
+  const selected = useSelect((state) => state.tree.chosen);
+  const canTransfer = useCan('copies');
+  if (props.target === null) return null;
+  const { path, position } = props.target;
+  const isReserved = path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/');
   const isFavourite = places.favourites.some((favourite) => favourite.path === path);
   // On a selected znode, Delete applies to the whole selection.
-  const doomed = chosen.has(path) ? [...chosen] : [path];
+  const pathsToDelete = selected.has(path) ? [...selected] : [path];
   return (
-    <MenuAt at={at} returnTo={props.returnTo} onClose={props.onClose}>
+    <MenuAt at={position} returnTo={props.returnTo} onClose={props.onClose}>
       <MenuItem
         icon={<SquareCheckBig {...icon} />}
-        label={t(chosen.has(path) ? 'tree.deselect' : 'tree.select')}
+        label={t(selected.has(path) ? 'tree.deselect' : 'tree.select')}
         hint={t('tree.spaceKey')}
         disabled={path === '/'}
         onSelect={() => {
-          const paths = new Set(chosen);
+          const paths = new Set(selected);
           if (!paths.delete(path)) paths.add(path);
           tell({ kind: 'tree.chosen', paths });
         }}
@@ -73,10 +73,10 @@ export function ZnodeMenu(props: {
         icon={<FilePlus2 {...icon} />}
         changes
         label={t('znode.create')}
-        onSelect={() => begin({ kind: 'create', path })}
+        onSelect={() => startTask({ kind: 'create', path })}
       />
       <MenuSeparator />
-      {travels && <TravelItems path={path} isOwn={isOwn} />}
+      {canTransfer && <TransferItems path={path} isReserved={isReserved} />}
       <MenuItem
         icon={<ClipboardCopy {...icon} />}
         label={t('znode.copyPath')}
@@ -92,51 +92,51 @@ export function ZnodeMenu(props: {
       <MenuItem
         icon={<FolderInput {...icon} />}
         label={t('tree.searchHere')}
-        onSelect={() => begin({ kind: 'search', path })}
+        onSelect={() => startTask({ kind: 'search', path })}
       />
       <MenuSeparator />
       <MenuItem
         icon={<Trash2 {...icon} />}
         tone="danger"
         changes
-        label={doomed.length > 1 ? t('tree.deleteSelected', { count: doomed.length }) : t('tree.delete')}
-        disabled={isOwn}
-        onSelect={() => begin({ kind: 'delete', paths: doomed })}
+        label={pathsToDelete.length > 1 ? t('tree.deleteSelected', { count: pathsToDelete.length }) : t('tree.delete')}
+        disabled={isReserved}
+        onSelect={() => startTask({ kind: 'delete', paths: pathsToDelete })}
       />
     </MenuAt>
   );
 }
 
-function TravelItems({ path, isOwn }: { readonly path: string; readonly isOwn: boolean }) {
+function TransferItems({ path, isReserved }: { readonly path: string; readonly isReserved: boolean }) {
   const t = useTranslate();
-  const { begin } = useTreeTasks();
+  const { startTask } = useTreeTasks();
   return (
     <>
       <MenuItem
         icon={<PencilLine {...icon} />}
         changes
         label={t('tree.rename')}
-        disabled={isOwn}
-        onSelect={() => begin({ kind: 'copy', path, aim: 'move' })}
+        disabled={isReserved}
+        onSelect={() => startTask({ kind: 'copy', path, mode: 'move' })}
       />
       <MenuItem
         icon={<CopyPlus {...icon} />}
         changes
         label={t('tree.duplicate')}
-        disabled={isOwn}
-        onSelect={() => begin({ kind: 'copy', path, aim: 'copy' })}
+        disabled={isReserved}
+        onSelect={() => startTask({ kind: 'copy', path, mode: 'copy' })}
       />
       <MenuSeparator />
       <MenuItem
         icon={<Download {...icon} />}
         label={t('tree.download')}
-        onSelect={() => begin({ kind: 'download', paths: [path] })}
+        onSelect={() => startTask({ kind: 'download', paths: [path] })}
       />
       <MenuItem
         icon={<Upload {...icon} />}
         changes
         label={t('tree.import')}
-        onSelect={() => begin({ kind: 'import', path })}
+        onSelect={() => startTask({ kind: 'import', path })}
       />
       <MenuSeparator />
     </>

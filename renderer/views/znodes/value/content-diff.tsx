@@ -24,16 +24,16 @@ export function ContentDiff(props: {
   const t = useTranslate();
   const phrases = useEditorPhrases();
   const [layout, setLayout] = useState<DiffLayout>('unified');
-  const [wantsLines, setWantsLines] = useState<boolean | null>(null);
+  const [formatOverride, setFormatOverride] = useState<boolean | null>(null);
   const { before, after } = props;
   const exact = useMemo(
     () => comparableTexts(before.content, after.content),
     [before.content, after.content],
   );
-  const inLines = useMemo(() => jsonInLines(exact), [exact]);
+  const formatted = useMemo(() => formatJsonPair(exact), [exact]);
   // Format single-line JSON by default, since a line diff would mark all of it as changed.
-  const isInLines = inLines !== null && (wantsLines ?? !exact.before.trimEnd().includes('\n'));
-  const texts = isInLines ? inLines : exact;
+  const isFormatted = formatted !== null && (formatOverride ?? !exact.before.trimEnd().includes('\n'));
+  const texts = isFormatted ? formatted : exact;
   const language = after.content.kind === 'text' ? guessLanguage(after.content.text) : 'text';
   if (texts.before === texts.after) return <p className="text-ink-2">{t('diff.same')}</p>;
   return (
@@ -43,7 +43,7 @@ export function ContentDiff(props: {
           − {before.label} <span aria-hidden>·</span> + {after.label}
         </span>
         <span className="ml-auto flex items-center gap-3">
-          {inLines !== null && <Switch label={t('value.format')} on={isInLines} onChange={setWantsLines} />}
+          {formatted !== null && <Switch label={t('value.format')} on={isFormatted} onChange={setFormatOverride} />}
           <Segmented<DiffLayout>
             label={t('diff.layout')}
             value={layout}
@@ -71,14 +71,14 @@ export function ContentDiff(props: {
 }
 
 /** Formatting more characters than this causes a noticeable delay. */
-const laidOutMax = 200_000;
+const formatLengthMax = 200_000;
 
 /**
  * Returns null if either side is not JSON, or if formatting would change nothing or hide a whitespace-only
  * change.
  */
-function jsonInLines({ before, after }: ComparableTexts): ComparableTexts | null {
-  if (before.length + after.length > laidOutMax) return null;
+function formatJsonPair({ before, after }: ComparableTexts): ComparableTexts | null {
+  if (before.length + after.length > formatLengthMax) return null;
   const [first, second] = [prettyJson(before), prettyJson(after)];
   if (first === null || second === null || first === second) return null;
   return first === before && second === after ? null : { before: first, after: second };

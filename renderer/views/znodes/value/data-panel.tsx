@@ -2,12 +2,12 @@
 import type { ZnodeValue } from '../../../../cluster/api/znode.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Message } from '../../../ui/message.tsx';
-import { useOpenedValue } from './use-opened-value.ts';
+import { useDecodedValue } from './use-opened-value.ts';
 import { ValueViewer } from './value-viewer.tsx';
 
 export function DataPanel({ value }: { readonly value: ZnodeValue }) {
   const t = useTranslate();
-  const opened = useOpenedValue(value);
+  const opened = useDecodedValue(value);
   if (opened === null) return <Message kind="waiting" title={t('value.decompressing')} />;
   return <ValueViewer key={value.path} opened={opened} />;
 }

@@ -3,12 +3,12 @@ import { useMemo } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { HexWords } from '../../../ui/hex-status.tsx';
 
-export function useHexWords(): HexWords {
+export function useHexLabels(): HexWords {
   const t = useTranslate();
   return useMemo(
     () => ({
-      place: ({ at, byte }) => {
-        const offset = `0x${at.toString(16)}`;
+      place: ({ at: index, byte }) => {
+        const offset = `0x${index.toString(16)}`;
         if (byte === null) return t('hex.end', { offset });
         return t('hex.position', { offset, byte: byte.toString(16).padStart(2, '0'), decimal: byte });
       },

@@ -11,7 +11,7 @@ import { IconButton } from '../../../ui/button.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../../ui/menu.tsx';
 import { useOperations } from '../../operations-context.tsx';
 
-export function TakeMenu(props: { readonly opened: OpenedValue; readonly content: Content }) {
+export function CopyMenu(props: { readonly opened: OpenedValue; readonly content: Content }) {
   const t = useTranslate();
   const { copyText } = useOperations();
   const [copied, setCopied] = useState(false);

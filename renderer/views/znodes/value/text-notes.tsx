@@ -12,59 +12,59 @@ const languageNames = { json: 'JSON', yaml: 'YAML', xml: 'XML', text: '' } as co
 
 /** The check is deferred so that large values do not slow typing. */
 export function useSyntaxProblem(text: string, language: ValueLanguage): SyntaxProblem | null {
-  const settled = useDeferredValue(text);
-  return useMemo(() => syntaxProblem(settled, language), [settled, language]);
+  const deferredText = useDeferredValue(text);
+  return useMemo(() => syntaxProblem(deferredText, language), [deferredText, language]);
 }
 
-export function TextNotes(props: {
+export function TextDiagnostics(props: {
   readonly text: string;
   readonly language: ValueLanguage;
   readonly problem: SyntaxProblem | null;
-  readonly onGo: (place: EditorPlace) => void;
+  readonly onJump: (position: EditorPlace) => void;
 }) {
   const t = useTranslate();
-  const settled = useDeferredValue(props.text);
-  const invisible = useMemo(() => invisibleIn(settled), [settled]);
+  const deferredText = useDeferredValue(props.text);
+  const invisible = useMemo(() => invisibleIn(deferredText), [deferredText]);
   const { language, problem } = props;
-  const isUnchecked = settled.length > checkedCharactersMax[language];
+  const isUnchecked = deferredText.length > checkedCharactersMax[language];
   if (problem === null && invisible.length === 0 && !isUnchecked) return null;
   return (
     <ul role="status" className="flex shrink-0 flex-col gap-0.5 text-xs">
       {problem !== null && (
         <li className="text-bad">
-          <PlaceButton place={problem} onGo={props.onGo}>
+          <JumpButton position={problem} onJump={props.onJump}>
             {t('syntax.position', {
               language: languageNames[language],
               line: problem.line,
               column: problem.column,
             })}
-          </PlaceButton>{' '}
-          <SyntaxWords problem={problem} />
+          </JumpButton>{' '}
+          <SyntaxMessage problem={problem} />
         </li>
       )}
       {isUnchecked && <li className="text-ink-3">{t('syntax.tooLarge')}</li>}
       {invisible.map(({ kind, count, line }) => (
         <li key={kind} className="text-warn">
-          <PlaceButton place={{ line, column: 1 }} onGo={props.onGo}>
+          <JumpButton position={{ line, column: 1 }} onJump={props.onJump}>
             {t('invisible.position', { line })}
-          </PlaceButton>{' '}
-          {invisibleWords(t, kind, count)}
+          </JumpButton>{' '}
+          {describeInvisible(t, kind, count)}
         </li>
       ))}
     </ul>
   );
 }
 
-function PlaceButton(props: {
-  readonly place: EditorPlace;
-  readonly onGo: (place: EditorPlace) => void;
+function JumpButton(props: {
+  readonly position: EditorPlace;
+  readonly onJump: (position: EditorPlace) => void;
   readonly children: string;
 }) {
-  const { line, column } = props.place;
+  const { line, column } = props.position;
   return (
     <button
       type="button"
-      onClick={() => props.onGo({ line, column })}
+      onClick={() => props.onJump({ line, column })}
       className="rounded-sm font-medium underline underline-offset-2"
     >
       {props.children}
@@ -72,7 +72,7 @@ function PlaceButton(props: {
   );
 }
 
-function SyntaxWords({ problem: { what } }: { readonly problem: SyntaxProblem }) {
+function SyntaxMessage({ problem: { what } }: { readonly problem: SyntaxProblem }) {
   const t = useTranslate();
   switch (what.kind) {
     case 'ends':
@@ -84,7 +84,7 @@ function SyntaxWords({ problem: { what } }: { readonly problem: SyntaxProblem })
   }
 }
 
-function invisibleWords(t: Translate, kind: InvisibleKind, count: number): string {
+function describeInvisible(t: Translate, kind: InvisibleKind, count: number): string {
   switch (kind) {
     case 'byteOrderMark':
       return t('invisible.byteOrderMark');

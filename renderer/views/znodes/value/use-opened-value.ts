@@ -6,25 +6,25 @@ import { decodeBytes } from '../../../format/bytes.ts';
 import { packingOf } from '../../../format/packing.ts';
 import type { OpenedValue } from '../../../store/opened-value.ts';
 
-export function useOpenedValue(value: ZnodeValue): OpenedValue | null {
+export function useDecodedValue(value: ZnodeValue): OpenedValue | null {
   const { base64, length } = value.data;
   const raw = useMemo(() => decodeBytes({ base64, length }), [base64, length]);
-  const isPacked = useMemo(() => packingOf(raw) !== null, [raw]);
-  const [unpacked, setUnpacked] = useState<OpenedValue | null>(null);
+  const isCompressed = useMemo(() => packingOf(raw) !== null, [raw]);
+  const [decompressed, setDecompressed] = useState<OpenedValue | null>(null);
 
   useEffect(() => {
-    if (!isPacked) return;
-    let isWanted = true;
+    if (!isCompressed) return;
+    let isCurrent = true;
     void openValue(value).then((opened) => {
-      if (isWanted) setUnpacked(opened);
+      if (isCurrent) setDecompressed(opened);
     });
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
-  }, [value, isPacked]);
+  }, [value, isCompressed]);
 
   return useMemo(() => {
-    if (!isPacked) return { value, packing: null, bytes: raw };
-    return unpacked?.value.data.base64 === base64 ? { ...unpacked, value } : null;
-  }, [isPacked, unpacked, value, raw, base64]);
+    if (!isCompressed) return { value, packing: null, bytes: raw };
+    return decompressed?.value.data.base64 === base64 ? { ...decompressed, value } : null;
+  }, [isCompressed, decompressed, value, raw, base64]);
 }

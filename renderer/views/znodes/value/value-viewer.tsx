@@ -11,10 +11,10 @@ import { CodeEditor, type EditorPlace } from '../../../ui/code-editor.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { Switch } from '../../../ui/switch.tsx';
 import { useOperations } from '../../operations-context.tsx';
-import { ContentFacts } from './content-facts.tsx';
-import { useHexWords } from './hex-words.ts';
-import { TakeMenu } from './take-menu.tsx';
-import { TextNotes, useSyntaxProblem } from './text-notes.tsx';
+import { ContentSummary } from './content-facts.tsx';
+import { useHexLabels } from './hex-words.ts';
+import { CopyMenu } from './take-menu.tsx';
+import { TextDiagnostics, useSyntaxProblem } from './text-notes.tsx';
 import { UploadButton } from './upload-button.tsx';
 import { useEditorPhrases } from './use-editor-phrases.ts';
 import { ViewPicker } from './view-picker.tsx';
@@ -24,18 +24,18 @@ export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
   const { tell } = useOperations();
   const { bytes, packing, value } = opened;
   const text = useMemo(() => textContent(bytes), [bytes]);
-  const usual = useMemo(() => usualView(contentOf(bytes)), [bytes]);
-  const [chosen, choose] = useState<ValueView | null>(null);
-  const view = text === null ? 'hex' : (chosen ?? usual);
+  const detectedView = useMemo(() => usualView(contentOf(bytes)), [bytes]);
+  const [selected, setSelected] = useState<ValueView | null>(null);
+  const view = text === null ? 'hex' : (selected ?? detectedView);
   const content: Content = view === 'hex' || text === null ? { kind: 'bytes', bytes } : text;
-  const foreign = foreignFormat(bytes);
-  const words = useHexWords();
+  const detectedFormat = foreignFormat(bytes);
+  const hexLabels = useHexLabels();
   return (
     <div className="flex min-h-0 grow flex-col gap-2 p-3">
       <div className="flex shrink-0 flex-wrap items-center gap-2">
-        <ViewPicker view={view} isText={text !== null} onChoose={choose} />
+        <ViewPicker view={view} isText={text !== null} onChoose={setSelected} />
         <span className="ml-auto flex items-center gap-0.5">
-          <TakeMenu opened={opened} content={text ?? content} />
+          <CopyMenu opened={opened} content={text ?? content} />
           <UploadButton
             onBytes={(uploaded) => tell({ kind: 'edit.begun', base: opened, content: contentOf(uploaded) })}
           />
@@ -44,20 +44,20 @@ export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
       {bytes.length === 0 && <p className="text-ink-3">{t('znode.dataEmpty')}</p>}
       {text === null && (
         <p className="text-xs text-ink-3">
-          {foreign === null ? t('value.notText') : t('value.binaryFormat', { format: foreign })}
+          {detectedFormat === null ? t('value.notText') : t('value.binaryFormat', { format: detectedFormat })}
         </p>
       )}
       {bytes.length > 0 && content.kind === 'bytes' && (
-        <HexEditor label={t('znode.view.hex')} bytes={bytes} words={words} />
+        <HexEditor label={t('znode.view.hex')} bytes={bytes} words={hexLabels} />
       )}
       {bytes.length > 0 && content.kind === 'text' && view !== 'hex' && (
         <TextViewer key={value.path} text={content.text} view={view} />
       )}
-      <ContentFacts
+      <ContentSummary
         content={content}
         sizeBytes={bytes.length}
         packing={packing}
-        packedBytes={value.data.length}
+        compressedBytes={value.data.length}
         editing={content.kind === 'text' ? t('value.editableText') : t('value.editableBytes')}
       />
     </div>
@@ -65,33 +65,33 @@ export function ValueViewer({ opened }: { readonly opened: OpenedValue }) {
 }
 
 /** JSON with a longer line is formatted by default. */
-const readableLine = 160;
+const lineLengthMax = 160;
 
 function TextViewer({ text, view }: { readonly text: string; readonly view: Exclude<ValueView, 'hex'> }) {
   const t = useTranslate();
   const phrases = useEditorPhrases();
-  const [place, setPlace] = useState<EditorPlace | null>(null);
+  const [position, setPosition] = useState<EditorPlace | null>(null);
   const problem = useSyntaxProblem(text, view);
-  const isLong = useMemo(() => text.split('\n').some((line) => line.length > readableLine), [text]);
-  const [wantsLayout, setWantsLayout] = useState<boolean | null>(null);
-  const canLayOut = view === 'json' && problem === null;
-  const isLaidOut = canLayOut && (wantsLayout ?? (isLong || !text.trimEnd().includes('\n')));
-  const shown = useMemo(() => (isLaidOut ? (prettyJson(text) ?? text) : text), [isLaidOut, text]);
+  const isLong = useMemo(() => text.split('\n').some((line) => line.length > lineLengthMax), [text]);
+  const [formatOverride, setFormatOverride] = useState<boolean | null>(null);
+  const canFormat = view === 'json' && problem === null;
+  const isFormatted = canFormat && (formatOverride ?? (isLong || !text.trimEnd().includes('\n')));
+  const displayText = useMemo(() => (isFormatted ? (prettyJson(text) ?? text) : text), [isFormatted, text]);
   return (
     <>
-      {canLayOut && (
+      {canFormat && (
         <div className="flex shrink-0 items-center gap-2 text-xs text-ink-3">
-          <Switch label={t('value.format')} on={isLaidOut} onChange={setWantsLayout} />
-          {isLaidOut && shown !== text && t('value.formatted')}
+          <Switch label={t('value.format')} on={isFormatted} onChange={setFormatOverride} />
+          {isFormatted && displayText !== text && t('value.formatted')}
         </div>
       )}
-      <TextNotes text={text} language={view} problem={problem} onGo={setPlace} />
+      <TextDiagnostics text={text} language={view} problem={problem} onJump={setPosition} />
       <CodeEditor
         label={t('value.data')}
-        value={shown}
+        value={displayText}
         language={view}
         problemLine={problem?.line ?? null}
-        place={place}
+        place={position}
         phrases={phrases}
       />
     </>

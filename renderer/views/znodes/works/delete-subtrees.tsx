@@ -18,7 +18,7 @@ import { useCommand } from '../../use-command.ts';
 import { useFormats } from '../../use-formats.ts';
 
 /** The backup option is preselected for at least this many znodes. */
-const backupFrom = 100;
+const backupThreshold = 100;
 
 interface Props {
   readonly paths: readonly string[];
@@ -28,8 +28,8 @@ interface Props {
 export function DeleteSubtrees({ paths, onClose }: Props) {
   const t = useTranslate();
   const { state, give } = useCommand('tree.survey');
-  const question = paths.join('\n');
-  useEffect(() => void give({ paths: question.split('\n') }), [give, question]);
+  const pathsKey = paths.join('\n');
+  useEffect(() => void give({ paths: pathsKey.split('\n') }), [give, pathsKey]);
   return (
     <CommandAnswer state={state} waiting={t('delete.counting')}>
       {(survey) => <Confirm survey={survey} paths={paths} onClose={onClose} />}
@@ -43,32 +43,32 @@ function Confirm({ survey, paths, onClose }: Props & { readonly survey: SubtreeS
   const { beginWork, go, tell } = useOperations();
   const selected = useSelect(selectPath);
   const hasBackups = useCan('copies');
-  const [withBackup, setWithBackup] = useState(hasBackups && survey.znodes >= backupFrom);
+  const [withBackup, setWithBackup] = useState(hasBackups && survey.znodes >= backupThreshold);
   const { znodes } = survey;
-  const [only] = paths.length === 1 ? paths : [];
+  const [singlePath] = paths.length === 1 ? paths : [];
   if (znodes === 0) return <p>{t('delete.nothing')}</p>;
   const confirm = () => {
     void beginWork({ kind: 'delete', paths: [...paths], seen: survey.zxid, withBackup });
     tell({ kind: 'tree.chosen', paths: new Set() });
-    const above = paths.find((path) => selected === path || selected.startsWith(`${path}/`));
-    if (above !== undefined) go({ screen: 'znodes', path: parentPath(above) });
+    const deletedAncestor = paths.find((path) => selected === path || selected.startsWith(`${path}/`));
+    if (deletedAncestor !== undefined) go({ screen: 'znodes', path: parentPath(deletedAncestor) });
     onClose();
   };
   return (
     <div className="flex flex-col gap-3">
       <p className="font-medium">{t('delete.counted', { count: znodes })}</p>
       <Paths survey={survey} />
-      <Facts survey={survey} />
+      <Summary survey={survey} />
       <p className="text-ink-2">{t('delete.subtreeHelp')}</p>
       {hasBackups && (
         <Checkbox label={t('delete.withBackup')} checked={withBackup} onChange={setWithBackup} />
       )}
       <ConfirmPhrase
-        phrase={only ?? String(znodes)}
+        phrase={singlePath ?? String(znodes)}
         request={
-          only === undefined
+          singlePath === undefined
             ? t('delete.typeCount', { count: String(znodes) })
-            : t('delete.typePath', { path: only })
+            : t('delete.typePath', { path: singlePath })
         }
         action={t('delete.submitMany', { count: znodes })}
         onConfirm={confirm}
@@ -109,15 +109,15 @@ function Paths({ survey }: { readonly survey: SubtreeSurvey }) {
   );
 }
 
-function Facts({ survey }: { readonly survey: SubtreeSurvey }) {
+function Summary({ survey }: { readonly survey: SubtreeSurvey }) {
   const t = useTranslate();
   const { bytes } = useFormats();
   const { ephemerals, guarded, owners, ownersTotal } = survey;
   const facts: Fact[] = [{ name: t('delete.size'), value: bytes(survey.dataBytes) }];
   if (ephemerals > 0) {
-    const named = owners.map(({ session }) => hexId(session)).join(', ');
+    const sessionIds = owners.map(({ session }) => hexId(session)).join(', ');
     const more = ownersTotal - owners.length;
-    const sessions = more > 0 ? `${named} +${more}` : named;
+    const sessions = more > 0 ? `${sessionIds} +${more}` : sessionIds;
     facts.push({
       name: t('delete.ephemerals'),
       value: t('delete.ephemeralsOf', { count: ephemerals, sessions }),

@@ -2,14 +2,14 @@
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
 import { CreateDialog } from '../create/create-dialog.tsx';
 import { DeleteManyDialog } from '../delete-dialog.tsx';
-import { DownloadDialog } from '../travel/download-dialog.tsx';
+import { ExportDialog } from '../travel/download-dialog.tsx';
 import { ImportDialog } from '../travel/import-dialog.tsx';
 import { CopyDialog } from '../travel/move-dialog.tsx';
 
 export type TreeTask =
   | { readonly kind: 'create'; readonly path: string }
   | { readonly kind: 'delete'; readonly paths: readonly string[] }
-  | { readonly kind: 'copy'; readonly path: string; readonly aim: 'copy' | 'move' }
+  | { readonly kind: 'copy'; readonly path: string; readonly mode: 'copy' | 'move' }
   | { readonly kind: 'import'; readonly path: string }
   | { readonly kind: 'download'; readonly paths: readonly string[] }
   | { readonly kind: 'search'; readonly path: string };
@@ -17,10 +17,10 @@ export type TreeTask =
 export type SidePanel = 'tree' | 'search';
 
 interface TreeTasks {
-  readonly begin: (task: TreeTask) => void;
+  readonly startTask: (task: TreeTask) => void;
   readonly panel: SidePanel;
   readonly show: (panel: SidePanel) => void;
-  readonly searchBelow: string;
+  readonly searchRoot: string;
 }
 
 const TreeTasksContext = createContext<TreeTasks | null>(null);
@@ -28,19 +28,19 @@ const TreeTasksContext = createContext<TreeTasks | null>(null);
 export function TreeTasksProvider({ children }: { readonly children: ReactNode }) {
   const [task, setTask] = useState<TreeTask | null>(null);
   const [panel, show] = useState<SidePanel>('tree');
-  const [searchBelow, setSearchBelow] = useState('/');
+  const [searchRoot, setSearchRoot] = useState('/');
   const tasks = useMemo<TreeTasks>(
     () => ({
       panel,
       show,
-      searchBelow,
-      begin(next) {
+      searchRoot,
+      startTask(next) {
         if (next.kind !== 'search') return setTask(next);
-        setSearchBelow(next.path);
+        setSearchRoot(next.path);
         show('search');
       },
     }),
-    [panel, searchBelow],
+    [panel, searchRoot],
   );
   return (
     <TreeTasksContext value={tasks}>
@@ -63,11 +63,11 @@ function TaskDialog({ task, onClose }: { readonly task: TreeTask; readonly onClo
     case 'delete':
       return <DeleteManyDialog paths={task.paths} onClose={onClose} />;
     case 'copy':
-      return <CopyDialog path={task.path} aim={task.aim} onClose={onClose} />;
+      return <CopyDialog path={task.path} mode={task.mode} onClose={onClose} />;
     case 'import':
       return <ImportDialog path={task.path} onClose={onClose} />;
     case 'download':
-      return <DownloadDialog paths={task.paths} onClose={onClose} />;
+      return <ExportDialog paths={task.paths} onClose={onClose} />;
     case 'search':
       return null;
   }

@@ -7,7 +7,7 @@ import { FailureText } from '../../failure-text.tsx';
 import { LostCounters } from '../../lost-counters.tsx';
 import { useCommand } from '../../use-command.ts';
 
-export function WorkResult({ work, view }: { readonly work: TreeWork; readonly view: WorkView }) {
+export function JobResult({ job, view }: { readonly job: TreeWork; readonly view: WorkView }) {
   const t = useTranslate();
   const { outcome, error, state } = view;
   return (
@@ -18,11 +18,11 @@ export function WorkResult({ work, view }: { readonly work: TreeWork; readonly v
           <FailureText failure={error} />
         </div>
       )}
-      {outcome?.kind === 'delete' && work.kind === 'delete' && (
+      {outcome?.kind === 'delete' && job.kind === 'delete' && (
         <>
           <Deleted deletion={outcome} />
           {outcome.backup !== null && <BackupLink name={outcome.backup} />}
-          {outcome.deleted > 0 && <BringBack work={work} />}
+          {outcome.deleted > 0 && <RestoreButton job={job} />}
         </>
       )}
       {outcome?.kind === 'written' && (
@@ -39,14 +39,14 @@ export function WorkResult({ work, view }: { readonly work: TreeWork; readonly v
           </p>
           <LostCounters difference={outcome.plan.difference} />
           {outcome.before !== null && <BackupLink name={outcome.before} />}
-          {work.kind === 'copy' && work.move && <SourceFate source={outcome.source} />}
+          {job.kind === 'copy' && job.move && <SourceResult source={outcome.source} />}
         </>
       )}
     </div>
   );
 }
 
-function SourceFate({ source }: { readonly source: Deletion | null }) {
+function SourceResult({ source }: { readonly source: Deletion | null }) {
   const t = useTranslate();
   if (source === null) return <p className="text-warn">{t('bulk.sourceKept')}</p>;
   return source.left === 0 ? <p>{t('bulk.sourceDeleted')}</p> : <Deleted deletion={source} />;
@@ -101,14 +101,14 @@ function BackupLink({ name }: { readonly name: string }) {
  * Restores the subtrees from the log as of the delete preview (`seen` is its zxid). Znodes recreated since
  * are kept.
  */
-function BringBack({ work }: { readonly work: Extract<TreeWork, { readonly kind: 'delete' }> }) {
+function RestoreButton({ job }: { readonly job: Extract<TreeWork, { readonly kind: 'delete' }> }) {
   const t = useTranslate();
   const { state, give } = useCommand('backup.restore');
-  const bringBack = async () => {
-    for (const path of work.paths) {
-      const wish = { backup: null, upTo: work.seen, path, existing: 'keep', confirm: null } as const;
-      const brought = await give(wish);
-      if (!brought.ok) return;
+  const restore = async () => {
+    for (const path of job.paths) {
+      const options = { backup: null, upTo: job.seen, path, existing: 'keep', confirm: null } as const;
+      const restored = await give(options);
+      if (!restored.ok) return;
     }
   };
   if (state.kind === 'done') return <p className="text-ok">{t('bulk.restored')}</p>;
@@ -118,7 +118,7 @@ function BringBack({ work }: { readonly work: Extract<TreeWork, { readonly kind:
         changes
         disabled={state.kind === 'running'}
         className="self-start"
-        onClick={() => void bringBack()}
+        onClick={() => void restore()}
       >
         {t(state.kind === 'running' ? 'bulk.restoring' : 'bulk.restore')}
       </Button>

@@ -10,33 +10,33 @@ import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useFormats } from '../../use-formats.ts';
-import { WorkResult } from './work-result.tsx';
+import { JobResult } from './work-result.tsx';
 
-export function WorkStrip() {
+export function JobList() {
   const t = useTranslate();
-  const works = useSelect((state) => state.treeWorks.works);
-  if (works.length === 0) return null;
+  const jobs = useSelect((state) => state.treeWorks.works);
+  if (jobs.length === 0) return null;
   return (
     <section
-      aria-label={t('work.list')}
+      aria-label={t('bulk.list')}
       className="flex max-h-[45%] shrink-0 flex-col overflow-y-auto border-t border-line"
     >
-      {works.map((work) => (
-        <WorkCard key={work.id} work={work} />
+      {jobs.map((job) => (
+        <JobCard key={job.id} job={job} />
       ))}
     </section>
   );
 }
 
-function WorkCard({ work }: { readonly work: FollowedWork }) {
+function JobCard({ job }: { readonly job: FollowedWork }) {
   const t = useTranslate();
   const { tell } = useOperations();
-  const { id, view, failure } = work;
+  const { id, view, failure } = job;
   const isOver = view !== null && view.state !== 'running';
   return (
     <article className="flex flex-col gap-1.5 border-b border-line px-2.5 py-2 text-sm last:border-b-0">
       <header className="flex items-start justify-between gap-2">
-        <h3 className="min-w-0 font-medium break-words">{titleOf(work.work, t)}</h3>
+        <h3 className="min-w-0 font-medium break-words">{jobTitle(job.work, t)}</h3>
         {(isOver || failure !== null) && (
           <IconButton
             label={t('common.dismiss')}
@@ -47,8 +47,8 @@ function WorkCard({ work }: { readonly work: FollowedWork }) {
           </IconButton>
         )}
       </header>
-      {isOver && <WorkResult work={work.work} view={view} />}
-      {!isOver && !isRefused(work) && <Running work={work} />}
+      {isOver && <JobResult job={job.work} view={view} />}
+      {!isOver && !isRefused(job) && <JobProgress job={job} />}
       {failure !== null && (
         <div role="alert" className="text-warn">
           <FailureText failure={failure} />
@@ -58,7 +58,7 @@ function WorkCard({ work }: { readonly work: FollowedWork }) {
   );
 }
 
-function Running({ work: { id, view } }: { readonly work: FollowedWork }) {
+function JobProgress({ job: { id, view } }: { readonly job: FollowedWork }) {
   const t = useTranslate();
   const { count } = useFormats();
   const { stopWork } = useOperations();
@@ -86,17 +86,17 @@ export const stepLabels = {
   deleting: 'bulk.deleting',
 } as const;
 
-function titleOf(work: TreeWork, t: Translate): string {
-  switch (work.kind) {
+function jobTitle(job: TreeWork, t: Translate): string {
+  switch (job.kind) {
     case 'delete': {
-      const [path = '/'] = work.paths;
-      return work.paths.length === 1
+      const [path = '/'] = job.paths;
+      return job.paths.length === 1
         ? t('bulk.delete', { path })
-        : t('bulk.deleteMany', { count: work.paths.length });
+        : t('bulk.deleteMany', { count: job.paths.length });
     }
     case 'copy':
-      return t(work.move ? 'bulk.move' : 'bulk.copy', { from: work.from, to: work.to });
+      return t(job.move ? 'bulk.move' : 'bulk.copy', { from: job.from, to: job.to });
     case 'import':
-      return work.path === null ? t('bulk.import') : t('bulk.importInto', { path: work.path });
+      return job.path === null ? t('bulk.import') : t('bulk.importInto', { path: job.path });
   }
 }
