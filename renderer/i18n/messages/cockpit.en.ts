@@ -13,8 +13,7 @@ export const en = {
   'phase.holding': 'Stabilizing',
   'phase.debriefing': 'Scoring',
   'phase.finished': 'Finished',
-  'phase.preparing.help':
-    'Creating the drill ensemble and starting the workload. The timer has not started.',
+  'phase.preparing.help': 'Creating the drill ensemble and starting the workload. The timer has not started.',
   'phase.steady.help': 'Verifying that the ensemble is healthy. The timer starts next.',
   'phase.running.help': 'A fault has been injected or will be shortly.',
   'phase.holding.help': 'The ensemble has recovered and must stay healthy for another {time}.',

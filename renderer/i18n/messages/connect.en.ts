@@ -6,11 +6,9 @@ export const en = {
   'connect.fourLetterWords': 'Four-letter words',
 
   'connect.string': 'Connection string',
-  'connect.stringHelp':
-    'List all members so that clients can fail over. Append /path to set a chroot.',
+  'connect.stringHelp': 'List all members so that clients can fail over. Append /path to set a chroot.',
   'connect.tls': 'TLS connection string',
-  'connect.tlsHelp':
-    "By default, clients need a certificate signed by this ensemble's CA. To create one:",
+  'connect.tlsHelp': "By default, clients need a certificate signed by this ensemble's CA. To create one:",
   'connect.certificate': 'Create a certificate',
   'connect.addresses': 'Members',
   'connect.member': 'Member',
@@ -36,14 +34,16 @@ export const en = {
   'connect.note.kazoo': 'Connects, lists the root znode and exits.',
   'connect.note.node': 'Connects, lists the root znode and exits.',
   'connect.note.go': 'Connects, lists the root znode and exits.',
-  'connect.note.c': "Requires the ZooKeeper C client headers: libzookeeper-mt-dev on Debian and Ubuntu.",
+  'connect.note.c': 'Requires the ZooKeeper C client headers: libzookeeper-mt-dev on Debian and Ubuntu.',
   'connect.note.kafka':
     'For Kafka 3.9 and earlier; 4.0 removed ZooKeeper support. Configures one broker, with metadata under /kafka by default.',
-  'connect.note.hbase': 'Disables the ZooKeeper instance that HBase manages. Data is stored under /hbase by default.',
+  'connect.note.hbase':
+    'Disables the ZooKeeper instance that HBase manages. Data is stored under /hbase by default.',
   'connect.note.hdfs':
     'Enables automatic failover for an existing NameNode HA pair. Format once, then start zkfc on each NameNode host.',
   'connect.note.solr': 'Creates the chroot (/solr by default), then starts Solr in cloud mode.',
-  'connect.note.clickhouse': "For replicated tables. ClickHouse merges this file into its server configuration.",
+  'connect.note.clickhouse':
+    'For replicated tables. ClickHouse merges this file into its server configuration.',
 
   'fourLetter.list': 'Four-letter words',
   'fourLetter.member': 'Members to query',
@@ -76,7 +76,7 @@ export const en = {
   'fourLetter.gtmk': 'Trace mask',
 
   'shell.intro':
-    "Runs zkCli.sh commands in the console session. Press Tab to complete, use ↑ ↓ for history, or type help.",
+    'Runs zkCli.sh commands in the console session. Press Tab to complete, use ↑ ↓ for history, or type help.',
   'shell.output': 'Shell output',
   'shell.input': 'Command',
   'shell.running': 'Running…',
@@ -96,7 +96,7 @@ export const en = {
   'shell.help.setAcl': 'set the ACL; -v expected ACL version',
   'shell.help.addauth': 'authenticate the console session (applies to all pages)',
   'shell.help.whoami': 'list the identities of the console session',
-  'shell.help.ephemerals': "list the ephemeral znodes of the console session",
+  'shell.help.ephemerals': 'list the ephemeral znodes of the console session',
   'shell.help.sync': 'wait for all previously acknowledged writes',
   'shell.help.count': 'count descendants',
   'shell.help.history': 'list previous commands',

@@ -56,7 +56,8 @@ export const en = {
   'protection.unlockHelp':
     'This is a production ensemble. Writes stay enabled until you switch back to read-only or disconnect.',
   'protection.type': 'Type {name} to confirm',
-  'protection.blocked': 'This connection is read-only. Change the write protection in the top bar to allow writes.',
+  'protection.blocked':
+    'This connection is read-only. Change the write protection in the top bar to allow writes.',
 
   'writes.title': 'Write to {name}?',
   'writes.acl': 'Change the ACL of {path}',
@@ -119,7 +120,7 @@ export const en = {
   'remote.addressHelp': 'As saved in the connection settings.',
 
   'error.unreachable':
-    'Cannot connect to any server, so nothing was changed. See the Overview for each server\'s status.',
+    "Cannot connect to any server, so nothing was changed. See the Overview for each server's status.",
   'error.notConfirmed': 'The write was cancelled and not sent.',
   'connections.savePassword': 'Save password',
   'connections.savedPasswordHelp': 'Stored on disk, encrypted with the system keyring.',

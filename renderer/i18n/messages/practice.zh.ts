@@ -43,8 +43,7 @@ export const zh = {
   'files.import': '导入',
   'files.drop': '把演练文件拖到这里，或者新建一个。',
   'files.choose': '编写自己的演练',
-  'files.chooseDetail':
-    '演练是一个 YAML 文件，定义故障、预期诊断和成功条件。可以复制现有演练后修改。',
+  'files.chooseDetail': '演练是一个 YAML 文件，定义故障、预期诊断和成功条件。可以复制现有演练后修改。',
   'files.edited': '未保存',
   'files.problems': { one: '{count} 处问题', other: '{count} 处问题' },
   'files.badName': '只能使用字母、数字、- 和 _。',

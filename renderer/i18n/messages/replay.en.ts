@@ -32,7 +32,8 @@ export const en = {
   'replay.damaged': 'The recording is corrupt',
   'replay.damagedDetail': 'The recording file failed validation. The report is still available.',
   'replay.unsupported': 'Unsupported recording format',
-  'replay.unsupportedDetail': 'This run was recorded by a different version of Muster. The report is still available.',
+  'replay.unsupportedDetail':
+    'This run was recorded by a different version of Muster. The report is still available.',
   'replay.steps': 'Events',
   'replay.noSteps': 'No events near this time.',
   'replay.preVote': 'Member {member} requests pre-votes',

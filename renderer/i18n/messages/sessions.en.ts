@@ -54,7 +54,7 @@ export const en = {
   'sessions.expireHelp':
     'The session ends as if it had timed out. The client is disconnected, loses its watches and must open a new session.',
   'sessions.expireOwn':
-    'This is the console\'s session. The console will open a new one, but its ephemeral znodes will be deleted.',
+    "This is the console's session. The console will open a new one, but its ephemeral znodes will be deleted.",
   'sessions.expireNoZnodes': 'This session owns no ephemeral znodes.',
   'sessions.expireZnodes': {
     one: '{count} ephemeral znode will be deleted:',
@@ -69,7 +69,8 @@ export const en = {
   'sessions.firstPaths': 'Showing the first {count} paths. Filter to see others.',
   'sessions.unresponsive': 'Watches on unresponsive members are not listed: {members}.',
   'sessions.noWatches': 'No matching watches',
-  'sessions.noWatchesDetail': 'A client sets a watch when it reads a znode and is notified of the next change.',
+  'sessions.noWatchesDetail':
+    'A client sets a watch when it reads a znode and is notified of the next change.',
   'sessions.watch.data': 'data',
   'sessions.watch.child': 'children',
   'sessions.watch.create': 'exists',

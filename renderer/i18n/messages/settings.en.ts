@@ -41,7 +41,8 @@ export const en = {
   'setting.linearizableReads': 'Linearizable reads',
   'setting.linearizableReads.help': 'Every read is confirmed by the leader, as if preceded by sync.',
   'setting.slowDiskMs': 'Slow disk threshold (ms)',
-  'setting.slowDiskMs.help': 'The leader transfers leadership if its fsync p99 stays above this. Leave empty to disable.',
+  'setting.slowDiskMs.help':
+    'The leader transfers leadership if its fsync p99 stays above this. Leave empty to disable.',
   'setting.snapshots.everyEntries': 'Entries between snapshots',
   'setting.snapshots.everyEntries.help': 'A member takes a snapshot after this many log entries.',
   'setting.snapshots.everyBytes': 'Log size between snapshots (bytes)',
@@ -74,7 +75,8 @@ export const en = {
   'setting.clients.readOnlyMode': 'Read-only mode',
   'setting.clients.readOnlyMode.help': 'Keep serving read-only clients when there is no quorum.',
   'setting.clients.tlsPortBase': 'TLS base port',
-  'setting.clients.tlsPortBase.help': 'Port of member 1; the others count up. Use 0 for any free port, or leave empty to disable TLS.',
+  'setting.clients.tlsPortBase.help':
+    'Port of member 1; the others count up. Use 0 for any free port, or leave empty to disable TLS.',
   'setting.clients.tlsClientAuth': 'Client certificates',
   'setting.clients.tlsClientAuth.help': 'ssl.clientAuth for the TLS port.',
   'setting.identities.superSubject': 'Super user certificate subject',
@@ -111,7 +113,8 @@ export const en = {
   'instance.tlsPort': 'TLS port',
   'instance.peerPort': 'Peer port',
   'instance.adminPort': 'HTTP port',
-  'shortcuts.help': 'Click a shortcut, then press one key combination or two in sequence. Backspace clears it.',
+  'shortcuts.help':
+    'Click a shortcut, then press one key combination or two in sequence. Backspace clears it.',
   'shortcuts.resetAll': 'Reset all',
   'shortcuts.reset': 'Reset to default',
   'shortcuts.conflict': 'Conflicts with: {others}',

@@ -11,7 +11,7 @@ export const en = {
   'acl.ip': 'IP address',
   'acl.sasl': 'SASL',
   'acl.x509': 'Certificate',
-  'acl.authHelp': 'resolves to the console\'s authenticated identities',
+  'acl.authHelp': "resolves to the console's authenticated identities",
   'acl.edit': 'Edit ACL',
   'acl.stale': 'Could not refresh the ACL. It may be out of date.',
   'acl.entry': 'Entry {number}',
@@ -30,8 +30,7 @@ export const en = {
   'acl.keepsAll': 'The console keeps all permissions.',
   'acl.loses': 'The console will lose these permissions: {permissions}.',
   'acl.losesRead': 'The console will lose read access to this znode.',
-  'acl.authNeedsLogin':
-    'The console is not authenticated. Log in before using "Current identity".',
+  'acl.authNeedsLogin': 'The console is not authenticated. Log in before using "Current identity".',
   'acl.noAdmin': 'No entry grants Admin. Only the ensemble owner will be able to change this ACL.',
   'acl.changed': 'The ACL changed to version {version} while you were editing.',
   'acl.overwrite': 'Overwrite',
@@ -58,7 +57,8 @@ export const en = {
   'identity.logIn': 'Log in',
   'identity.logOut': 'Log out',
   'identity.actAsOwner': 'Act as owner',
-  'identity.help': 'Applies to all pages of this console until Muster stops. Passwords are kept in memory only.',
+  'identity.help':
+    'Applies to all pages of this console until Muster stops. Passwords are kept in memory only.',
 
   'noAuth.missing': 'Missing "{permission}" permission on {path}.',
   'noAuth.holders': 'Granted to:',

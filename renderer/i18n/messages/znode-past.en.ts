@@ -6,8 +6,7 @@ export const en = {
   'history.failed': 'Could not load the history',
   'history.refresh': 'Refresh',
   'history.complete': 'Complete history since the ensemble was created.',
-  'history.range':
-    'The log and backups go back to entry {index} ({zxid}). Earlier history is unavailable.',
+  'history.range': 'The log and backups go back to entry {index} ({zxid}). Earlier history is unavailable.',
   'history.more': {
     one: 'Showing the latest {shown} changes; {count} older change is omitted.',
     other: 'Showing the latest {shown} changes; {count} older changes are omitted.',

@@ -139,8 +139,7 @@ export const en = {
   'transfer.copy': 'Copy',
   'transfer.noRename':
     'ZooKeeper has no rename operation. The subtree is copied and verified, then the source is deleted. Watchers see a deletion, and clients must switch to the new path.',
-  'transfer.versions':
-    'Data, ACLs and versions are preserved. Creation times and zxids change.',
+  'transfer.versions': 'Data, ACLs and versions are preserved. Creation times and zxids change.',
   'transfer.ephemerals': {
     one: '{count} ephemeral znode will not be copied.',
     other: '{count} ephemeral znodes will not be copied.',
@@ -157,7 +156,8 @@ export const en = {
     other: '{count} ephemeral znodes were skipped.',
   },
   'transfer.tooManyFiles': 'Only the first {max} subtrees are exported.',
-  'transfer.exportFormat': 'The file has one JSON line per znode, with its exact data, ACL, type and versions.',
+  'transfer.exportFormat':
+    'The file has one JSON line per znode, with its exact data, ACL, type and versions.',
   'transfer.importTitle': 'Import a file',
   'transfer.choose': 'Choose a file, or drop it here',
   'transfer.formats': 'Accepts Muster exports (.jsonl) and zkui exports (folder=name=value).',

@@ -9,8 +9,7 @@ export const en = {
 
   'value.data': 'Data',
   'value.decompressing': 'Decompressing…',
-  'value.notText':
-    'The data is not valid UTF-8. It is shown and edited as raw bytes.',
+  'value.notText': 'The data is not valid UTF-8. It is shown and edited as raw bytes.',
   'value.binaryFormat': '{format} data is shown and edited as raw bytes.',
   'value.format': 'Format',
   'value.formatted': 'Formatted for display only. Edit opens the original text.',
@@ -119,7 +118,8 @@ export const en = {
   'edit.format': 'Format',
   'edit.minify': 'Minify',
   'edit.notWritten': 'Not written. Your edit is kept.',
-  'edit.outcomeUnknown': 'The write may or may not have succeeded, and the znode cannot be read to check. Your edit is kept.',
+  'edit.outcomeUnknown':
+    'The write may or may not have succeeded, and the znode cannot be read to check. Your edit is kept.',
   'edit.resolving': 'No response. Checking whether the write succeeded…',
   'edit.lineEndsChange': 'Line endings will also change.',
   'edit.deletedWhileEditing': 'The znode was deleted while you were editing.',
@@ -132,8 +132,7 @@ export const en = {
     one: '{count} conflict remains. Choose which lines to keep.',
     other: '{count} conflicts remain. Choose which lines to keep.',
   },
-  'edit.conflictBytes':
-    'Binary data cannot be merged. Keep one version or go back to editing.',
+  'edit.conflictBytes': 'Binary data cannot be merged. Keep one version or go back to editing.',
   'edit.takeMerged': 'Review the merged result',
 
   'create.persistentHelp': 'Exists until it is deleted.',

@@ -102,8 +102,7 @@ export const en = {
   'create.mode': 'Type',
   'create.persistent': 'Persistent',
   'create.ephemeral': 'Ephemeral',
-  'create.ephemeralHelp':
-    'Deleted when the console session ends or Muster stops. Cannot have children.',
+  'create.ephemeralHelp': 'Deleted when the console session ends or Muster stops. Cannot have children.',
   'create.container': 'Container',
   'create.containerHelp': 'Deleted automatically after its last child is deleted.',
   'create.ttl': 'Time to live',

@@ -17,7 +17,9 @@ export function ConnectedClients() {
     <section>
       <h2 className="mb-1 text-sm font-semibold">{t('connect.connectedClients')}</h2>
       {last === null && reading.kind === 'failed' && <FailureText failure={reading.failure} />}
-      {last !== null && connected.length === 0 && <p className="text-sm text-ink-2">{t('connect.noClients')}</p>}
+      {last !== null && connected.length === 0 && (
+        <p className="text-sm text-ink-2">{t('connect.noClients')}</p>
+      )}
       <ul className="text-sm">
         {connected.slice(0, listedMax).map(({ id, address, member, isOwn }) => (
           <li key={id} className="flex justify-between gap-3 border-t border-line py-1 first:border-t-0">

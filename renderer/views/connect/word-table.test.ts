@@ -16,5 +16,7 @@ it('parses mntr, srvr and conf output', () => {
 
 it('returns null for output that is not key-value pairs', () => {
   expect(parseResponseTable(['imok'])).toBeNull();
-  expect(parseResponseTable([' /127.0.0.1:40100[1](queued=1,recved=4)\n /127.0.0.1:40102[0](queued=0)\n'])).toBeNull();
+  expect(
+    parseResponseTable([' /127.0.0.1:40100[1](queued=1,recved=4)\n /127.0.0.1:40102[0](queued=0)\n']),
+  ).toBeNull();
 });

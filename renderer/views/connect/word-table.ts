@@ -18,7 +18,10 @@ export function parseResponseTable(responses: readonly (string | null)[]): reado
   return names.map((name) => ({ name, values: parsed.map((response) => response?.pairs.get(name) ?? null) }));
 }
 
-function parsePairs(text: string): { readonly pairs: ReadonlyMap<string, string>; readonly isTable: boolean } {
+function parsePairs(text: string): {
+  readonly pairs: ReadonlyMap<string, string>;
+  readonly isTable: boolean;
+} {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const pairs = new Map<string, string>();
   let unparsedLines = 0;

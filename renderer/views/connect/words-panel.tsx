@@ -18,7 +18,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import { useQueryTargets } from './use-asked-servers.ts';
-import { type ResponseRow, parseResponseTable } from './word-table.ts';
+import { parseResponseTable, type ResponseRow } from './word-table.ts';
 
 const descriptions: Readonly<Record<AskingWord, LabelKey>> = {
   ruok: 'fourLetter.ruok',
@@ -121,7 +121,10 @@ export function FourLetterWordsPanel() {
             <span className="text-xs text-ink-3">{t('fourLetter.updated', { age: age(result.atMs) })}</span>
           )}
         </div>
-        <ScrollRegion label={t('fourLetter.response')} className="min-h-0 grow overflow-auto p-3 -outline-offset-2">
+        <ScrollRegion
+          label={t('fourLetter.response')}
+          className="min-h-0 grow overflow-auto p-3 -outline-offset-2"
+        >
           {isCurrent &&
             (rows === null ? (
               <RawResponses result={result} />
@@ -134,7 +137,13 @@ export function FourLetterWordsPanel() {
   );
 }
 
-function ResponseTable({ rows, result }: { readonly rows: readonly ResponseRow[]; readonly result: QueryResult }) {
+function ResponseTable({
+  rows,
+  result,
+}: {
+  readonly rows: readonly ResponseRow[];
+  readonly result: QueryResult;
+}) {
   const t = useTranslate();
   const { nameOf } = useQueryTargets();
   return (

@@ -3,19 +3,13 @@ import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { ForeignView } from '../../../cluster/api/connections.ts';
 import { chrootOf } from '../../../cluster/base/connect-string.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { ServerText } from '../server-text.tsx';
 import type { CommandState } from '../use-command.ts';
 import { useFormatServerState } from './server-state.tsx';
 
 export function ConnectionTestResult({ attempt }: { readonly attempt: CommandState<ForeignView> }) {
-  if (attempt.kind === 'failed')
-    return (
-      <div role="alert" className="text-bad">
-        <FailureText failure={attempt.failure} />
-      </div>
-    );
-  return attempt.kind === 'done' ? <TestDetails view={attempt.value} /> : null;
+  return attempt.kind === 'done' ? <TestDetails view={attempt.value} /> : <CommandError state={attempt} />;
 }
 
 function TestDetails({ view }: { readonly view: ForeignView }) {

@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { ConnectionTestResult } from './attempt-result.tsx';
 import type { ConnectionFieldProps } from './connection-fields.ts';
@@ -34,13 +34,16 @@ export function ConnectionForm(props: {
   const t = useTranslate();
   const { refresh: again, enter } = useConnections();
   const { existing } = props;
-  const [settings, setSettings] = useState<ConnectionSettings>(existing === null ? defaultSettings : toSettings(existing));
+  const [settings, setSettings] = useState<ConnectionSettings>(
+    existing === null ? defaultSettings : toSettings(existing),
+  );
   const [id, setId] = useState(existing?.id ?? null);
   const password = usePassword(existing?.id ?? null);
   const attempt = useCommand('connection.try');
   const save = useCommand('connection.save');
   const open = useCommand('connection.open');
-  const isReady = settings.name.trim() !== '' && settings.servers.trim() !== '' && settings.login?.user !== '';
+  const isReady =
+    settings.name.trim() !== '' && settings.servers.trim() !== '' && settings.login?.user !== '';
   const isBusy = [attempt, save, open].some(({ state }) => state.kind === 'running');
   const enteredPassword = settings.login === null ? null : password.value;
   const change = (changed: Partial<ConnectionSettings>): void => {
@@ -73,13 +76,8 @@ export function ConnectionForm(props: {
         <p className="text-xs text-ink-3">{t('connections.isOpen')}</p>
       )}
       <ConnectionTestResult attempt={attempt.state} />
-      {[save.state, open.state].map((state, index) =>
-        state.kind === 'failed' ? (
-          <div key={index === 0 ? 'save' : 'open'} role="alert" className="text-bad">
-            <FailureText failure={state.failure} />
-          </div>
-        ) : null,
-      )}
+      <CommandError state={save.state} />
+      <CommandError state={open.state} />
       <DialogButtons>
         <Button
           className="mr-auto"
@@ -144,7 +142,9 @@ function ProtectionFields({ settings, onChange }: ConnectionFieldProps) {
           label={t('connections.environment')}
           value={environment}
           choices={environments.options.map((value) => ({ value, label: t(environmentLooks[value].label) }))}
-          onChoose={(selected) => onChange({ environment: selected, protection: defaultProtection[selected] })}
+          onChoose={(selected) =>
+            onChange({ environment: selected, protection: defaultProtection[selected] })
+          }
         />
       </div>
       <div className="min-w-0 grow basis-64">
@@ -174,6 +174,13 @@ function ProtectionFields({ settings, onChange }: ConnectionFieldProps) {
   );
 }
 
-function toSettings({ name, servers, environment, protection, tls, login }: SavedConnection): ConnectionSettings {
+function toSettings({
+  name,
+  servers,
+  environment,
+  protection,
+  tls,
+  login,
+}: SavedConnection): ConnectionSettings {
   return { name, servers, environment, protection, tls, login };
 }

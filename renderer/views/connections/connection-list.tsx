@@ -7,7 +7,7 @@ import type { ConnectionsDialog } from '../../store/frame.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
 import { Message } from '../../ui/message.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { EnvironmentTag } from './environment-tag.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
@@ -99,11 +99,7 @@ function Row(props: {
           {problem}
         </p>
       )}
-      {deletion.state.kind === 'failed' && (
-        <div role="alert" className="w-full text-bad">
-          <FailureText failure={deletion.state.failure} />
-        </div>
-      )}
+      <CommandError state={deletion.state} className="w-full" />
     </li>
   );
 }

@@ -32,7 +32,11 @@ export function ConnectionsDialog({ shown }: { readonly shown: Shown }) {
       <BlockedProvider why={null}>
         {shown.kind === 'list' && <ConnectionList saved={saved} onShow={show} />}
         {shown.kind === 'edit' && (
-          <ConnectionForm key={connection?.id ?? 'new'} existing={connection ?? null} onClose={() => show(null)} />
+          <ConnectionForm
+            key={connection?.id ?? 'new'}
+            existing={connection ?? null}
+            onClose={() => show(null)}
+          />
         )}
         {shown.kind === 'open' && connection !== undefined && (
           <OpenConnection

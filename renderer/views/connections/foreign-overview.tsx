@@ -9,7 +9,7 @@ import { Button } from '../../ui/button.tsx';
 import { FactList } from '../../ui/fact-list.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { useNeighbours } from '../frame/use-neighbours.ts';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
@@ -122,11 +122,7 @@ function Disconnect({ id }: { readonly id: string }) {
         {t('remote.disconnect')}
       </Button>
       <span className="text-xs text-ink-3">{t('remote.disconnectHelp')}</span>
-      {state.kind === 'failed' && (
-        <div role="alert" className="text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} />
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DialogButtons } from '../../ui/dialog.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { PasswordField, usePassword } from './password-field.tsx';
 import { type SavedConnection, useConnections } from './use-connections.ts';
@@ -46,11 +46,7 @@ export function OpenConnection(props: {
         />
       )}
       {isBusy && <p role="status">{t('connections.opening')}</p>}
-      {state.kind === 'failed' && (
-        <div role="alert" className="text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} />
       <DialogButtons>
         <Button onClick={props.onEdit}>{t('connections.change')}</Button>
         <Button onClick={props.onClose}>{t('common.cancel')}</Button>

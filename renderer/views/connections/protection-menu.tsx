@@ -10,7 +10,7 @@ import { classNames } from '../../ui/class-names.ts';
 import { ConfirmPhrase } from '../../ui/confirm-phrase.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Menu, MenuHeading, MenuItem } from '../../ui/menu.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { useCommand } from '../use-command.ts';
 import { protectionLevels } from './connection-words.ts';
 
@@ -91,11 +91,7 @@ export function ProtectionMenu() {
             >
               <Button onClick={close}>{t('common.cancel')}</Button>
             </ConfirmPhrase>
-            {state.kind === 'failed' && (
-              <div role="alert" className="mt-3 text-bad">
-                <FailureText failure={state.failure} />
-              </div>
-            )}
+            <CommandError state={state} className="mt-3" />
           </BlockedProvider>
         </Dialog>
       )}

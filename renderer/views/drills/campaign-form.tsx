@@ -5,9 +5,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field, TextInput } from '../../ui/field.tsx';
-import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
+import { CommandError } from './command-error.tsx';
 import { Level } from './drill-tags.tsx';
 
 export function CampaignForm(props: {
@@ -93,11 +93,7 @@ export function CampaignForm(props: {
           ))}
         </ul>
       </fieldset>
-      {state.kind === 'failed' && (
-        <div role="alert" className="text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} />
       <div className="flex items-center justify-end gap-2">
         <span role="status" className="mr-auto text-ink-3">
           {t('campaigns.selected', { count: selected.size })}

@@ -16,6 +16,7 @@ import { useFormats } from '../use-formats.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
 import { CampaignForm } from './campaign-form.tsx';
+import { CommandError } from './command-error.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 
 export function CampaignsPage() {
@@ -133,11 +134,7 @@ function Campaign({
           <Row key={row.drill} row={row} drills={drills} />
         ))}
       </ol>
-      {state.kind === 'failed' && (
-        <div role="alert" className="px-4 py-2 text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} className="px-4 py-2" />
     </section>
   );
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { DrillSummary } from '../../../cluster/api/drills.ts';
-import { filterDrills, incidentName, nextDrill, lastPassAge, defaultFilter } from './catalogue-order.ts';
+import { defaultFilter, filterDrills, incidentName, lastPassAge, nextDrill } from './catalogue-order.ts';
 
 const dayMs = 86_400_000;
 const nowMs = 100 * dayMs;
@@ -46,11 +46,11 @@ it('searches both languages and filters by mode, level and staleness', () => {
     ids(filterDrills(all, { ...defaultFilter, ...change }, nowMs));
   expect(filteredIds({ search: '领导者' })).toEqual(['D01']);
   expect(filteredIds({ search: 'CRASH leader' })).toEqual(['D01']);
-  expect([filteredIds({ mode: 'passive' }), filteredIds({ level: 1 }), filteredIds({ onlyStale: true })]).toEqual([
-    ['D02'],
-    ['D01'],
-    ['D01'],
-  ]);
+  expect([
+    filteredIds({ mode: 'passive' }),
+    filteredIds({ level: 1 }),
+    filteredIds({ onlyStale: true }),
+  ]).toEqual([['D02'], ['D01'], ['D01']]);
 });
 
 it('extracts the incident name without its description', () => {

@@ -19,10 +19,10 @@ import {
   type CatalogueFilter,
   type CatalogueOrder,
   catalogueOrders,
-  filterDrills,
-  nextDrill,
-  lastPassAge,
   defaultFilter,
+  filterDrills,
+  lastPassAge,
+  nextDrill,
 } from './catalogue-order.ts';
 import { DrillCard } from './drill-card.tsx';
 import { DrillsHeader } from './drills-header.tsx';

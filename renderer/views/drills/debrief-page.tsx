@@ -23,7 +23,13 @@ import { ReportFrame } from './report-frame.tsx';
 import { ActiveDrillBanner } from './under-way.tsx';
 
 /** `at` is the replay position; null shows the report. */
-export function ReportPage({ run, replayAtMs }: { readonly run: string; readonly replayAtMs: number | null }) {
+export function ReportPage({
+  run,
+  replayAtMs,
+}: {
+  readonly run: string;
+  readonly replayAtMs: number | null;
+}) {
   const t = useTranslate();
   const { language } = useSelect(selectPreferences);
   const [comparedRun, setComparedRun] = useState<string | null>(null);
@@ -51,7 +57,12 @@ export function ReportPage({ run, replayAtMs }: { readonly run: string; readonly
         <ReportOrReplay run={run} isReplay={replayAtMs !== null} />
         {document?.order != null && replayAtMs === null && (
           <>
-            <CompareSelect run={run} drill={document.order.drill} comparedRun={comparedRun} onChoose={setComparedRun} />
+            <CompareSelect
+              run={run}
+              drill={document.order.drill}
+              comparedRun={comparedRun}
+              onChoose={setComparedRun}
+            />
             <RerunButton options={document.order} />
             <NextInCampaign run={run} />
           </>
@@ -59,7 +70,9 @@ export function ReportPage({ run, replayAtMs }: { readonly run: string; readonly
         {document !== null && replayAtMs === null && <Exports run={run} page={document.text} />}
       </div>
       {replayAtMs !== null && <DrillReplay run={run} atMs={replayAtMs} />}
-      {replayAtMs !== null ? null : document?.order === null && <Banner tone="info">{t('drillReport.legacy')}</Banner>}
+      {replayAtMs !== null
+        ? null
+        : document?.order === null && <Banner tone="info">{t('drillReport.legacy')}</Banner>}
       {replayAtMs !== null ? null : document !== null ? (
         <>
           <ReportFrame page={document.text} />

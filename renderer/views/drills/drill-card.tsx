@@ -71,7 +71,11 @@ export function LastPassed({ drill }: { readonly drill: DrillSummary }) {
       )}
     >
       <Icon size="0.8125rem" aria-hidden />
-      {days === null ? t('drills.notPassed') : days === 0 ? t('drills.passedToday') : t('drills.passedDays', { count: days })}
+      {days === null
+        ? t('drills.notPassed')
+        : days === 0
+          ? t('drills.passedToday')
+          : t('drills.passedDays', { count: days })}
     </span>
   );
 }

@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useOperations } from '../operations-context.tsx';
 import { phaseLabels } from './cockpit/phase-words.ts';
-import { selectOwnRun, selectLaunchedRun } from './run-selectors.ts';
+import { selectLaunchedRun, selectOwnRun } from './run-selectors.ts';
 
 export function DrillClock() {
   const ownRun = useSelect(selectOwnRun);

@@ -25,7 +25,8 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
   const route = { screen: 'drills', drill: null, run } as const;
   const replay = useReplay(run, {
     addressMs: routeMs,
-    onMove: (positionMs, isNew) => (isNew ? go : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
+    onMove: (positionMs, isNew) =>
+      (isNew ? go : replace)({ ...route, ...(positionMs === null ? {} : { at: positionMs }) }),
   });
   const marks = useReportMarks(replay);
   const steps = useToldSteps(replay);
@@ -48,7 +49,9 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
           <ReplayBanner
             title={t('replay.drillTitle')}
             replay={replay}
-            relativeTime={sinceMs < 0 ? t('replay.beforeFault') : t('replay.sinceFault', { span: duration(sinceMs) })}
+            relativeTime={
+              sinceMs < 0 ? t('replay.beforeFault') : t('replay.sinceFault', { span: duration(sinceMs) })
+            }
             link={(positionMs) => ({ ...route, at: positionMs })}
             onLeave={null}
           />

@@ -8,7 +8,11 @@ import { CodeText } from '../code-text.tsx';
 import { useLocalText } from '../use-local-text.ts';
 
 /** The first match wins. */
-const commandScreens: readonly { readonly command: RegExp; readonly screen: Screen; readonly label: LabelKey }[] = [
+const commandScreens: readonly {
+  readonly command: RegExp;
+  readonly screen: Screen;
+  readonly label: LabelKey;
+}[] = [
   {
     command: /^muster (doctor|recover|refound|wal|directory|repair)\b/,
     screen: 'recovery',
@@ -26,7 +30,9 @@ export function DrillText({ text }: { readonly text: LocalText }) {
   const t = useTranslate();
   const localText = useLocalText();
   const commands = [...localText(text).matchAll(/`([^`]+)`/g)].map(([, command]) => command ?? '');
-  const links = commands.flatMap((command) => commandScreens.find((link) => link.command.test(command)) ?? []);
+  const links = commands.flatMap(
+    (command) => commandScreens.find((link) => link.command.test(command)) ?? [],
+  );
   return (
     <>
       <CodeText text={localText(text)} />

@@ -11,26 +11,41 @@ import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
 import { useEditorPhrases } from '../znodes/value/use-editor-phrases.ts';
+import { CommandError } from './command-error.tsx';
 import { FileProblems } from './file-problems.tsx';
 import { FileToolbar } from './file-tools.tsx';
 
 /** Debounce delay, because each validation is a server request. */
 const validateDebounceMs = 300;
 
-export function FileEditor({ file, onFilesChanged }: { readonly file: string; readonly onFilesChanged: () => void }) {
+export function FileEditor({
+  file,
+  onFilesChanged,
+}: {
+  readonly file: string;
+  readonly onFilesChanged: () => void;
+}) {
   const t = useTranslate();
   const { reading } = useReading('drill.source', { file });
   const savedText = reading.last?.value.text ?? null;
   if (savedText === null)
     return reading.kind === 'failed' ? (
-      <Message kind="failed" title={t('files.readFailed')} detail={<FailureText failure={reading.failure} />} />
+      <Message
+        kind="failed"
+        title={t('files.readFailed')}
+        detail={<FailureText failure={reading.failure} />}
+      />
     ) : (
       <Message kind="waiting" title={t('drills.loading')} />
     );
   return <OpenFile file={file} savedText={savedText} onFilesChanged={onFilesChanged} />;
 }
 
-function OpenFile(props: { readonly file: string; readonly savedText: string; readonly onFilesChanged: () => void }) {
+function OpenFile(props: {
+  readonly file: string;
+  readonly savedText: string;
+  readonly onFilesChanged: () => void;
+}) {
   const { file, savedText } = props;
   const t = useTranslate();
   const localText = useLocalText();
@@ -81,14 +96,8 @@ function OpenFile(props: { readonly file: string; readonly savedText: string; re
         onTry={() => void openBriefing()}
         onDelete={() => void deleteFile()}
       />
-      {[save.state, remove.state].map(
-        (state, index) =>
-          state.kind === 'failed' && (
-            <div key={index === 0 ? 'save' : 'delete'} role="alert" className="bg-bad-soft px-3 py-1.5 text-bad">
-              <FailureText failure={state.failure} />
-            </div>
-          ),
-      )}
+      <CommandError state={save.state} className="bg-bad-soft px-3 py-1.5" />
+      <CommandError state={remove.state} className="bg-bad-soft px-3 py-1.5" />
       <CodeEditor
         label={t('files.editor', { file })}
         value={text}
@@ -96,7 +105,9 @@ function OpenFile(props: { readonly file: string; readonly savedText: string; re
         marks={marks}
         phrases={phrases}
         place={cursor}
-        onChange={(value) => tell({ kind: 'drillFile.edited', file, text: value === savedText ? null : value })}
+        onChange={(value) =>
+          tell({ kind: 'drillFile.edited', file, text: value === savedText ? null : value })
+        }
         className="rounded-none border-0"
       />
       <FileProblems problems={problems} onJump={setCursor} />

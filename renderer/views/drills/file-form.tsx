@@ -4,10 +4,10 @@ import { drillFileName } from '../../../cluster/api/drill-authoring.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
-import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
+import { CommandError } from './command-error.tsx';
 
 function minimalDrill(id: string): string {
   return `id: ${id}
@@ -92,14 +92,8 @@ export function FileForm(props: {
           </Select>
         )}
       />
-      {[source.state, save.state].map(
-        (state, index) =>
-          state.kind === 'failed' && (
-            <div key={index === 0 ? 'source' : 'save'} role="alert" className="text-bad">
-              <FailureText failure={state.failure} />
-            </div>
-          ),
-      )}
+      <CommandError state={source.state} />
+      <CommandError state={save.state} />
       <div className="flex justify-end gap-2">
         <Button onClick={props.onCancel}>{t('common.cancel')}</Button>
         <Button changes type="submit" tone="primary" disabled={name.trim() === '' || nameError !== null}>

@@ -10,11 +10,11 @@ import { useBlocked } from '../../ui/blocked.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
-import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
 import { useLocalText } from '../use-local-text.ts';
 import { useReading } from '../use-reading.ts';
+import { CommandError } from './command-error.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { FileEditor } from './file-editor.tsx';
 import { FileForm } from './file-form.tsx';
@@ -34,7 +34,8 @@ export function FilesPage({ file }: { readonly file: string | null }) {
   async function importFiles(uploads: readonly File[]): Promise<void> {
     if (isBlocked) return;
     for (const upload of uploads) {
-      const name = drillFileName.safeParse(upload.name).data ?? `${upload.name.replaceAll(/[^\w-]+/g, '-')}.yaml`;
+      const name =
+        drillFileName.safeParse(upload.name).data ?? `${upload.name.replaceAll(/[^\w-]+/g, '-')}.yaml`;
       const text = await readTextFile(upload, 4 * drillLengthMax);
       if (!text.ok)
         return reject({ code: 'invalidInput', what: `Cannot import ${upload.name}: ${text.error}.` });
@@ -84,11 +85,7 @@ export function FilesPage({ file }: { readonly file: string | null }) {
               }}
             />
           </div>
-          {state.kind === 'failed' && (
-            <div role="alert" className="px-3 pb-2 text-xs text-bad">
-              <FailureText failure={state.failure} />
-            </div>
-          )}
+          <CommandError state={state} className="px-3 pb-2 text-xs" />
           <ul>
             {files.map((entry) => (
               <FileRow key={entry.file} file={entry} isOpen={entry.file === file} />

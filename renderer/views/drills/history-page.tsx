@@ -111,7 +111,10 @@ function History({ runs, drills }: HistoryProps) {
 
 /** One chart per manually attempted drill. Clicking a chart filters the table. */
 function Trends(
-  props: HistoryProps & { readonly selected: string | null; readonly onChoose: (drill: string | null) => void },
+  props: HistoryProps & {
+    readonly selected: string | null;
+    readonly onChoose: (drill: string | null) => void;
+  },
 ) {
   const t = useTranslate();
   const localText = useLocalText();

@@ -2,7 +2,11 @@
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 
-const categories: readonly { readonly name: LabelKey; readonly points: number; readonly description: LabelKey }[] = [
+const categories: readonly {
+  readonly name: LabelKey;
+  readonly points: number;
+  readonly description: LabelKey;
+}[] = [
   { name: 'score.safety', points: 40, description: 'score.safety.help' },
   { name: 'score.recovery', points: 25, description: 'score.recovery.help' },
   { name: 'score.detection', points: 15, description: 'score.detection.help' },

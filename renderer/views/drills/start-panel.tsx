@@ -11,9 +11,9 @@ import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { Switch } from '../../ui/switch.tsx';
-import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useCommand } from '../use-command.ts';
+import { CommandError } from './command-error.tsx';
 import { DrillText } from './drill-text.tsx';
 import { selectLaunchedRun } from './run-selectors.ts';
 
@@ -22,7 +22,11 @@ const operators = [
   { value: 'reference', label: 'start.reference', description: 'start.reference.help' },
   { value: 'wrong', label: 'start.wrong', description: 'start.wrong.help' },
   { value: 'none', label: 'start.none', description: 'start.none.help' },
-] as const satisfies readonly { readonly value: string; readonly label: LabelKey; readonly description: LabelKey }[];
+] as const satisfies readonly {
+  readonly value: string;
+  readonly label: LabelKey;
+  readonly description: LabelKey;
+}[];
 type Operator = (typeof operators)[number]['value'];
 
 const holdSecondsOptions = [5, 15, 30, 60];
@@ -131,11 +135,7 @@ function StartForm({ briefing }: { readonly briefing: DrillBriefing }) {
           </div>
         )}
         {isBusy && !isStarting && <p className="text-xs text-ink-2">{t('start.busy')}</p>}
-        {state.kind === 'failed' && (
-          <div role="alert" className="text-bad">
-            <FailureText failure={state.failure} />
-          </div>
-        )}
+        <CommandError state={state} />
         <p className="text-xs text-ink-3">{t('start.note')}</p>
       </form>
     </Panel>

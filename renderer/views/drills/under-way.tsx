@@ -38,7 +38,8 @@ export function ActiveDrillBanner() {
       }
     >
       <strong className="font-semibold">{t('drillPanel.inProgress', { drill: run.drill })}</strong>{' '}
-      {localText(run.title)} · {t(phaseLabels[run.phase])} {run.elapsedMs !== null && stopwatch(run.elapsedMs)}
+      {localText(run.title)} · {t(phaseLabels[run.phase])}{' '}
+      {run.elapsedMs !== null && stopwatch(run.elapsedMs)}
       {state.kind === 'failed' && <FailureText failure={state.failure} />}
     </Banner>
   );

@@ -6,7 +6,7 @@ import { keysOf } from '../../store/shortcuts.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { KeyCaps } from '../../ui/key-caps.tsx';
-import { type PaletteItem, applyModifiers } from './palette-line.ts';
+import { applyModifiers, type PaletteItem } from './palette-line.ts';
 
 export function PaletteList(props: {
   readonly id: string;

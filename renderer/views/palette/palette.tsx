@@ -10,7 +10,7 @@ import { useOperations } from '../operations-context.tsx';
 import { useCan } from '../use-can.ts';
 import { useSwitchEnsembleItems } from './elsewhere-lines.ts';
 import { useEnsembleItems, useMemberItems } from './member-lines.ts';
-import { type PaletteItem, applyModifiers } from './palette-line.ts';
+import { applyModifiers, type PaletteItem } from './palette-line.ts';
 import { PaletteList } from './palette-list.tsx';
 import { useDrillItems, useRunbookItems, useScreenItems, useSettingItems } from './screen-lines.ts';
 import { useZnodeItems } from './znode-lines.ts';
@@ -71,7 +71,10 @@ function ItemSearch(props: SearchProps) {
   const localItems = [...useEnsembleItems(), ...useMemberItems(), ...useDrillItems(), ...useRunbookItems()];
   const items = useCan('members') ? [...commonItems, ...localItems] : commonItems;
   return (
-    <SearchBox {...props} items={props.query.trim() === '' ? defaultItems(items, recent) : rankItems(items, props.query)} />
+    <SearchBox
+      {...props}
+      items={props.query.trim() === '' ? defaultItems(items, recent) : rankItems(items, props.query)}
+    />
   );
 }
 
@@ -79,7 +82,10 @@ function ItemSearch(props: SearchProps) {
 function defaultItems(items: readonly PaletteItem[], recent: readonly string[]): readonly PaletteItem[] {
   const recentItems = recent.flatMap((id) => items.filter((item) => item.id === id)).slice(0, 5);
   const first = recentItems.map((item): PaletteItem => ({ ...item, group: 'palette.group.recent' }));
-  return [...first, ...items.filter((item) => !recentItems.includes(item) && !/^(setting|runbook) /.test(item.id))];
+  return [
+    ...first,
+    ...items.filter((item) => !recentItems.includes(item) && !/^(setting|runbook) /.test(item.id)),
+  ];
 }
 
 function rankItems(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
@@ -92,7 +98,7 @@ function rankItems(items: readonly PaletteItem[], query: string): readonly Palet
     })
     .sort((a, b) => b.score - a.score)
     .slice(0, shownMax)
-    .map(({ line: item }) => item);
+    .map(({ item }) => item);
 }
 
 function SearchBox(props: SearchProps & { readonly items: readonly PaletteItem[] }) {

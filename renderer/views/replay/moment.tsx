@@ -6,7 +6,10 @@ import { StoreProvider, useStore } from '../../store/store-context.tsx';
 import { BlockedProvider, useBlocked } from '../../ui/blocked.tsx';
 import { PastProvider } from '../past-context.tsx';
 
-export function ReplayStateProvider(props: { readonly past: PastState | null; readonly children: ReactNode }) {
+export function ReplayStateProvider(props: {
+  readonly past: PastState | null;
+  readonly children: ReactNode;
+}) {
   const t = useTranslate();
   const live = useStore();
   const blockedReason = useBlocked();
@@ -15,7 +18,9 @@ export function ReplayStateProvider(props: { readonly past: PastState | null; re
   return (
     <StoreProvider store={store}>
       <PastProvider isPast={past !== null}>
-        <BlockedProvider why={past === null ? blockedReason : t('replay.blocked')}>{props.children}</BlockedProvider>
+        <BlockedProvider why={past === null ? blockedReason : t('replay.blocked')}>
+          {props.children}
+        </BlockedProvider>
       </PastProvider>
     </StoreProvider>
   );

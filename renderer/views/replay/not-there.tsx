@@ -44,7 +44,9 @@ export function ReplayUnavailable({ replay }: { readonly replay: Replay }) {
   }
   if (problem?.kind === 'unrecorded') {
     const { title, detail } = unavailableLabels[problem.why];
-    return <Message kind={problem.why === 'missing' ? 'empty' : 'failed'} title={t(title)} detail={t(detail)} />;
+    return (
+      <Message kind={problem.why === 'missing' ? 'empty' : 'failed'} title={t(title)} detail={t(detail)} />
+    );
   }
   return (
     <Message

@@ -26,7 +26,9 @@ export function PlayedMoment(props: {
         </div>
       )}
       <div inert={isLoading} className={isLoading ? 'flex grow flex-col opacity-40' : 'flex grow flex-col'}>
-        <ReplayStateProvider past={replay.atMs === null ? null : (replay.shown ?? replay.last)}>{props.children}</ReplayStateProvider>
+        <ReplayStateProvider past={replay.atMs === null ? null : (replay.shown ?? replay.last)}>
+          {props.children}
+        </ReplayStateProvider>
       </div>
     </div>
   );

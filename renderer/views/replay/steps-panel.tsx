@@ -47,7 +47,11 @@ export function StepsPanel(props: {
   return (
     <Panel title={t('replay.steps')} className="h-44 shrink-0">
       {visibleSteps.length === 0 && <p className="px-3 text-ink-3">{t('replay.noSteps')}</p>}
-      <ol ref={list} onKeyDown={handleKeyDown} className="relative min-h-0 grow overflow-y-auto px-1.5 pb-1.5">
+      <ol
+        ref={list}
+        onKeyDown={handleKeyDown}
+        className="relative min-h-0 grow overflow-y-auto px-1.5 pb-1.5"
+      >
         {visibleSteps.map((step, index) => {
           const isCurrent = from + index === current;
           return (

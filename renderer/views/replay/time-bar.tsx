@@ -48,7 +48,11 @@ export function TimeBar(props: {
 
   return (
     <div role="toolbar" aria-label={t('replay.bar')} className="flex h-10 shrink-0 items-center gap-1 px-2.5">
-      <IconButton label={t('replay.earlier')} disabled={seekPrevious === null} onClick={() => seekPrevious?.()}>
+      <IconButton
+        label={t('replay.earlier')}
+        disabled={seekPrevious === null}
+        onClick={() => seekPrevious?.()}
+      >
         <SkipBack size="1rem" aria-hidden />
       </IconButton>
       <IconButton
@@ -99,6 +103,8 @@ export function TimeBar(props: {
 /** Unrecorded ranges before and between the parts. */
 function findGaps(parts: readonly TimeRange[], { fromMs }: TimeRange): readonly TimeRange[] {
   const before = { fromMs, toMs: parts[0]?.fromMs ?? fromMs };
-  const between = parts.slice(1).map((part, index) => ({ fromMs: parts[index]?.toMs ?? 0, toMs: part.fromMs }));
+  const between = parts
+    .slice(1)
+    .map((part, index) => ({ fromMs: parts[index]?.toMs ?? 0, toMs: part.fromMs }));
   return [before, ...between].filter((gap) => gap.toMs > gap.fromMs);
 }

@@ -51,7 +51,8 @@ export function useRecording(run: string | null, atMs: number | null): Recording
   }, [ask, run, neededPart, loaded, outline]);
 
   const parts = useMemo(() => [...loaded.values()].sort((a, b) => a.part - b.part), [loaded]);
-  if (recording?.kind === 'none') return { outline, parts, problem: { kind: 'unrecorded', why: recording.why } };
+  if (recording?.kind === 'none')
+    return { outline, parts, problem: { kind: 'unrecorded', why: recording.why } };
   if (reading.kind === 'failed' && recording === null)
     return { outline, parts, problem: { kind: 'failed', failure: reading.failure } };
   return { outline, parts, problem };

@@ -34,7 +34,8 @@ export function useReplay(run: string | null, options: Omit<PositionOptions, 'ad
   outline.current = recording.outline;
   const { parts } = recording;
   const partRange = position.atMs === null ? null : partAt(recording.outline?.parts ?? [], position.atMs);
-  const shownAtMs = partRange === null || position.atMs === null ? null : Math.max(position.atMs, partRange.fromMs);
+  const shownAtMs =
+    partRange === null || position.atMs === null ? null : Math.max(position.atMs, partRange.fromMs);
 
   const previous = useRef<PastState | null>(null);
   const shown = useMemo(() => {

@@ -6,7 +6,10 @@ import { formatStep } from './step-words.ts';
 import type { FormattedStep } from './steps-panel.tsx';
 import type { Replay } from './use-replay.ts';
 
-export function useToldSteps({ steps, outline }: Pick<Replay, 'steps' | 'outline'>): readonly FormattedStep[] {
+export function useToldSteps({
+  steps,
+  outline,
+}: Pick<Replay, 'steps' | 'outline'>): readonly FormattedStep[] {
   const t = useTranslate();
   const localText = useLocalText();
   return useMemo(() => {

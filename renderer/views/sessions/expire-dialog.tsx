@@ -4,7 +4,7 @@ import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { useCommand } from '../use-command.ts';
 
 const namesMax = 50;
@@ -50,11 +50,7 @@ export function ExpireDialog(props: {
           {more > 0 && <li className="font-sans text-ink-3">{t('sessions.more', { count: more })}</li>}
         </ul>
       )}
-      {state.kind === 'failed' && (
-        <div role="alert" className="mt-3 text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} className="mt-3" />
       <DialogButtons>
         <Button onClick={close}>{t('common.cancel')}</Button>
         <Button

@@ -28,7 +28,13 @@ export function EnsembleSection() {
   return <SettingsForm key={initialQuery} settings={ensemble.settings} initialQuery={initialQuery} />;
 }
 
-function SettingsForm({ settings, initialQuery }: { readonly settings: ShownSettings; readonly initialQuery: string }) {
+function SettingsForm({
+  settings,
+  initialQuery,
+}: {
+  readonly settings: ShownSettings;
+  readonly initialQuery: string;
+}) {
   const t = useTranslate();
   const { changeSettings } = useOperations();
   const [draft, setDraft] = useState<SettingDraft>(new Map());

@@ -26,7 +26,11 @@ export function InstanceSection() {
             { name: t('instance.name'), value: ensemble.name },
             { name: t('instance.engine'), value: ensemble.engine, mono: true },
             { name: t('connection.instance'), value: dateTime(instance.startedAtMs) },
-            { name: t('connection.dataFolder'), value: <CopyableText text={instance.dataFolder} />, mono: true },
+            {
+              name: t('connection.dataFolder'),
+              value: <CopyableText text={instance.dataFolder} />,
+              mono: true,
+            },
             { name: t('overview.connect'), value: <CopyableText text={ensemble.connect} />, mono: true },
             { name: t('instance.console'), value: location.host, mono: true },
           ]}

@@ -7,7 +7,7 @@ import { Button } from '../../ui/button.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Switch } from '../../ui/switch.tsx';
-import { FailureText } from '../failure-text.tsx';
+import { CommandError } from '../drills/command-error.tsx';
 import { ServerText } from '../server-text.tsx';
 import { actSentence } from '../timeline/act-words.ts';
 import { useAge } from '../use-age.ts';
@@ -37,11 +37,7 @@ export function AutopilotSection() {
         }
       >
         <p className="px-3 pb-2 text-ink-2">{t('mode.autopilotMeans')}</p>
-        {setting.state.kind === 'failed' && (
-          <div role="alert" className="px-3 pb-2 text-bad">
-            <FailureText failure={setting.state.failure} />
-          </div>
-        )}
+        <CommandError state={setting.state} className="px-3 pb-2" />
         <ul>
           {(Object.keys(policyLabels) as AutopilotPolicy[]).map((policy) => (
             <li

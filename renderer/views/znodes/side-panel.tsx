@@ -25,7 +25,11 @@ export function SidePanel() {
         ]}
         aside={
           canTransfer && (
-            <IconButton changes label={t('tree.import')} onClick={() => startTask({ kind: 'import', path: '/' })}>
+            <IconButton
+              changes
+              label={t('tree.import')}
+              onClick={() => startTask({ kind: 'import', path: '/' })}
+            >
               <Import size="0.875rem" aria-hidden />
             </IconButton>
           )

@@ -133,7 +133,8 @@ function ZnodeTabs(props: {
   const { index, isOnlyPane } = usePane();
   const selectedTab = useSelect(({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab);
   const hasHistory = useCan('past');
-  const isTabUnavailable = (isOnlyPane && selectedTab === 'difference') || (selectedTab === 'history' && !hasHistory);
+  const isTabUnavailable =
+    (isOnlyPane && selectedTab === 'difference') || (selectedTab === 'history' && !hasHistory);
   const tab = isTabUnavailable ? 'data' : selectedTab;
   const { value, draft, nature } = props;
   const diffTab: Tab<ZnodeTab> = {

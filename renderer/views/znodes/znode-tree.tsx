@@ -14,7 +14,7 @@ import { useCan } from '../use-can.ts';
 import { usePanes } from './panes/use-panes.ts';
 import { SelectionBar } from './tree/choice-bar.tsx';
 import { TreeFooter } from './tree/tree-footer.tsx';
-import { toTreeItem, pagesIn, pagesToLoad } from './tree/tree-rows.tsx';
+import { pagesIn, pagesToLoad, toTreeItem } from './tree/tree-rows.tsx';
 import { TreeToolbar } from './tree/tree-toolbar.tsx';
 import { type MenuTarget, ZnodeMenu } from './tree/znode-menu.tsx';
 
@@ -32,7 +32,9 @@ export function ZnodeTree() {
   const tree = useSelect((state) => state.tree);
   const selected = useSelect(selectPath);
   const layout = useMemo(() => layoutTree(tree), [tree]);
-  const hasLoadFailure = [...tree.expanded].some((path) => (tree.directories.get(path)?.failure ?? null) !== null);
+  const hasLoadFailure = [...tree.expanded].some(
+    (path) => (tree.directories.get(path)?.failure ?? null) !== null,
+  );
   const [menu, setMenu] = useState<MenuTarget | null>(null);
   const element = useRef<HTMLDivElement>(null);
   const visibleRange = useRef({ first: 0, last: 0 });
@@ -78,7 +80,11 @@ export function ZnodeTree() {
         parentOf={(row) => {
           const treeRow = rowAt(tree, layout, row);
           if (treeRow === null) return null;
-          return positionOf(tree, layout, treeRow.kind === 'znode' ? parentPath(treeRow.path) : treeRow.parent);
+          return positionOf(
+            tree,
+            layout,
+            treeRow.kind === 'znode' ? parentPath(treeRow.path) : treeRow.parent,
+          );
         }}
         labelOf={(row) => {
           const treeRow = rowAt(tree, layout, row);
@@ -139,7 +145,8 @@ function useRefreshVisiblePages(
     const timer = setInterval(() => {
       if (document.hidden) return;
       const current = latest.current;
-      for (const page of pagesIn(current.tree, current.layout, visibleRange.current)) tell({ kind: 'page.aged', ...page });
+      for (const page of pagesIn(current.tree, current.layout, visibleRange.current))
+        tell({ kind: 'page.aged', ...page });
     }, everyMs);
     return () => clearInterval(timer);
   }, [live, tell, visibleRange, everyMs]);

@@ -1,6 +1,6 @@
 /** Shell commands for ACLs, authentication and the console session. */
 import { fail, ok } from '../../../../cluster/base/result.ts';
-import { withPath, type ShellCommand, toShellResult, usageError } from './shell-command.ts';
+import { type ShellCommand, toShellResult, usageError, withPath } from './shell-command.ts';
 import { parseAcl, statLines } from './shell-text.ts';
 
 export const identityCommands: Readonly<Record<string, ShellCommand>> = {
@@ -24,7 +24,11 @@ export const identityCommands: Readonly<Record<string, ShellCommand>> = {
     run: async ({ operands: [scheme, text] }, ask) => {
       const [, user, password] = /^([^:]+):(.*)$/.exec(text ?? '') ?? [];
       if (scheme !== 'digest' || user === undefined || password === undefined) return usageError;
-      return toShellResult('', await ask('identity.add', { identity: { kind: 'digest', user, password } }), () => []);
+      return toShellResult(
+        '',
+        await ask('identity.add', { identity: { kind: 'digest', user, password } }),
+        () => [],
+      );
     },
   },
   whoami: {

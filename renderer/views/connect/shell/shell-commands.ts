@@ -4,7 +4,7 @@ import { fail } from '../../../../cluster/base/result.ts';
 import { decodeBytes, encodeBytes, strictUtf8, utf8Bytes } from '../../../format/bytes.ts';
 import { identityCommands } from './identity-commands.ts';
 import type { ShellArguments } from './read-arguments.ts';
-import { withPath, type ShellCommand, toShellResult, usageError } from './shell-command.ts';
+import { type ShellCommand, toShellResult, usageError, withPath } from './shell-command.ts';
 import { aclLines, parseAcl, statLines } from './shell-text.ts';
 import { deleteAll, listSubtree } from './subtree.ts';
 
@@ -64,7 +64,9 @@ const set = withPath(async (path, args, ask) => {
 
 const remove = withPath(async (path, args, ask) => {
   const version = parseVersion(args);
-  return version === null ? usageError : toShellResult(path, await ask('znode.delete', { path, version }), () => []);
+  return version === null
+    ? usageError
+    : toShellResult(path, await ask('znode.delete', { path, version }), () => []);
 });
 
 export const shellCommands: Readonly<Record<string, ShellCommand>> = {
@@ -114,14 +116,18 @@ export const shellCommands: Readonly<Record<string, ShellCommand>> = {
     usage: 'sync path',
     help: 'shell.help.sync',
     options: '',
-    run: withPath(async (path, _, ask) => toShellResult(path, await ask('znode.sync', { path }), () => ['Sync is OK'])),
+    run: withPath(async (path, _, ask) =>
+      toShellResult(path, await ask('znode.sync', { path }), () => ['Sync is OK']),
+    ),
   },
   getAllChildrenNumber: {
     usage: 'getAllChildrenNumber path',
     help: 'shell.help.count',
     options: '',
     run: withPath(async (path, _, ask) =>
-      toShellResult(path, await listSubtree(ask, path), ({ paths, isComplete }) => [`${paths.length - 1}${isComplete ? '' : '+'}`]),
+      toShellResult(path, await listSubtree(ask, path), ({ paths, isComplete }) => [
+        `${paths.length - 1}${isComplete ? '' : '+'}`,
+      ]),
     ),
   },
 };

@@ -3,8 +3,6 @@ import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
 import { type Operations, subtreeZnodesMax } from '../../../bridge/operations.ts';
 import type { Failure } from '../../../store/failure.ts';
 
-type SendRequest = Operations['ask'];
-
 const pageSize = 1_000;
 
 /** Lists the subtree breadth-first. `isComplete` is false if it exceeds `subtreeZnodesMax`. */

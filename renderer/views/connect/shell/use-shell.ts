@@ -48,7 +48,9 @@ export function useShell(): Shell {
     if (name === 'history') return output(history.map((entry, index) => `${index} - ${entry}`));
     if (name === 'redo') {
       const previous = history[Number(rest[0] ?? Number.NaN)];
-      return previous === undefined || /^\s*redo\b/.test(previous) ? [hint(t('shell.help.redo'))] : execute(previous);
+      return previous === undefined || /^\s*redo\b/.test(previous)
+        ? [hint(t('shell.help.redo'))]
+        : execute(previous);
     }
     const command = Object.hasOwn(shellCommands, name) ? shellCommands[name] : undefined;
     if (command === undefined)
@@ -60,7 +62,9 @@ export function useShell(): Shell {
   }
 
   function help(): OutputLines {
-    const commandHelp = Object.values(shellCommands).map(({ usage, help }) => `${usage.padEnd(52)}${t(help)}`);
+    const commandHelp = Object.values(shellCommands).map(
+      ({ usage, help }) => `${usage.padEnd(52)}${t(help)}`,
+    );
     const builtinHelp = [
       ['history', t('shell.help.history')],
       ['redo number', t('shell.help.redo')],

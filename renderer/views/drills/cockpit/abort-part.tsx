@@ -3,8 +3,8 @@ import { useState } from 'react';
 import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
+import { CommandError } from '../command-error.tsx';
 
 export function AbortSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
@@ -24,11 +24,7 @@ export function AbortSection({ run }: { readonly run: DrillRunView }) {
               {t('abort.cancel')}
             </Button>
           </div>
-          {state.kind === 'failed' && (
-            <div role="alert" className="mt-1.5 text-bad">
-              <FailureText failure={state.failure} />
-            </div>
-          )}
+          <CommandError state={state} className="mt-1.5" />
         </section>
       ) : (
         <Button changes tone="quiet" className="-ml-2" onClick={() => setConfirming(true)}>

@@ -119,7 +119,9 @@ function Briefing({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
   return (
     <details className="px-3 py-2.5" open={run.elapsedMs === null}>
-      <summary className="cursor-pointer text-xs font-semibold text-ink-2">{t('drillPanel.briefing')}</summary>
+      <summary className="cursor-pointer text-xs font-semibold text-ink-2">
+        {t('drillPanel.briefing')}
+      </summary>
       <p className="mt-1.5 whitespace-pre-line">
         <DrillText text={run.briefing} />
       </p>

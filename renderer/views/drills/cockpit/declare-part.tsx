@@ -4,8 +4,8 @@ import type { DrillRunView } from '../../../../cluster/api/drills.ts';
 import { stopwatch } from '../../../format/time.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
+import { CommandError } from '../command-error.tsx';
 import { isTimerRunning } from './is-under-way.ts';
 
 export function DeclareSection({ run }: { readonly run: DrillRunView }) {
@@ -30,11 +30,7 @@ export function DeclareSection({ run }: { readonly run: DrillRunView }) {
         </span>
       </div>
       {!isDeclared && <p className="mt-1.5 text-xs text-ink-3">{t('drillPanel.declareHelp')}</p>}
-      {state.kind === 'failed' && (
-        <div role="alert" className="mt-1.5 text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} className="mt-1.5" />
     </section>
   );
 }

@@ -19,9 +19,9 @@ import { useSelect } from '../../../store/store-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Field, Select } from '../../../ui/field.tsx';
-import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useLocalText } from '../../use-local-text.ts';
+import { CommandError } from '../command-error.tsx';
 import { isTimerRunning } from './is-under-way.ts';
 import { Section } from './part.tsx';
 
@@ -73,11 +73,7 @@ export function DiagnosisSection({ run }: { readonly run: DrillRunView }) {
           <p className="text-xs text-ink-3">{t('diagnosis.help')}</p>
         </form>
       )}
-      {state.kind === 'failed' && (
-        <div role="alert" className="mt-1.5 text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} className="mt-1.5" />
     </Section>
   );
 }
@@ -104,7 +100,9 @@ function MemberPicker(props: {
               aria-label={t('common.member', { id })}
               onClick={() =>
                 props.onChoose(
-                  isSelected ? props.selected.filter((candidate) => candidate !== id) : [...props.selected, id].sort(),
+                  isSelected
+                    ? props.selected.filter((candidate) => candidate !== id)
+                    : [...props.selected, id].sort(),
                 )
               }
               className={classNames(

@@ -3,8 +3,8 @@ import { Lightbulb } from 'lucide-react';
 import { type DrillRunView, textIn } from '../../../../cluster/api/drills.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { FailureText } from '../../failure-text.tsx';
 import { useCommand } from '../../use-command.ts';
+import { CommandError } from '../command-error.tsx';
 import { DrillText } from '../drill-text.tsx';
 import { isTimerRunning } from './is-under-way.ts';
 import { Section } from './part.tsx';
@@ -41,11 +41,7 @@ export function HintsSection({ run }: { readonly run: DrillRunView }) {
           {t('hints.take', { count: price })}
         </Button>
       )}
-      {state.kind === 'failed' && (
-        <div role="alert" className="mt-1.5 text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} className="mt-1.5" />
     </Section>
   );
 }

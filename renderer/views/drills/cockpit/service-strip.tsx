@@ -23,7 +23,9 @@ export function AvailabilityStrip() {
         newest !== undefined && (
           <span className="text-xs text-ink-2">
             {failing > 0 ? (
-              <span className="font-medium text-bad">{t('drillPanel.serviceFailing', { count: failing })}</span>
+              <span className="font-medium text-bad">
+                {t('drillPanel.serviceFailing', { count: failing })}
+              </span>
             ) : (
               t('drillPanel.serviceRate', { count: newest.writes.ok + newest.reads.ok })
             )}

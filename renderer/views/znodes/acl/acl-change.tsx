@@ -5,11 +5,11 @@ import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
-import { FailureText } from '../../failure-text.tsx';
+import { CommandError } from '../../drills/command-error.tsx';
 import { useCommand } from '../../use-command.ts';
 import { useReading } from '../../use-reading.ts';
 import { RecursiveAcl } from './acl-below.tsx';
-import { rowsToAcl, previewAcl, rowProblem, aclToRows } from './acl-draft.ts';
+import { aclToRows, previewAcl, rowProblem, rowsToAcl } from './acl-draft.ts';
 import { AclEditor } from './acl-editor.tsx';
 import { AclWarnings } from './acl-effect.tsx';
 
@@ -30,7 +30,7 @@ export function AclForm(props: {
   const [recursiveAcl, setRecursiveAcl] = useState<readonly ZnodeAcl[] | null>(null);
   const { reading } = useReading('identity.read', {});
   const set = useCommand('znode.setAcl');
-  const isReady = rows.every((row) => rowProblem(row) === null) && set.state.kind !== 'running';
+  const isReady: boolean = rows.every((row) => rowProblem(row) === null) && set.state.kind !== 'running';
 
   const write = async () => {
     const acl = await rowsToAcl(rows);
@@ -40,7 +40,9 @@ export function AclForm(props: {
   };
 
   if (recursiveAcl !== null)
-    return <RecursiveAcl path={path} acl={recursiveAcl} onBack={() => setRecursiveAcl(null)} onDone={onDone} />;
+    return (
+      <RecursiveAcl path={path} acl={recursiveAcl} onBack={() => setRecursiveAcl(null)} onDone={onDone} />
+    );
   return (
     <form
       className="flex flex-col gap-3"
@@ -56,12 +58,10 @@ export function AclForm(props: {
       )}
       <AclEditor rows={rows} onChange={setRows} />
       <AclWarnings acl={previewAcl(rows)} identities={reading.last?.value.identities ?? []} />
-      {stat.numChildren > 0 && <Checkbox label={t('acl.recursive')} checked={isRecursive} onChange={setRecursive} />}
-      {set.state.kind === 'failed' && (
-        <div role="alert" className="rounded-md bg-bad-soft px-3 py-2 text-bad">
-          <FailureText failure={set.state.failure} />
-        </div>
+      {stat.numChildren > 0 && (
+        <Checkbox label={t('acl.recursive')} checked={isRecursive} onChange={setRecursive} />
       )}
+      <CommandError state={set.state} className="rounded-md bg-bad-soft px-3 py-2" />
       <div className="flex flex-wrap justify-end gap-2">
         <Button onClick={onDone}>{t('common.cancel')}</Button>
         <Button changes type="submit" tone="primary" disabled={!isReady}>

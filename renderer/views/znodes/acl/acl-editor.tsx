@@ -119,7 +119,10 @@ const placeholders = {
   x509: 'CN=client,O=example',
 } as const;
 
-function IdentityFields(props: { readonly row: AclRow; readonly onChange: (patch: Partial<AclRow>) => void }) {
+function IdentityFields(props: {
+  readonly row: AclRow;
+  readonly onChange: (patch: Partial<AclRow>) => void;
+}) {
   const t = useTranslate();
   const { row, onChange } = props;
   const { scheme } = row;

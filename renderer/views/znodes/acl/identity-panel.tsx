@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { TextInput } from '../../../ui/field.tsx';
-import { FailureText } from '../../failure-text.tsx';
+import { CommandError } from '../../drills/command-error.tsx';
 import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 import { useReading } from '../../use-reading.ts';
@@ -41,7 +41,9 @@ export function IdentityPanel(props: {
           ? t('identity.owner')
           : authenticated.length === 0
             ? t('identity.anonymous')
-            : t('identity.loggedIn', { who: authenticated.map(({ scheme, id }) => `${scheme}:${id}`).join(', ') })}
+            : t('identity.loggedIn', {
+                who: authenticated.map(({ scheme, id }) => `${scheme}:${id}`).join(', '),
+              })}
       </p>
       <form
         className="flex flex-wrap items-center gap-1.5"
@@ -77,7 +79,9 @@ export function IdentityPanel(props: {
             disabled={isBusy}
             icon={<ShieldCheck size="0.875rem" aria-hidden />}
             onClick={() =>
-              void add.give({ identity: { kind: 'owner' } }).then(({ ok }) => (ok ? handleChange() : undefined))
+              void add
+                .give({ identity: { kind: 'owner' } })
+                .then(({ ok }) => (ok ? handleChange() : undefined))
             }
           >
             {t('identity.actAsOwner')}
@@ -93,11 +97,7 @@ export function IdentityPanel(props: {
           </Button>
         )}
       </form>
-      {add.state.kind === 'failed' && (
-        <div role="alert" className="text-bad">
-          <FailureText failure={add.state.failure} />
-        </div>
-      )}
+      <CommandError state={add.state} />
       <p className="text-xs text-ink-3">{t('identity.help')}</p>
     </section>
   );

@@ -54,7 +54,13 @@ export function ChangesPanel({ path }: { readonly path: string }) {
   );
 }
 
-function WatchResults({ watch, isCurrentPath }: { readonly watch: ChangeWatchState; readonly isCurrentPath: boolean }) {
+function WatchResults({
+  watch,
+  isCurrentPath,
+}: {
+  readonly watch: ChangeWatchState;
+  readonly isCurrentPath: boolean;
+}) {
   const t = useTranslate();
   const [selected, setSelected] = useState<number | null>(null);
   const { told: status, failure, changes } = watch;
@@ -85,7 +91,13 @@ function WatchResults({ watch, isCurrentPath }: { readonly watch: ChangeWatchSta
   );
 }
 
-function ScopeLabel({ scope, isCurrentPath }: { readonly scope: ChangesScope; readonly isCurrentPath: boolean }) {
+function ScopeLabel({
+  scope,
+  isCurrentPath,
+}: {
+  readonly scope: ChangesScope;
+  readonly isCurrentPath: boolean;
+}) {
   const t = useTranslate();
   const { path, below } = scope;
   const label = below ? t('watch.watchingSubtree', { path }) : t('watch.watching', { path });
@@ -116,7 +128,12 @@ function ChangeTable(props: {
         </span>
       ),
     },
-    { key: 'what', label: t('history.operation'), track: '6rem', cell: (change) => operationLabel(t, change) },
+    {
+      key: 'what',
+      label: t('history.operation'),
+      track: '6rem',
+      cell: (change) => operationLabel(t, change),
+    },
     {
       key: 'path',
       label: t('znodes.path'),

@@ -11,13 +11,19 @@ import { Dialog, DialogButtons } from '../../../ui/dialog.tsx';
 import { HexEditor } from '../../../ui/hex-editor.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useReading } from '../../use-reading.ts';
-import { type AclRow, rowsToAcl, previewAcl, presetRows, rowProblem } from '../acl/acl-draft.ts';
+import { type AclRow, presetRows, previewAcl, rowProblem, rowsToAcl } from '../acl/acl-draft.ts';
 import { AclEditor } from '../acl/acl-editor.tsx';
 import { AclWarnings } from '../acl/acl-effect.tsx';
 import { useHexLabels } from '../value/hex-words.ts';
 import { UploadButton } from '../value/upload-button.tsx';
 import { useEditorPhrases } from '../value/use-editor-phrases.ts';
-import { toCreateMode, nameProblem, intermediateParents, targetPath, type CreateForm } from './create-plan.ts';
+import {
+  type CreateForm,
+  intermediateParents,
+  nameProblem,
+  targetPath,
+  toCreateMode,
+} from './create-plan.ts';
 import { KindFields } from './kind-fields.tsx';
 import { NameField } from './name-field.tsx';
 

@@ -23,7 +23,8 @@ export type NameProblem = 'missing' | 'slashes' | 'reserved';
 export function nameProblem({ name, isSequential }: CreateForm): NameProblem | null {
   if (name === '') return isSequential ? null : 'missing';
   const parts = name.split('/');
-  if (parts.some((part, index) => part === '' && !(isSequential && index === parts.length - 1))) return 'slashes';
+  if (parts.some((part, index) => part === '' && !(isSequential && index === parts.length - 1)))
+    return 'slashes';
   return parts.some((part) => part === '.' || part === '..') ? 'reserved' : null;
 }
 

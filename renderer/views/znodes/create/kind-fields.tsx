@@ -4,7 +4,7 @@ import type { LabelKey } from '../../../i18n/translate.ts';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { classNames } from '../../../ui/class-names.ts';
 import { Select, TextInput } from '../../../ui/field.tsx';
-import { type Kind, kinds, toCreateMode, type Unit, units, type CreateForm } from './create-plan.ts';
+import { type CreateForm, type Kind, kinds, toCreateMode, type Unit, units } from './create-plan.ts';
 
 const labels = {
   persistent: 'create.persistent',

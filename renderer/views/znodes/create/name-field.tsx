@@ -3,7 +3,13 @@ import { childPath } from '../../../format/znode-path.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import type { LabelKey } from '../../../i18n/translate.ts';
 import { Field, TextInput } from '../../../ui/field.tsx';
-import { type NameProblem, nameProblem, intermediateParents, targetPath, type CreateForm } from './create-plan.ts';
+import {
+  type CreateForm,
+  intermediateParents,
+  type NameProblem,
+  nameProblem,
+  targetPath,
+} from './create-plan.ts';
 
 const problems = {
   missing: 'create.nameHelp',

@@ -57,7 +57,12 @@ export function DraftEditor({ draft }: { readonly draft: Draft }) {
         <TextEditor draft={draft} text={content.text} view={view} />
       )}
       <div className="flex shrink-0 flex-wrap items-center gap-2">
-        <ContentSummary content={content} sizeBytes={bytes.length} packing={base.packing} compressedBytes={null} />
+        <ContentSummary
+          content={content}
+          sizeBytes={bytes.length}
+          packing={base.packing}
+          compressedBytes={null}
+        />
         {isTooLarge && (
           <span role="alert" className="text-xs text-bad">
             {t('edit.tooLarge', { max: formats.bytes(clientFrameBytesMax) })}

@@ -81,7 +81,13 @@ function Stage({ draft }: { readonly draft: Draft }) {
 }
 
 /** Warns of a concurrent write or deletion immediately, before the commit would fail. */
-function ConcurrentChangeBanner({ draft, current }: { readonly draft: Draft; readonly current: ZnodeValue | null }) {
+function ConcurrentChangeBanner({
+  draft,
+  current,
+}: {
+  readonly draft: Draft;
+  readonly current: ZnodeValue | null;
+}) {
   const t = useTranslate();
   const { tell } = useOperations();
   const { kind } = draft.stage;
@@ -103,7 +109,8 @@ function ConcurrentChangeBanner({ draft, current }: { readonly draft: Draft; rea
     );
   }
   const { version, czxid } = current.stat;
-  const knownStat = draft.stage.kind === 'conflicted' ? draft.stage.theirs?.value.stat : draft.base.value.stat;
+  const knownStat =
+    draft.stage.kind === 'conflicted' ? draft.stage.theirs?.value.stat : draft.base.value.stat;
   if (version === knownStat?.version && czxid === knownStat.czxid) return null;
   return (
     <Banner

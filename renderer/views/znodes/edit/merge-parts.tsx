@@ -33,10 +33,22 @@ export function MergeHunks(props: {
         const key = `${part.kind} ${index}`;
         if (part.kind === 'same')
           return (
-            <UnchangedLines key={key} lines={part.lines} isFirst={index === 0} isLast={index === parts.length - 1} />
+            <UnchangedLines
+              key={key}
+              lines={part.lines}
+              isFirst={index === 0}
+              isLast={index === parts.length - 1}
+            />
           );
         const choice = choices.get(index) ?? usualChoice(part);
-        return <Change key={key} change={part} choice={choice} onChoose={(selected) => onChoose(index, selected)} />;
+        return (
+          <Change
+            key={key}
+            change={part}
+            choice={choice}
+            onChoose={(selected) => onChoose(index, selected)}
+          />
+        );
       })}
     </ScrollRegion>
   );

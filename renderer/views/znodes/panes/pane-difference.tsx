@@ -41,7 +41,10 @@ export function PaneDiff({ value }: { readonly value: ZnodeValue }) {
       {other.kind === 'present' ? (
         <ValueDiff value={value} other={other.value} />
       ) : (
-        <Message kind={other.kind === 'loading' ? 'waiting' : 'empty'} title={t('panes.cannotCompare', { path })} />
+        <Message
+          kind={other.kind === 'loading' ? 'waiting' : 'empty'}
+          title={t('panes.cannotCompare', { path })}
+        />
       )}
     </div>
   );

@@ -34,7 +34,8 @@ export function VersionDiff(props: {
   const [baseline, setBaseline] = useState<Baseline>(index + 1);
   const after = usePastContent(versionAt(history, index));
   const past = usePastContent(baseline === 'now' ? null : versionAt(history, baseline));
-  const before = baseline === 'now' ? currentContent(current, after.kind === 'read' ? after.content : null) : past;
+  const before =
+    baseline === 'now' ? currentContent(current, after.kind === 'read' ? after.content : null) : past;
   const failed = [before, after].find((side) => side.kind === 'failed');
   const label = (changeIndex: number) => versionLabel(t, history, changeIndex);
   const isReady = before.kind === 'read' && after.kind === 'read';

@@ -85,7 +85,9 @@ function AdvancedFilters({ request, onChange }: Props) {
               checked={request.kinds.includes(kind)}
               onChange={(checked) =>
                 onChange({
-                  kinds: checked ? [...request.kinds, kind] : request.kinds.filter((candidate) => candidate !== kind),
+                  kinds: checked
+                    ? [...request.kinds, kind]
+                    : request.kinds.filter((candidate) => candidate !== kind),
                 })
               }
             />

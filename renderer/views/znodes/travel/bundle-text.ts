@@ -27,7 +27,9 @@ export async function readTreeFile(file: File): Promise<TreeFile> {
 /** `path` is relative to the export root. Returns null if the znode is missing or binary. */
 export function readValue({ root, lines }: TreeFile, path: string): string | null {
   if (root === null) return readZkuiValue(lines, path);
-  const line = lines.find((candidate, index) => index > 0 && candidate !== '' && JSON.parse(candidate).path === path);
+  const line = lines.find(
+    (candidate, index) => index > 0 && candidate !== '' && JSON.parse(candidate).path === path,
+  );
   if (line === undefined) return null;
   const { text, base64 } = JSON.parse(line) as Readonly<Record<string, unknown>>;
   if (base64 !== undefined) return null;

@@ -12,7 +12,7 @@ import { ProgressBar } from '../../../ui/progress-bar.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { useOperations } from '../../operations-context.tsx';
 import { useCommand } from '../../use-command.ts';
-import { readTreeFile, type TreeFile, readValue } from './bundle-text.ts';
+import { readTreeFile, readValue, type TreeFile } from './bundle-text.ts';
 import { ExistingRuleField } from './existing-rule.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
@@ -60,7 +60,9 @@ export function ImportDialog(props: { readonly path: string; readonly onClose: (
           <FailureText failure={uploadState.failure} />
         </div>
       )}
-      {uploadState.kind === 'there' && <Preview {...props} file={uploadState.file} content={uploadState.content} />}
+      {uploadState.kind === 'there' && (
+        <Preview {...props} file={uploadState.file} content={uploadState.content} />
+      )}
     </Dialog>
   );
 }
@@ -109,7 +111,8 @@ function Preview(props: {
     return () => clearTimeout(timer);
   }, [file, path, existing, give, clear]);
   const contentOf = useCallback(
-    async (target: string) => readValue(content, target === path ? '/' : target.slice(path === '/' ? 0 : path.length)),
+    async (target: string) =>
+      readValue(content, target === path ? '/' : target.slice(path === '/' ? 0 : path.length)),
     [content, path],
   );
   const plan = state.kind === 'done' ? state.value : null;

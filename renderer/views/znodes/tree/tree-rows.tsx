@@ -108,7 +108,12 @@ interface LabelProps {
 function isSameLabel(previous: LabelProps, next: LabelProps): boolean {
   const [a, b] = [previous.row, next.row];
   const isSameRow = a.path === b.path && a.stat === b.stat && a.nature === b.nature && a.mark === b.mark;
-  return isSameRow && previous.isLeaf === next.isLeaf && previous.isChecked === next.isChecked && previous.order === next.order;
+  return (
+    isSameRow &&
+    previous.isLeaf === next.isLeaf &&
+    previous.isChecked === next.isChecked &&
+    previous.order === next.order
+  );
 }
 
 const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {

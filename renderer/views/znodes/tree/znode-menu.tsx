@@ -99,7 +99,11 @@ export function ZnodeMenu(props: {
         icon={<Trash2 {...icon} />}
         tone="danger"
         changes
-        label={pathsToDelete.length > 1 ? t('tree.deleteSelected', { count: pathsToDelete.length }) : t('tree.delete')}
+        label={
+          pathsToDelete.length > 1
+            ? t('tree.deleteSelected', { count: pathsToDelete.length })
+            : t('tree.delete')
+        }
         disabled={isReserved}
         onSelect={() => startTask({ kind: 'delete', paths: pathsToDelete })}
       />

@@ -43,7 +43,9 @@ export function ContentDiff(props: {
           − {before.label} <span aria-hidden>·</span> + {after.label}
         </span>
         <span className="ml-auto flex items-center gap-3">
-          {formatted !== null && <Switch label={t('value.format')} on={isFormatted} onChange={setFormatOverride} />}
+          {formatted !== null && (
+            <Switch label={t('value.format')} on={isFormatted} onChange={setFormatOverride} />
+          )}
           <Segmented<DiffLayout>
             label={t('diff.layout')}
             value={layout}

@@ -7,8 +7,8 @@ export function useHexLabels(): HexWords {
   const t = useTranslate();
   return useMemo(
     () => ({
-      place: ({ at: index, byte }) => {
-        const offset = `0x${index.toString(16)}`;
+      place: ({ at, byte }) => {
+        const offset = `0x${at.toString(16)}`;
         if (byte === null) return t('hex.end', { offset });
         return t('hex.position', { offset, byte: byte.toString(16).padStart(2, '0'), decimal: byte });
       },

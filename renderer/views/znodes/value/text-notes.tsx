@@ -1,10 +1,9 @@
 /** Reports the first syntax error and any invisible characters in a text value. */
 import { useDeferredValue, useMemo } from 'react';
-import { type InvisibleKind, invisibleIn } from '../../../format/invisible-characters.ts';
+import { invisibleIn } from '../../../format/invisible-characters.ts';
 import { checkedCharactersMax, type SyntaxProblem, syntaxProblem } from '../../../format/syntax-problem.ts';
 import type { ValueLanguage } from '../../../format/value-language.ts';
 import { useTranslate } from '../../../i18n/language-context.tsx';
-import type { Translate } from '../../../i18n/translate.ts';
 import type { EditorPlace } from '../../../ui/code-editor.tsx';
 import { ServerText } from '../../server-text.tsx';
 
@@ -48,7 +47,7 @@ export function TextDiagnostics(props: {
           <JumpButton position={{ line, column: 1 }} onJump={props.onJump}>
             {t('invisible.position', { line })}
           </JumpButton>{' '}
-          {describeInvisible(t, kind, count)}
+          {kind === 'byteOrderMark' ? t('invisible.byteOrderMark') : t(invisibleLabels[kind], { count })}
         </li>
       ))}
     </ul>
@@ -84,19 +83,10 @@ function SyntaxMessage({ problem: { what } }: { readonly problem: SyntaxProblem 
   }
 }
 
-function describeInvisible(t: Translate, kind: InvisibleKind, count: number): string {
-  switch (kind) {
-    case 'byteOrderMark':
-      return t('invisible.byteOrderMark');
-    case 'zeroWidth':
-      return t('invisible.zeroWidth', { count });
-    case 'direction':
-      return t('invisible.direction', { count });
-    case 'unusualSpace':
-      return t('invisible.unusualSpace', { count });
-    case 'control':
-      return t('invisible.control', { count });
-    case 'carriageReturn':
-      return t('invisible.carriageReturn', { count });
-  }
-}
+const invisibleLabels = {
+  zeroWidth: 'invisible.zeroWidth',
+  direction: 'invisible.direction',
+  unusualSpace: 'invisible.unusualSpace',
+  control: 'invisible.control',
+  carriageReturn: 'invisible.carriageReturn',
+} as const;

@@ -3,6 +3,7 @@ import type { Deletion, TreeWork, WorkView } from '../../../../cluster/api/tree-
 import { useTranslate } from '../../../i18n/language-context.tsx';
 import { routeHash } from '../../../store/route.ts';
 import { Button } from '../../../ui/button.tsx';
+import { CommandError } from '../../drills/command-error.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { LostCounters } from '../../lost-counters.tsx';
 import { useCommand } from '../../use-command.ts';
@@ -122,11 +123,7 @@ function RestoreButton({ job }: { readonly job: Extract<TreeWork, { readonly kin
       >
         {t(state.kind === 'running' ? 'bulk.restoring' : 'bulk.restore')}
       </Button>
-      {state.kind === 'failed' && (
-        <div role="alert" className="text-bad">
-          <FailureText failure={state.failure} />
-        </div>
-      )}
+      <CommandError state={state} />
     </>
   );
 }
