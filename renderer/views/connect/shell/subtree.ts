@@ -1,7 +1,8 @@
 /** Recursive listing and deletion for the shell, limited in size so that no command runs for minutes. */
 import { fail, ok, type Result } from '../../../../cluster/base/result.ts';
-import { type Operations, subtreeZnodesMax } from '../../../bridge/operations.ts';
+import { subtreeZnodesMax } from '../../../bridge/operations.ts';
 import type { Failure } from '../../../store/failure.ts';
+import type { SendRequest } from './shell-command.ts';
 
 const pageSize = 1_000;
 
