@@ -1,4 +1,4 @@
-/** What is said about the ensembles that one can go to, in Simplified Chinese. */
+/** Simplified Chinese messages for the ensemble switcher. */
 import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './ensembles.en.ts';
 

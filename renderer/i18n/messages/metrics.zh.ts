@@ -1,4 +1,4 @@
-/** What is said about the metrics, in Simplified Chinese. */
+/** Simplified Chinese messages for the Metrics screen. */
 import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './metrics.en.ts';
 
@@ -51,7 +51,7 @@ export const zh = {
   'metrics.clientWriteTimes': '工作负载：写延迟',
   'metrics.clientReadTimes': '工作负载：读延迟',
   'metrics.clientTimes.help':
-    '工作负载的客户端感受到的延迟，从操作应当开始时算起。未得到响应的操作按其截止时间计算。',
+    '客户端侧延迟，从操作的计划开始时间算起。未得到响应的操作按超时时间计算。',
   'metrics.requests': '请求数',
   'metrics.requests.help': '最近一秒内所有客户端发给该成员的请求数。',
   'metrics.writeTimes': '写延迟',
@@ -62,7 +62,7 @@ export const zh = {
   'metrics.fsync.help': '最近十秒内一次日志写入加 fsync 的时间。每个已确认的写入都要等待多数成员完成一次。',
   'metrics.unanswered': '处理中的请求',
   'metrics.unanswered.help': '成员尚未响应的客户端请求数。队列持续增长说明出现了问题。',
-  'metrics.forwarded': '等待领导者',
+  'metrics.forwarded': '待提交的转发写入',
   'metrics.forwarded.help': '成员已转交领导者但尚未提交的写入数。',
   'metrics.lag': '复制滞后',
   'metrics.lag.help': '已提交但该成员尚未应用的日志条目数。',
@@ -89,5 +89,5 @@ export const zh = {
   'metrics.memory': '内存',
   'metrics.memory.help': '成员进程占用的物理内存。',
   'metrics.loopLag': '事件循环延迟',
-  'metrics.loopLag.help': '每秒内成员无法处理其他事情的最长时间。过长会引发选举。',
+  'metrics.loopLag.help': '每秒内事件循环的最长阻塞时间。过长会引发选举。',
 } as const satisfies Translation<typeof en>;

@@ -1,4 +1,4 @@
-/** Titles of the pages of the runbook, in English. */
+/** English titles of the runbook pages. */
 export const en = {
   'page.broken-link': 'A link is broken',
   'page.cold-start': 'Starting when everything was down',

@@ -1,4 +1,4 @@
-/** Titles of the pages of the runbook, in Simplified Chinese. */
+/** Simplified Chinese titles of the runbook pages. */
 import type { Translation } from '../../../cluster/base/i18n/template.ts';
 import type { en } from './runbook.en.ts';
 

@@ -1,4 +1,4 @@
-/** Backups, from which moments one can go back, and the way there. */
+/** The Backups screen: the backup list, or the point-in-time restore view. */
 import { History } from 'lucide-react';
 import type { BackupList, BackupView } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

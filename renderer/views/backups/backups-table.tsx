@@ -1,4 +1,4 @@
-/** All backups, newest first; those that cannot be read are named with the reason. */
+/** Table of backups, newest first, followed by unreadable backup files and their errors. */
 import { CircleAlert } from 'lucide-react';
 import type { BackupList, BackupView } from '../../../cluster/api/backups.ts';
 import { hexId } from '../../format/ids.ts';

@@ -1,4 +1,4 @@
-/** One backup: what is in it, and everything that can be done with it. */
+/** Details and actions for the selected backup. */
 import { type ReactNode, useState } from 'react';
 import type { BackupView } from '../../../cluster/api/backups.ts';
 import { hexId } from '../../format/ids.ts';

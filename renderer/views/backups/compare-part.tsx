@@ -1,4 +1,4 @@
-/** A backup beside the tree as it is now, or beside another backup. */
+/** Compares a backup with the current tree or with another backup. */
 import { useState } from 'react';
 import type { BackupView } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

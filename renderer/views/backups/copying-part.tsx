@@ -1,4 +1,4 @@
-/** A copy of a backup somewhere else: a disk that fails takes its backups along. */
+/** Copies a backup to another location, so that it survives a failure of the data disk. */
 import { useState } from 'react';
 import type { BackupView } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** What deleting a backup costs, and the button that does it. */
+/** Confirms the deletion of a backup and lists the restore points that would be lost. */
 import type { BackupView } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';

@@ -12,7 +12,7 @@ const lines = (collapsed: readonly string[] = []) =>
     ({ path, level, what, expanded }) => `${level} ${path} ${what} ${expanded}`,
   );
 
-it('shows differences below each other, with the znodes that lead there', () => {
+it('lists differences in tree order, including unchanged ancestors', () => {
   expect(lines()).toEqual([
     '1 / null true',
     '2 /config changed true',
@@ -22,7 +22,7 @@ it('shows differences below each other, with the znodes that lead there', () => 
   ]);
 });
 
-it('hides what is below a closed one, and is empty when nothing differs', () => {
+it('hides descendants of a collapsed row and returns no rows for identical trees', () => {
   expect(lines(['/config'])).toEqual(['1 / null true', '2 /config changed false']);
   expect(differenceRows([], new Set())).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Differences between two trees as rows of a tree: what lies between them is shown as the way there. */
+/** Flattens a tree diff into rows, adding the ancestors of each changed znode. */
 import type { TreeDifference } from '../../../cluster/api/backups.ts';
 
 type What = TreeDifference['listed'][number]['what'];
@@ -6,13 +6,13 @@ type What = TreeDifference['listed'][number]['what'];
 export interface DifferenceRow {
   readonly path: string;
   readonly name: string;
-  /** From 1. */
+  /** The root has level 1. */
   readonly level: number;
   readonly position: number;
   readonly siblings: number;
-  /** Null: it is the same in both, and only leads to others. */
+  /** Null for an unchanged ancestor. */
   readonly what: What | null;
-  /** Null: there is nothing below it. */
+  /** Null for a leaf. */
   readonly expanded: boolean | null;
 }
 

@@ -1,4 +1,4 @@
-/** How two trees differ: counts, a tree of the znodes concerned, and each of them as a diff. */
+/** A tree diff: counts by change type, the changed znodes, and the value diff of the selected znode. */
 import { Equal, type LucideIcon, Minus, Pencil, Plus, SkipForward } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { TreeDifference, TreeSource } from '../../../cluster/api/backups.ts';

@@ -1,4 +1,4 @@
-/** From a write in the log to the moment right before it. */
+/** Links a write in the log to a point-in-time restore just before it. */
 import { History } from 'lucide-react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** A real ZooKeeper server's data directory becomes a backup like any other; what was found in it is told. */
+/** Imports an Apache ZooKeeper data directory as a backup and shows the result. */
 import { useState } from 'react';
 import type { ServerImport } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** What was done to the tree, newest first: each act is a moment to go back to, right before it. Or a backup is. */
+/** Selects a restore point: either the state just before a past change, or a backup. */
 import { useState } from 'react';
 import type { BackupList } from '../../../cluster/api/backups.ts';
 import type { PastAct } from '../../../cluster/api/moments.ts';

@@ -1,4 +1,4 @@
-/** One act of clients as a moment to choose: what, where, how much, when and by whom. */
+/** A selectable past change in the list of restore points. */
 import { Minus, Pencil, Plus, RotateCcw } from 'lucide-react';
 import type { PastAct } from '../../../cluster/api/moments.ts';
 import { hexId } from '../../format/ids.ts';

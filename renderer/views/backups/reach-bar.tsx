@@ -1,4 +1,4 @@
-/** A bar of time: filled where any moment can be gone back to, hatched where none can; backups are marks on it. */
+/** Time bar showing restorable ranges (filled), gaps (hatched) and backups (markers). */
 import type { MouseEvent } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
@@ -8,7 +8,6 @@ import { useFormats } from '../use-formats.ts';
 import { gapsIn, reachableSpans, type Span } from './reach.ts';
 import type { ReachOptions } from './use-reach.ts';
 
-/** A new ensemble's bar shows a minute at least. */
 const wholeMsMin = 60_000;
 
 export function ReachBar({
@@ -64,7 +63,7 @@ export function ReachBar({
   );
 }
 
-/** A click picks the moment; by keyboard, moments are chosen from a list. */
+/** A click opens the restore preview for that time. */
 function TimeTrack(props: {
   readonly whole: Span;
   readonly spans: readonly Span[];
@@ -86,7 +85,7 @@ function TimeTrack(props: {
   }
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the same moments are in a list that the keyboard reaches.
+    // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users select from the restore point list.
     // biome-ignore lint/a11y/useKeyWithClickEvents: as above.
     <div
       title={t('backups.pickMoment')}

@@ -21,7 +21,7 @@ const backup = (at: number, follows: number | null, cluster = 'a'): BackupView =
 const backups = [backup(10, 0), backup(20, 10), backup(30, 20), backup(50, null), backup(40, 30, 'b')];
 const options = { backups, cluster: 'a', rememberedSinceMs: 60, nowMs: 100 };
 
-it('reaches every moment between backups that follow each other, and what members remember', () => {
+it('covers the time between chained backups and the time in the members\' logs', () => {
   const spans = reachableSpans(options);
   expect(spans).toEqual([
     { fromMs: 10, toMs: 30 },
@@ -30,7 +30,7 @@ it('reaches every moment between backups that follow each other, and what member
   expect(gapsIn(spans, { fromMs: 10, toMs: 100 })).toEqual([{ fromMs: 30, toMs: 60 }]);
 });
 
-it('says which moments are lost with a backup', () => {
+it('returns the ranges lost by deleting a backup', () => {
   expect(lostWith(backups[1] ?? backup(0, 0), options)).toEqual([{ fromMs: 10, toMs: 30 }]);
   expect(lostWith(backups[3] ?? backup(0, 0), options)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** From which moments one can go back: what backups and the members' logs remember between them. */
+/** Computes the time ranges that can be restored from backups and the members' logs. */
 import type { BackupView } from '../../../cluster/api/backups.ts';
 
 export interface Span {
@@ -6,7 +6,7 @@ export interface Span {
   readonly toMs: number;
 }
 
-/** A backup brings its own moment back; with the entries since another one, any moment between the two. */
+/** A backup that includes the log entries since its predecessor covers the whole time between the two. */
 export function reachableSpans({
   backups,
   cluster,
@@ -14,9 +14,9 @@ export function reachableSpans({
   nowMs,
 }: {
   readonly backups: readonly BackupView[];
-  /** The ensemble as it is now. */
+  /** Current cluster ID. Backups of other clusters are ignored. */
   readonly cluster: string;
-  /** How far back the members' logs go; null: nobody knows. */
+  /** Earliest time restorable from the members' logs, or null if unknown. */
   readonly rememberedSinceMs: number | null;
   readonly nowMs: number;
 }): readonly Span[] {
@@ -40,7 +40,7 @@ function merged(spans: readonly Span[]): readonly Span[] {
   return joined;
 }
 
-/** What lies between the oldest moment and now that cannot be gone back to. */
+/** The input ranges must be sorted and must not overlap. */
 export function gapsIn(spans: readonly Span[], whole: Span): readonly Span[] {
   const gaps: Span[] = [];
   let atMs = whole.fromMs;
@@ -52,7 +52,7 @@ export function gapsIn(spans: readonly Span[], whole: Span): readonly Span[] {
   return gaps;
 }
 
-/** Moments that only this backup leads to: they are lost with it. */
+/** Returns the ranges that would no longer be restorable without `backup`. */
 export function lostWith(backup: BackupView, options: Parameters<typeof reachableSpans>[0]): readonly Span[] {
   const without = reachableSpans({
     ...options,

@@ -1,4 +1,4 @@
-/** The last word before a restore: typed where something that is there would go, else one button. */
+/** Confirms a restore. A restore that overwrites or deletes znodes requires a typed phrase. */
 import type { RestoreOutcome, RestorePlan, RestoreRequest } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectEnsemble, selectIsLive } from '../../store/selectors.ts';
@@ -12,7 +12,7 @@ export function RestoreConfirm(props: {
   readonly plan: RestorePlan;
   readonly request: RestoreRequest;
   readonly isWhole: boolean;
-  /** The plan is not being made anew. */
+  /** False while the plan is being refreshed. */
   readonly isFresh: boolean;
   readonly onDone: (outcome: RestoreOutcome) => void;
   readonly onChanged: () => void;

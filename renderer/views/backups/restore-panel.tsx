@@ -1,4 +1,4 @@
-/** What going back would do, and the button that does it: nothing that is there goes without being confirmed. */
+/** Restore options, a preview of the changes, and the confirmation. */
 import { useState } from 'react';
 import type {
   BackupList,
@@ -131,7 +131,7 @@ function SourceWords(props: {
   return <p className="font-medium">{t('restore.asIn', { time: dateTime(backup.takenAtMs) })}</p>;
 }
 
-/** Taken over with Enter, or when the field is left. */
+/** Commits the path on Enter or blur. */
 function PathChoice({
   backup,
   restoring,

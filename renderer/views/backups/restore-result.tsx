@@ -1,4 +1,4 @@
-/** What a restore did, and the way back. */
+/** The result of a restore, with a link to the pre-restore backup. */
 import { CircleCheck } from 'lucide-react';
 import type { RestoreOutcome } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

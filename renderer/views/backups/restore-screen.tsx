@@ -1,7 +1,4 @@
-/**
- * Going back: the moment on one side, what that would do on the other. Both are in the address, so that a deletion in
- * the log or on the timeline can lead right here.
- */
+/** The point-in-time restore view. The selection is in the URL so that the log and timeline can link to it. */
 import { ArrowLeft } from 'lucide-react';
 import type { BackupList } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

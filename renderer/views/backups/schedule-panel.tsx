@@ -1,4 +1,4 @@
-/** Backups that are taken by themselves: how often, how many are kept, when the next one is due, what that covers. */
+/** Shows and edits the backup interval and retention. */
 import { useState } from 'react';
 import type { BackupSchedule, BackupView } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

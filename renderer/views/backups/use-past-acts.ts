@@ -1,4 +1,4 @@
-/** What was done to a part of the tree: first by the members' logs, then, stretch by stretch, by backups. */
+/** Pages through past changes to a subtree, reading the members' logs first and then backups. */
 import { useCallback, useEffect, useState } from 'react';
 import type { PastAct } from '../../../cluster/api/moments.ts';
 import type { Failure } from '../../store/failure.ts';
@@ -10,13 +10,13 @@ export interface PastActsFound {
   readonly acts: readonly PastAct[];
   readonly state: 'looking' | 'done';
   readonly failure: Failure | null;
-  /** Looks further back; null: nobody remembers more. */
+  /** Loads older changes. Null if there are none. */
   readonly more: (() => void) | null;
 }
 
 interface Found {
   readonly acts: readonly PastAct[];
-  /** Where the next stretch ends; null: there is none. */
+  /** Last zxid of the next (older) page, or null at the end. */
   readonly next: string | null;
 }
 

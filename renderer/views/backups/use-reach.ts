@@ -1,4 +1,4 @@
-/** How far back the members' own logs lead, and all that is needed to say which moments can be gone back to. */
+/** Collects the inputs for restore coverage, including how far back the members' logs go. */
 import type { BackupList } from '../../../cluster/api/backups.ts';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { selectMembers, selectNow } from '../../store/selectors.ts';
@@ -13,14 +13,14 @@ export function useReach({ backups, cluster }: Pick<BackupList, 'backups' | 'clu
   const nowMs = useSelect(selectNow);
   const furthest = furthestBack(members);
   const from = furthest === null ? null : furthest.index + 1;
-  // The first entries of a log may be nobody's, and have no time.
+  // Read several entries: internal entries at the start of a log have no timestamp.
   const { reading } = useReading('log.read', { member: furthest?.member ?? 1, from, count: 20 });
   const entries = furthest === null ? [] : (reading.last?.value.entries ?? []);
   const rememberedSinceMs = entries.find(({ timeMs }) => timeMs !== null)?.timeMs ?? null;
   return { backups, cluster, rememberedSinceMs, nowMs };
 }
 
-/** Replay begins with a snapshot, or with the very first entry. */
+/** Finds the earliest index from which a running member can replay: a snapshot, or 0 for a complete log. */
 function furthestBack(
   members: readonly MemberView[],
 ): { readonly member: number; readonly index: number } | null {

@@ -1,4 +1,4 @@
-/** One znode in two trees: its text line by line, its bytes where it is none, and its ACL where that differs. */
+/** Compares one znode's value and ACL across two trees. Binary values show only their sizes. */
 import { useMemo } from 'react';
 import type { TreeSource } from '../../../cluster/api/backups.ts';
 import type { PastZnode } from '../../../cluster/api/moments.ts';
@@ -71,14 +71,14 @@ function TwoValues({
   );
 }
 
-/** Null: bytes that are no text, or too many to be sent. A znode that is not there has an empty text. */
+/** Returns null for binary or oversized data, and an empty string for a missing znode. */
 function textOf(znode: PastZnode | null): string | null {
   if (znode === null) return '';
   if (znode.data === null) return null;
   const bytes = Uint8Array.from(atob(znode.data.base64), (character) => character.charCodeAt(0));
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what tells bytes from text.
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters identify binary data.
     return /[\u0000-\u0008\u000e-\u001f]/.test(text) ? null : text;
   } catch {
     return null;

@@ -1,4 +1,4 @@
-/** What is broken on purpose now, how long it lasts, and the way back: one by one, or everything with its proof. */
+/** Lists active faults with their remaining time, and heals one or all of them. */
 import { CalendarClock, ChevronDown, ChevronRight, CircleCheck, HeartPulse, Undo2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { FaultRecord } from '../../../cluster/api/faults.ts';
@@ -74,7 +74,7 @@ export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord
   );
 }
 
-/** The proof that everything was healed says nothing about what is broken since. */
+/** Detects newly injected faults, which make the last heal report obsolete. */
 function useArrivals(faults: readonly FaultRecord[], onArrival: () => void): void {
   const known = useRef<ReadonlySet<string>>(new Set());
   useEffect(() => {
@@ -84,7 +84,7 @@ function useArrivals(faults: readonly FaultRecord[], onArrival: () => void): voi
   }, [faults, onArrival]);
 }
 
-/** Between two of its faults nothing is broken, and yet more is to come. */
+/** Warns of a running schedule, which would otherwise be invisible between two faults. */
 function RunningSchedule() {
   const t = useTranslate();
   const { reading } = useReading('faultSchedule.read', {}, { everyMs: 5_000 });

@@ -1,4 +1,4 @@
-/** Every kind of fault by where it strikes; the arrow keys go through them. */
+/** Radio list of fault types, grouped by layer, with arrow-key navigation. */
 import { type KeyboardEvent, useRef } from 'react';
 import type { FaultKind } from '../../../cluster/api/faults.ts';
 import { faultCatalogue, isFaultSupported } from '../../../cluster/fault/catalogue.ts';
@@ -40,7 +40,7 @@ export function FaultChooser(props: {
         <div key={layer} className="mb-2">
           <p className="px-2 pb-0.5 text-2xs font-medium text-ink-3">{t(label)}</p>
           {kinds.map((kind) => (
-            // biome-ignore lint/a11y/useSemanticElements: a radio button of the browser cannot be a line of a list.
+            // biome-ignore lint/a11y/useSemanticElements: a native radio input cannot be styled as a list row.
             <button
               key={kind}
               type="button"

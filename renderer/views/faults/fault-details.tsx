@@ -1,4 +1,4 @@
-/** What a fault was asked to do, and what was done and undone because of it, line by line. */
+/** A fault's description, seed, and log of injection and healing actions. */
 import type { FaultRecord } from '../../../cluster/api/faults.ts';
 import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
 import { useLanguage, useTranslate } from '../../i18n/language-context.tsx';

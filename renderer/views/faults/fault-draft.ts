@@ -1,4 +1,4 @@
-/** A fault while it is being set up, and the request that it makes. */
+/** State of the fault form, and its conversion to and from a fault request. */
 import { faultFields, usualFault } from '../../../cluster/api/fault-fields.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../../cluster/api/faults.ts';
 import { drawSeed } from './seed.ts';
@@ -6,10 +6,10 @@ import { drawSeed } from './seed.ts';
 export interface FaultDraft {
   readonly kind: FaultKind;
   readonly target: string;
-  /** What was set, by the name of the field; the rest is as usual. */
+  /** Edited values by field name. Other fields use their defaults. */
   readonly values: Readonly<Record<string, string | number | boolean | null>>;
   readonly durationMs: number | null;
-  /** In percent, as it is typed. */
+  /** Raw input, in percent. */
   readonly probability: string;
   readonly seed: string;
 }
@@ -28,7 +28,6 @@ export function newDraft(kind: FaultKind, before: Partial<FaultDraft> = {}): Fau
   };
 }
 
-/** A fault that was injected, to be set up once more. */
 export function draftOf({ fault, target, durationMs, probability, seed }: FaultRequest): FaultDraft {
   const { kind, ...values } = fault;
   return {
@@ -43,7 +42,7 @@ export function draftOf({ fault, target, durationMs, probability, seed }: FaultR
 
 export type ReadDraft =
   | { readonly kind: 'request'; readonly request: FaultRequest }
-  /** Names of the fields that are wrong; `target`, `probability` and `seed` among them. */
+  /** `fields` names the invalid fields, which may include `target`, `probability` and `seed`. */
   | { readonly kind: 'wrong'; readonly fields: ReadonlySet<string> };
 
 export function readDraft({ kind, target, values, durationMs, probability, seed }: FaultDraft): ReadDraft {

@@ -1,4 +1,4 @@
-/** Sets a fault up, says exactly whom it would strike and how, and injects it. */
+/** Form that configures, previews and injects a fault. */
 import { CalendarPlus, Dices, Zap } from 'lucide-react';
 import { faultFields } from '../../../cluster/api/fault-fields.ts';
 import type { FaultRequest } from '../../../cluster/api/faults.ts';
@@ -125,7 +125,6 @@ function Settings({ draft, wrong, onChange }: PartProps) {
   ));
 }
 
-/** How long, how likely, and by which chance. */
 function Timing({ draft, wrong, onChange }: PartProps) {
   const t = useTranslate();
   const { span } = useFormats();

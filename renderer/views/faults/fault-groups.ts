@@ -1,4 +1,4 @@
-/** The kinds of faults as a person looks for them: by where they strike. */
+/** Display names of the fault types, and their grouping by layer. */
 import type { FaultKind } from '../../../cluster/api/faults.ts';
 import { type FaultRow, faultCatalogue } from '../../../cluster/fault/catalogue.ts';
 import type { LabelKey } from '../../i18n/translate.ts';

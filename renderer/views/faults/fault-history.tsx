@@ -1,4 +1,4 @@
-/** Everything that was injected since the instance started, newest first; any of it can be set up once more. */
+/** Faults injected since the instance started, newest first, each with a Repeat button. */
 import { RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import type { FaultRecord, FaultRequest } from '../../../cluster/api/faults.ts';
@@ -12,7 +12,7 @@ import { useFormats } from '../use-formats.ts';
 import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
 
-/** Older ones are on the timeline. */
+/** Older faults remain visible on the timeline. */
 const shownMax = 200;
 const cell = 'px-3 py-1.5 align-top';
 

@@ -1,4 +1,4 @@
-/** Exactly what a fault will do, in one or two sentences, before it does. */
+/** Localized descriptions of a fault's effect and duration. */
 import type { Fault, FaultRequest } from '../../../cluster/api/faults.ts';
 import { unreachable } from '../../../cluster/base/assert.ts';
 import type { NumberFormats } from '../../format/numbers.ts';
@@ -10,7 +10,7 @@ export interface Words {
   readonly formats: NumberFormats;
 }
 
-/** `member 2`, `members 1 and 3`. */
+/** For example, `member 2` or `members 1, 3`. */
 export function membersWords({ t }: Pick<Words, 't'>, members: readonly number[]): string {
   const names = members.join(', ');
   return t('faults.members', { count: members.length, names });
@@ -139,7 +139,6 @@ function linkSentence({ t, formats }: Words, fault: LinkFault, members: string):
   }
 }
 
-/** When it is over, and what healing it does. */
 export function endSentence({ t, formats }: Words, request: FaultRequest): string {
   const { fault, durationMs } = request;
   const restart = fault.kind === 'stop' ? fault.restartAfterMs : null;

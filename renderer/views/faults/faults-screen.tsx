@@ -1,4 +1,4 @@
-/** Breaking things on purpose: one by one, the network between members, by schedule; and the way back, always in sight. */
+/** The Faults screen: the Inject, Links, Schedule and History tabs beside the active faults. */
 import { useState } from 'react';
 import type { FaultRequest } from '../../../cluster/api/faults.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -20,7 +20,7 @@ import { emptySchedule, type ScheduleDraft, SchedulePart } from './schedule-part
 
 export function FaultsScreen() {
   const { reading } = useReading('fault.list', {});
-  // Who practises is not to see what was broken, nor to undo it by name.
+  // The server rejects `fault.list` during a drill, so that the operator must diagnose the faults.
   if (reading.kind === 'failed' && reading.failure.code === 'refused') return <InDrill />;
   return <Workbench all={reading.last?.value ?? []} />;
 }

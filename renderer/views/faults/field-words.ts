@@ -1,4 +1,4 @@
-/** What can be set about faults, in words, and how its values are written: shares in percent, times in milliseconds. */
+/** Labels, units and input conversion for fault parameters. */
 import type { FaultField } from '../../../cluster/api/fault-fields.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
@@ -74,12 +74,12 @@ export function fieldLabel({ name }: FaultField): LabelKey {
   return labels[name] ?? 'faults.field.how';
 }
 
-/** A part of a whole. */
+/** Fractions are stored as 0 to 1 and displayed as percentages. */
 export function isShare({ max, isWhole }: FaultField): boolean {
   return max === 1 && !isWhole;
 }
 
-/** Behind the number; null: it counts things. */
+/** Returns null for a plain count. */
 export function unitOf(field: FaultField): string | null {
   if (isShare(field)) return '%';
   if (field.name.endsWith('Ms')) return 'ms';
@@ -90,13 +90,12 @@ export function unitOf(field: FaultField): string | null {
 
 type Value = string | number | boolean | null;
 
-/** A value as it stands in its input. */
 export function shownValue(field: FaultField, value: Value): string {
   if (value === null) return '';
   return isShare(field) ? String(Math.round(Number(value) * 10_000) / 100) : String(value);
 }
 
-/** What was typed, as the fault takes it; what is no number stays a text, and is complained about. */
+/** Invalid numbers are returned as text, so that schema validation reports them. */
 export function readValue(field: FaultField, text: string): Value {
   if (text.trim() === '') return field.isOptional ? null : text;
   if (field.type !== 'number') return text;

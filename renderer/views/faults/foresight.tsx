@@ -1,4 +1,4 @@
-/** What an injection would do at this moment, as the server works it out by the same chance. */
+/** Previews a fault. The server resolves the targets with the same seed as the real injection. */
 import { CircleAlert, Target } from 'lucide-react';
 import type { FaultRequest } from '../../../cluster/api/faults.ts';
 import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
@@ -9,7 +9,7 @@ import { useFormats } from '../use-formats.ts';
 import { useReading } from '../use-reading.ts';
 import { endSentence, faultSentence } from './fault-sentence.ts';
 
-/** The leader may be another one by then. */
+/** Polled because role-based targets change with the leader. */
 const everyMs = 2_000;
 
 export function Foresight({ request }: { readonly request: FaultRequest | null }) {

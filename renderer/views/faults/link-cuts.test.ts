@@ -3,8 +3,8 @@ import { cutsBetween, possibleLeaders, presetCuts, presetNames, toggled, waysOf 
 
 const five = { members: [1, 2, 3, 4, 5], leader: 2 } as const;
 
-describe('cuts of links', () => {
-  it('go one way at a time', () => {
+describe('link cuts', () => {
+  it('toggles each direction independently', () => {
     const once = toggled(new Set(['1>2']), { from: 2, to: 1 });
     expect(waysOf(once)).toEqual([
       { from: 1, to: 2 },
@@ -13,7 +13,7 @@ describe('cuts of links', () => {
     expect(waysOf(toggled(once, { from: 1, to: 2 }))).toEqual([{ from: 2, to: 1 }]);
   });
 
-  it('leave the larger side a leader', () => {
+  it('allows a leader only on the majority side of a partition', () => {
     const cuts = cutsBetween(
       [...five.members],
       [
@@ -25,7 +25,7 @@ describe('cuts of links', () => {
     expect(possibleLeaders(five.members, cuts)).toEqual([3, 4, 5]);
   });
 
-  it.each(presetNames)('by example, %s, say who can still lead', (name) => {
+  it.each(presetNames)('finds the possible leaders for preset %s', (name) => {
     const cuts = presetCuts(name, five);
     const leaders = possibleLeaders(five.members, cuts ?? new Set());
     expect(leaders).toEqual(
@@ -40,7 +40,7 @@ describe('cuts of links', () => {
     );
   });
 
-  it('need somebody who leads, or somebody else', () => {
+  it('returns null for a preset that needs a leader or more members', () => {
     expect(presetCuts('leaderAlone', { members: [1, 2, 3], leader: null })).toBeNull();
     expect(presetCuts('everyone', { members: [1], leader: 1 })).toBeNull();
   });

@@ -1,4 +1,4 @@
-/** Which directions of links are cut, or would be, and who could still lead. Links are written `from>to`. */
+/** Sets of cut links, partition presets and quorum reachability. A directed link is keyed `from>to`. */
 import type { LinkWay } from '../../../cluster/api/fault-plans.ts';
 import type { Groups } from '../../format/groups.ts';
 import { isCutBy } from '../../format/groups.ts';
@@ -26,7 +26,7 @@ export function toggled(cuts: Cuts, way: LinkWay): Cuts {
   return next;
 }
 
-/** Members of one group hear each other and nobody else; who is in no group is alone. */
+/** Cuts all links between groups. A member in no group is isolated. */
 export function cutsBetween(members: readonly number[], groups: Groups): Cuts {
   return new Set(
     allWays(members)
@@ -35,7 +35,7 @@ export function cutsBetween(members: readonly number[], groups: Groups): Cuts {
   );
 }
 
-/** Each member hears just enough neighbours to have a majority, and no two the same ones. */
+/** Each member reaches just enough neighbours for a quorum, and each sees a different quorum. */
 function ring(members: readonly number[]): Cuts {
   const reach = Math.max(1, Math.ceil(Math.floor(members.length / 2) / 2));
   const far = ({ from, to }: LinkWay) => {
@@ -48,7 +48,7 @@ function ring(members: readonly number[]): Cuts {
 export const presetNames = ['leaderAlone', 'halves', 'ring', 'leaderDeaf', 'leaderMute', 'everyone'] as const;
 export type PresetName = (typeof presetNames)[number];
 
-/** Null: it makes no sense with these members. */
+/** Returns null if the preset needs a leader or more members. */
 export function presetCuts(
   name: PresetName,
   { members, leader }: { readonly members: readonly number[]; readonly leader: number | null },
@@ -76,7 +76,7 @@ export function presetCuts(
   }
 }
 
-/** Voters that hear, and are heard by, a majority: only they can lead. */
+/** Returns the voters that have two-way connectivity to a quorum. */
 export function possibleLeaders(voters: readonly number[], cuts: Cuts): readonly number[] {
   const needed = Math.floor(voters.length / 2) + 1;
   const hears = (a: number, b: number) =>

@@ -1,4 +1,4 @@
-/** Every direction of every link: how it carries, and the switch that cuts it. The arrow keys go from cell to cell. */
+/** Matrix of directed links. Each cell shows a link's status and toggles a cut. */
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import type { LinkWay } from '../../../cluster/api/fault-plans.ts';
@@ -9,14 +9,14 @@ import { conditionLabels, conditionOf } from '../member-state.ts';
 import { useFormats } from '../use-formats.ts';
 import { type Cuts, linkName } from './link-cuts.ts';
 
-/** Longer than this without a word is worth a warning. */
+/** A link without traffic for this long is shown as a warning. */
 const silentAfterMs = 2_500;
 
 export interface MatrixProps {
   readonly members: readonly MemberView[];
   readonly leader: number | null;
   readonly cut: Cuts;
-  /** What is to be cut next; null: nothing is planned, and a click acts at once. */
+  /** Cuts being previewed. When null, a click takes effect immediately. */
   readonly planned: Cuts | null;
   readonly nowMs: number | null;
   readonly isBusy: boolean;
@@ -46,7 +46,7 @@ export function LinkMatrix(props: MatrixProps) {
       .split('>')
       .map((id) => ids.indexOf(Number(id)));
     let [row, column] = [from + move[0], to + move[1]];
-    // A member has no link with itself: its cell is jumped.
+    // Skip the diagonal.
     if (row === column) [row, column] = [row + move[0], column + move[1]];
     const next = linkName({ from: ids[row] ?? 0, to: ids[column] ?? 0 });
     table.current?.querySelector<HTMLElement>(`[data-link="${next}"]`)?.focus();
@@ -134,7 +134,7 @@ const looks = {
 function Cell(props: CellProps) {
   const t = useTranslate();
   const { from, to } = props;
-  // A plan changes nothing yet.
+  // Editing a preview is allowed in read-only mode.
   const blocked = useBlocked(props.planned === null);
   const isIdle = !props.isBusy && blocked === null;
   const way = { from: from.id, to: to.id };
@@ -164,7 +164,7 @@ function Cell(props: CellProps) {
   );
 }
 
-/** What the receiving end really hears, whatever is known to be cut. */
+/** Combines known and planned cuts with the traffic that the receiving member reports. */
 function useLook(
   { from, to, cut, planned, nowMs }: CellProps,
   name: string,

@@ -1,4 +1,4 @@
-/** The network between the members: click a direction to cut it, or plan a whole partition and then do it. */
+/** The Links tab: cuts single links, or previews and applies a partition. */
 import { Scissors } from 'lucide-react';
 import { useState } from 'react';
 import type { LinkWay } from '../../../cluster/api/fault-plans.ts';
@@ -104,7 +104,7 @@ export function LinksPart() {
   );
 }
 
-/** A partition as text: members of one group with commas, groups apart with a bar. */
+/** Text input for a partition, such as `1 | 2,3`. */
 function GroupsInput(props: {
   readonly members: readonly number[];
   readonly onPlan: (cuts: Cuts | null) => void;
@@ -149,7 +149,7 @@ function complaintAbout(t: Translate, parsed: ParsedGroups): string | null {
   }
 }
 
-/** Who could lead with these cuts: what they mean for writes. */
+/** Shows which voters can still reach a quorum with these cuts. */
 function Outlook(props: {
   readonly voters: readonly number[];
   readonly cuts: Cuts;

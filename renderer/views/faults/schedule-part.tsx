@@ -1,4 +1,4 @@
-/** Faults that come by themselves, one after the other, on the server: a window that is closed changes nothing. */
+/** The Schedule tab. Schedules run on the server and continue after the window closes. */
 import { Play, Square, Trash2 } from 'lucide-react';
 import type { FaultSchedule, ScheduleView } from '../../../cluster/api/fault-plans.ts';
 import { faultSchedule } from '../../../cluster/api/fault-plans.ts';
@@ -20,7 +20,7 @@ import { faultNames } from './fault-groups.ts';
 
 export interface ScheduleDraft {
   readonly steps: readonly FaultRequest[];
-  /** Seconds, and rounds, as they are typed. */
+  /** Raw input, in seconds. */
   readonly pause: string;
   readonly rounds: string;
 }
@@ -110,7 +110,7 @@ function Steps(props: {
     <ol className="mt-2 flex flex-col gap-1">
       {props.steps.map((request, at) => (
         <li
-          // biome-ignore lint/suspicious/noArrayIndexKey: the same fault may come twice, and only the place tells them apart.
+          // biome-ignore lint/suspicious/noArrayIndexKey: steps can be identical, so only the index is unique.
           key={at}
           {...(props.current === at ? { 'aria-current': 'step' } : {})}
           className={classNames(

@@ -1,4 +1,4 @@
-/** Chance that can be repeated: the same seed strikes the same members in the same way. */
+/** Generates a fault seed. Reusing a seed reproduces the same targets and effects. */
 
 export function drawSeed(): string {
   const [drawn = 0] = crypto.getRandomValues(new Uint32Array(1));

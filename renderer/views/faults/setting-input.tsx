@@ -1,4 +1,4 @@
-/** One thing that can be set about a fault: its input, with its unit and its bounds. */
+/** Input for one fault parameter, with its unit and valid range. */
 import type { FaultField } from '../../../cluster/api/fault-fields.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -70,7 +70,6 @@ export function SettingInput(props: {
   );
 }
 
-/** Between what the value has to lie. */
 function useBounds(field: FaultField): string {
   const t = useTranslate();
   const { count, span } = useFormats();

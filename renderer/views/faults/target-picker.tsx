@@ -1,4 +1,4 @@
-/** Whom a fault strikes: members by name, or by what they are when it comes. */
+/** Selects fault targets by member ID, or by a role that is resolved at injection time. */
 
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -17,13 +17,13 @@ const roles: Readonly<Record<string, LabelKey>> = {
   all: 'faults.target.all',
 };
 
-/** `random:2` and the like are written by the command line; here they are kept as they are. */
+/** Selectors that only the CLI creates, such as `random:2`, are not ID lists and are kept unchanged. */
 const isNamed = (target: string) => /^[\d,]*$/.test(target);
 
 export function TargetPicker(props: {
   readonly id: string;
   readonly value: string;
-  /** What stands for nobody in particular; left out: there has to be a target. */
+  /** Label of the empty selection. If omitted, a target is required. */
   readonly nobody?: string;
   readonly onChange: (target: string) => void;
 }) {

@@ -1,4 +1,4 @@
-/** Shown instead of the console when the address does not let it in: why, and how to get the right one. */
+/** Replaces the console when the access token is missing or invalid. */
 import { KeyRound } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -7,7 +7,7 @@ import { TextInput } from '../../ui/field.tsx';
 import { CodeText } from '../code-text.tsx';
 import { AppearanceMenu } from './appearance-menu.tsx';
 
-/** A whole address leads there; a token alone is tried here. */
+/** Navigates to a pasted URL, or applies a bare token to the current page. */
 function PasteAddress() {
   const t = useTranslate();
   const [text, setText] = useState('');

@@ -1,4 +1,4 @@
-/** Whether this console may change anything: always in sight, and enforced by the server. */
+/** Top-bar toggle for read-only mode, which the server enforces. */
 import { Lock, LockOpen } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectPreferences } from '../../store/selectors.ts';

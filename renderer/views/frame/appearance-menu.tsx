@@ -1,4 +1,4 @@
-/** Theme and language, changed at once. */
+/** Theme and language menu. */
 import { Languages } from 'lucide-react';
 import type { Language } from '../../i18n/language.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -8,7 +8,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Menu, MenuChoice, MenuHeading, MenuSeparator } from '../../ui/menu.tsx';
 import { useOperations } from '../operations-context.tsx';
 
-/** Each language in its own words, whatever the language of the screen. */
+/** Language names are deliberately not translated. */
 export const languageChoices: readonly { readonly value: Language; readonly label: string }[] = [
   { value: 'en', label: 'English' },
   { value: 'zh', label: '简体中文' },

@@ -1,4 +1,4 @@
-/** The operation that was begun from the palette or the health and waits for a yes. */
+/** Confirmation dialog for a member operation started from the command palette or health popover. */
 import { useRef } from 'react';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
@@ -9,7 +9,7 @@ export function AskedOperation() {
   const { tell } = useOperations();
   const asked = useSelect((state) => state.frame.asked);
   const members = useSelect(selectMembers);
-  // The focus returns to whatever had it: the palette and the health are closed by then.
+  // There is no trigger to refocus: the palette or popover has already closed.
   const returnTo = useRef<HTMLElement | null>(null);
   const member = members.find(({ id }) => id === asked?.member);
   if (asked === null || member === undefined) return null;

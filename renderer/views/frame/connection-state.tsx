@@ -1,4 +1,4 @@
-/** The console's own connection: a sign in the top bar with its history, and a line across the screen while it is gone. */
+/** The console's connection status: a top-bar indicator, and a banner while disconnected. */
 import { Cable, PlugZap, Unplug } from 'lucide-react';
 import { stopwatch } from '../../format/time.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -49,7 +49,6 @@ export function ConnectionState() {
   );
 }
 
-/** What went wrong between this page and the server: nothing of it is hidden, and nothing needs doing. */
 function History() {
   const t = useTranslate();
   const ageOf = useAge();
@@ -85,9 +84,8 @@ function History() {
   );
 }
 
-/** How long a connection that came back is told. */
 const backShownMs = 8_000;
-/** An instance that was killed says nothing: after so long it may well be gone. */
+/** A killed instance sends no shutdown notice. After this long, offer to switch to another ensemble. */
 const overMs = 5_000;
 
 export function ConnectionBanner() {

@@ -1,4 +1,4 @@
-/** A drill that somebody began in a terminal: said here too, with the way there. */
+/** Top-bar link to a drill that runs in another instance, such as one started from the CLI. */
 import { Flag } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
@@ -8,7 +8,7 @@ import { drillOf, useNeighbours } from './use-neighbours.ts';
 export function DrillsElsewhere() {
   const t = useTranslate();
   const { others, goTo } = useNeighbours();
-  // That of a drill speaks of its own run, and one that was begun here of that.
+  // Hidden if this console already shows a drill.
   const speaksOfDrill = useSelect(
     (state) =>
       state.run.facts?.purpose === 'drill' || (state.drill !== null && state.drill.phase !== 'finished'),

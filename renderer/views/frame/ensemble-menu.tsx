@@ -1,4 +1,4 @@
-/** Whose ensemble this is, and the way to every other one: what runs on this machine, and what somebody else runs. */
+/** Menu for switching between local ensembles and saved remote connections. */
 import { Check, ChevronDown, CircleHelp, List, Plus, Server } from 'lucide-react';
 import type { RunningInstance } from '../../../cluster/api/instances.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -55,7 +55,6 @@ export function EnsembleMenu() {
   );
 }
 
-/** Those that somebody else runs. */
 function Elsewhere() {
   const t = useTranslate();
   const { tell } = useOperations();

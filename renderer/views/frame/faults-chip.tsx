@@ -1,4 +1,4 @@
-/** Says what is broken on purpose, heals all of it, and shows that nothing of it is felt any more. */
+/** Top-bar count of active faults, with a "Heal everything" button and its report. */
 import { Zap } from 'lucide-react';
 import { useState } from 'react';
 import type { FaultRecord } from '../../../cluster/api/faults.ts';
@@ -24,7 +24,7 @@ export function FaultsChip() {
   const [open, setOpen] = useState(false);
   const count = broken.faults.length + broken.cuts;
   const isIdle = healing.state.kind === 'idle';
-  // Once healed, the chip stays until its proof was seen.
+  // After healing, stay visible until the report is closed.
   if (count === 0 && (isIdle || !open)) return null;
   const heal = () => {
     setOpen(true);

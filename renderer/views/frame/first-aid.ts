@@ -1,4 +1,4 @@
-/** The first thing to do about each trouble, and what of it can be done from here at once. */
+/** Maps each health finding to a recommended action. */
 import { lossesOf } from '../../../cluster/api/first-aid.ts';
 import { type Health, type HealthReason, isMixedUp } from '../../../cluster/api/health.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -7,13 +7,13 @@ import { entryRoutes, type Route } from '../../store/route.ts';
 
 export interface FirstAid {
   readonly advice: LabelKey;
-  /** What this console can do about it; null: it needs hands, or time. */
+  /** One-click fix, or null if the finding needs manual work or resolves with time. */
   readonly operation: { readonly operation: MemberOperation; readonly member: number } | null;
-  /** Where the rest is done. */
+  /** Screen for follow-up actions. */
   readonly route: Route | null;
 }
 
-/** `health`: what else is wrong may leave another way only. */
+/** Considers overall `health`: once a majority of data directories is lost, only a recovery helps. */
 export function firstAidFor(reason: HealthReason, health: Health): FirstAid {
   const { aid, left } = lossesOf(health);
   const isLost = reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isMixedUp(reason));
@@ -91,7 +91,7 @@ function aidForMember(reason: MemberReason): FirstAid {
   }
 }
 
-/** Nothing that a click could do. */
+/** Advice for findings that have no one-click fix. */
 const words = {
   starved: 'aid.starved',
   memberLagging: 'aid.catchUp',

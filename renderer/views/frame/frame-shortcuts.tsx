@@ -1,4 +1,4 @@
-/** What the shortcuts of the frame do: the way to every screen, and what is around them. */
+/** Registers the global and navigation shortcuts. */
 import { selectAbilities } from '../../store/abilities.ts';
 import { entryRoutes, type Route, type Screen } from '../../store/route.ts';
 import { selectPath, selectPreferences } from '../../store/selectors.ts';
@@ -25,7 +25,7 @@ function Way({ to }: { readonly to: Screen }) {
   return null;
 }
 
-/** How a screen is entered: the tree where one left it. */
+/** Resolves a screen's initial route. The Znodes screen reopens at the last visited path. */
 export function useEntry(): (screen: Screen) => Route {
   const lastPath = useSelect(selectPath);
   return (screen) => (screen === 'znodes' ? { screen, path: lastPath } : entryRoutes[screen]);

@@ -1,4 +1,4 @@
-/** What surrounds every screen: rail, top bar, notices, timeline. */
+/** Application layout: top bar, navigation rail, current screen, timeline and overlays. */
 import { type ComponentType, lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';
@@ -65,7 +65,7 @@ export function Frame() {
   );
 }
 
-/** Loaded right after the frame: what is typed at once must not be lost, nor wait behind what arrives meanwhile. */
+/** Preloads the palette. Loading it on demand would drop or delay the first keystrokes. */
 function usePalette(): ComponentType | null {
   const [loaded, setLoaded] = useState<{ readonly Palette: ComponentType } | null>(null);
   useEffect(() => void import('../palette/palette.tsx').then(setLoaded), []);

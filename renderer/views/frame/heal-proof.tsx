@@ -1,4 +1,4 @@
-/** What healing everything did, and the proof: every place where something injected could still be felt. */
+/** Result of "Heal everything": counts, faults that could not be healed, and failed checks. */
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { HealReport } from '../../../cluster/api/faults.ts';
 import type { DisplayText } from '../../../cluster/base/i18n/message.ts';

@@ -1,4 +1,4 @@
-/** The sign and the colours of each state of an ensemble. */
+/** Icon and colours for each health level. */
 import { CircleCheck, CircleOff, OctagonX, TriangleAlert } from 'lucide-react';
 
 export const healthLooks = {

@@ -1,4 +1,4 @@
-/** Each reason for the health by name: where, since when, the number that shows it, and the first thing to do. */
+/** Lists health findings with their duration, recommended action and related links. */
 import { BookOpen } from 'lucide-react';
 import type { Finding, Health } from '../../../cluster/api/health.ts';
 import { membersOf, reasonKey } from '../../../cluster/api/health.ts';
@@ -110,7 +110,7 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
   );
 }
 
-/** The thing itself, each member it lies with, and where the rest is done; each once. */
+/** Deduplicated links to the finding's subject, the affected members and the follow-up screen. */
 function waysTo(reason: Finding, route: Route | null): readonly Route[] {
   const members = membersOf(reason).map((member): Route => ({ screen: 'overview', member }));
   const ways = [reasonRoute(reason), ...members, ...(route === null ? [] : [route])];

@@ -1,4 +1,4 @@
-/** The one health sentence; its reasons, by name, are one click away. */
+/** Top-bar health summary, with a popover that lists the findings. */
 import { ChevronDown, ShieldCheck } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import type { Health } from '../../../cluster/api/health.ts';
@@ -50,7 +50,7 @@ function SentenceWithReasons({ health }: { readonly health: Health }) {
   const ageOf = useAge();
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
-  // It matters only when nothing new comes; until then it would move with every report.
+  // Selected only while disconnected, to avoid a render on every report.
   const seenAtMs = useSelect((state) => (selectIsLive(state) ? 0 : state.ensemble.seenAtMs));
   const open = useSelect((state) => state.frame.health);
   const toggle = (next: boolean) => tell({ kind: 'frame.changed', change: { health: next } });

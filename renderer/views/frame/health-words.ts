@@ -1,4 +1,4 @@
-/** Health in words: the one sentence, and each reason with what it is about. */
+/** Localized text and routes for cluster health and its findings. */
 
 import type { ForeignView } from '../../../cluster/api/connections.ts';
 import { type Health, type HealthReason, lacksLeader, membersOf } from '../../../cluster/api/health.ts';
@@ -9,7 +9,6 @@ import { foreignHealth } from '../../store/foreign-health.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 import { settingNames } from '../settings/setting-names.ts';
 
-/** The sentence of the top bar. */
 export function healthSentence(t: Translate, health: Health, nowMs: number): string {
   const { level, working, total, tolerance } = health;
   if (lacksLeader(health)) return t('health.noLeader', { span: stopwatch(nowMs - health.sinceMs) });
@@ -27,7 +26,6 @@ export function healthSentence(t: Translate, health: Health, nowMs: number): str
   }
 }
 
-/** Where there is little room: how it is, and how many work. */
 export function shortHealthSentence(t: Translate, health: Health): string {
   const { level, working, total } = health;
   if (lacksLeader(health)) return t('health.short.noLeader');
@@ -63,7 +61,6 @@ const refusedSentences = {
   givenUp: 'health.reason.directoryGivenUp',
 } as const satisfies Record<Extract<HealthReason, { kind: 'directoryRefused' }>['problem'], string>;
 
-/** One reason as a sentence. */
 export function reasonSentence(t: Translate, reason: HealthReason): string {
   switch (reason.kind) {
     case 'noQuorum':
@@ -135,7 +132,7 @@ export function reasonSentence(t: Translate, reason: HealthReason): string {
   }
 }
 
-/** Nothing is broken: somebody has begun something, or may have meant something else. */
+/** Describes findings about configuration or unfinished operator actions, which are not failures. */
 function intentSentence(
   t: Translate,
   reason: Extract<
@@ -160,7 +157,6 @@ function intentSentence(
   }
 }
 
-/** Where a reason can be looked at. */
 export function reasonRoute(reason: HealthReason): Route {
   switch (reason.kind) {
     case 'memberLagging':

@@ -1,4 +1,4 @@
-/** What lies over the screens: loaded after the first of them, or when somebody opens it. */
+/** Overlays that are loaded lazily to keep them out of the initial bundle. */
 import { lazy, type ReactNode, Suspense } from 'react';
 import { useSelect } from '../../store/store-context.tsx';
 import { useCan } from '../use-can.ts';
@@ -42,7 +42,7 @@ export function LaterParts() {
   );
 }
 
-/** Each by itself: none disappears while another one is loaded. */
+/** Each overlay has its own Suspense boundary, so loading one does not hide the others. */
 function Later({ children }: { readonly children: ReactNode }) {
   return <Suspense fallback={null}>{children}</Suspense>;
 }

@@ -1,4 +1,4 @@
-/** What was asked for lately and what became of it: a success goes by itself, a failure waits. */
+/** Toasts for recent operations. Successes disappear automatically; failures stay until dismissed. */
 import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Notice, Outcome } from '../../store/notices.ts';

@@ -1,9 +1,8 @@
-/** Operations in words. */
+/** Localized titles of operations. */
 import { unreachable } from '../../../cluster/base/assert.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { MemberOperation, Operation } from '../../store/operation.ts';
 
-/** What was asked for. */
 export function operationSentence(t: Translate, operation: Operation): string {
   switch (operation.kind) {
     case 'member':

@@ -1,4 +1,4 @@
-/** What each page of the runbook is called. */
+/** Message keys for the runbook page titles. */
 import type { PageName } from '../../../cluster/api/runbook.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 

@@ -1,4 +1,4 @@
-/** Which kind of ensemble this is: nobody may take a drill's for his own. */
+/** Marks the ensemble as local, drill or remote, so that operators do not act on the wrong one. */
 import { Flag, House } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
@@ -35,7 +35,7 @@ export function PurposeMark() {
   );
 }
 
-/** A line over the whole width, in the colour of what can happen below it; decoration beside the words. */
+/** Decorative stripe across the window for production, drill and read-only consoles. */
 export function PurposeLine() {
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   const readOnly = useSelect((state) => state.preferences.chosen.readOnly);

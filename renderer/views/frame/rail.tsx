@@ -1,4 +1,4 @@
-/** The way to every screen. */
+/** Navigation rail with a link to each available screen. */
 import { Keyboard } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectAbilities } from '../../store/abilities.ts';

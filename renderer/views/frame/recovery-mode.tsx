@@ -1,4 +1,4 @@
-/** Who mends what breaks: the autopilot or a person. With what it means, and what a person is needed for. */
+/** Top-bar switch between autopilot and manual recovery, with the problems that need an operator. */
 import { BookOpen, Bot, ChevronDown, Hand } from 'lucide-react';
 import type { AutopilotView } from '../../../cluster/api/autopilot.ts';
 import { pageNames } from '../../../cluster/api/runbook.ts';

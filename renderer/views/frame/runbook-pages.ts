@@ -1,4 +1,4 @@
-/** The pages of the runbook, each loaded when it is opened: they are there when the ensemble is not. */
+/** Loads runbook pages on demand. They are bundled with the console, so they work during an outage. */
 import { type PageName, pageNames } from '../../../cluster/api/runbook.ts';
 import type { Language } from '../../i18n/language.ts';
 
@@ -9,11 +9,11 @@ const loaders: Readonly<Record<Language, Readonly<Record<string, () => Promise<s
 
 export async function loadPage(page: PageName, language: Language): Promise<string> {
   const load = Object.entries(loaders[language]).find(([file]) => file.endsWith(`/${page}.md`))?.[1];
-  if (load === undefined) throw new Error(`there is no page ${page} of the runbook`);
+  if (load === undefined) throw new Error(`unknown runbook page: ${page}`);
   return load();
 }
 
-/** The page that `muster doctor PAGE` would open; null: the text is another command. */
+/** Extracts PAGE from `muster doctor PAGE`. Returns null for any other command. */
 export function pageNamedIn(command: string): PageName | null {
   const [, name] = /^muster doctor ([\w-]+)$/.exec(command) ?? [];
   return pageNames.find((page) => page === name) ?? null;

@@ -1,4 +1,4 @@
-/** A page of the runbook beside the screen, so that one can read and act. */
+/** Side panel that shows a runbook page while the current screen stays usable. */
 import { ArrowLeft, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { PageName } from '../../../cluster/api/runbook.ts';
@@ -23,8 +23,8 @@ function OpenPanel({ page }: { readonly page: PageName }) {
   const [before, setBefore] = useState<readonly PageName[]>([]);
   const panel = useRef<HTMLElement>(null);
   const open = (runbook: PageName | null) => tell({ kind: 'frame.changed', change: { runbook } });
-  // Who opened it goes on reading here; Escape leads back.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each page is read from its beginning.
+  // Focus the panel so that keyboard users can read it and close it with Escape.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: refocus when the page changes.
   useEffect(() => panel.current?.focus(), [page]);
   const last = before.at(-1);
   return (
@@ -110,7 +110,7 @@ function PageBlock({ block, onOpen }: { readonly block: Block; readonly onOpen: 
   }
 }
 
-/** Commands stand out; those that open another page do so here. */
+/** Renders inline code, turning `muster doctor PAGE` into a link to that page. */
 function Line({ text, onOpen }: { readonly text: string; readonly onOpen: (page: PageName) => void }) {
   const t = useTranslate();
   return codeParts(text).map((part, at) => {

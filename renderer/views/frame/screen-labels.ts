@@ -1,4 +1,4 @@
-/** What each screen is called. */
+/** Message keys for the screen names. */
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { Screen } from '../../store/route.ts';
 

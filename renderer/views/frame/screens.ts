@@ -1,4 +1,4 @@
-/** Every screen: its icon, and where its code is, which is loaded when it is first entered. */
+/** Icon and lazily loaded component for each screen. */
 import {
   ActivitySquare,
   Cable,
@@ -21,7 +21,7 @@ interface ScreenEntry {
   readonly component: ComponentType;
 }
 
-/** In the order of the rail. */
+/** In navigation order. */
 export const screens: Readonly<Record<Screen, ScreenEntry>> = {
   overview: {
     icon: Orbit,

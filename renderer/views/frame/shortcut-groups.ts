@@ -1,4 +1,4 @@
-/** Shortcuts by where they work, with the keys that components answer to by themselves. */
+/** Groups keyboard shortcuts by scope for display. */
 import type { LabelKey } from '../../i18n/translate.ts';
 import { groupOf, type ShortcutGroup, type ShortcutName, shortcutNames } from '../../store/shortcuts.ts';
 import { screenLabels } from './screen-labels.ts';
@@ -8,7 +8,7 @@ export function groupLabel(group: ShortcutGroup): LabelKey {
   return group === 'go' ? 'shortcuts.go' : screenLabels[group];
 }
 
-/** In the order of the table; a group without shortcuts is left out. */
+/** Non-empty groups, in declaration order. */
 export const shortcutGroups: readonly {
   readonly group: ShortcutGroup;
   readonly names: readonly ShortcutName[];
@@ -17,7 +17,7 @@ export const shortcutGroups: readonly {
   names: shortcutNames.filter((name) => groupOf(name) === group),
 }));
 
-/** They belong to the kind of component and cannot be changed. */
+/** Keys handled by the components themselves, which cannot be rebound. */
 export const fixedKeys: readonly {
   readonly title: LabelKey;
   readonly rows: readonly { readonly keys: string; readonly does: LabelKey }[];

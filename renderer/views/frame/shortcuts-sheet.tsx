@@ -1,4 +1,4 @@
-/** Every shortcut, by where it works. */
+/** Dialog that lists all keyboard shortcuts. */
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { entryRoutes } from '../../store/route.ts';

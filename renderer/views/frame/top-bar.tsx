@@ -1,4 +1,4 @@
-/** The state of the whole in one line: whose ensemble, its health, what is broken on purpose, who mends, who may write. */
+/** The top bar: ensemble switcher, health, active faults, recovery mode and console controls. */
 import { Search } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -20,7 +20,7 @@ import { HealthSentence } from './health-sentence.tsx';
 import { PurposeMark } from './purpose-mark.tsx';
 import { RecoveryMode } from './recovery-mode.tsx';
 
-// Most who open the console never see these.
+// Loaded lazily because only remote connections use them.
 const ForeignHealthSentence = lazy(async () => ({
   default: (await import('../connections/foreign-health-sentence.tsx')).ForeignHealthSentence,
 }));
@@ -55,7 +55,7 @@ export function TopBar() {
         <div className="ml-auto flex shrink-0 items-center gap-1">
           {runsHere && <RecoveryMode />}
           <PaletteButton />
-          {/* Set at another console, it holds here, too. */}
+          {/* Read-only mode also applies to remote connections, so it must be possible to turn it off. */}
           {(runsHere || readOnly) && <AccessSwitch />}
           {!runsHere && (
             <Suspense fallback={null}>
@@ -70,7 +70,6 @@ export function TopBar() {
   );
 }
 
-/** What only members tell. */
 function OwnState() {
   return (
     <>
@@ -82,7 +81,7 @@ function OwnState() {
   );
 }
 
-/** While the past is shown below: what is said and done here is about the present. */
+/** During replay, indicates that the top bar still shows and controls the live ensemble. */
 function PresentMark() {
   const t = useTranslate();
   const isPast = useSelect(({ route }) => 'at' in route && route.at !== undefined);

@@ -1,4 +1,4 @@
-/** Three steps for who is here for the first time: each points at something. It never comes twice unasked. */
+/** Three-step introductory tour. It opens automatically only on the first visit. */
 import { X } from 'lucide-react';
 import { type CSSProperties, useEffect, useLayoutEffect, useState } from 'react';
 import { keyCaps } from '../../format/keys.ts';
@@ -22,7 +22,7 @@ export function Tour() {
     (state) => selectEnsemble(state) !== null && state.run.facts?.purpose === 'ensemble',
   );
   const at = useSelect((state) => state.frame.tour);
-  // The first thing one sees is the ensemble, alive; the tour stands beside it.
+  // Wait for the ensemble to load, so that the tour has elements to point at.
   useEffect(() => {
     if (isUp && !tourSeen) tell({ kind: 'frame.changed', change: { tour: 0 } });
   }, [isUp, tourSeen, tell]);
@@ -86,7 +86,7 @@ function Step({ at, step }: { readonly at: number; readonly step: (typeof steps)
 const gap = 12;
 const cardWidth = 352;
 
-/** Beside the thing, which is framed as long as the step lasts. */
+/** Highlights the target element and returns a position for the card next to it. */
 function usePlace(target: string): CSSProperties {
   const [place, setPlace] = useState<CSSProperties>({ top: 56, left: 96 });
   useLayoutEffect(() => {

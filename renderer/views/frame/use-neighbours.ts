@@ -1,4 +1,4 @@
-/** The other ensembles that run on this machine, and the way to them: to the same screen, without another login. */
+/** Lists the instances on this machine and switches between them, keeping the screen and authentication. */
 import type { RunningInstance } from '../../../cluster/api/instances.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { screensOf } from '../../store/abilities.ts';
@@ -8,11 +8,10 @@ import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 
-/** One that begins or ends elsewhere is seen so soon. */
 const lookPeriodMs = 5_000;
 
 export interface Neighbours {
-  /** With the one that is looked at, once it is known. */
+  /** Includes the current instance. */
   readonly instances: readonly RunningInstance[];
   readonly others: readonly RunningInstance[];
   readonly goTo: (instance: RunningInstance) => void;
@@ -20,7 +19,7 @@ export interface Neighbours {
 
 const none: readonly RunningInstance[] = [];
 
-/** While this console's own server is gone, they are those that ran beside it last. */
+/** Keeps the last known list while the console is disconnected. */
 export function useNeighbours(): Neighbours {
   const { visit } = useOperations();
   const route = useSelect(selectRoute);
@@ -33,7 +32,7 @@ export function useNeighbours(): Neighbours {
   };
 }
 
-/** What each is called: ensembles of the same name are told apart by their folders. */
+/** Ensembles with the same name are distinguished by their data folders. */
 export function useTitle(): (instance: RunningInstance, among: readonly RunningInstance[]) => string {
   const t = useTranslate();
   return ({ name, drill, dataFolder }, among) => {
@@ -44,7 +43,7 @@ export function useTitle(): (instance: RunningInstance, among: readonly RunningI
   };
 }
 
-/** Of which drill a run is: it is named after it. */
+/** A run ID is the drill ID followed by a hyphen and a suffix. */
 export function drillOf(run: string): string {
   return run.replace(/-[^-]*$/, '');
 }

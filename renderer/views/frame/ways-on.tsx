@@ -1,4 +1,4 @@
-/** Where one can go when the instance that one looked at has ended: to those that ran beside it. */
+/** Buttons for switching to another local ensemble after the current instance has stopped. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useNeighbours, useTitle } from './use-neighbours.ts';
@@ -9,7 +9,7 @@ export function WaysOn() {
   const t = useTranslate();
   const titleOf = useTitle();
   const { instances, others, goTo } = useNeighbours();
-  // An ensemble of one's own lasts longer than a drill's.
+  // List drill ensembles last because they are temporary.
   const lasting = others.toSorted((a, b) => Number(a.drill !== null) - Number(b.drill !== null));
   return lasting.slice(0, shownMax).map((instance) => (
     <Button

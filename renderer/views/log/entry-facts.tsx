@@ -1,4 +1,4 @@
-/** What an entry says, with the way to what it is about. */
+/** The fields of a log entry, with links to its znodes and session. */
 import type { ReactNode } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { hexId } from '../../format/ids.ts';
@@ -11,7 +11,7 @@ import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
 
 const link = 'underline underline-offset-2';
-/** Two links, one below the other, with room for a finger. */
+/** Stacked links with a minimum touch target height. */
 const links = 'flex flex-col items-end [&>a]:min-h-6';
 
 const modeLabels: Readonly<Record<NonNullable<LogEntryView['mode']>, LabelKey>> = {
@@ -68,7 +68,7 @@ export function EntryFacts({ entry }: { readonly entry: LogEntryView }) {
   );
 }
 
-/** Of a `multi`, each with what is done to it. */
+/** Shows the entry's path, or each operation and path of a `multi`. */
 function Znodes({ entry: { path, parts, result } }: { readonly entry: LogEntryView }) {
   const t = useTranslate();
   const { count } = useFormats();
@@ -79,7 +79,7 @@ function Znodes({ entry: { path, parts, result } }: { readonly entry: LogEntryVi
     <ol className="[&>li]:min-h-6">
       {parts.first.map((part, at) => (
         <li
-          // biome-ignore lint/suspicious/noArrayIndexKey: an entry never changes, and a path may come twice
+          // biome-ignore lint/suspicious/noArrayIndexKey: entries are immutable, and paths can repeat.
           key={at}
           className={result?.kind === 'refused' && result.part === at ? 'text-bad' : undefined}
         >
@@ -124,7 +124,7 @@ function SessionLinks({ session }: { readonly session: string }) {
 
 const nowhere = { screen: 'log', index: null, member: null } as const;
 
-/** Drawn as seats: full ones vote, dashed ones only learn, struck ones are on their way out. */
+/** Voters are filled, learners dashed, and outgoing voters struck through. */
 function Membership({
   membership: { voters, outgoing, learners, cause },
 }: {

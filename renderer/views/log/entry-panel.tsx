@@ -1,4 +1,4 @@
-/** One entry explained: what it asks for, what came of it, and on whom it is stored. */
+/** Side panel for one log index: entry details, result and replication status. */
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
@@ -52,11 +52,11 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
   );
 }
 
-/** The different entries that members hold at one index; one in a healthy ensemble. */
+/** Returns one entry per term. More than one means that the logs conflict. */
 function distinctEntries(cells: readonly MemberCell[]): readonly LogEntryView[] {
   const byTerm = new Map<number, LogEntryView>();
   for (const [, cell] of cells) {
-    // Who has applied it knows what came of it.
+    // Prefer the copy from a member that has applied the entry, because it includes the result.
     if (cell.kind === 'entry' && (byTerm.get(cell.entry.term)?.result ?? null) === null)
       byTerm.set(cell.entry.term, cell.entry);
   }

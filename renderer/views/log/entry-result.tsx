@@ -1,4 +1,4 @@
-/** What came of an entry, in a word or two; refusals by ZooKeeper's own name, and what they mean. */
+/** The result of applying a log entry, in short and long form. */
 import { Ban, Check } from 'lucide-react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -39,7 +39,6 @@ export function ResultText({ entry }: { readonly entry: LogEntryView }) {
   }
 }
 
-/** A whole sentence. */
 export function ResultSentence({ entry }: { readonly entry: LogEntryView }) {
   const t = useTranslate();
   const { result } = entry;
@@ -69,7 +68,7 @@ export function ResultSentence({ entry }: { readonly entry: LogEntryView }) {
   }
 }
 
-/** As Apache's clients name it: `NoNode`. */
+/** Uses the spelling of Apache ZooKeeper clients, such as `NoNode`. */
 export function errorName(error: string): string {
   return error.charAt(0).toUpperCase() + error.slice(1);
 }

@@ -1,4 +1,4 @@
-/** Where an entry stands: who holds it, and whether that is enough. */
+/** Shows which members store a log entry and whether it is committed. */
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogState } from '../../store/log.ts';
@@ -27,12 +27,11 @@ export function cellsAt(
   );
 }
 
-/** One sentence: committed, by how many, or what is missing. */
 export function Standing(props: {
   readonly index: number;
   readonly term: number;
   readonly cells: readonly MemberCell[];
-  /** There is another entry at this index. */
+  /** Another member has a different entry at this index. */
   readonly disputed: boolean;
 }) {
   const t = useTranslate();
@@ -50,7 +49,7 @@ export function Standing(props: {
   );
 }
 
-/** On disk, or in a snapshot. */
+/** True if the entry is in the member's on-disk log or in a snapshot. */
 function holds(
   { report }: MemberView,
   cell: LogCell,

@@ -1,4 +1,4 @@
-/** Saves what is shown, one JSON value to a line. */
+/** Exports the displayed entries as JSON Lines. */
 import { Download } from 'lucide-react';
 import { saveFile } from '../../bridge/files.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** What a search found, the newest first, with how far it got. */
+/** Log search results, newest first, with search progress. */
 
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -92,7 +92,7 @@ function SearchState(props: {
   );
 }
 
-/** Of a transaction, the first part that is about what was asked for. */
+/** For a `multi`, prefers the first path that matches the filter. */
 function pathShown({ path, parts }: FoundEntry, wanted: string | null): string | null {
   const about = parts?.first.find((part) => wanted !== null && part.path.startsWith(wanted));
   return about?.path ?? path;

@@ -1,4 +1,4 @@
-/** What to look for in the whole log: each part is in the address. */
+/** Log search filters. Their values are stored in the URL. */
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { logOperation } from '../../../cluster/api/log.ts';
@@ -95,11 +95,11 @@ function trimmed(path: string): string {
   return path.length > 1 ? path.replace(/\/+$/, '') || '/' : path;
 }
 
-/** Typed words count with Enter, or when one goes on to something else. */
+/** Commits its value on Enter or blur. */
 function Word(props: {
   readonly label: string;
   readonly value: string;
-  /** Null: it cannot be meant so. */
+  /** Returns null for invalid input. */
   readonly read: (text: string) => string | null;
   readonly onSay: (value: string | null) => void;
   readonly className: string;

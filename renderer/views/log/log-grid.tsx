@@ -1,6 +1,6 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot be placed one by one, so a virtual grid says its roles.
-// biome-ignore-all lint/a11y/useFocusableInteractive: the grid itself has the focus and names its active row.
-/** The virtual grid: a row per index, a column per member. */
+// biome-ignore-all lint/a11y/useSemanticElements: virtualized rows need absolute positioning, which tables lack.
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps focus and uses aria-activedescendant.
+/** Virtualized log grid with one row per index and one column per member. */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type KeyboardEvent, memo, useCallback, useEffect, useId, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -15,18 +15,15 @@ import { LogRow } from './log-row.tsx';
 import type { LogRange } from './log-rows.ts';
 
 const pageRows = 15;
-/** Drawn ahead, above and below. */
 const overscan = 4;
-/** More of them between two pictures, and they are drawn as mere text. */
+/** Scrolling more rows than this between renders switches to cheaper plain-text cells. */
 const hurriedRows = 8;
-/** Closer to the end than this counts as at the end. */
 const endPixels = 8;
 
 interface LogGridProps {
   readonly range: LogRange;
   readonly selected: number | null;
   readonly tails: ReadonlyMap<number, LooseTail>;
-  /** Tells which rows are in sight. */
   readonly onSight: (first: number, last: number) => void;
 }
 
@@ -52,24 +49,24 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const first = range.from + (visible[0]?.index ?? 0);
   const last = range.from + (visible.at(-1)?.index ?? 0);
   useLoading(first, last);
-  // Without the rows drawn ahead.
+  // Excludes overscan rows.
   const top = range.from + (rows.range?.startIndex ?? 0);
   const bottom = range.from + (rows.range?.endIndex ?? 0);
   useEffect(() => onSight(top, bottom), [onSight, top, bottom]);
   const hurried = useHurry(rows.isScrolling, top);
   const select = useCallback((index: number) => go({ screen: 'log', index, member: null }), [go]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new entry is what moves the grid.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when a new entry arrives.
   useEffect(() => {
     if (following) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
   }, [following, range.to]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only another choice moves the grid, not new entries.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll only when the selection changes.
   useEffect(() => {
     if (selected !== null)
       rows.scrollToIndex(selected - range.from, { align: isNear(selected) ? 'auto' : 'center' });
   }, [selected]);
 
-  /** A step from what is in sight scrolls by a row; a jump from elsewhere lands in the middle. */
+  /** Nearby rows are scrolled just into view; distant rows are centred. */
   function isNear(index: number): boolean {
     return visible.some((row) => row.index === index - range.from);
   }
@@ -85,7 +82,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     replace({ screen: 'log', index, member: null });
   }
 
-  // A row that leaves at one end comes back at the other: another text costs less than another element.
+  // Row keys wrap around so that React reuses DOM nodes, which is cheaper than creating them.
   const places = Math.ceil((rows.scrollRect?.height ?? 0) / rowHeight) + 1 + 2 * overscan;
   const columns = `5.5rem repeat(${members.length}, minmax(11rem, 1fr))`;
   return (
@@ -126,7 +123,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   );
 });
 
-/** Whether so many rows fly past that none can be read, until the grid stands still again. */
+/** True from the moment scrolling becomes too fast to read until it stops. */
 function useHurry(scrolling: boolean, top: number): boolean {
   const before = useRef({ top, hurried: false });
   const { current } = before;
@@ -144,7 +141,7 @@ const steps: Readonly<Record<string, number>> = {
   PageUp: -pageRows,
 };
 
-/** The index that a key leads to; null when it leads nowhere. */
+/** Returns null for keys that do not navigate. */
 function targetOf(key: string, range: LogRange, selected: number | null): number | null {
   if (key === 'Home') return range.from;
   if (key === 'End') return range.to;
@@ -153,7 +150,7 @@ function targetOf(key: string, range: LogRange, selected: number | null): number
   return Math.min(range.to, Math.max(range.from, (selected ?? range.to + 1) + step));
 }
 
-/** Asks for what was not read, in sight and a chunk further: it is there before one scrolls to it. */
+/** Loads the visible chunks and prefetches one more in each direction. */
 function useLoading(first: number, last: number): void {
   const { loadLog } = useOperations();
   const log = useSelect((state) => state.log);

@@ -1,6 +1,6 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot be placed one by one, so a virtual grid says its roles.
-// biome-ignore-all lint/a11y/useFocusableInteractive: the grid itself has the focus and names its active row.
-/** Above each column: the member, where its log stands, and how old that is. */
+// biome-ignore-all lint/a11y/useSemanticElements: virtualized rows need absolute positioning, which tables lack.
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps focus and uses aria-activedescendant.
+/** Column headers of the log grid: each member's role, log range, and commit and applied indexes. */
 import { Crown } from 'lucide-react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -11,7 +11,7 @@ import { conditionLabels, conditionOf, highestCommit, isCurrent } from '../membe
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 
-/** A few entries are on their way at any moment. */
+/** Smaller lags are normal, because some entries are always in flight. */
 const lagShownMin = 100;
 
 export function LogHeader(props: { readonly columns: string; readonly height: number }) {
@@ -50,7 +50,7 @@ function MemberHeader({ member }: { readonly member: MemberView }) {
     return route.screen === 'log' && route.member === member.id;
   });
   const newest = useSelect((state) => highestCommit(selectMembers(state)));
-  // The marks of different members are never of the same moment.
+  // Approximate: members are sampled at different times.
   const lag = newest - (member.report?.persisted ?? newest);
   const behind = lag > lagShownMin ? lag : 0;
   const condition = conditionOf(member, live ? nowMs : null);

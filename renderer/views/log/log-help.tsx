@@ -1,4 +1,4 @@
-/** How replication works, told by what is on the screen. */
+/** Help dialog that explains log replication and the symbols in the grid. */
 import { CircleHelp } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -16,6 +16,6 @@ it.each([
   ['0', null],
   ['yesterday', null],
   ['25:61', null],
-])('reads %j', (text, target) => {
+])('parses %j', (text, target) => {
   expect(readTarget(text, nowMs)).toEqual(target);
 });

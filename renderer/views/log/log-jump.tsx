@@ -60,7 +60,7 @@ export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
   );
 }
 
-/** `1234`, `0x10000004d`, `14:03:07`, `2030-05-01 14:03`; null: none of these. */
+/** Accepts `1234`, `0x10000004d`, `14:03:07` or `2030-05-01 14:03`. Returns null otherwise. */
 export function readTarget(text: string, nowMs: number): Target | null {
   const word = text.trim().replaceAll(',', '');
   if (/^[1-9][0-9]{0,14}$/.test(word)) return { kind: 'index', index: Number(word) };
@@ -74,11 +74,11 @@ export function readTarget(text: string, nowMs: number): Target | null {
   );
   if (Number.isNaN(timeMs)) return null;
   const dayMs = 86_400_000;
-  // Without a day, a time that is still to come was yesterday's.
+  // A future time without a date refers to yesterday.
   return { kind: 'time', timeMs: date === undefined && timeMs > nowMs ? timeMs - dayMs : timeMs };
 }
 
-/** In the operator's own time zone. */
+/** Formats YYYY-MM-DD in the local time zone. */
 function dayOf(atMs: number): string {
   const day = new Date(atMs);
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -1,4 +1,4 @@
-/** How far an entry got on a member: a full, a half or an empty dot. */
+/** Status dot of a log entry: full for applied, half for committed, empty for uncommitted. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogMark } from './log-rows.ts';
 

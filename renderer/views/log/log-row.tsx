@@ -1,6 +1,6 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot be placed one by one, so a virtual grid says its roles.
-// biome-ignore-all lint/a11y/useFocusableInteractive: the grid itself has the focus and names its active row.
-/** One index across the members. Colour goes by term; the term's number stands beside it. */
+// biome-ignore-all lint/a11y/useSemanticElements: virtualized rows need absolute positioning, which tables lack.
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps focus and uses aria-activedescendant.
+/** One row of the log grid: every member's entry at one index. */
 import { Ban, Scissors, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
@@ -25,9 +25,9 @@ interface LogRowProps {
   readonly top: number;
   readonly height: number;
   readonly selected: boolean;
-  /** By member. */
+  /** Keyed by member ID. */
   readonly tails: ReadonlyMap<number, LooseTail>;
-  /** Entries as mere text. */
+  /** Renders plain text, for fast scrolling. */
   readonly plain: boolean;
   readonly onSelect: (index: number) => void;
 }
@@ -41,10 +41,10 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const live = useSelect(selectIsLive);
   const { index } = props;
   const conflicting = differs(log, index);
-  // Said twice: `inherit` makes browsers work out the styles of every row anew, and longer each time.
+  // Set on both the row and its header: `inherit` causes increasingly slow style recalculation of all rows.
   const ground = props.selected ? 'bg-accent-soft' : 'bg-surface group-hover/row:bg-hover';
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the grid handles the keys of all its rows.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the grid handles keyboard input for its rows.
     <div
       id={props.id}
       role="row"
@@ -90,14 +90,14 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
 interface CellProps {
   readonly cell: LogCell;
   readonly plain: boolean;
-  /** The member is heard. */
+  /** The member is responding. */
   readonly current: boolean;
-  /** The leader will take it back. */
+  /** The entry conflicts with the leader's log. */
   readonly loose: boolean;
   readonly places: ReturnType<typeof placesAt>;
 }
 
-/** The log changes many times a second, and nearly every cell stays as it is: only the others are drawn again. */
+/** Memoized because the log updates many times per second while most cells stay the same. */
 const Cell = memo(function Cell({ cell, plain, current, loose, places }: CellProps) {
   const t = useTranslate();
   if (plain && cell.kind === 'entry') {

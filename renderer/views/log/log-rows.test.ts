@@ -12,7 +12,7 @@ it.each([
   [120, true, { kind: 'unread', failed: false }],
   [151, true, { kind: 'absent' }],
 ])(
-  'calls entry %i absent only if a responding member (%s) reports a shorter log',
+  'marks entry %i absent only if a responding member (%s) reports a shorter log',
   (index, responds, cell) => {
     expect(cellOf(member, readEarlier, index, responds)).toEqual(cell);
   },

@@ -1,19 +1,18 @@
-/** Which indexes the grid shows, and what stands at one index in each member's log. */
+/** Computes the index range and cell contents of the log grid. */
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import { chunkSize, entryAt, type LogState, type MemberLog } from '../../store/log.ts';
 
-/** Rows of the grid at most: what browsers can scroll over. Older entries are reached by their index. */
+/** Browsers limit scroll height. Older entries are reached by jumping to their index. */
 const rowsMax = 1_000_000;
 
 export interface LogRange {
-  /** Index of the first row. */
   readonly from: number;
-  /** Index of the last row; `from - 1` when there is none. */
+  /** Inclusive; `from - 1` for an empty range. */
   readonly to: number;
 }
 
-/** The indexes to show, the newest and, if it is further back, those around `wanted`. */
+/** Returns the newest indexes, or a range starting at `selected` if that index is older. */
 export function logRange(log: LogState, wanted: number | null): LogRange {
   let first = Number.POSITIVE_INFINITY;
   let last = 0;
@@ -31,12 +30,12 @@ export type LogMark = 'applied' | 'committed' | 'uncommitted';
 
 export type LogCell =
   | { readonly kind: 'entry'; readonly entry: LogEntryView; readonly mark: LogMark }
-  /** The console has not read it; `failed`: and cannot. */
+  /** Not loaded yet, or not loadable if `failed`. */
   | { readonly kind: 'unread'; readonly failed: boolean }
   | { readonly kind: 'compacted' }
   | { readonly kind: 'absent' };
 
-/** Only a member that responds can show that it lacks an entry: any other may have appended since it was last read. */
+/** An entry is `absent` only on a responding member. Others may have appended since they were last read. */
 export function cellOf(
   member: MemberView,
   log: MemberLog | undefined,
@@ -48,7 +47,6 @@ export function cellOf(
   return isAbsent ? { kind: 'absent' } : { kind: 'unread', failed: !responds };
 }
 
-/** What a member holds at an index, as far as it was read. */
 function cellAt(log: MemberLog, index: number): LogCell {
   if (index < log.first) return { kind: 'compacted' };
   const entry = entryAt(log, index);
@@ -64,7 +62,7 @@ export function isSameCell(one: LogCell, other: LogCell): boolean {
   return one.kind === other.kind;
 }
 
-/** Whether two members hold entries of different terms here: the one with the older term will lose its own. */
+/** True if members have entries of different terms at this index. */
 export function differs(log: LogState, index: number): boolean {
   const terms = new Set<number>();
   for (const member of log.members.values()) {

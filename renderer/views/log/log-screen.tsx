@@ -1,4 +1,4 @@
-/** The members' logs side by side, aligned by index; or what a search through a whole log found. */
+/** The Log screen: the members' logs side by side, or search results. */
 import { ArrowDown } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -135,7 +135,7 @@ function SideBySide(props: {
   );
 }
 
-/** What each member holds of the rows in sight, as far as it was read. */
+/** Collects every member's loaded entries in the visible rows. */
 function entriesIn(log: LogState, { first, last }: { readonly first: number; readonly last: number }) {
   const lines: unknown[] = [];
   for (let index = first; index <= last; index += 1) {

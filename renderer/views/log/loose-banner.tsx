@@ -1,4 +1,4 @@
-/** Says in words what stands at the end of a log and will be taken back, and why. */
+/** Warns about uncommitted log tails that conflict with the leader and will be truncated. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LooseTail } from '../../store/loose-tails.ts';
 import { Banner } from '../../ui/banner.tsx';

@@ -1,4 +1,4 @@
-/** Operations of log entries in words. */
+/** Message keys for log entry operations. */
 import type { LogOperation } from '../../../cluster/api/log.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 

@@ -1,4 +1,4 @@
-/** Small flags at the last entry that a member has stored, committed, applied, or holds in a snapshot. */
+/** Badges that mark a member's persisted, commit, applied and snapshot indexes. */
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { MemberLog } from '../../store/log.ts';
@@ -25,7 +25,6 @@ export function PlaceMark({ place }: { readonly place: Place }) {
   );
 }
 
-/** Those that stand at this entry. */
 export function placesAt(
   index: number,
   { member, log }: { readonly member: MemberView; readonly log: MemberLog | undefined },

@@ -1,4 +1,4 @@
-/** A term: its number on its colour. Eight colours in turn, so that neighbours differ. */
+/** Term badge. Colours cycle so that consecutive terms differ. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 
 const colours = 8;

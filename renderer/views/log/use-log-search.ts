@@ -1,4 +1,4 @@
-/** A search through one member's whole log: a bounded step after the other, until enough is found or nobody wants more. */
+/** Incremental, cancellable search of one member's log, from newest to oldest. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { LogFound } from '../../../cluster/api/log.ts';
 import type { Failure } from '../../store/failure.ts';
@@ -7,21 +7,21 @@ import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 
-/** Looked for at first, and each time one asks for more. */
+/** Number of matches to find before pausing. */
 const portion = 200;
-/** New entries are looked for so often while one follows. */
+/** Poll interval for new matches in follow mode. */
 const followMs = 1_000;
 
 export type FoundEntry = LogFound['entries'][number];
 
 export interface LogSearchState {
-  /** The newest first. */
+  /** Newest first. */
   readonly found: readonly FoundEntry[];
-  /** Whose log it is; null before the first answer. */
+  /** The member being searched. Null until the first response. */
   readonly member: number | null;
   readonly first: number;
   readonly last: number;
-  /** The oldest entry that was looked at; everything from there on was. */
+  /** Lowest index scanned so far. */
   readonly lookedFrom: number | null;
   readonly kind: 'searching' | 'stopped' | 'complete' | 'failed';
   readonly failure: Failure | null;
@@ -40,9 +40,9 @@ export function useLogSearch(
   const live = useSelect(selectIsLive);
   const [state, setState] = useState(begun);
   const latest = useRef(state);
-  /** Counts searches: an answer to an older one is not wanted any more. */
+  /** Incremented per search, so that stale responses are ignored. */
   const run = useRef(0);
-  /** Entries behind this one may still change: they are not applied. */
+  /** Entries after this index were not applied yet and may change, so they are scanned again. */
   const settled = useRef(0);
 
   const show = useCallback((next: LogSearchState) => {

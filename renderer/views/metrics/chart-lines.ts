@@ -1,4 +1,4 @@
-/** The lines of one chart, from what was measured: per member, or of all members together. */
+/** Builds a chart's series, either per member or aggregated. */
 import type { MemberMetric } from '../../../cluster/api/metrics.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { MetricSpan } from '../../store/metric-span.ts';
@@ -8,7 +8,7 @@ import { type MetricChart, type QuantileMetrics, quantileLabel, type Together } 
 
 type Values = readonly (number | null)[];
 
-/** Strokes and spaces: with seven members no two lines look alike, in print neither. */
+/** One dash pattern for each of up to seven members, so that lines differ without colour. */
 const dashes: readonly (readonly number[] | undefined)[] = [
   undefined,
   [6, 3],
@@ -19,7 +19,7 @@ const dashes: readonly (readonly number[] | undefined)[] = [
   [1, 4],
 ];
 
-/** The same look for a member in every chart, whoever else is there. */
+/** Depends only on the index, so a member has the same style in every chart. */
 export function lineLook(place: number): Pick<ChartLine, 'token' | 'dash'> {
   const dash = dashes[place % dashes.length];
   return { token: `--term-${place % 8}`, ...(dash === undefined ? {} : { dash }) };
@@ -67,12 +67,12 @@ export function linesOf(
   });
 }
 
-/** The metric of the quantile, or of the highest one below it that is measured. */
+/** Falls back to the nearest lower quantile that is measured. */
 function atQuantile({ p50, p99 = p50, p999 = p99 }: QuantileMetrics, quantile: MetricQuantile): MemberMetric {
   return { p50, p99, p999 }[quantile];
 }
 
-/** One line of several; where none of them is known, neither is it. */
+/** Ignores missing samples. A point is null only if it is null in every series. */
 function combined(
   lines: readonly Values[],
   { how, nothing }: { readonly how: Together; readonly nothing: Values },

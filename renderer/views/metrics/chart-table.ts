@@ -1,11 +1,11 @@
-/** Every chart of the metrics: what it shows, in which unit, and how members become one line. */
+/** Definitions of the metric charts: source, unit and aggregation. */
 import type { ClientMetric, MemberMetric } from '../../../cluster/api/metrics.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { MetricQuantile } from '../../store/metrics-choice.ts';
 
 export type MetricUnit = 'count' | 'perSecond' | 'bytes' | 'bytesPerSecond' | 'duration' | 'percent';
 
-/** Together the members make a sum; or the highest counts, since each tells of the same, or the worst matters. */
+/** Use `highest` for replicated values and where the worst member matters. */
 export type Together = 'sum' | 'highest';
 
 interface ClientChart {
@@ -19,7 +19,7 @@ interface MemberChart {
   readonly together: Together;
 }
 
-/** Delays: a line for each member at one quantile, or all quantiles of the slowest member. */
+/** Latency chart: one quantile per member, or the maximum across members for each quantile. */
 interface QuantileChart {
   readonly kind: 'quantiles';
   readonly metrics: QuantileMetrics;
@@ -34,7 +34,6 @@ export interface QuantileMetrics {
 export interface MetricChart {
   readonly name: string;
   readonly title: LabelKey;
-  /** What is counted, where the title does not say. */
   readonly help: LabelKey;
   readonly unit: MetricUnit;
   readonly source: ClientChart | MemberChart | QuantileChart;

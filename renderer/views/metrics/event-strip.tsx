@@ -1,4 +1,4 @@
-/** What happened in the time that is shown, where on the time axis it was; each leads closer to it. */
+/** Strip of events aligned with the charts' time axis. Clicking an event zooms to it. */
 import { useMemo, useRef } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { TimeRange } from '../../ui/chart-parts.ts';
@@ -7,11 +7,9 @@ import { useSize } from '../../ui/use-size.ts';
 import { useFormats } from '../use-formats.ts';
 import type { Happening } from './happenings.ts';
 
-/** Of one line of text, in pixels: about the shortest that can be read. */
 const labelMin = 120;
 const lanes = 3;
 const laneRem = 1.625;
-/** Shown on each side of what was chosen. */
 const aroundMs = 15_000;
 
 const looks: Readonly<Record<Happening['kind'], string>> = {
@@ -79,7 +77,7 @@ export function EventStrip(props: {
   );
 }
 
-/** Each in the first lane with room; what finds none is counted. The newest come first. */
+/** Puts each annotation in the first free lane and counts those that do not fit. */
 function place(
   happenings: readonly Happening[],
   { range, width }: { readonly range: TimeRange; readonly width: number },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { noon } from '../../store/testing/samples.ts';
 import { figuresCsv } from './figures-csv.ts';
 
-it('writes a row for each moment in range, and nothing where nothing is known', () => {
+it('writes one row per sample in range and leaves missing values empty', () => {
   const timesMs = [0, 1, 2, 3].map((second) => noon + second * 1_000);
   const line = (label: string, values: readonly (number | null)[]) => ({ label, token: '--accent', values });
   const charts = [

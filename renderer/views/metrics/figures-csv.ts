@@ -1,13 +1,13 @@
-/** What charts show as comma-separated values: a row for each moment, a column for each line (RFC 4180). */
+/** Exports charts as CSV (RFC 4180), with one row per sample and one column per series. */
 import { type ChartContent, indexAt, type TimeRange } from '../../ui/chart-parts.ts';
 
 export interface NamedChart extends Pick<ChartContent, 'timesMs' | 'lines'> {
   readonly title: string;
-  /** Of the numbers, such as `ms`; the text has no other units. */
+  /** Unit for the column header, such as `ms`. Values are plain numbers. */
   readonly unitName: string;
 }
 
-/** Times are in UTC, so that they mean the same wherever the file is read. */
+/** Timestamps are in UTC. */
 export function figuresCsv(charts: readonly NamedChart[], { fromMs, toMs }: TimeRange): string {
   const timesMs = charts[0]?.timesMs ?? [];
   const heads = charts.flatMap(({ title, unitName, lines }) =>

@@ -5,7 +5,7 @@ import { createTranslate } from '../../i18n/translate.ts';
 import { noon, sampleEvent } from '../../store/testing/samples.ts';
 import { happenings } from './happenings.ts';
 
-it('joins what begins and what ends, and leaves open what goes on', () => {
+it('pairs start and end events and leaves ongoing intervals open', () => {
   const events = (
     [
       { kind: 'faultInjected', facts: { id: 'f1', fault: 'slowDisk', struck: '2' } },

@@ -1,4 +1,4 @@
-/** What happened while something was measured, as spans and moments to be seen behind the curves. */
+/** Converts timeline events into intervals and instants that annotate the charts. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import { eventSentence } from '../timeline/event-words.ts';
@@ -8,7 +8,7 @@ export interface Happening {
   readonly kind: 'fault' | 'down' | 'leaderless' | 'moment';
   readonly label: string;
   readonly fromMs: number;
-  /** Null: it goes on. */
+  /** Null while ongoing. */
   readonly toMs: number | null;
 }
 
@@ -34,7 +34,7 @@ const moments: ReadonlySet<Kind> = new Set([
   'treeRestored',
 ]);
 
-/** Oldest first. */
+/** Returns annotations oldest first. */
 export function happenings(events: readonly TimelineEvent[], t: Translate): readonly Happening[] {
   const found: Happening[] = [];
   const open = new Map<string, number>();
@@ -60,7 +60,7 @@ export function happenings(events: readonly TimelineEvent[], t: Translate): read
     else if (kind === 'faultHealed') end(`fault ${facts['id']}`, atMs);
     else if (kind === 'leaderLost') begin('leader', { ...span, kind: 'leaderless' });
     if (kind === 'leaderElected') end('leader', atMs);
-    // A member that was replaced or removed never comes back.
+    // End the downtime of a replaced or removed member, whose old process never restarts.
     if (kind === 'changeFinished') end(`member ${member}`, atMs);
     if (kind === 'faultsCleared')
       for (const key of [...open.keys()]) if (key.startsWith('fault')) end(key, atMs);

@@ -1,4 +1,4 @@
-/** One chart of the metrics. */
+/** One chart on the Metrics screen. */
 import { memo, useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { MetricSpan } from '../../store/metric-span.ts';

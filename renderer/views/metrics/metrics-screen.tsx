@@ -1,4 +1,4 @@
-/** What members and clients measure, over time: all charts share one time axis, and show what happened meanwhile. */
+/** The Metrics screen: charts on a shared time axis, annotated with events. */
 import { useMemo } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { knownSpan, metricSpan } from '../../store/metric-span.ts';

@@ -1,4 +1,4 @@
-/** What the charts show and how: the span of time, members apart or together, which charts, a copy of it all. */
+/** Controls for time range, grouping, quantile, chart selection and export. */
 import { Download, FileImage, FileSpreadsheet, History, ListChecks, Pause, Play, Undo2 } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import {

@@ -1,4 +1,4 @@
-/** Which stretch of time all charts show: the newest one, one that was chosen, or one that stands still. */
+/** The time range shared by all charts: live, zoomed or paused. */
 import { useState } from 'react';
 import type { MetricSpanChoice } from '../../store/metrics-choice.ts';
 import type { TimeRange } from '../../ui/chart-parts.ts';
@@ -10,22 +10,21 @@ export const spanMs: Readonly<Record<MetricSpanChoice, number>> = {
   all: Number.POSITIVE_INFINITY,
 };
 
-/** With less to show, the axis is this long all the same. */
 const shownMsMin = 60_000;
 
-/** What has just happened is seen with what comes after it, as it comes. */
+/** A zoom may extend this far into the future, to show the effects of a recent event as they arrive. */
 const aheadMs = 15_000;
 
 export interface TimeWindow {
   readonly range: TimeRange;
   readonly isZoomed: boolean;
-  /** When it was paused; null: it goes on. */
+  /** Null while live. */
   readonly pausedAtMs: number | null;
   zoom(range: TimeRange): void;
-  /** To the part chosen before, and at last to the whole. */
+  /** Undoes the last zoom. */
   back(): void;
   pause(): void;
-  /** Follows the newest again. */
+  /** Clears zoom and pause. */
   live(): void;
 }
 
@@ -48,7 +47,7 @@ export function useTimeWindow(
         toMs: Math.min(range.toMs, pausedAtMs ?? toMs + aheadMs),
       };
       const isAll = bounded.fromMs <= fromMs && bounded.toMs >= toMs;
-      // Shorter than two samples nothing could be seen.
+      // Ranges shorter than two samples are ignored.
       if (isAll) setZooms([]);
       else if (bounded.toMs - bounded.fromMs >= 2_000) setZooms([...zooms, bounded]);
     },

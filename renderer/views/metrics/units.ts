@@ -1,11 +1,11 @@
-/** Units of the charts: how values read, where the axis has its ticks, and their name in a file. */
+/** Value format, axis tick type and export name for each metric unit. */
 import type { NumberFormats } from '../../format/numbers.ts';
 import type { ChartUnit } from '../../ui/chart-parts.ts';
 import type { MetricUnit } from './chart-table.ts';
 
 interface UnitLook {
   readonly unit: ChartUnit;
-  /** Of plain numbers, as a file has them. */
+  /** Unit of the raw values in CSV exports. */
   readonly name: string;
   readonly format: (value: number) => string;
 }

@@ -1,4 +1,4 @@
-/** Saves what the charts show: its numbers, or a picture. */
+/** Exports the visible charts as CSV or PNG. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { MetricSpan } from '../../store/metric-span.ts';
 import type { MetricsChoice } from '../../store/metrics-choice.ts';

@@ -1,4 +1,4 @@
-/** A change of who belongs to the ensemble: its steps, what speaks against it, and its beginning. */
+/** Dialog that previews the steps and blockers of a membership change, and starts it. */
 import { CircleAlert } from 'lucide-react';
 import { type RefObject, useState } from 'react';
 import type { ChangePlan, ChangeRequest } from '../../../cluster/api/changes.ts';

@@ -1,4 +1,4 @@
-/** The change of members under way, step by step; one that stopped half-way can be gone on with, or given up. */
+/** Progress of the current membership change. A failed or interrupted change can be resumed or aborted. */
 import { Check, CircleAlert, CirclePause, LoaderCircle } from 'lucide-react';
 import type { ChangeStep, EnsembleChange } from '../../../cluster/api/changes.ts';
 import type { DisplayText } from '../../../cluster/base/i18n/message.ts';

@@ -1,4 +1,4 @@
-/** The steps of a change of members in words. */
+/** Localized titles and step labels for membership changes. */
 import type { ChangeKind, ChangeStep, PlannedStep } from '../../../cluster/api/changes.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 
@@ -21,7 +21,7 @@ export const changeTitles = {
   replace: 'change.replace',
 } as const satisfies Record<ChangeKind, string>;
 
-/** What a step works on, where that is worth knowing before it is done: folders, and how much there is to fetch. */
+/** Returns the step's directory, entry count or remaining voters, if it has any. */
 export function stepDetail(t: Translate, { step, facts }: PlannedStep): string | null {
   const { to, folder, entries, votersLeft } = facts;
   if (step === 'archive' && to !== undefined) return String(to);

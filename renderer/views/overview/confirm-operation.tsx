@@ -1,4 +1,4 @@
-/** Says exactly what an operation on a member will do, to the process and to the ensemble. */
+/** Confirmation dialog that shows how a member operation affects the process and the quorum. */
 import type { RefObject } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** Operations that take a member away: they say first what that means. */
+/** Member operations that need confirmation because they make the member unavailable. */
 import type { MemberOperation } from '../../store/operation.ts';
 
 const confirmed = [

@@ -1,19 +1,18 @@
-/** What taking a member away would mean, worked out before it is done. */
+/** Predicts the impact of losing a member. */
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { toleranceOf } from '../../../cluster/api/tolerance.ts';
 
 export interface Consequence {
   readonly isLeader: boolean;
   readonly clients: number;
-  /** Members that work afterwards. */
+  /** Voters that would remain available. */
   readonly working: number;
   readonly total: number;
   readonly needed: number;
-  /** Losses bearable afterwards; negative when a quorum is missing. */
+  /** Further failures tolerated. Negative if quorum would be lost. */
   readonly tolerance: number;
 }
 
-/** The state after `member` stops working, as far as the last reports tell. */
 export function consequenceOfLosing(ensemble: EnsembleView, member: MemberView): Consequence {
   const total = ensemble.health.total;
   const needed = Math.floor(total / 2) + 1;
@@ -30,7 +29,7 @@ export function consequenceOfLosing(ensemble: EnsembleView, member: MemberView):
   };
 }
 
-/** By the same measure as the health: a voter, up, serving, and named by no reason for trouble. */
+/** Uses the same criteria for an available voter as the server's health rules. */
 function countsAsWorking(
   { health, leader }: EnsembleView,
   { id, standing, process, report }: MemberView,

@@ -1,4 +1,4 @@
-/** The ensemble as a live picture: members on a ring, what passes between them, and who leads. */
+/** Live ring diagram of the members, their links and the leader. */
 import { useRef } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -18,10 +18,10 @@ import { troublesOf } from './member-trouble.ts';
 import { PictureMiddle } from './picture-middle.tsx';
 import { type Places, ringPosition, stageFor } from './ring-geometry.ts';
 
-/** How long a new leader is marked as such, with the votes that it got. */
+/** How long a new leader and its votes stay highlighted. */
 const justElectedMs = 6_000;
 
-/** With more members than this only the leader's links carry their round trip: the rest would overlap. */
+/** In larger ensembles, only leader links and degraded links show a round-trip time, to avoid overlap. */
 const allTimesMembersMax = 3;
 
 export function EnsemblePicture({ ensemble }: { readonly ensemble: EnsembleView }) {
@@ -41,7 +41,7 @@ export function EnsemblePicture({ ensemble }: { readonly ensemble: EnsembleView 
   const votes = votesOf(ensemble, { nowMs: judgedAt, isNews });
   const leaderText = leader === null ? t('overview.leaderNone') : t('overview.leaderIs', { member: leader });
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset groups inputs; this groups the members of a picture.
+    // biome-ignore lint/a11y/useSemanticElements: this groups diagram nodes, and a fieldset is for form controls.
     <div
       ref={frame}
       role="group"
@@ -116,7 +116,7 @@ function Drawing(props: {
   );
 }
 
-/** The light around the leader, and the hatching of who stands still. */
+/** SVG definitions for the leader's halo and the hatching of paused members. */
 function Patterns() {
   return (
     <defs>

@@ -1,4 +1,4 @@
-/** The ensemble at one moment: its picture, the service as clients feel it, its members in numbers. */
+/** Layout of the ensemble diagram, workload panel and member table, live or in replay. */
 import { Copy, Plus, Zap } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
@@ -18,12 +18,12 @@ import { LaterChange } from './later-dialogs.tsx';
 import { LinkKey } from './link-key.tsx';
 import { MemberTable } from './member-table.tsx';
 
-/** Its charts are large to load: the picture does not wait for them. */
+/** Loaded lazily so that the chart library does not delay the diagram. */
 const WorkloadPanel = lazy(async () => ({
   default: (await import('./workload-panel.tsx')).WorkloadPanel,
 }));
 
-/** `aside`: above the workload. */
+/** `aside` is rendered above the workload panel. */
 export function Glance({ aside }: { readonly aside: ReactNode }) {
   const ensemble = useSelect(selectEnsemble);
   return ensemble === null ? null : <Content ensemble={ensemble} aside={aside} />;

@@ -1,12 +1,12 @@
-/** How far members are behind: what the leader knows of them, since reports of two members are never of one moment. */
+/** Replication lag. Uses the leader's match indexes, because members report at different times. */
 import { agreedUpTo } from '../../../cluster/api/agreed-log.ts';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { highestCommit } from '../member-state.ts';
 
-/** Fewer entries than this are on their way; more are worth a word. */
+/** In entries. Smaller lags are normal, because some entries are always in flight. */
 export const worthTelling = 100;
 
-/** Entries that each member has yet to get or to apply. Null: nothing is known of it. */
+/** Maps each member to the entries it has yet to receive or apply, or to null if it has not reported. */
 export function lagsOf({ members, leader }: Pick<EnsembleView, 'members' | 'leader'>) {
   const leading = members.find(({ id }) => id === leader)?.report ?? null;
   const commit = highestCommit(members);
@@ -21,7 +21,7 @@ export function lagsOf({ members, leader }: Pick<EnsembleView, 'members' | 'lead
   );
 }
 
-/** How much of the log a member has, for the eye: half a ring is about a hundred entries. 0 to 1. */
+/** Fill of a member's progress ring, from 0 to 1. Logarithmic: a lag of about 100 entries fills half. */
 export function shareOf(lag: number | null): number {
   if (lag === null) return 0;
   return lag < worthTelling / 2 ? 1 : Math.max(0.08, 1 - Math.log10(lag) / 4.5);

@@ -1,4 +1,4 @@
-/** Dialogs about members: they are loaded when somebody is about to do something, not with the first screen. */
+/** Member dialogs, loaded lazily to keep them out of the initial bundle. */
 import { type ComponentProps, lazy, Suspense } from 'react';
 import type { ChangeDialog } from './change-dialog.tsx';
 import type { ConfirmOperation } from './confirm-operation.tsx';

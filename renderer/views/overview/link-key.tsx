@@ -1,4 +1,4 @@
-/** What the lines of the picture mean. */
+/** Legend for the links in the ensemble diagram. */
 
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -8,7 +8,7 @@ interface Sample {
   readonly stroke: string;
   readonly width: number;
   readonly dash?: string;
-  /** It stops at a wall. */
+  /** The line ends in a crossbar. */
   readonly stops?: true;
 }
 

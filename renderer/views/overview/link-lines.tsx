@@ -1,4 +1,4 @@
-/** The links of the picture: what passes over them, what is cut, and in which direction. */
+/** Draws the links and vote arrows of the ensemble diagram. */
 
 import { unreachable } from '../../../cluster/base/assert.ts';
 import { classNames } from '../../ui/class-names.ts';
@@ -6,11 +6,10 @@ import { useFormats } from '../use-formats.ts';
 import type { Link, LinkState } from './links.ts';
 import { along, between, degreesOf, type Line, lengthOf, type Point, type Stage } from './ring-geometry.ts';
 
-/** How far the two directions of a link are apart when they differ. */
+/** Offset of each direction when the two directions have different states. */
 const apart = 6;
-/** A broken line stops this far along. */
+/** Fraction of the link's length at which a broken line ends. */
 const brokenAt = 0.44;
-/** Shortest lines, in rem, that carry a time. */
 const labelledFrom = 6.5;
 
 export function LinkLine(props: {
@@ -18,7 +17,7 @@ export function LinkLine(props: {
   readonly link: Link;
   readonly ends: Line;
   readonly showTime: boolean;
-  /** Once a second something new: the leader's word to a follower that has all its entries. */
+  /** Changes every second to restart the heartbeat animation. */
   readonly beat: number;
 }) {
   const { stage, link, ends } = props;
@@ -53,7 +52,7 @@ export function LinkLine(props: {
   );
 }
 
-/** A short run of light for entries that passed, a faint one for the leader's heartbeat: each plays once. */
+/** Animates replicated entries and, more faintly, heartbeats. Each key change replays the animation once. */
 function Flowing({ line, link, beat }: { readonly line: Line; readonly link: Link; readonly beat: number }) {
   const shape = { ...endsOf(line), pathLength: 100, stroke: 'var(--accent)', className: 'link-flow' };
   return (
@@ -104,7 +103,7 @@ function OneWay({ line, state }: { readonly line: Line; readonly state: LinkStat
 const brokenColors = { cut: 'var(--bad)', silent: 'var(--warn)' } as const;
 const colorOf = (state: LinkState) => (state === 'silent' ? brokenColors.silent : brokenColors.cut);
 
-/** An arrow that sets out and stops at a wall. */
+/** A partial line that ends in a crossbar. */
 function Stump({ line, state }: { readonly line: Line; readonly state: LinkState }) {
   const end = along(line, brokenAt);
   const stroke = colorOf(state);
@@ -123,7 +122,7 @@ function Stump({ line, state }: { readonly line: Line; readonly state: LinkState
   );
 }
 
-/** Cut on purpose is crossed out; what is silent for no known reason carries a question mark. */
+/** A cross for an injected cut, or a question mark for unexplained loss of traffic. */
 function Cross({ at, state }: { readonly at: Point; readonly state: LinkState }) {
   return (
     <path
@@ -167,7 +166,7 @@ function strokeOf({ forth, flow, trouble }: Link) {
   }
 }
 
-/** Wide enough for the text in the type of the label, in em. */
+/** Estimated label width in em. */
 const labelWidth = (text: string) => text.length * 0.62 + 1;
 
 function TimeLabel({ at, link }: { readonly at: Point; readonly link: Link }) {
@@ -198,7 +197,7 @@ function TimeLabel({ at, link }: { readonly at: Point; readonly link: Link }) {
   );
 }
 
-/** A vote, from who gave it to who got it. */
+/** Points from the voter to the candidate. */
 export function VoteArrow(props: { readonly stage: Stage; readonly ends: Line }) {
   const line = between(props.stage, props.ends, -apart - 4);
   return (

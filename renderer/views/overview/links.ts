@@ -1,12 +1,12 @@
-/** What is known of each link between two members, in each direction, and what passes over it. */
+/** Derives link states, replication flow and votes from member reports. */
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { cutLinks } from '../../store/selectors.ts';
 import { conditionOf, isCurrent } from '../member-state.ts';
 
-/** Members call each other more often than that, whether or not there is anything to say. */
+/** Members ping each other more often than this, even when idle. */
 const silentAfterMs = 2_500;
 
-/** `silent`: nobody is known to have cut it, and nothing is heard. `unknown`: no end that could tell reports now. */
+/** `silent`: no traffic and no known cut. `unknown`: an endpoint is not reporting or has just started. */
 export type LinkState = 'live' | 'silent' | 'cut' | 'unknown';
 
 export interface Link {
@@ -14,23 +14,24 @@ export interface Link {
   readonly b: number;
   readonly forth: LinkState;
   readonly back: LinkState;
-  /** The latest round trip that either end measured. */
   readonly roundTripMs: number | null;
-  /** Health calls it slow, or lossy. */
   readonly trouble: 'slow' | 'lossy' | null;
-  /** From the leader to a follower; null: neither of the two leads. */
+  /** Replication from leader to follower. Null if neither endpoint is the leader. */
   readonly flow: Flow | null;
 }
 
 export interface Flow {
   readonly to: number;
-  /** The last entry that the follower is known to have: another one means that entries passed. */
+  /** The follower's match index. A change means that entries were replicated. */
   readonly match: number;
-  /** It gets a snapshot: it needs what the log no longer has. */
+  /** The follower is receiving a snapshot. */
   readonly isSnapshot: boolean;
 }
 
-/** Every pair of members once, the smaller id first. `nowMs` null: the console is blind, and judges nothing new. */
+/**
+ * Returns one link per member pair, lower ID first. Pass null as `nowMs` while the console is disconnected,
+ * so that reports are not treated as stale.
+ */
 export function linksOf(
   { members, leader, health }: Pick<EnsembleView, 'members' | 'leader' | 'health'>,
   nowMs: number | null,
@@ -65,12 +66,12 @@ function stateOf(link: {
   if (!isCurrent(conditionOf(to, nowMs)) || !isCurrent(conditionOf(from, nowMs))) return 'unknown';
   const heardMsAgo = to.report?.links.find(({ id }) => id === from.id)?.heardMsAgo ?? null;
   if (heardMsAgo !== null && heardMsAgo <= silentAfterMs) return 'live';
-  // Two that have just started have not met yet.
+  // A member that just started may not have connected yet.
   const isYoung = [from, to].some(({ report }) => (report?.uptimeMs ?? 0) < silentAfterMs);
   return isYoung ? 'unknown' : 'silent';
 }
 
-/** What either end measured last; null: neither did. */
+/** The lower of the two endpoints' latest measurements, or null if there is none. */
 export function roundTripBetween(a: MemberView, b: MemberView): number | null {
   const measured = [
     a.report?.links.find(({ id }) => id === b.id)?.roundTripMs,
@@ -99,7 +100,7 @@ export interface Vote {
   readonly to: number;
 }
 
-/** Who voted for whom in the present term: for candidates, and for the leader while its election is news. */
+/** Returns current-term votes for candidates and for a newly elected leader. */
 export function votesOf(
   { members, leader }: Pick<EnsembleView, 'members' | 'leader'>,
   { nowMs, isNews }: { readonly nowMs: number | null; readonly isNews: boolean },

@@ -1,4 +1,4 @@
-/** Everything that can be done to a member, in the order of its menu, and what speaks against each now. */
+/** The actions in a member's menu, and the conditions that disable them. */
 import {
   Camera,
   ChevronsUp,
@@ -22,7 +22,7 @@ import type { MemberOperation } from '../../store/operation.ts';
 import { conditionLabels } from '../member-state.ts';
 import { refusalWords } from './refusal-words.ts';
 
-/** Changes of who belongs to the ensemble: they have steps, and a dialog of their own. */
+/** Membership changes have several steps and their own dialog. */
 export type MemberChange = 'promote' | 'replace' | 'remove';
 export type MemberAction = MemberOperation | MemberChange;
 
@@ -31,14 +31,14 @@ interface ActionRow {
   readonly icon: LucideIcon;
   readonly label: `member.${MemberAction}`;
   readonly hint: `member.hint.${MemberAction}`;
-  /** States of its process in which it makes sense; null: in all of them. */
+  /** Process states in which the action is available. Null means any state. */
   readonly when: readonly MemberView['process']['kind'][] | null;
 }
 
 const up = ['up'] as const;
 const running = ['starting', 'up', 'paused', 'stopping'] as const;
 
-/** Groups with a line between them. */
+/** Grouped by menu section. */
 export const memberActions: readonly (readonly ActionRow[])[] = [
   [
     {
@@ -70,10 +70,10 @@ export const memberActions: readonly (readonly ActionRow[])[] = [
   ],
 ];
 
-/** What the server says of actions that members have to agree to; those that are missing are not known yet. */
+/** Dry-run results from the server. A plan is missing or null until it has loaded. */
 export type Plans = Partial<Readonly<Record<MemberAction, Pick<ActionPlan | ChangePlan, 'refusals'> | null>>>;
 
-/** Null: it can be done. */
+/** Returns why the action is disabled, or null if it is available. */
 export function refusalOf(
   t: Translate,
   { action, when }: ActionRow,

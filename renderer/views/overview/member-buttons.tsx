@@ -1,6 +1,6 @@
 /**
- * The members of the picture as buttons: the arrow keys go round the ring, Enter opens a member's menu. Of another time
- * there is nothing to press.
+ * Buttons over the members in the diagram. Arrow keys move focus and Enter opens the member's menu. In
+ * replay, they are replaced by labelled images.
  */
 import { type KeyboardEvent, useId, useRef, useState } from 'react';
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
@@ -29,7 +29,7 @@ export function MemberButtons(props: {
   const [chosen, setChosen] = useState<number | null>(null);
   const reached = members.find(({ id }) => id === (chosen ?? leader))?.id ?? members[0]?.id;
 
-  /** Before the button sees it: there an arrow would open the menu. Menus themselves lie elsewhere in the page. */
+  /** Runs in the capture phase, before an arrow key can open the menu. Ignores events from menu portals. */
   function pressed(event: KeyboardEvent): void {
     const buttons = [...(ring.current?.querySelectorAll('button') ?? [])];
     const at = buttons.indexOf(event.target as HTMLButtonElement);
@@ -79,7 +79,7 @@ export function MemberButtons(props: {
   );
 }
 
-/** What the picture shows of a member, for who hears it. */
+/** Description for screen readers. */
 function MemberText(props: {
   readonly id: string;
   readonly member: MemberView;

@@ -1,4 +1,4 @@
-/** One member in the picture. Each condition has its own outline and sign; colour comes on top. */
+/** A member in the diagram. States differ by outline and icon as well as by colour. */
 import {
   ArrowUp,
   CircleGauge,
@@ -86,9 +86,8 @@ export interface DiscProps {
   readonly id: number;
   readonly condition: MemberCondition;
   readonly trouble: TroubleKind | null;
-  /** It has no vote. */
   readonly isLearner: boolean;
-  /** How much of the log it has, 0 to 1. */
+  /** Replication progress, from 0 to 1. */
   readonly share: number;
   readonly position: Point;
   readonly radius: number;
@@ -131,7 +130,7 @@ export function MemberDisc(props: DiscProps) {
   );
 }
 
-/** Voters are round, learners square. The ring of a member at work closes as it catches up. */
+/** Voters are round and learners square. A follower's outline closes as it catches up. */
 function Outline({ look, condition, isLearner, share, radius }: DiscProps & { readonly look: DiscLook }) {
   const { fill, stroke, dash } = look;
   if (isLearner) {
@@ -182,7 +181,7 @@ function Crown({ radius }: { readonly radius: number }) {
   );
 }
 
-/** On the upper right: what its process does, or else what troubles it. */
+/** Top-right icon for the member's state or, if that has none, for its problem. */
 function Sign({ look, trouble, radius }: DiscProps & { readonly look: DiscLook }) {
   const Icon = look.sign ?? (trouble === null ? null : troubleSigns[trouble]);
   if (Icon === null) return null;

@@ -1,4 +1,4 @@
-/** A member's words in the picture: what it is, how far it has come, and what is wrong with it. */
+/** A member's label in the diagram: role, problem, commit index and fsync latency. */
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { conditionLabels, isCurrent, type MemberCondition } from '../member-state.ts';
@@ -68,7 +68,7 @@ interface Words {
   readonly isBad: boolean;
 }
 
-/** The most important first. */
+/** Ordered by importance, because small layouts show only the first lines. */
 function useLines({ member, condition, trouble, lag }: LabelProps): readonly Words[] {
   const t = useTranslate();
   const { count, duration } = useFormats();

@@ -1,4 +1,4 @@
-/** What can be done to one member; what takes it away says first what that means. */
+/** A member's action menu. Disruptive actions open a confirmation dialog. */
 import { Copy, FolderOpen, Rows3 } from 'lucide-react';
 import { type ReactElement, useRef, useState } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
@@ -57,7 +57,7 @@ export function MemberMenu(props: { readonly member: MemberView; readonly trigge
   );
 }
 
-/** In the menu only while it is open: what the members would agree to is asked then. */
+/** Mounted only while the menu is open, so plans are fetched on demand. */
 function Actions(props: { readonly member: MemberView; readonly onChoose: (action: MemberAction) => void }) {
   const t = useTranslate();
   const { member } = props;
@@ -110,7 +110,6 @@ function usePlans(member: number): Plans {
   };
 }
 
-/** Where the member is to be found: its log, its addresses, its folder. */
 function Places({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   const { go, copyText, openFolder } = useOperations();

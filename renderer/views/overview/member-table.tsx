@@ -1,4 +1,4 @@
-/** The members in numbers: each row as old as its report, and looking so. */
+/** Table of each member's latest status report. Stale values are marked. */
 import { Crown, Ellipsis } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { MemberView } from '../../../cluster/api/ensemble.ts';
@@ -227,7 +227,7 @@ function ReportCells(props: {
   );
 }
 
-/** Old values are set in a lighter ink and italic: two signs. */
+/** Stale values are also italic, so that colour is not the only cue. */
 function NumberCell(props: { readonly stale: boolean; readonly children: ReactNode }) {
   return (
     <td className={classNames(cell, 'text-right', props.stale && 'text-ink-3 italic')}>{props.children}</td>

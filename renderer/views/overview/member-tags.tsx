@@ -1,4 +1,4 @@
-/** Role and process of a member as words with a sign. */
+/** Tags for a member's role, membership status and process state. */
 import {
   CircleDashed,
   CircleHelp,
@@ -26,7 +26,7 @@ const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: R
   preCandidate: { tone: 'warn', icon: <CircleDashed size="0.75rem" aria-hidden /> },
 };
 
-/** The role; of a member that cannot be asked, the one it reported last, marked as not known. */
+/** Shows "Unknown" for a member that is not reporting. */
 export function RoleTag(props: {
   readonly condition: MemberCondition;
   readonly lastRole: MemberRole | null;
@@ -48,7 +48,7 @@ export function RoleTag(props: {
   );
 }
 
-/** Where it stands in the ensemble, and what troubles it: nothing for a voter without trouble. */
+/** Renders nothing for a healthy voter. */
 export function StandingTags({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);

@@ -1,9 +1,9 @@
-/** What troubles a member, as the health names it: the worst first, in two or three words. */
+/** Short labels for a member's health findings, most severe first. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { HealthReason } from '../../../cluster/api/health.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
-/** Reasons that a member's own look does not tell already, as its process state does. */
+/** Excludes findings that the process state already shows. */
 const troubleLabels = {
   crashLoop: 'trouble.crashLoop',
   directoryRefused: 'trouble.directory',

@@ -1,4 +1,4 @@
-/** The ensemble at a glance, now or at any moment of the last half hour. */
+/** The Overview screen: the live ensemble, or a replay of the last 30 minutes. */
 import { useEffect } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { instanceOf } from '../../store/connection.ts';
@@ -13,10 +13,10 @@ import { useReplay } from '../replay/use-replay.ts';
 import { useToldSteps } from '../replay/use-told-steps.ts';
 import { Glance } from './glance.tsx';
 
-/** This window's idea of the server's clock is as good as that. */
+/** Allowed error in the console's estimate of the server clock. */
 const clockMs = 2_000;
 
-/** What is known of another run's past says nothing about this one's. */
+/** Keyed by instance, so that a server restart discards the replay state. */
 export function OverviewScreen() {
   const instance = useSelect((state) => instanceOf(state.connection));
   return <EnsembleInTime key={instance} />;

@@ -1,4 +1,4 @@
-/** The term, who leads in it and how that came: in the ring, or in the corner where the ring has no room. */
+/** Term and election status, shown in the centre of the ring or, if it does not fit, in the corner. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';
@@ -14,7 +14,7 @@ export function PictureMiddle(props: {
   readonly ensemble: EnsembleView;
   readonly votes: readonly Vote[];
   readonly judgedAt: number | null;
-  /** When the leader changed, as long as that is news. */
+  /** Time of the last leader change, or null if it is not recent. */
   readonly changedAtMs: number | null;
 }) {
   const t = useTranslate();

@@ -1,4 +1,4 @@
-/** Why a change or an action is not possible now, short enough for a menu. */
+/** Short explanations of why the server would reject a member action. */
 import type { ApiError } from '../../../cluster/api/errors.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 

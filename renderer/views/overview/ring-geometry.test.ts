@@ -18,7 +18,7 @@ interface Box {
 }
 
 const rem = 16;
-/** Windows of 480 px, panels of a laptop, a desktop and a wall. */
+/** Diagram sizes from a 480 px window up to a wall display. */
 const rooms = [
   { width: 440, height: 320 },
   { width: 600, height: 230 },
@@ -34,7 +34,7 @@ function around({ x, y }: Point, half: Point, what: string): Box {
   return { what, left: x - half.x, right: x + half.x, top: y - half.y, bottom: y + half.y };
 }
 
-/** Everything that is read: discs, words of members, the term. */
+/** Bounding boxes of the discs, member labels and term. */
 function boxesOf(stage: Stage, members: number): readonly Box[] {
   const places = Array.from({ length: members }, (_, at) => ringPosition(stage, at, members));
   const discs = places.map((place, at) =>
@@ -65,9 +65,9 @@ function overlaps(one: Box, other: Box): boolean {
   return one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
 }
 
-describe('the stage', () => {
+describe('ring layout', () => {
   it.each(cases)(
-    'of $members members in $width × $height: nothing lies on anything, all is in sight',
+    'fits $members members in $width × $height without overlap or clipping',
     (room) => {
       const stage = stageFor({ ...room, rem });
       const boxes = boxesOf(stage, room.members);
@@ -82,7 +82,7 @@ describe('the stage', () => {
     },
   );
 
-  it('keeps the term away from every link', () => {
+  it('keeps the term label clear of all links', () => {
     for (const { width, height, members } of cases) {
       const stage = stageFor({ width, height, rem, members });
       if (stage.middle === 'corner') continue;

@@ -1,30 +1,28 @@
-/** Where things stand in the picture, in CSS pixels: the ring follows the room there is, the type does not. */
+/** Layout of the ensemble diagram, in CSS pixels. The ring scales with the container; text does not. */
 
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** `tag`: one line, beside the disc. */
+/** `tag` is a single line beside the disc. */
 export type Labels = 'beside' | 'below' | 'tag';
 
 export interface Stage {
   readonly width: number;
   readonly height: number;
-  /** One rem, for everything that goes with the type. */
+  /** Pixels per rem. */
   readonly rem: number;
-  /** Of a member's disc. */
+  /** Radius of a member's disc. */
   readonly radius: number;
   readonly centre: Point;
-  /** How far the centres of the discs are from the middle. */
+  /** Horizontal and vertical radii of the ring. */
   readonly ring: Point;
-  /** Where a member's words stand: on the outer side of its disc, or, where it is narrow, under it. */
   readonly labels: Labels;
-  /** Where the term stands: in the ring when no link passes there, else in the upper left corner. */
+  /** The term is centred unless a link or label would overlap it. */
   readonly middle: 'centre' | 'corner';
 }
 
-/** Where each member stands on it. */
 export interface Places {
   readonly stage: Stage;
   at(member: number): Point;
@@ -37,26 +35,24 @@ export interface Room {
   readonly members: number;
 }
 
-/** In rem. Words beside a disc take this much; under it, that much. */
+/** In rem. */
 export const labelSize = {
   beside: { width: 8, height: 3.6 },
   below: { width: 5.25, height: 2.5 },
   tag: { width: 4.5, height: 1.5 },
 } as const;
-/** Half of the box that the term takes in the middle, in rem. */
+/** Half the width and height of the centred term label, in rem. */
 export const middleBox = { width: 4, height: 2.1 } as const;
-/** From here on, in rem, there is room for words beside the discs; a crowd needs more. */
+/** Minimum container width for full labels beside the discs, in rem. */
 const besideFrom = { few: 39, many: 46 } as const;
-/** With more members than this they are a crowd. */
 const fewMembers = 5;
-/** Above the topmost disc for a crown, and around everything, in rem. */
+/** Space for the leader's crown above the top disc, in rem. */
 const crownRoom = 1.6;
 const margin = 0.5;
-/** A ring flatter than this reads as a row. */
+/** A flatter ring would look like a row. */
 const flatness = 2.1;
 const discRadius = { least: 1.3, most: 2.6 } as const;
 
-/** The stage for so many members in so much room. */
 export function stageFor({ width, height, rem, members }: Room): Stage {
   const labels = labelsFor({ width, height, rem, members });
   const crowd = members > fewMembers ? 0.085 : members > 3 ? 0.1 : 0.125;
@@ -87,7 +83,7 @@ function labelsFor({ width, height, rem, members }: Room): Labels {
   return isCrowd || isLow ? 'tag' : 'below';
 }
 
-/** How far down and how far out the members of a ring of radius 1 stand. */
+/** Maximum y and x of the members on a unit circle. */
 function extent(members: number): { readonly lowest: number; readonly widest: number } {
   if (members < 3) return { lowest: 0, widest: 1 };
   const places = Array.from({ length: members }, (_, at) => angleOf(at, members));
@@ -97,18 +93,18 @@ function extent(members: number): { readonly lowest: number; readonly widest: nu
   };
 }
 
-/** The first member at the top, the others clockwise; two stand beside each other. */
+/** Members go clockwise from the top. Two members are placed side by side. */
 function angleOf(at: number, members: number): number {
   return (members === 2 ? Math.PI : -Math.PI / 2) + (2 * Math.PI * at) / members;
 }
 
-/** Links leave free a smaller ring of this part of the whole: none when members face each other. */
+/** Tests whether the term fits in the inner ellipse that no link crosses. Even-sized rings have none. */
 function fitsMiddle(
   { ring, rem, radius, labels }: Pick<Stage, 'ring' | 'rem' | 'radius' | 'labels'>,
   members: number,
 ): boolean {
   const free = members % 2 === 0 || members < 3 ? 0 : Math.cos((Math.PI * (members - 1)) / 2 / members);
-  // The topmost member has its words where the term would be.
+  // The top member's label extends toward the centre.
   const hanging = labels === 'below' ? labelSize.below.height * rem : 0;
   if (free === 0 || ring.y - radius - hanging < middleBox.height * rem) return false;
   const across = (middleBox.width * rem) / (free * ring.x);
@@ -127,7 +123,7 @@ export interface LabelPlace extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
 }
 
-/** Where a member's words begin, relative to its disc: the base line of the first of them. */
+/** Position of the label's first baseline, relative to the disc. */
 export function labelPlace(stage: Stage, position: Point): LabelPlace {
   const { rem, radius } = stage;
   if (stage.labels === 'below') return { x: 0, y: radius + 1.45 * rem, anchor: 'middle' };
@@ -140,7 +136,7 @@ export interface Line {
   readonly to: Point;
 }
 
-/** The straight part between two members' discs, moved sideways by `shift` pixels. */
+/** The segment between two discs, offset sideways by `shift` pixels. */
 export function between(stage: Stage, ends: Line, shift: number): Line {
   const { from, to } = ends;
   const dx = to.x - from.x;
@@ -159,7 +155,6 @@ export function lengthOf({ from, to }: Line): number {
   return Math.hypot(to.x - from.x, to.y - from.y);
 }
 
-/** The point a part of the way along. */
 export function along({ from, to }: Line, part: number): Point {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }

@@ -1,4 +1,4 @@
-/** The last two minutes of the workload: how many operations were answered, and how fast. */
+/** Success rate and latency charts for the last two minutes of the workload. */
 import { useMemo } from 'react';
 import type { WorkloadSecond, WorkloadView } from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -10,9 +10,9 @@ import { TimeChart } from '../../ui/time-chart.tsx';
 import { useFormats } from '../use-formats.ts';
 
 const shownSeconds = 120;
-/** The figures above the charts speak of this long. */
+/** Averaging window for the success rate and throughput figures. */
 const recentSeconds = 10;
-/** A second without answers longer than this is a gap that clients feel. */
+/** Longer gaps between responses are highlighted. */
 const gapMs = 1_000;
 
 export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
@@ -21,7 +21,7 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
   const seconds = useMemo(() => view.seconds.slice(-shownSeconds), [view.seconds]);
   const times = useMemo(() => seconds.map(({ atMs }) => atMs), [seconds]);
   const bands = useMemo(() => badSpans(seconds, t('workload.gapBand')), [seconds, t]);
-  // A window of fixed length: the lines move through it, and it is there from the first second on.
+  // A fixed-length window keeps the axis scale constant from the first sample.
   const toMs = times.at(-1) ?? 0;
   const range = useMemo(() => ({ fromMs: toMs - shownSeconds * 1_000, toMs }), [toMs]);
   if (times.length === 0) return <Message kind="waiting" title={t('workload.firstSecond')} />;
@@ -129,13 +129,13 @@ function missedOf({ failed, unknown }: Tally): number {
   return failed + unknown;
 }
 
-/** In percent; null: nothing ended in that second. */
+/** Returns null if no operation completed in that second. */
 function successOf(tally: Tally): number | null {
   const all = tally.ok + missedOf(tally);
   return all === 0 ? null : (100 * tally.ok) / all;
 }
 
-/** Seconds in which the probe was not answered, joined where they follow each other. */
+/** Merges consecutive seconds in which the availability probe failed. */
 function badSpans(seconds: readonly WorkloadSecond[], label: string): readonly ChartBand[] {
   const spans: ChartBand[] = [];
   for (const { atMs, probe } of seconds) {

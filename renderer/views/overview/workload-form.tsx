@@ -1,4 +1,4 @@
-/** What the clients are to do: their profile, how many they are, and how much they ask. */
+/** Form that starts a workload with a profile, client count and request rate. */
 import { Play } from 'lucide-react';
 import { useState } from 'react';
 import { type WorkloadProfile, workloadProfile, workloadRequest } from '../../../cluster/api/workload.ts';

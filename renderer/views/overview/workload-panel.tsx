@@ -1,4 +1,4 @@
-/** The service as clients feel it, second by second; their work begins and ends here, and is judged at its end. */
+/** Starts and stops the workload, and shows its charts and consistency check. */
 import { Square } from 'lucide-react';
 import type { WorkloadView } from '../../../cluster/api/workload.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -17,7 +17,7 @@ import { WorkloadCharts } from './workload-charts.tsx';
 import { WorkloadForm } from './workload-form.tsx';
 import { VerdictSummary } from './workload-verdict.tsx';
 
-/** Stopped as most are: whatever recoveries gave up is allowed to be lost. */
+/** No extra `cuts`: only writes discarded by a recorded recovery may be lost. */
 const stopInput = { cuts: [] };
 
 export function WorkloadPanel() {
@@ -46,7 +46,6 @@ export function WorkloadPanel() {
   );
 }
 
-/** What was measured then; there is nothing to begin or to end. */
 function ContentThen({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
   return view.state !== 'running' ? (
@@ -85,7 +84,7 @@ function Content({ view }: { readonly view: WorkloadView }) {
     case 'off':
     case 'failed': {
       const beganMs = view.seconds[0]?.atMs ?? 0;
-      // The verdict of an earlier workload says nothing about this one.
+      // Ignore a result left over from an earlier workload.
       const isOfThis = judged.last !== null && judged.last.atMs > beganMs;
       return (
         <>

@@ -1,4 +1,4 @@
-/** What came of the promises made to the clients: in a sentence, and in full with the history that breaks one. */
+/** Result of the workload's consistency check: a summary, and a dialog with details and any counterexample. */
 import { CircleCheck, CircleHelp, OctagonX } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { WorkloadVerdict } from '../../../cluster/api/workload.ts';
@@ -10,7 +10,6 @@ import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 
-/** Lost writes that are shown; the others are counted. */
 const listedMax = 100;
 
 const looks = {
@@ -112,7 +111,7 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
   );
 }
 
-/** Drawn by the checker with its own style: as an image it touches nothing of the page. */
+/** Embedded as an image, so that the styles in the checker's SVG cannot affect the page. */
 function Drawing({ svg }: { readonly svg: string }) {
   const t = useTranslate();
   return (

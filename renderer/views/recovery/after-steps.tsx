@@ -1,4 +1,4 @@
-/** What follows when somebody leads again: the missing members one at a time, the proof, and the clients. */
+/** Steps after a forced recovery or rebuild: replace lost members, verify, and check the clients. */
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useBlocked } from '../../ui/blocked.tsx';
@@ -11,7 +11,7 @@ import type { PlainStep } from './step.ts';
 import { useSoundness } from './use-soundness.ts';
 import { useWords } from './use-words.ts';
 
-/** `isBack`: somebody leads again. `about`: names this recovery, for the operator's word. */
+/** `recoveryId` scopes the operator's confirmation to this recovery. */
 export function useAfterSteps(
   ensemble: EnsembleView,
   { isBack, about }: { readonly isBack: boolean; readonly about: string },
@@ -55,7 +55,7 @@ export function useAfterSteps(
   ];
 }
 
-/** One change at a time: the next one can begin when the one before it is over. */
+/** The buttons are disabled during a membership change, because only one can run at a time. */
 function Missing(props: { readonly ensemble: EnsembleView; readonly missing: readonly MemberView[] }) {
   const t = useTranslate();
   const { ensemble, missing } = props;

@@ -1,4 +1,4 @@
-/** The button for something that helps; what came of it stands beside it. */
+/** Button or link that performs a recovery action. */
 import { ArrowRight } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

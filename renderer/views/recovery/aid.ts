@@ -1,4 +1,4 @@
-/** What can be done about each trouble from here; the words for it are the frame's (`first-aid.ts`). */
+/** Maps health findings to recovery actions. The advice text is in `frame/recommended-action.ts`. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { SiteRepair } from '../../../cluster/api/faults.ts';
 import { type HealthReason, isMixedUp } from '../../../cluster/api/health.ts';
@@ -12,9 +12,9 @@ export type AidAct =
   | { readonly kind: 'transfer' }
   | { readonly kind: 'repair'; readonly what: SiteRepair['what']; readonly member: number | null }
   | { readonly kind: 'promote'; readonly member: number }
-  /** Clients of the workload learn who the members are now. */
+  /** Sends the current member addresses to the workload's clients. */
   | { readonly kind: 'tellClients' }
-  /** Somewhere else in the console. */
+  /** Navigates to another screen. */
   | { readonly kind: 'go'; readonly route: Route; readonly label: LabelKey };
 
 const membersWay = (member: number): AidAct => ({
@@ -72,7 +72,7 @@ export function aidFor(reason: HealthReason, ensemble: EnsembleView): readonly A
     case 'memberFenced':
     case 'memberLost':
     case 'diverged':
-      // Without a majority it matters who is started, and who first, and nobody is replaced.
+      // Without a quorum, the start order matters and members cannot be replaced.
       return serves(ensemble) || (reason.kind === 'directoryRefused' && isMixedUp(reason))
         ? aidForMember(reason)
         : [];
@@ -81,7 +81,7 @@ export function aidFor(reason: HealthReason, ensemble: EnsembleView): readonly A
   }
 }
 
-/** Several links that are cut at one member: it may listen, or look, in the wrong place. */
+/** Several cut links on one member suggest a wrong listen address or wrong peer addresses. */
 function cutLink(
   { from, to }: Extract<HealthReason, { kind: 'linkCut' }>,
   { health }: EnsembleView,

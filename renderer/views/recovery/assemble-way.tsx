@@ -1,6 +1,6 @@
 /**
- * Nothing has to be lost: a majority is there, and only has to come together. Whoever is furthest is started first, and
- * who lost its directory is not started at all.
+ * The "Bring members back" method (`assemble`) restores quorum without data loss. The most up-to-date member
+ * starts first, and members without a readable data directory stay down.
  */
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
@@ -84,7 +84,7 @@ export function AssembleWay(props: {
     <WayPanel
       title={t('recovery.way.assemble')}
       purpose={t('recovery.assemble.purpose')}
-      // An ensemble that serves has its data: nobody has to look into the directories first.
+      // Skip the directory inspection while the ensemble is serving.
       steps={isServing ? steps.slice(1) : steps}
     />
   );
@@ -94,7 +94,7 @@ function isAboutLinks({ kind }: EnsembleView['health']['reasons'][number]): bool
   return kind === 'linkCut' || kind === 'linkDead' || kind === 'partitioned';
 }
 
-/** Each once, whatever number of links is in trouble. */
+/** Deduplicates actions that several link findings share. */
 function LinkRepairs({ ensemble }: { readonly ensemble: EnsembleView }) {
   const acts = ensemble.health.reasons.filter(isAboutLinks).flatMap((reason) => aidFor(reason, ensemble));
   const each = new Map(acts.map((act) => [JSON.stringify(act), act]));
@@ -111,14 +111,14 @@ function isAtWork({ process }: MemberView): boolean {
   return process.kind === 'up';
 }
 
-/** Whose directory is gone would vote without knowing what it had promised. */
+/** A member that lost its data directory has lost its votes and acknowledged entries, so it must not vote. */
 function mayStart({ id, standing }: MemberView, survey: RecoverySurvey | null): boolean {
   if (standing === 'lost') return false;
   const directory = survey?.members.find(({ member }) => member === id)?.directory;
   return directory === undefined || directory.kind === 'readable';
 }
 
-/** Who knows most comes first. */
+/** Lists the most up-to-date member first. */
 function Starters(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey | null }) {
   const t = useTranslate();
   const { ensemble, survey } = props;

@@ -1,4 +1,4 @@
-/** What a change of members would do, and everything that speaks against it; begun from here. */
+/** Previews the steps and blockers of a membership change, with a button to start it. */
 import { Check, Minus } from 'lucide-react';
 import type { ChangeRequest } from '../../../cluster/api/changes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

@@ -1,4 +1,4 @@
-/** A change of members under way, step by step; one that stopped is gone on with, or given up. */
+/** Step list of a membership change. A failed or interrupted change can be resumed or aborted. */
 import { Check, CircleAlert, CircleDashed, LoaderCircle } from 'lucide-react';
 import type { ChangeKind, ChangeStep, EnsembleChange } from '../../../cluster/api/changes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -81,7 +81,7 @@ function StepMark({ state }: { readonly state: EnsembleChange['state'] | 'later'
   return <CircleAlert size={size} className="shrink-0 text-bad" aria-hidden />;
 }
 
-/** What is in the way is named at once, not when the deadline is over. */
+/** Reports a broken link to the leader immediately, without waiting for the catch-up timeout. */
 function CatchingUp({ change }: { readonly change: EnsembleChange }) {
   const t = useTranslate();
   const { count, span } = useFormats();

@@ -1,6 +1,6 @@
 /**
- * What every data directory holds, side by side. The last entry's term and index say whose is furthest; sizes and dates
- * are shown as what they are: misleading.
+ * Compares the members' data directories. The last entry's term and index identify the most up-to-date
+ * member; sizes and dates are dimmed because they are unreliable for that.
  */
 import { CircleCheck, Star } from 'lucide-react';
 import type { RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery.ts';
@@ -38,7 +38,7 @@ const headings: readonly (readonly [LabelKey, LabelKey | null])[] = [
 
 export function DirectoriesTable(props: {
   readonly survey: RecoverySurvey;
-  /** With it, members are to be chosen from. */
+  /** Adds radio buttons for selecting the survivor. */
   readonly choice?: { readonly chosen: number | null; readonly onChoose: (member: number) => void };
 }) {
   const t = useTranslate();
@@ -132,7 +132,7 @@ function DirectoryCells({ member, best }: { readonly member: SurveyedMember; rea
   );
 }
 
-/** Why a member must not be started, or be gone on from, as it is; null: nothing speaks against it. */
+/** States whether the members that can be started form a quorum. */
 export function SurveyNote({ survey }: { readonly survey: RecoverySurvey }) {
   const t = useTranslate();
   const startable = survey.majority;

@@ -1,4 +1,4 @@
-/** Who still runs and will be stopped, and who runs on a directory that was given up. */
+/** Lists the members that a recovery will stop, and any removed member that is still running. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 
 export function FenceFacts(props: { readonly running: readonly number[]; readonly stray: number | null }) {

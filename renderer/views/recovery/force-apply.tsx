@@ -1,4 +1,4 @@
-/** The one step that cannot be taken back: it is typed, and says by the plan's id exactly what is meant. */
+/** Typed confirmation of a forced recovery. The plan ID ensures that only the reviewed plan runs. */
 import type { RecoveryPlan } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive } from '../../store/selectors.ts';
@@ -10,9 +10,9 @@ import { useCommand } from '../use-command.ts';
 
 export function ForceApply(props: {
   readonly plan: RecoveryPlan;
-  /** Somebody answers for the directories that nobody can see. */
+  /** The operator has confirmed that the unreadable directories are permanently lost. */
   readonly isVouched: boolean;
-  /** The plan no longer fits. */
+  /** Called after a failure, because the plan may be stale. */
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
@@ -32,7 +32,7 @@ export function ForceApply(props: {
         action={t('recovery.apply.go', { member: plan.survivor })}
         disabled={!live || !isVouched || state.kind === 'running'}
         onConfirm={async () => {
-          // Its steps stay in sight when nothing has to be recovered any more.
+          // Pin the method in the URL, so that its steps stay visible after the recovery.
           replace({ screen: 'recovery', way: 'force', member: null });
           const outcome = await give({ plan: plan.id });
           if (!outcome.ok) props.onChanged();

@@ -1,6 +1,6 @@
 /**
- * A majority is gone for good: one survivor's log becomes the ensemble's. Refused while a majority can be started.
- * Where it stands is read from the ensemble and its timeline, so that it can be gone on with from any page.
+ * The "Force quorum recovery" method, which is blocked while a quorum can still be started. Progress is
+ * derived from the ensemble and the timeline, so it survives a page reload.
  */
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
@@ -52,7 +52,6 @@ const titles = [
   ['recovery.force.apply', 'recovery.force.applyWhy', 'word'],
 ] as const;
 
-/** What it would take, and why it must not be done. */
 function ForceRefused({ survey, verdict }: { readonly survey: RecoverySurvey; readonly verdict: Verdict }) {
   const t = useTranslate();
   const { majority } = survey;
@@ -150,7 +149,6 @@ function survivorStep(props: {
   };
 }
 
-/** The survivor carries on: progress, then the others one by one, then the proof. */
 function AfterForce({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const run = lastRecovery(useSelect((state) => state.timeline.events));

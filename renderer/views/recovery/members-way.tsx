@@ -1,4 +1,4 @@
-/** While a majority works: members are replaced, promoted, removed or added, one at a time, after a look at the plan. */
+/** The "Replace a member" method, which also promotes, removes and adds members. It requires a quorum. */
 import { useState } from 'react';
 import type { ChangeRequest } from '../../../cluster/api/changes.ts';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
@@ -21,7 +21,7 @@ type Wish = 'replace' | 'promote' | 'remove' | 'add';
 export function MembersWay(props: {
   readonly ensemble: EnsembleView;
   readonly verdict: Verdict;
-  /** From the address. */
+  /** Member preselected in the URL. */
   readonly member: number | null;
 }) {
   const t = useTranslate();

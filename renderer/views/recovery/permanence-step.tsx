@@ -1,4 +1,4 @@
-/** The steps that make sure of the dead: that they are gone for good, and that they stay out. */
+/** Steps shared by forced recovery and rebuild: confirm permanent loss, and fence the lost members. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { RecoverySurvey, SurveyedMember } from '../../../cluster/api/recovery.ts';
 import { AidButton } from './aid-button.tsx';
@@ -18,7 +18,7 @@ export function permanenceStep(unseen: readonly SurveyedMember[], words: Words):
   };
 }
 
-/** The recovery stops whoever runs, and gives every old directory up by name; only strays are somebody's business. */
+/** The recovery stops members and fences old directories itself. Only stray processes need the operator. */
 export function fenceStep({ health }: EnsembleView, survey: RecoverySurvey): PlainStep {
   const stray = health.reasons.find((reason) => reason.kind === 'removedKnocks');
   const running = survey.members.filter(({ runs }) => runs).map(({ member }) => member);

@@ -1,4 +1,4 @@
-/** The operator's word that directories are gone for good, member by member. */
+/** Checkboxes with which the operator confirms that each data directory is permanently lost. */
 import type { SurveyedMember } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -46,7 +46,6 @@ export function Permanence(props: { readonly members: readonly SurveyedMember[];
   );
 }
 
-/** Members whose directories nobody can look into. */
 export function unseenMembers(members: readonly SurveyedMember[]): readonly SurveyedMember[] {
   return members.filter(({ directory, standing }) => directory.kind !== 'readable' && standing !== 'lost');
 }

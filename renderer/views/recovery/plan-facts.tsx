@@ -1,4 +1,4 @@
-/** A forced recovery before it is done: what stays, what would count as committed, what is lost, what nobody can see. */
+/** Preview of a forced recovery: the entries that are kept, treated as committed, or lost. */
 import type { LogEntryView } from '../../../cluster/api/log.ts';
 import type { RecoveryPlan, RecoverySurvey } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -91,7 +91,6 @@ function PlanWarnings({ plan, survey }: { readonly plan: RecoveryPlan; readonly 
   );
 }
 
-/** Shown at first; the log has them all. */
 const entriesShown = 200;
 
 function Entries(props: {
@@ -99,7 +98,7 @@ function Entries(props: {
   readonly why: string;
   readonly entries: readonly LogEntryView[];
   readonly total: number;
-  /** In whose log they can be looked at; null: in none that runs. */
+  /** Member whose log the entries link to, or null for no links. */
   readonly member: number | null;
 }) {
   const t = useTranslate();

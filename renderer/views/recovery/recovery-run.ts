@@ -1,4 +1,4 @@
-/** How a forced recovery, or a new founding, stands: from the timeline, which outlives this page. */
+/** Derives the progress of a forced recovery or rebuild from the timeline, so that it survives a reload. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 
 export type RunState = 'none' | 'stopping' | 'writing' | 'leading' | 'finished' | 'failed';
@@ -6,7 +6,7 @@ export type RunState = 'none' | 'stopping' | 'writing' | 'leading' | 'finished' 
 export interface RecoveryRun {
   readonly state: RunState;
   readonly atMs: number;
-  /** The survivor; null: there was none. */
+  /** The survivor, if any. */
   readonly member: number | null;
   readonly facts: TimelineEvent['facts'];
 }

@@ -1,4 +1,4 @@
-/** Brings an ensemble back: what is wrong, which way fits, and that way step by step. */
+/** The Recovery screen: assessment, current problems, recovery options and the selected method's steps. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { RecoveryWay } from '../../store/route.ts';
@@ -22,7 +22,7 @@ import { type Verdict, verdictOf, wayOf } from './verdict.ts';
 import { VerdictPanel } from './verdict-panel.tsx';
 import { WaysPanel } from './ways-panel.tsx';
 
-/** So long without a majority is an election, and no reason to read every directory. */
+/** A shorter outage is probably an election and does not justify reading every data directory. */
 const electionMs = 2_000;
 
 export function RecoveryScreen() {
@@ -60,7 +60,7 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
   );
 }
 
-/** Nothing else about members can begin before it is over. Some ways show it among their steps. */
+/** An incomplete change blocks other membership changes. The `members` method already shows it as a step. */
 function UnfinishedChange({
   ensemble,
   way,

@@ -1,4 +1,4 @@
-/** What founding the ensemble anew from a backup would mean, and the typed word that begins it. */
+/** Preview and typed confirmation of a rebuild from a backup. */
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive } from '../../store/selectors.ts';
@@ -11,7 +11,7 @@ import { useAnswer } from '../use-answer.ts';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 
-const phrase = 'begin anew';
+const phrase = 'rebuild';
 
 export function RefoundPlan(props: { readonly backup: string; readonly isVouched: boolean }) {
   const t = useTranslate();
@@ -44,7 +44,7 @@ export function RefoundPlan(props: { readonly backup: string; readonly isVouched
         action={t('recovery.refound.go')}
         disabled={!live || !isVouched || state.kind === 'running'}
         onConfirm={async () => {
-          // Its steps stay in sight when nothing has to be recovered any more.
+          // Pin the method in the URL, so that its steps stay visible after the rebuild.
           replace({ screen: 'recovery', way: 'refound', member: null });
           const outcome = await give({ backup, epoch: 'new', plan: plan.plan });
           if (!outcome.ok) again();

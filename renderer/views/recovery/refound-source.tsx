@@ -1,4 +1,4 @@
-/** The backup that a new founding begins with: the newest that is sound, unless another is chosen. */
+/** Selects and verifies the backup for a rebuild. */
 import type { BackupView } from '../../../cluster/api/backups.ts';
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';

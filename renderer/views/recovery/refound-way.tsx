@@ -1,4 +1,4 @@
-/** Every data directory is lost: the ensemble is founded anew from a backup. Refused while one directory can be read. */
+/** The "Rebuild from a backup" method (`refound`), which is blocked while any data directory is readable. */
 import { useState } from 'react';
 import type { BackupView } from '../../../cluster/api/backups.ts';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
@@ -101,7 +101,7 @@ function BeforeRefounding(props: { readonly ensemble: EnsembleView; readonly sur
   return <WayPanel title={t('recovery.way.refound')} purpose={t('recovery.refound.purpose')} steps={steps} />;
 }
 
-/** A newer one that is damaged brings nothing back, and one of another ensemble another's data. */
+/** Skips damaged backups and prefers those of this ensemble to imported ones. */
 function newestSound(backups: readonly BackupView[], own: string | null): BackupView | null {
   const sound = backups.filter(({ verified }) => verified?.problem == null);
   return sound.findLast(({ cluster }) => cluster === own) ?? sound.at(-1) ?? null;

@@ -1,4 +1,4 @@
-/** Why something is refused, and what to do instead. */
+/** Explains why a recovery action is not allowed and what to do instead. */
 import { ShieldAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { DisplayText } from '../../../cluster/base/i18n/message.ts';
@@ -8,11 +8,11 @@ import { refusalWords } from './refusal-words.ts';
 
 export function RefusalNote(props: {
   readonly code: unknown;
-  /** The case, as the server says it. */
+  /** Details from the server. */
   readonly what?: DisplayText;
-  /** The case, in the language of the screen. */
+  /** Details from the console, already localized. */
   readonly about?: string;
-  /** The way that leads out. */
+  /** Link to an alternative. */
   readonly children?: ReactNode;
 }) {
   const t = useTranslate();

@@ -1,4 +1,4 @@
-/** Refusals that operators of a recovery meet, by the server's codes; the case itself follows in its own words. */
+/** Maps the server's rejection codes for recovery actions to messages. */
 import type { LabelKey } from '../../i18n/translate.ts';
 
 const words = new Map<unknown, LabelKey>([
@@ -20,7 +20,6 @@ const words = new Map<unknown, LabelKey>([
   ['notLearner', 'recovery.refusal.notLearner'],
 ]);
 
-/** What a refusal means and what to do instead. */
 export function refusalWords(code: unknown): LabelKey {
   return words.get(code) ?? 'error.refused';
 }

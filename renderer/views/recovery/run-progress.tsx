@@ -1,4 +1,4 @@
-/** The stages of a recovery that is being carried out, and what came of the last one. */
+/** Progress and result of the latest forced recovery. */
 import { Check, CircleDashed, LoaderCircle } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useFormats } from '../use-formats.ts';

@@ -1,4 +1,4 @@
-/** A backup of what is left, taken since it went wrong: a second way back beside the archive. */
+/** Recovery step that asks for a backup taken after the outage started, as a fallback besides the archive. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
@@ -10,7 +10,7 @@ import type { PlainStep } from './step.ts';
 export function useBackupStep({ health }: EnsembleView): PlainStep {
   const { reading, again } = useReading('backup.list', {}, { everyMs: 5_000 });
   const list = reading.last?.value;
-  // An imported one is no copy of what this ensemble has left.
+  // Imported backups do not contain this ensemble's data.
   const newest = list?.backups.findLast(({ cluster }) => cluster === list.cluster) ?? null;
   const isNew = newest !== null && newest.takenAtMs >= health.sinceMs;
   return {

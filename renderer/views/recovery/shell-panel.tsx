@@ -1,4 +1,4 @@
-/** In a drill alone: what somebody with a shell could do to a member's files, wise or not. It is on the record. */
+/** Drill-only panel for unguarded operations on a stopped member's files. The drill records each one. */
 import { useState } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { DirectoryAct } from '../../../cluster/api/faults.ts';

@@ -1,4 +1,4 @@
-/** What was measured of an ensemble that was brought back, and a write on request. */
+/** Results of the post-recovery checks, with a button to test a write. */
 import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { fail, ok, type Result } from '../../../cluster/base/result.ts';
@@ -51,7 +51,7 @@ function Found(props: { readonly finding: Finding; readonly children: ReactNode 
   );
 }
 
-/** A znode that a majority must confirm, and that is deleted at once. */
+/** Tests the quorum by creating and deleting an ephemeral znode. */
 function WriteProbe() {
   const t = useTranslate();
   const { ask } = useOperations();

@@ -1,16 +1,16 @@
-/** Whether an ensemble that was brought back is whole again: measured, one promise after the other. */
+/** Post-recovery checks: membership, matching digests and successful writes. */
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import type { WorkloadView } from '../../../cluster/api/workload.ts';
 
-/** `waiting`: not so yet, or not known. */
+/** `waiting` means not yet passed, or unknown. */
 export type Finding = 'holds' | 'waiting' | 'broken';
 
 export interface Soundness {
-  /** Every member votes and takes part. */
+  /** All members are available voters. */
   readonly voters: { readonly finding: Finding; readonly voting: number; readonly total: number };
-  /** All voters hold the same at one place of the log. */
+  /** All voters have the same digest at the same index. */
   readonly digests: { readonly finding: Finding; readonly index: number | null };
-  /** Clients' writes are acknowledged; null: no clients of ours work. */
+  /** Workload writes succeed. Null if no workload is running. */
   readonly writes: Finding | null;
 }
 

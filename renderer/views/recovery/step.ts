@@ -1,4 +1,4 @@
-/** Steps of a recovery's checklist with the words that every one of them has. */
+/** Recovery steps and their conversion to localized checklist items. */
 import type { ReactNode } from 'react';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 import type { ChecklistStep, StepState } from '../../ui/checklist.tsx';
@@ -18,7 +18,7 @@ export interface PlainStep {
   readonly title: LabelKey;
   readonly why: LabelKey;
   readonly state: StepState;
-  /** On what its tick rests. */
+  /** How completion is checked: automatically (`measured`) or by operator confirmation (`word`). */
   readonly by: 'measured' | 'word';
   readonly content?: ReactNode;
   readonly open?: boolean;
@@ -37,7 +37,7 @@ export function checklistOf(t: Translate, steps: readonly PlainStep[]): readonly
   }));
 }
 
-/** The first that is open is the one to do; those behind it wait. */
+/** Only the first incomplete step can be current; later ones become pending. */
 export function inTurn(steps: readonly PlainStep[]): readonly PlainStep[] {
   const first = steps.findIndex(({ state }) => state !== 'done' && state !== 'itself');
   return steps.map((step, at) => (at > first && step.state === 'now' ? { ...step, state: 'later' } : step));

@@ -1,4 +1,4 @@
-/** What the data directories hold, when nothing has to be recovered: read through on request, since it costs. */
+/** Inspects the data directories of a healthy ensemble. This is expensive, so it runs only on request. */
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Panel } from '../../ui/panel.tsx';

@@ -1,4 +1,4 @@
-/** What is wrong now, worst first, each with what helps. */
+/** Current health findings, most severe first, with their recommended actions. */
 
 import { BookOpen } from 'lucide-react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';

@@ -1,6 +1,6 @@
 /**
- * What the data directories hold. Reading them whole costs something: it is done when members come or go, now and then
- * while no majority works, and when somebody asks.
+ * Inspects the data directories. This is expensive, so it runs only on request or during an outage, where it
+ * repeats periodically and whenever a member's state changes.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
@@ -12,15 +12,15 @@ import { useOperations } from '../operations-context.tsx';
 
 export interface Surveyed {
   readonly reading: Reading<RecoverySurvey>;
-  /** Null: what was found last is of another situation, and says nothing about this one. */
+  /** Null if a member's state has changed since the last inspection. */
   readonly found: RecoverySurvey | null;
   readonly again: () => void;
 }
 
-/** A directory can be put back, or be lost, without anybody noticing. */
+/** Polled because restoring or deleting a directory emits no event. */
 const againMs = 20_000;
 
-/** Changes with whatever can make another survey: processes, standings, troubles with directories. */
+/** Returns a key that changes whenever the last inspection may have become stale. */
 function selectSituation(state: AppState): string {
   const members = selectMembers(state).map(
     ({ id, process, standing }) => `${id} ${process.kind} ${standing}`,
@@ -32,7 +32,7 @@ function selectSituation(state: AppState): string {
   return [...members, ...refused].join();
 }
 
-/** `wanted`: a healthy ensemble is not read through without need. */
+/** Inspects automatically only while `enabled`. */
 export function useSurvey(wanted: boolean): Surveyed {
   const { read } = useOperations();
   const live = useSelect(selectIsLive);
@@ -46,7 +46,7 @@ export function useSurvey(wanted: boolean): Surveyed {
   const again = useCallback(async () => {
     if (busy.current) return;
     busy.current = true;
-    // What changed while it was looked at is looked at again.
+    // Repeat if the state changed during the inspection.
     for (let seen: string | null = null; seen !== latest.current; ) {
       seen = latest.current;
       await read('recovery.survey', {});

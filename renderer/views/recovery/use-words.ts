@@ -1,4 +1,4 @@
-/** What operators answer for. The server keeps it, so that it outlives this page and everybody sees it. */
+/** Operator confirmations. The server stores them, so they survive a reload and appear in every console. */
 import type { GivenWord } from '../../../cluster/api/recovery.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
@@ -23,7 +23,7 @@ export function useWords(): Words {
   };
 }
 
-/** That no copy of a member's directory exists any more: of this very one, since another may come in its place. */
+/** Includes the incarnation, so that the confirmation does not carry over to a replacement directory. */
 export function goneForGood({
   member,
   recordedIncarnation,

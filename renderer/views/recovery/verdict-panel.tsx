@@ -1,4 +1,4 @@
-/** The answer to "what now?" in one sentence, with the way that fits. */
+/** Headline of the Recovery screen, with a link to the recommended method. */
 import { CircleCheck, LifeBuoy, LoaderCircle, type LucideIcon, OctagonX, Wrench } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';

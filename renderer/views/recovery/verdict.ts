@@ -1,4 +1,4 @@
-/** Which way leads back: from what the ensemble says of itself, and from what its directories hold. */
+/** Selects the recommended recovery method from cluster health and the data directory inspection. */
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import type { HealthReason } from '../../../cluster/api/health.ts';
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
@@ -6,18 +6,18 @@ import type { RecoveryWay } from '../../store/route.ts';
 import { serves } from './aid.ts';
 
 export type Verdict =
-  /** Not known yet: the directories are being read. */
+  /** The data directories are still being inspected. */
   | { readonly kind: 'looking' }
   | { readonly kind: 'nothing' }
-  /** It serves; links, disks or clients are in trouble, and no member has to be given up. */
+  /** The ensemble is serving and has problems, but no member needs replacing. */
   | { readonly kind: 'mend' }
-  /** Members can be started, or brought together, and are a majority. */
+  /** Starting or reconnecting these members is sufficient. */
   | { readonly kind: 'assemble'; readonly members: readonly number[] }
-  /** A majority works, and these have to be taken in anew. */
+  /** The ensemble has a quorum, and these members must be replaced. */
   | { readonly kind: 'members'; readonly members: readonly number[] }
-  /** Too few can be started, and there is something to go on from. */
+  /** No quorum can be started, but `left` data directories are readable. */
   | { readonly kind: 'force'; readonly left: number; readonly total: number }
-  /** A survivor carries it on alone, and these are still missing. */
+  /** A forced recovery has finished, and these members must still be replaced. */
   | { readonly kind: 'rebuild'; readonly members: readonly number[] }
   | { readonly kind: 'refound' };
 
@@ -42,7 +42,6 @@ function whileServing({ health, members }: EnsembleView): Verdict {
   return { kind: health.reasons.length === 0 ? 'nothing' : 'mend' };
 }
 
-/** Members whose directories are of no use any more. */
 export function toReplace(reason: HealthReason): readonly number[] {
   switch (reason.kind) {
     case 'memberLost':
@@ -57,7 +56,7 @@ export function toReplace(reason: HealthReason): readonly number[] {
   }
 }
 
-/** The way that a verdict leads to; null: none is needed. */
+/** Returns null if no recovery is needed or the assessment is pending. */
 export function wayOf({ kind }: Verdict): RecoveryWay | null {
   switch (kind) {
     case 'assemble':

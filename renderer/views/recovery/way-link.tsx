@@ -1,4 +1,4 @@
-/** Leads to one of the ways back. */
+/** Link to a recovery method. */
 import { ArrowRight } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';

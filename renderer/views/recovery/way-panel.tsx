@@ -1,4 +1,4 @@
-/** One way back: what it is for, how far it is, and its steps. */
+/** Shared layout of a recovery method: purpose, progress and checklist. */
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checklist } from '../../ui/checklist.tsx';
@@ -9,7 +9,7 @@ export function WayPanel(props: {
   readonly title: string;
   readonly purpose: string;
   readonly steps: readonly PlainStep[];
-  /** Above the steps, such as why they must not be taken. */
+  /** Rendered above the steps. */
   readonly children?: ReactNode;
 }) {
   const t = useTranslate();

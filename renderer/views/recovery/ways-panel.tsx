@@ -1,4 +1,4 @@
-/** The ways back, mildest first, each with whether it fits now and why. */
+/** Lists the recovery methods, least disruptive first, with their availability. */
 import type { RecoverySurvey } from '../../../cluster/api/recovery.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
@@ -61,7 +61,7 @@ export function WaysPanel(props: {
   );
 }
 
-/** Null: not known yet. */
+/** Returns null while the assessment is pending. */
 function fitOf(
   way: RecoveryWay,
   { verdict, survey, serves }: Pick<Parameters<typeof WaysPanel>[0], 'verdict' | 'survey' | 'serves'>,

@@ -1,4 +1,4 @@
-/** What the autopilot does, in words. */
+/** Localized descriptions of autopilot actions. */
 import type { MessageKey, Translate } from '../../i18n/translate.ts';
 
 type ActKey = Extract<MessageKey, `event.autopilot.${string}`>;
@@ -18,7 +18,6 @@ const sentences = new Map<unknown, ActKey>([
   ['verifyBackup', 'event.autopilot.verifyBackup'],
 ]);
 
-/** `act` as the server names it. */
 export function actSentence(t: Translate, act: unknown, member: number | null): string {
   return t(sentences.get(act) ?? 'event.autopilotActed', { member: member ?? 0 });
 }

@@ -1,4 +1,4 @@
-/** One event in one line: when, which leads to that moment, how serious, what, and a link to what it is about. */
+/** One timeline event. Its timestamp links to the replay, and its text to the related screen. */
 import { CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
@@ -16,7 +16,7 @@ const levels = {
   error: { icon: CircleAlert, color: 'text-bad', label: 'level.error' },
 } as const;
 
-/** `aside` stands before the particulars: how often it was said, for instance. */
+/** `aside`, such as a repeat count, is rendered before the details. */
 export function EventLine(props: { readonly event: TimelineEvent; readonly aside?: ReactNode }) {
   const t = useTranslate();
   const localize = useLocalize();

@@ -1,4 +1,4 @@
-/** The events in sight; stays at the newest unless one has scrolled away from it. */
+/** Virtualized event list that follows new events unless the user has scrolled up. */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDownToLine, ChevronsDownUp, ChevronsUpDown, Unlink } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -12,7 +12,6 @@ import { useRowHeight } from '../../ui/use-row-height.ts';
 import { EventLine } from './event-line.tsx';
 import { timelineLineRem } from './line-height.ts';
 
-/** Closer to the end than this counts as at the end. */
 const endPixels = 8;
 
 export function EventList({ rows: folded }: { readonly rows: readonly TimelineRow[] }) {
@@ -20,7 +19,7 @@ export function EventList({ rows: folded }: { readonly rows: readonly TimelineRo
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(timelineLineRem);
   const [atEnd, setAtEnd] = useState(true);
-  // By the first of the events that say the same: that one stays when more of them come.
+  // Groups are keyed by their first event's sequence number, which is stable as repeats arrive.
   const [unfolded, setUnfolded] = useState<ReadonlySet<number>>(new Set());
   const lines = folded.flatMap((row) => linesOf(row, unfolded));
   const rows = useVirtualizer({
@@ -33,11 +32,11 @@ export function EventList({ rows: folded }: { readonly rows: readonly TimelineRo
   const newest = lines.at(-1)?.key;
   const pastMs = useSelect(selectPastMoment);
   const current = pastMs === null ? -1 : lines.findLastIndex(({ row }) => isBefore(row, pastMs));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another moment is what moves the list.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll only when the replay position changes.
   useEffect(() => {
     if (current >= 0) rows.scrollToIndex(current, { align: 'center' });
   }, [current]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new event is what moves the list.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when a new event arrives.
   useEffect(() => {
     if (atEnd) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
   }, [atEnd, newest]);
@@ -97,7 +96,7 @@ function isBefore(row: TimelineRow, atMs: number): boolean {
 interface ShownLine {
   readonly key: string;
   readonly row: TimelineRow;
-  /** Of a folded run: its first event, how many there are, and whether each is shown. */
+  /** Set on the row that represents a group of repeated events. */
   readonly run: { readonly first: number; readonly count: number; readonly open: boolean } | null;
 }
 

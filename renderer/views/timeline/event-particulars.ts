@@ -1,4 +1,4 @@
-/** What an event reported beside its sentence, in words and with units; what has no words here is not shown. */
+/** Formats the `facts` of a timeline event. Unknown facts are omitted. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { type DisplayText, isDisplayText } from '../../../cluster/base/i18n/message.ts';
 import { hexId } from '../../format/ids.ts';
@@ -10,7 +10,7 @@ type Fact = NonNullable<Facts[string]>;
 
 export interface Particular {
   readonly text: DisplayText;
-  /** Words of a program or of the system, as they came: English. */
+  /** The text comes from the server and is not localized yet. */
   readonly original: boolean;
 }
 
@@ -38,7 +38,7 @@ const reasons = { asked: 'fact.why.asked', scheduled: 'fact.why.scheduled' } as 
 
 const members = (fact: Fact) => String(fact).split(',').join(', ');
 
-/** In the order in which they are told. */
+/** In display order. */
 const words: Readonly<Record<string, Say>> = {
   term: (fact, { t }) => t('fact.term', { term: Number(fact) }),
   withoutLeaderMs: (fact, { t, formats }) =>
@@ -88,10 +88,9 @@ const words: Readonly<Record<string, Say>> = {
   archive: String,
 };
 
-/** Told as they came. */
 const originals = new Set(['reason', 'problem', 'what', 'done']);
 
-/** Their sentence says it already, or it is about nothing that changed. */
+/** Facts that repeat the event's summary or add nothing to it. */
 const toldBySentence: Partial<Record<TimelineEvent['kind'], readonly string[]>> = {
   treeRestored: ['path'],
   changeBegun: ['step'],

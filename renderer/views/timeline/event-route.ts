@@ -1,4 +1,4 @@
-/** Where each event leads: to the thing it is about. */
+/** Maps a timeline event to the related screen. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 
@@ -28,7 +28,7 @@ const screens: Partial<Record<TimelineEvent['kind'], Route>> = {
 
 const lately: Route = { screen: 'backups', backup: null, restoring: { path: '/', before: null } };
 
-/** They say at which entry. */
+/** Events whose `index` fact refers to a log entry. */
 const inLog: ReadonlySet<TimelineEvent['kind']> = new Set([
   'snapshotTaken',
   'snapshotInstalled',
@@ -39,7 +39,7 @@ const inLog: ReadonlySet<TimelineEvent['kind']> = new Set([
 
 export function eventRoute({ kind, member, facts, finding }: TimelineEvent): Route {
   const { path, index } = facts;
-  // What is gone is to be seen where it can be brought back.
+  // Deleted znodes cannot be opened, so link to the restore view.
   if (kind === 'treeDeleted' || finding?.kind === 'znodesGone') return lately;
   if (typeof path === 'string' && path.startsWith('/')) return { screen: 'znodes', path };
   if (inLog.has(kind) && typeof index === 'number' && index > 0) return { screen: 'log', index, member };

@@ -1,4 +1,4 @@
-/** Events in words, and where each leads. Their particulars are in event-particulars.ts. */
+/** Localized one-line summaries of timeline events. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 import { reasonSentence } from '../frame/health-words.ts';
@@ -6,7 +6,7 @@ import { settingNames } from '../settings/setting-names.ts';
 import { actSentence } from './act-words.ts';
 import { faultWords } from './fault-words.ts';
 
-/** Sentences that say it all. */
+/** Messages without parameters. */
 const plainSentences = {
   ensembleStarted: 'event.ensembleStarted',
   ensembleStopped: 'event.ensembleStopped',
@@ -27,7 +27,7 @@ function isPlain(kind: TimelineEvent['kind']): kind is keyof typeof plainSentenc
   return Object.hasOwn(plainSentences, kind);
 }
 
-/** Sentences that only name the member. */
+/** Messages with no parameter other than the member. */
 const memberSentences = {
   membershipChanged: 'event.membershipChanged',
   changeBegun: 'event.changeBegun',
@@ -57,7 +57,6 @@ const memberSentences = {
   fenced: 'event.fenced',
 } as const satisfies Partial<Record<TimelineEvent['kind'], string>>;
 
-/** What happened, without its particulars. */
 export function eventSentence(t: Translate, { kind, member: about, facts, finding }: TimelineEvent): string {
   if (isPlain(kind)) return t(plainSentences[kind]);
   const member = about ?? 0;

@@ -1,4 +1,4 @@
-/** Kinds of faults in words. */
+/** Localized fault names for use within sentences. */
 import type { FaultKind } from '../../../cluster/api/faults.ts';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
@@ -35,7 +35,7 @@ export function faultLabel(t: Translate, kind: FaultKind): string {
   return t(labels[kind]);
 }
 
-/** What an event about a fault says of it: what it is, and who is struck. */
+/** The `struck` fact lists the affected members. */
 export function faultWords(
   t: Translate,
   { fault, struck }: TimelineEvent['facts'],

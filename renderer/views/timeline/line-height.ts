@@ -1,2 +1,2 @@
-/** How high a line of the timeline is: by it the list is laid out, and the whole given its height. */
+/** Row height shared by the timeline panel and its lazily loaded list. */
 export const timelineLineRem = 1.5;

@@ -1,4 +1,4 @@
-/** Which events to show. */
+/** Timeline filters for level, member and text. */
 import { Search } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectMembers } from '../../store/selectors.ts';

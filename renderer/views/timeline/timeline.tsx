@@ -1,4 +1,4 @@
-/** The timeline below every screen: what happened, one line each, newest at the end. */
+/** The collapsible event timeline below every screen. */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -16,7 +16,7 @@ import { timelineLineRem } from './line-height.ts';
 import { TimelineFilterBar } from './timeline-filter.tsx';
 import { useTimelineRows } from './use-timeline.ts';
 
-/** Comes after the first screen: it brings along what draws long lists. */
+/** Loaded lazily to keep the virtualization library out of the initial bundle. */
 const EventList = lazy(async () => ({ default: (await import('./event-list.tsx')).EventList }));
 
 export function Timeline() {
@@ -73,8 +73,8 @@ export function Timeline() {
 }
 
 /**
- * As many lines as fit, and the space below the last: at the end of the list the first one in sight is whole. On a low
- * window, or one that is magnified, the screen above comes first.
+ * Rounds the height down to whole rows plus bottom padding, so that the top row is not clipped. In a short or
+ * zoomed window, the timeline shrinks to leave space for the main screen.
  */
 function wholeLines(height: number, lineHeight: number): string {
   const lines = Math.max(1, Math.floor(height / lineHeight));

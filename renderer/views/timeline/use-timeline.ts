@@ -1,4 +1,4 @@
-/** The events that the filter leaves, as rows; text is matched as it is read, in the language of the screen. */
+/** Filters and groups timeline events. The text filter matches the localized text. */
 import { useMemo } from 'react';
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
@@ -37,7 +37,7 @@ export function useTimelineRows(): { readonly rows: readonly TimelineRow[]; read
   }, [t, formats, events, filter, sentenceOf]);
 }
 
-/** Thousands of events are compared whenever some come, and each says the same as before. */
+/** Cached because every update compares the summaries of thousands of events. */
 function rememberingSentences(t: Translate): (event: TimelineEvent) => string {
   const known = new WeakMap<TimelineEvent, string>();
   return (event) => {
