@@ -3,7 +3,7 @@ export const en = {
   'app.name': 'Muster',
   'app.skipToMain': 'Skip to main content',
   'app.opening': 'Loading…',
-  'app.loading': "Waiting for ensemble status…",
+  'app.loading': 'Waiting for ensemble status…',
 
   'nav.label': 'Screens',
   'nav.overview': 'Overview',
@@ -45,32 +45,32 @@ export const en = {
   'connection.connecting': 'Console connecting…',
   'connection.stale': 'Connection lost. The data shown is {age} old.',
   'connection.closing': 'The instance has stopped. The data shown is {age} old.',
-  'connection.nothing': 'No connection to the console server yet.',
+  'connection.notConnected': 'No connection to the console server yet.',
   'connection.retryIn': 'Retrying in {span}.',
   'connection.startAgain': 'Restart the app, or run `muster up` and open the URL it prints.',
   'connection.dataFolder': 'Data folder',
 
-  'broken.title': 'Injected faults',
-  'broken.count': { one: '{count} active fault: details', other: '{count} active faults: details' },
-  'broken.active': { one: 'active fault', other: 'active faults' },
+  'activeFaults.title': 'Injected faults',
+  'activeFaults.count': { one: '{count} active fault: details', other: '{count} active faults: details' },
+  'activeFaults.active': { one: 'active fault', other: 'active faults' },
   'broken.cuts': { one: 'Partition: {count} link cut', other: 'Partition: {count} links cut' },
   'broken.heal': 'Heal everything',
-  'broken.healing': 'Healing and verifying…',
-  'broken.healed': {
+  'activeFaults.healing': 'Healing and verifying…',
+  'activeFaults.healed': {
     one: 'Healed {count} fault; all checks passed',
     other: 'Healed {count} faults; all checks passed',
   },
-  'broken.stillFelt': { one: '{count} problem remains', other: '{count} problems remain' },
-  'broken.proof': {
+  'activeFaults.problemsRemain': { one: '{count} problem remains', other: '{count} problems remain' },
+  'activeFaults.checks': {
     one: '{count} check of processes, links, disks, clocks and stores',
     other: '{count} checks of processes, links, disks, clocks and stores',
   },
-  'broken.stuck': 'Fault {id} cannot be healed',
-  'broken.isStuck': 'cannot be healed',
-  'broken.fault': '{fault}: member {members}',
-  'broken.since': 'for {span}',
-  'broken.ends': 'heals in {span}',
-  'broken.toFaults': 'All faults',
+  'activeFaults.stuck': 'Fault {id} cannot be healed',
+  'activeFaults.isStuck': 'cannot be healed',
+  'activeFaults.fault': '{fault}: member {members}',
+  'activeFaults.since': 'for {span}',
+  'activeFaults.ends': 'heals in {span}',
+  'activeFaults.toFaults': 'All faults',
 
   'shortcuts.title': 'Keyboard shortcuts',
   'shortcuts.everywhere': 'Global',
@@ -133,13 +133,11 @@ export const en = {
   'operation.unknown': 'Unknown',
 
   'error.noNode': 'The znode does not exist. Check the path, or create its parent first.',
-  'error.nodeExists':
-    'The znode already exists. Choose another name or edit the existing znode.',
-  'error.badVersion': 'The znode has changed since it was read and was not overwritten. Reload it and try again.',
-  'error.notEmpty':
-    'The znode has children. Delete them first, or delete the entire subtree.',
-  'error.noAuth':
-    'The ACL denies this operation to the console\'s session. Use an authorized identity.',
+  'error.nodeExists': 'The znode already exists. Choose another name or edit the existing znode.',
+  'error.badVersion':
+    'The znode has changed since it was read and was not overwritten. Reload it and try again.',
+  'error.notEmpty': 'The znode has children. Delete them first, or delete the entire subtree.',
+  'error.noAuth': "The ACL denies this operation to the console's session. Use an authorized identity.",
   'error.noChildrenForEphemerals': 'An ephemeral znode cannot have children. Choose a persistent parent.',
   'error.invalidAcl': 'The ACL is invalid. Correct it and try again.',
   'error.badArguments': 'The request has invalid arguments. Check the path.',
@@ -151,18 +149,15 @@ export const en = {
   'error.outcomeUnknown':
     'The connection was lost before a response arrived. Reload to check whether the operation was applied.',
   'error.unknownMember': 'The ensemble has no such member.',
-  'error.wrongState': 'The member\'s process state does not allow this operation.',
+  'error.wrongState': "The member's process state does not allow this operation.",
   'error.refused': 'The operation was rejected because it is currently unsafe or unavailable.',
-  'error.readOnly':
-    'The console is read-only. Turn off read-only mode in the top bar and try again.',
-  'error.operationFailed': 'The operation failed. See the member\'s log file for details.',
+  'error.readOnly': 'The console is read-only. Turn off read-only mode in the top bar and try again.',
+  'error.operationFailed': "The operation failed. See the member's log file for details.",
   'error.invalidMessage': 'Protocol error between the console and the server. Reload the page.',
   'error.invalidInput': 'The input is invalid. Correct it and try again.',
   'error.unknownCommand': 'The console and server versions differ. Reload the page.',
-  'error.notAuthenticated':
-    'Not authenticated. Open the URL that `muster status` prints.',
-  'error.tooMany':
-    'Server limit reached. Wait for running operations to finish and try again.',
+  'error.notAuthenticated': 'Not authenticated. Open the URL that `muster status` prints.',
+  'error.tooMany': 'Server limit reached. Wait for running operations to finish and try again.',
   'error.closing': 'The instance is shutting down. Restart it to continue.',
   'error.internal': 'Internal error in Muster. Please report it with the details below.',
   'error.notConnected':
@@ -176,9 +171,12 @@ export const en = {
   'mode.some': 'Autopilot ({on} of {total})',
   'mode.autopilotMeans':
     'The autopilot restarts crashed members, replaces lost ones, moves leadership off slow disks and takes backups. It takes no action that risks quorum or data.',
-  'mode.manualMeans': 'Automatic repairs are off. You perform all recovery actions.',
-  'mode.needsPerson': { one: '{count} problem needs operator action', other: '{count} problems need operator action' },
-  'mode.needsNobody': 'No operator action needed.',
+  'mode.manualHelp': 'Automatic repairs are off. You perform all recovery actions.',
+  'mode.needsOperator': {
+    one: '{count} problem needs operator action',
+    other: '{count} problems need operator action',
+  },
+  'mode.noActionNeeded': 'No operator action needed.',
   'mode.policies': 'Configure policies',
   'access.readOnly': 'Read-only',
   'access.readOnlyHelp': 'The server rejects all changes from this browser. Click to allow changes.',
@@ -197,7 +195,7 @@ export const en = {
   'connection.lost': 'Console disconnected',
   'connection.since': 'Connected since',
   'connection.instance': 'Instance started',
-  'connection.lostBefore': 'Disconnections',
+  'connection.disconnections': 'Disconnections',
   'connection.outages': {
     one: '{count}, lasted {span}, ended {age}',
     other: '{count}; the latest lasted {span}, ended {age}',
@@ -207,8 +205,8 @@ export const en = {
     one: '{count}, resynchronized {age}',
     other: '{count}, resynchronized {age}',
   },
-  'connection.back': 'Reconnected after {age}. The data is up to date.',
-  'connection.anotherRun':
+  'connection.reconnected': 'Reconnected after {age}. The data is up to date.',
+  'connection.instanceRestarted':
     'Reconnected after {age}. The instance has restarted, so the timeline was reset.',
   'desktop.drillEnded': 'Drill {drill} ended',
   'desktop.drillScore': '{result}, score {score} of 100',

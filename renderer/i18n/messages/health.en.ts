@@ -46,13 +46,12 @@ export const en = {
     other: 'Member {member} is in a crash loop: {count} recent crashes',
   },
   'health.reason.directoryMissing': 'The data directory of member {member} is missing',
-  'health.reason.directoryElsewhere':
-    'The data directory of member {member} is not at the configured path',
+  'health.reason.directoryElsewhere': 'The data directory of member {member} is not at the configured path',
   'health.reason.directoryDamaged': 'The data directory of member {member} is corrupt',
-  'health.reason.directoryForeign':
+  'health.reason.directoryMismatch':
     'The data directory of member {member} does not match its configured identity',
   'health.reason.directoryOutdated': 'The data directory of member {member} is an outdated copy',
-  'health.reason.directoryGivenUp': 'The data directory of member {member} belongs to a removed incarnation',
+  'health.reason.directoryFenced': 'The data directory of member {member} belongs to a removed incarnation',
   'health.reason.applyStalled': 'Member {member} responds but stopped applying entries at index {index}',
   'health.reason.starved': 'Member {member} is starved of resources: event loop lag {lagMs} ms',
   'health.reason.slowDisk': 'Slow disk on member {member}: fsync p99 {fsyncMs} ms',
@@ -70,15 +69,15 @@ export const en = {
     other: '{count} znodes were deleted within seconds',
   },
   'health.reason.voterUnknown': 'Member {member} is configured as a voter but has no process',
-  'health.reason.removedKnocks': 'Removed member {member} is still running on its old data directory',
+  'health.reason.removedStillRunning': 'Removed member {member} is still running on its old data directory',
   'health.reason.evenVoters': 'Even number of voters ({voters}): the extra voter adds no failure tolerance',
   'health.reason.learnerWaits': 'Member {member} is a non-voting learner',
   'health.reason.restartPending': 'Member {member} needs a restart to apply: {settings}',
   'health.reason.changeUnfinished': 'The membership change for member {member} is incomplete',
-  'trouble.repairing': 'Repairing',
-  'trouble.fenced': 'Fenced',
-  'trouble.diskFull': 'Disk full',
-  'trouble.diskFailing': 'Disk failing',
+  'problem.repairing': 'Repairing',
+  'problem.fenced': 'Fenced',
+  'problem.diskFull': 'Disk full',
+  'problem.diskFailing': 'Disk failing',
   'level.info': 'Info',
   'level.warn': 'Warning',
   'level.error': 'Error',
@@ -88,46 +87,52 @@ export const en = {
   'level.noQuorum': 'no quorum',
   'level.stopped': 'stopped',
 
-  'aid.refound':
+  'advice.rebuild':
     'Restore any data directories you can. If all are permanently lost, rebuild from the latest backup.',
-  'aid.recover': 'Restore any data directories you can. If a majority is permanently lost, force quorum recovery.',
-  'aid.noQuorum': 'Bring the unavailable members back one at a time. Leave the running members as they are.',
-  'aid.noLeader': 'Wait for the election. If elections are manual, start one on a member.',
-  'aid.electionStorm':
+  'advice.recover':
+    'Restore any data directories you can. If a majority is permanently lost, force quorum recovery.',
+  'advice.noQuorum':
+    'Bring the unavailable members back one at a time. Leave the running members as they are.',
+  'advice.noLeader': 'Wait for the election. If elections are manual, start one on a member.',
+  'advice.electionStorm':
     'Find the member that cannot reach the leader and repair its link. Pre-vote stops such a member from triggering elections.',
-  'aid.partitioned': 'Repair the network between the groups. Until then, only a group with a quorum serves requests.',
-  'aid.link': 'Repair the link. Until then, keep leadership on a member that all others can reach.',
-  'aid.voterUnknown': 'Start the member at its configured address, or remove it while the ensemble has a quorum.',
-  'aid.removedKnocks':
+  'advice.partitioned':
+    'Repair the network between the groups. Until then, only a group with a quorum serves requests.',
+  'advice.link': 'Repair the link. Until then, keep leadership on a member that all others can reach.',
+  'advice.voterUnknown':
+    'Start the member at its configured address, or remove it while the ensemble has a quorum.',
+  'advice.removedStillRunning':
     'Stop the process that uses the archived directory, and point its clients at the current members.',
-  'aid.overload': 'Throttle or stop the busiest clients. Restarting members adds load.',
-  'aid.sessionsExpiring':
-    'Check the client network and session timeouts. The members are healthy.',
-  'aid.znodesGone':
+  'advice.overload': 'Throttle or stop the busiest clients. Restarting members adds load.',
+  'advice.sessionsExpiring': 'Check the client network and session timeouts. The members are healthy.',
+  'advice.znodesGone':
     'If this was unintended, find the first deletion in the log and restore the missing znodes.',
-  'aid.evenVoters': 'Add a voter to tolerate one more failure.',
-  'aid.wait': 'Wait for the member to finish starting or stopping.',
-  'aid.start': 'Start the member.',
-  'aid.crashLoop': 'Fix the error in the member\'s log file, then start the member.',
-  'aid.mixedUp':
+  'advice.evenVoters': 'Add a voter to tolerate one more failure.',
+  'advice.wait': 'Wait for the member to finish starting or stopping.',
+  'advice.start': 'Start the member.',
+  'advice.crashLoop': "Fix the error in the member's log file, then start the member.",
+  'advice.directoryMismatch':
     'Correct the directory or the configuration, whichever is wrong. Do not replace the member: its data may be intact.',
-  'aid.directoryRefused':
+  'advice.directoryRefused':
     'Restore the data directory, or replace the member while the ensemble has a quorum.',
-  'aid.resume': 'Resume the member.',
-  'aid.restart': 'Restart the affected members one at a time.',
-  'aid.restartPending': 'Restart the members when convenient, the leader last.',
-  'aid.divergedNobody': 'Bring back another voter before replacing any member. Identifying the correct data takes three voters.',
-  'aid.replace': 'Replace the member. It resynchronizes from the leader.',
-  'aid.starved':
-    'Find what is consuming the member\'s CPU or memory. If it is the leader, transfer leadership.',
-  'aid.catchUp': 'Wait for the member to catch up.',
-  'aid.diskFull': 'Free disk space. The member resumes automatically.',
-  'aid.diskFailing':
+  'advice.resume': 'Resume the member.',
+  'advice.restart': 'Restart the affected members one at a time.',
+  'advice.restartPending': 'Restart the members when convenient, the leader last.',
+  'advice.divergedNoMajority':
+    'Bring back another voter before replacing any member. Identifying the correct data takes three voters.',
+  'advice.replace': 'Replace the member. It resynchronizes from the leader.',
+  'advice.starved':
+    "Find what is consuming the member's CPU or memory. If it is the leader, transfer leadership.",
+  'advice.catchUp': 'Wait for the member to catch up.',
+  'advice.diskFull': 'Free disk space. The member resumes automatically.',
+  'advice.diskFailing':
     'Check the disk. If the errors persist, move the data folder to another disk or replace the member.',
-  'aid.slowDisk': 'If the member is the leader, transfer leadership. Then check for other I/O on that disk.',
-  'aid.clockOff': 'Correct the host\'s clock. Znode timestamps depend on it while this member is the leader.',
-  'aid.changeUnfinished': 'Resume or abort the membership change.',
-  'aid.learnerWaits': 'Promote the learner if it should vote.',
+  'advice.slowDisk':
+    'If the member is the leader, transfer leadership. Then check for other I/O on that disk.',
+  'advice.clockOff':
+    "Correct the host's clock. Znode timestamps depend on it while this member is the leader.",
+  'advice.changeUnfinished': 'Resume or abort the membership change.',
+  'advice.learnerWaits': 'Promote the learner if it should vote.',
 
   'health.explain': 'Runbook',
 } as const;

@@ -15,7 +15,7 @@ export const en = {
   'metrics.span.all': 'All',
   'metrics.grouping': 'Members',
   'metrics.perMember': 'Per member',
-  'metrics.together': 'Ensemble',
+  'metrics.aggregated': 'Ensemble',
   'metrics.quantile': 'Latency quantile',
   'metrics.p50': 'p50',
   'metrics.p99': 'p99',
@@ -27,7 +27,7 @@ export const en = {
   'metrics.zoomed': '{from} – {to}',
   'metrics.chartsShown': 'Charts: {shown} of {total}',
   'metrics.allCharts': 'Show all',
-  'metrics.usualCharts': 'Default charts',
+  'metrics.defaultCharts': 'Default charts',
   'metrics.export': 'Export',
   'metrics.exportCsv': 'Data (CSV)',
   'metrics.exportPng': 'Image (PNG)',
@@ -41,11 +41,11 @@ export const en = {
   'metrics.highest': 'Maximum across members',
   'metrics.writes': 'Writes',
   'metrics.reads': 'Reads',
-  'metrics.troubles': 'Failed or unknown',
+  'metrics.failures': 'Failed or unknown',
 
   'metrics.clients': 'Workload: operations',
   'metrics.clients.help':
-    "Operations completed per second by the built-in workload. Empty unless a workload is running.",
+    'Operations completed per second by the built-in workload. Empty unless a workload is running.',
   'metrics.clientWriteTimes': 'Workload: write latency',
   'metrics.clientReadTimes': 'Workload: read latency',
   'metrics.clientTimes.help':
@@ -54,10 +54,10 @@ export const en = {
   'metrics.requests.help': 'Client requests received by a member per second.',
   'metrics.writeTimes': 'Write latency',
   'metrics.writeTimes.help':
-    "Time from receiving a write to sending the response, excluding client network latency.",
+    'Time from receiving a write to sending the response, excluding client network latency.',
   'metrics.readTimes': 'Read latency',
   'metrics.readTimes.help':
-    "Time from receiving a read to sending the response, excluding client network latency.",
+    'Time from receiving a read to sending the response, excluding client network latency.',
   'metrics.fsync': 'Log fsync',
   'metrics.fsync.help':
     'Time to write and fsync the log, over the last 10 seconds. A write is acknowledged only after an fsync on a quorum.',
@@ -74,7 +74,7 @@ export const en = {
   'metrics.entries': 'Applied log entries',
   'metrics.entries.help': 'Log entries that a member applied to its tree, per second.',
   'metrics.sessions': 'Sessions',
-  'metrics.sessions.help': 'Sessions in a member\'s store, including those connected to other members.',
+  'metrics.sessions.help': "Sessions in a member's store, including those connected to other members.",
   'metrics.connections': 'Connections',
   'metrics.connections.help': 'Open client connections on a member.',
   'metrics.watches': 'Watches',
@@ -86,13 +86,11 @@ export const en = {
   'metrics.bytesOut': 'Bytes out',
   'metrics.bytesOut.help': 'Bytes that a member sent to clients.',
   'metrics.logBytes': 'Log on disk',
-  'metrics.logBytes.help':
-    "Size of a member's log. It shrinks when the log is compacted after a snapshot.",
+  'metrics.logBytes.help': "Size of a member's log. It shrinks when the log is compacted after a snapshot.",
   'metrics.cpu': 'CPU',
   'metrics.cpu.help': "CPU usage of a member's process; 100% is one core.",
   'metrics.memory': 'Memory',
   'metrics.memory.help': "Resident memory (RSS) of a member's process.",
   'metrics.loopLag': 'Event loop lag',
-  'metrics.loopLag.help':
-    'Longest event loop stall in each second. Long stalls can trigger elections.',
+  'metrics.loopLag.help': 'Longest event loop stall in each second. Long stalls can trigger elections.',
 } as const;

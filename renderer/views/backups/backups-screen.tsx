@@ -17,40 +17,45 @@ import { ArchivePanel } from './archive-panel.tsx';
 import { BackupsTable } from './backups-table.tsx';
 import { BackupPanel } from './chosen-panel.tsx';
 import { ImportPanel } from './import-panel.tsx';
-import { ReachBar } from './reach-bar.tsx';
+import { CoverageBar } from './reach-bar.tsx';
 import { RestoreScreen } from './restore-screen.tsx';
 import { SchedulePanel } from './schedule-panel.tsx';
-import { useReach } from './use-reach.ts';
+import { useCoverage } from './use-reach.ts';
 
 export function BackupsScreen() {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const route = useSelect(selectRoute);
   const { reading, again } = useReading('backup.list', {}, { everyMs: 5_000 });
-  const asked = route.screen === 'backups' ? route : null;
+  const backupsRoute = route.screen === 'backups' ? route : null;
   const list = reading.last?.value ?? null;
   if (list === null) {
     if (reading.kind !== 'failed') return <Message kind="waiting" title={t('backups.loading')} />;
     return (
       <Message
         kind="failed"
-        title={t('backups.notListed')}
+        title={t('backups.listFailed')}
         detail={<FailureText failure={reading.failure} />}
       />
     );
   }
   return (
     <div className={classNames('@container flex min-h-full flex-col gap-2.5 p-2.5', !live && 'grayscale')}>
-      {asked !== null && asked.restoring !== null ? (
-        <RestoreScreen list={list} backup={asked.backup} restoring={asked.restoring} onDone={again} />
+      {backupsRoute !== null && backupsRoute.restoring !== null ? (
+        <RestoreScreen
+          list={list}
+          backup={backupsRoute.backup}
+          restoring={backupsRoute.restoring}
+          onDone={again}
+        />
       ) : (
-        <Overview list={list} selected={asked?.backup ?? null} onChanged={again} />
+        <BackupsOverview list={list} selected={backupsRoute?.backup ?? null} onChanged={again} />
       )}
     </div>
   );
 }
 
-function Overview(props: {
+function BackupsOverview(props: {
   readonly list: BackupList;
   readonly selected: string | null;
   readonly onChanged: () => void;
@@ -58,12 +63,12 @@ function Overview(props: {
   const t = useTranslate();
   const { go } = useOperations();
   const { list, onChanged } = props;
-  const reach = useReach(list);
+  const coverage = useCoverage(list);
   const selected: BackupView | null =
     list.backups.find(({ name }) => name === props.selected) ?? list.backups.at(-1) ?? null;
   return (
     <>
-      <ReachBar reach={reach} selected={selected?.name ?? null} />
+      <CoverageBar coverage={coverage} selected={selected?.name ?? null} />
       <WorkUnderWay />
       <div className="grid grow items-start gap-2.5 @4xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
         <div className="flex min-w-0 flex-col gap-2.5">
@@ -77,7 +82,7 @@ function Overview(props: {
                     go({ screen: 'backups', backup: null, restoring: { path: '/', before: null } })
                   }
                 >
-                  {t('backups.goBack')}
+                  {t('backups.pointInTimeRestore')}
                 </Button>
                 <CommandButton name="backup.take" input={{ to: null }} tone="primary" onDone={onChanged}>
                   {t('backups.take')}
@@ -99,7 +104,7 @@ function Overview(props: {
           <ArchivePanel />
         </div>
         {selected !== null && (
-          <BackupPanel key={selected.name} backup={selected} reach={reach} onChanged={onChanged} />
+          <BackupPanel key={selected.name} backup={selected} coverage={coverage} onChanged={onChanged} />
         )}
       </div>
     </>

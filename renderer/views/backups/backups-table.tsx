@@ -13,11 +13,11 @@ import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 
 export const reasonLabels = {
-  asked: 'backups.why.asked',
-  scheduled: 'backups.why.scheduled',
-  beforeRestore: 'backups.why.beforeRestore',
-  beforeRecovery: 'backups.why.beforeRecovery',
-  imported: 'backups.why.imported',
+  asked: 'backups.trigger.manual',
+  scheduled: 'backups.trigger.scheduled',
+  beforeRestore: 'backups.trigger.beforeRestore',
+  beforeRecovery: 'backups.trigger.beforeRecovery',
+  imported: 'backups.trigger.imported',
 } as const satisfies Record<BackupView['why'], LabelKey>;
 
 export function BackupsTable({
@@ -41,14 +41,14 @@ export function BackupsTable({
     },
     {
       key: 'why',
-      label: t('backups.column.why'),
+      label: t('backups.column.trigger'),
       track: 'minmax(5rem,1.2fr)',
       cell: ({ why }) => t(reasonLabels[why]),
       order: ({ why }) => why,
     },
     {
       key: 'zxid',
-      label: t('backups.column.upTo'),
+      label: t('backups.column.lastZxid'),
       track: 'minmax(6.5rem,1fr)',
       cell: ({ zxid }) => <span className="font-mono text-xs">{hexId(zxid)}</span>,
       order: ({ zxid }) => Number(zxid),

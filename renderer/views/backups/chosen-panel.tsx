@@ -11,31 +11,34 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 import { reasonLabels, Verified } from './backups-table.tsx';
-import { ComparePart } from './compare-part.tsx';
-import { CopyPart } from './copying-part.tsx';
-import { DeletePart } from './delete-part.tsx';
-import type { ReachOptions } from './use-reach.ts';
+import { CompareSection } from './compare-part.tsx';
+import { CopySection } from './copying-part.tsx';
+import { DeleteSection } from './delete-part.tsx';
+import type { CoverageOptions } from './use-reach.ts';
 
-type Part = 'compare' | 'copy' | 'delete';
+type Section = 'compare' | 'copy' | 'delete';
 
 export function BackupPanel(props: {
   readonly backup: BackupView;
-  readonly reach: ReachOptions;
+  readonly coverage: CoverageOptions;
   readonly onChanged: () => void;
 }) {
   const t = useTranslate();
   const { go } = useOperations();
-  const { backup, reach, onChanged } = props;
-  const [part, open] = useState<Part | null>(null);
-  const opener = (wanted: Part, label: ReactNode) => (
-    <Button aria-expanded={part === wanted} onClick={() => open(part === wanted ? null : wanted)}>
+  const { backup, coverage, onChanged } = props;
+  const [openSection, setOpenSection] = useState<Section | null>(null);
+  const sectionButton = (section: Section, label: ReactNode) => (
+    <Button
+      aria-expanded={openSection === section}
+      onClick={() => setOpenSection(openSection === section ? null : section)}
+    >
       {label}
     </Button>
   );
   return (
-    <Panel title={t('backups.one')}>
+    <Panel title={t('backups.selected')}>
       <div className="flex flex-col gap-3 px-3 pb-3">
-        <BackupFacts backup={backup} isOurs={backup.cluster === reach.cluster} />
+        <BackupFacts backup={backup} isOwnCluster={backup.cluster === coverage.cluster} />
         <div className="flex flex-wrap items-start gap-2">
           <Button
             tone="primary"
@@ -48,19 +51,25 @@ export function BackupPanel(props: {
           <CommandButton name="backup.verify" input={{ backup: backup.name }} onDone={onChanged}>
             {t('backups.verify')}
           </CommandButton>
-          {opener('compare', t('backups.compare'))}
-          {opener('copy', t('backups.copy'))}
-          {opener('delete', t('backups.delete'))}
+          {sectionButton('compare', t('backups.compare'))}
+          {sectionButton('copy', t('backups.copy'))}
+          {sectionButton('delete', t('backups.delete'))}
         </div>
-        {part === 'compare' && <ComparePart backup={backup} backups={reach.backups} />}
-        {part === 'copy' && <CopyPart backup={backup} />}
-        {part === 'delete' && <DeletePart backup={backup} reach={reach} onDone={onChanged} />}
+        {openSection === 'compare' && <CompareSection backup={backup} backups={coverage.backups} />}
+        {openSection === 'copy' && <CopySection backup={backup} />}
+        {openSection === 'delete' && <DeleteSection backup={backup} coverage={coverage} onDone={onChanged} />}
       </div>
     </Panel>
   );
 }
 
-function BackupFacts({ backup, isOurs }: { readonly backup: BackupView; readonly isOurs: boolean }) {
+function BackupFacts({
+  backup,
+  isOwnCluster,
+}: {
+  readonly backup: BackupView;
+  readonly isOwnCluster: boolean;
+}) {
   const t = useTranslate();
   const { bytes, count, dateTime } = useFormats();
   const { verified } = backup;
@@ -69,19 +78,19 @@ function BackupFacts({ backup, isOurs }: { readonly backup: BackupView; readonly
       <FactList
         facts={[
           { name: t('backups.fact.taken'), value: dateTime(backup.takenAtMs) },
-          { name: t('backups.fact.why'), value: t(reasonLabels[backup.why]) },
-          { name: t('backups.fact.upTo'), value: hexId(backup.zxid), mono: true },
+          { name: t('backups.fact.trigger'), value: t(reasonLabels[backup.why]) },
+          { name: t('backups.fact.lastZxid'), value: hexId(backup.zxid), mono: true },
           {
             name: t('backups.fact.index'),
             value: backup.index === null ? t('backups.fact.noIndex') : count(backup.index),
           },
           {
-            name: t('backups.fact.holds'),
+            name: t('backups.fact.contents'),
             value: t('backups.fact.znodes', { count: backup.znodes, size: bytes(backup.sizeBytes) }),
           },
           { name: t('backups.fact.verified'), value: <Verified backup={backup} /> },
           { name: t('backups.fact.file'), value: backup.name, mono: true },
-          ...(isOurs ? [] : [{ name: t('backups.fact.from'), value: backup.ensemble }]),
+          ...(isOwnCluster ? [] : [{ name: t('backups.fact.from'), value: backup.ensemble }]),
         ]}
       />
       {verified?.problem != null && (

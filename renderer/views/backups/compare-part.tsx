@@ -9,13 +9,16 @@ import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
 import { DifferenceView } from './difference-view.tsx';
 
-export function ComparePart(props: { readonly backup: BackupView; readonly backups: readonly BackupView[] }) {
+export function CompareSection(props: {
+  readonly backup: BackupView;
+  readonly backups: readonly BackupView[];
+}) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   const { state, give, clear } = useCommand('backup.compare');
-  const [other, choose] = useState('');
+  const [otherBackup, setOtherBackup] = useState('');
   const from = { backup: props.backup.name, upTo: null };
-  const to = { backup: other === '' ? null : other, upTo: null };
+  const to = { backup: otherBackup === '' ? null : otherBackup, upTo: null };
   return (
     <div className="flex min-w-0 flex-col gap-2">
       <div className="flex flex-wrap items-end gap-2">
@@ -24,9 +27,9 @@ export function ComparePart(props: { readonly backup: BackupView; readonly backu
           control={(ids) => (
             <Select
               {...ids}
-              value={other}
+              value={otherBackup}
               onChange={({ target }) => {
-                choose(target.value);
+                setOtherBackup(target.value);
                 clear();
               }}
             >
@@ -43,7 +46,7 @@ export function ComparePart(props: { readonly backup: BackupView; readonly backu
           )}
         />
         <Button disabled={state.kind === 'running'} onClick={() => void give({ from, to, path: '/' })}>
-          {state.kind === 'running' ? t('command.running') : t('backups.compare.go')}
+          {state.kind === 'running' ? t('command.running') : t('backups.compare.submit')}
         </Button>
       </div>
       {state.kind === 'failed' && (
@@ -53,7 +56,7 @@ export function ComparePart(props: { readonly backup: BackupView; readonly backu
       )}
       {state.kind === 'done' && (
         <>
-          <p className="text-xs text-ink-3">{t('backups.compare.sense')}</p>
+          <p className="text-xs text-ink-3">{t('backups.compare.caption')}</p>
           <DifferenceView difference={state.value} from={from} to={to} />
         </>
       )}

@@ -5,7 +5,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { PathField } from '../path-field.tsx';
 
-export function CopyPart({ backup }: { readonly backup: BackupView }) {
+export function CopySection({ backup }: { readonly backup: BackupView }) {
   const t = useTranslate();
   const [to, setTo] = useState('');
   const isAbsolute = /^(\/|[A-Za-z]:[\\/]|\\\\)./.test(to);
@@ -21,7 +21,7 @@ export function CopyPart({ backup }: { readonly backup: BackupView }) {
         onChange={setTo}
       />
       <CommandButton name="backup.copy" input={{ backup: backup.name, to }} disabled={!isAbsolute}>
-        {t('backups.copy.go')}
+        {t('backups.copy.submit')}
       </CommandButton>
     </div>
   );

@@ -3,32 +3,34 @@ import type { BackupView } from '../../../cluster/api/backups.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { useFormats } from '../use-formats.ts';
-import { lostWith } from './reach.ts';
-import type { ReachOptions } from './use-reach.ts';
+import { rangesLostWithout } from './reach.ts';
+import type { CoverageOptions } from './use-reach.ts';
 
-export function DeletePart(props: {
+export function DeleteSection(props: {
   readonly backup: BackupView;
-  readonly reach: ReachOptions;
+  readonly coverage: CoverageOptions;
   readonly onDone: () => void;
 }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
-  const { backup, reach } = props;
-  const lost = lostWith(backup, reach);
+  const { backup, coverage } = props;
+  const lost = rangesLostWithout(backup, coverage);
   return (
     <div className="flex flex-col items-start gap-2">
-      <p>{t('backups.delete.gone', { time: dateTime(backup.takenAtMs) })}</p>
+      <p>{t('backups.delete.warning', { time: dateTime(backup.takenAtMs) })}</p>
       {lost.length === 0 ? (
-        <p className="text-ink-2">{t('backups.delete.costsNothing')}</p>
+        <p className="text-ink-2">{t('backups.delete.noCoverageLost')}</p>
       ) : (
         <ul className="list-disc pl-4 text-warn">
           {lost.map(({ fromMs, toMs }) => (
-            <li key={fromMs}>{t('backups.delete.costs', { from: dateTime(fromMs), to: dateTime(toMs) })}</li>
+            <li key={fromMs}>
+              {t('backups.delete.coverageLost', { from: dateTime(fromMs), to: dateTime(toMs) })}
+            </li>
           ))}
         </ul>
       )}
       <CommandButton name="backup.delete" input={{ backup: backup.name }} tone="danger" onDone={props.onDone}>
-        {t('backups.delete.go')}
+        {t('backups.delete.submit')}
       </CommandButton>
     </div>
   );

@@ -1,7 +1,7 @@
 /** Flattens a tree diff into rows, adding the ancestors of each changed znode. */
 import type { TreeDifference } from '../../../cluster/api/backups.ts';
 
-type What = TreeDifference['listed'][number]['what'];
+type ChangeType = TreeDifference['listed'][number]['what'];
 
 export interface DifferenceRow {
   readonly path: string;
@@ -11,7 +11,7 @@ export interface DifferenceRow {
   readonly position: number;
   readonly siblings: number;
   /** Null for an unchanged ancestor. */
-  readonly what: What | null;
+  readonly what: ChangeType | null;
   /** Null for a leaf. */
   readonly expanded: boolean | null;
 }
@@ -20,26 +20,26 @@ export function differenceRows(
   listed: TreeDifference['listed'],
   collapsed: ReadonlySet<string>,
 ): readonly DifferenceRow[] {
-  const whats = new Map<string, What>(listed.map(({ path, what }) => [path, what]));
-  const below = new Map<string, Set<string>>();
+  const changeByPath = new Map<string, ChangeType>(listed.map(({ path, what }) => [path, what]));
+  const childrenByPath = new Map<string, Set<string>>();
   for (const { path } of listed) {
     for (let child = path; child !== '/'; ) {
       const parent = parentOf(child);
-      const siblings = below.get(parent) ?? new Set();
+      const siblings = childrenByPath.get(parent) ?? new Set();
       if (siblings.has(child)) break;
-      below.set(parent, siblings.add(child));
+      childrenByPath.set(parent, siblings.add(child));
       child = parent;
     }
   }
   const rows: DifferenceRow[] = [];
-  const add = (path: string, place: Pick<DifferenceRow, 'level' | 'position' | 'siblings'>): void => {
-    const children = [...(below.get(path) ?? [])].sort();
+  const add = (path: string, placement: Pick<DifferenceRow, 'level' | 'position' | 'siblings'>): void => {
+    const children = [...(childrenByPath.get(path) ?? [])].sort();
     const expanded = children.length === 0 ? null : !collapsed.has(path);
     const name = path === '/' ? '/' : path.slice(path.lastIndexOf('/') + 1);
-    rows.push({ path, name, ...place, what: whats.get(path) ?? null, expanded });
+    rows.push({ path, name, ...placement, what: changeByPath.get(path) ?? null, expanded });
     if (expanded !== true) return;
-    children.forEach((child, at) => {
-      add(child, { level: place.level + 1, position: at + 1, siblings: children.length });
+    children.forEach((child, index) => {
+      add(child, { level: placement.level + 1, position: index + 1, siblings: children.length });
     });
   };
   if (listed.length > 0) add('/', { level: 1, position: 1, siblings: 1 });
@@ -47,6 +47,6 @@ export function differenceRows(
 }
 
 function parentOf(path: string): string {
-  const cut = path.lastIndexOf('/');
-  return cut <= 0 ? '/' : path.slice(0, cut);
+  const lastSlash = path.lastIndexOf('/');
+  return lastSlash <= 0 ? '/' : path.slice(0, lastSlash);
 }

@@ -11,19 +11,19 @@ import { useFormats } from '../use-formats.ts';
 import { type DifferenceRow, differenceRows } from './difference-rows.ts';
 import { ZnodeDifference } from './znode-difference.tsx';
 
-type What = NonNullable<DifferenceRow['what']>;
+type ChangeType = NonNullable<DifferenceRow['what']>;
 
-const looks = {
+const styles = {
   added: { icon: Plus, color: 'text-ok', tone: 'ok', count: 'backups.added' },
   changed: { icon: Pencil, color: 'text-warn', tone: 'warn', count: 'backups.changed' },
   removed: { icon: Minus, color: 'text-bad', tone: 'bad', count: 'backups.removed' },
   kept: { icon: Equal, color: 'text-ink-3', tone: 'idle', count: 'backups.kept' },
   skipped: { icon: SkipForward, color: 'text-ink-3', tone: 'idle', count: 'backups.skipped' },
 } as const satisfies Record<
-  What,
+  ChangeType,
   { readonly icon: LucideIcon; readonly color: string; readonly tone: Tone; readonly count: string }
 >;
-const kinds = Object.keys(looks) as What[];
+const kinds = Object.keys(styles) as ChangeType[];
 
 export function DifferenceView(props: {
   readonly difference: TreeDifference;
@@ -37,7 +37,7 @@ export function DifferenceView(props: {
   const [selected, select] = useState<string | null>(null);
   const rows = useMemo(() => differenceRows(difference.listed, collapsed), [difference, collapsed]);
   const total = kinds.reduce((sum, kind) => sum + difference[kind], 0);
-  const more = total - difference.listed.length;
+  const unlistedCount = total - difference.listed.length;
 
   function toggle(row: number): void {
     const path = rows[row]?.path ?? '/';
@@ -56,53 +56,53 @@ export function DifferenceView(props: {
           <TreeView
             label={t('backups.differences')}
             count={rows.length}
-            itemAt={(row) => itemOf(rows[row], selected)}
+            itemAt={(row) => toTreeItem(rows[row], selected)}
             revealed={null}
             onToggle={toggle}
             onSelect={(row) => select(rows[row]?.path ?? null)}
             parentOf={(row) => parentRow(rows, row)}
-            onRange={nothing}
+            onRange={noop}
           />
         </div>
       )}
-      {more > 0 && (
-        <p className="text-xs text-ink-3">{t('backups.notListed.more', { count: count(more) })}</p>
+      {unlistedCount > 0 && (
+        <p className="text-xs text-ink-3">{t('backups.moreDifferences', { count: count(unlistedCount) })}</p>
       )}
       {selected !== null && <ZnodeDifference path={selected} from={props.from} to={props.to} />}
     </div>
   );
 }
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
-function itemOf(row: DifferenceRow | undefined, selected: string | null) {
+function toTreeItem(row: DifferenceRow | undefined, selected: string | null) {
   if (row === undefined) return null;
   const { path, level, position, siblings, expanded } = row;
-  const content = <RowWords row={row} />;
+  const content = <RowLabel row={row} />;
   return { key: path, level, position, siblings, expanded, selected: path === selected, content };
 }
 
 function parentRow(rows: readonly DifferenceRow[], row: number): number | null {
   const level = rows[row]?.level ?? 1;
-  for (let at = row - 1; at >= 0; at -= 1) if ((rows[at]?.level ?? 1) < level) return at;
+  for (let index = row - 1; index >= 0; index -= 1) if ((rows[index]?.level ?? 1) < level) return index;
   return null;
 }
 
-const whatLabels = {
-  added: 'backups.what.added',
-  changed: 'backups.what.changed',
-  removed: 'backups.what.removed',
-  kept: 'backups.what.kept',
-  skipped: 'backups.what.skipped',
-} as const satisfies Record<What, LabelKey>;
+const changeLabels = {
+  added: 'backups.change.added',
+  changed: 'backups.change.changed',
+  removed: 'backups.change.removed',
+  kept: 'backups.change.kept',
+  skipped: 'backups.change.skipped',
+} as const satisfies Record<ChangeType, LabelKey>;
 
-function RowWords({ row: { name, what } }: { readonly row: DifferenceRow }) {
+function RowLabel({ row: { name, what } }: { readonly row: DifferenceRow }) {
   const t = useTranslate();
   if (what === null) return <span className="truncate font-mono text-xs text-ink-3">{name}</span>;
-  const { icon: Icon, color } = looks[what];
+  const { icon: Icon, color } = styles[what];
   return (
     <span className="flex min-w-0 items-center gap-1.5">
-      <Icon size="0.75rem" aria-label={t(whatLabels[what])} className={`shrink-0 ${color}`} />
+      <Icon size="0.75rem" aria-label={t(changeLabels[what])} className={`shrink-0 ${color}`} />
       <span className="truncate font-mono text-xs">{name}</span>
     </span>
   );
@@ -114,7 +114,7 @@ export function DifferenceCounts({ difference }: { readonly difference: TreeDiff
   return (
     <p className="flex flex-wrap items-center gap-1.5">
       {shown.map((kind) => {
-        const { icon: Icon, tone, count } = looks[kind];
+        const { icon: Icon, tone, count } = styles[kind];
         return (
           <Tag key={kind} tone={tone} icon={<Icon size="0.75rem" aria-hidden />}>
             {t(count, { count: difference[kind] })}

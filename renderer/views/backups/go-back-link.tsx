@@ -13,7 +13,7 @@ const writes: ReadonlySet<LogEntryView['operation']> = new Set([
   'deleteContainer',
 ]);
 
-export function GoBackLink({ entry }: { readonly entry: LogEntryView }) {
+export function RestoreLink({ entry }: { readonly entry: LogEntryView }) {
   const t = useTranslate();
   const { operation, path, zxid } = entry;
   if (path === null || zxid === null || !writes.has(operation)) return null;

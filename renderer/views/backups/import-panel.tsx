@@ -11,10 +11,10 @@ const absolute = /^(\/|[A-Za-z]:[\\/]|\\\\)/;
 
 export function ImportPanel({ onDone }: { readonly onDone: () => void }) {
   const t = useTranslate();
-  const [place, setPlace] = useState('');
+  const [dataDir, setDataDir] = useState('');
   const [logs, setLogs] = useState('');
-  const [found, setFound] = useState<ServerImport | null>(null);
-  const isReady = absolute.test(place) && (logs === '' || absolute.test(logs));
+  const [result, setResult] = useState<ServerImport | null>(null);
+  const isReady = absolute.test(dataDir) && (logs === '' || absolute.test(logs));
   return (
     <Panel title={t('backups.import')}>
       <div className="flex flex-col gap-2 px-3 pb-3">
@@ -22,25 +22,25 @@ export function ImportPanel({ onDone }: { readonly onDone: () => void }) {
         <div className="grid gap-3 @2xl:grid-cols-2">
           <PathField
             kind="folder"
-            label={t('backups.import.place')}
+            label={t('backups.import.dataDir')}
             placeholder="/var/lib/zookeeper"
-            value={place}
-            onChange={setPlace}
+            value={dataDir}
+            onChange={setDataDir}
           />
           <PathField kind="folder" label={t('backups.import.logs')} value={logs} onChange={setLogs} />
         </div>
         <CommandButton
           name="backup.import"
-          input={{ place, logs: logs === '' ? null : logs, upTo: null }}
+          input={{ place: dataDir, logs: logs === '' ? null : logs, upTo: null }}
           disabled={!isReady}
           onDone={(value) => {
-            setFound(value);
+            setResult(value);
             onDone();
           }}
         >
-          {t('backups.import.go')}
+          {t('backups.import.submit')}
         </CommandButton>
-        {found !== null && <Found found={found} />}
+        {result !== null && <ImportResult result={result} />}
       </div>
     </Panel>
   );
@@ -52,23 +52,23 @@ const digests = {
   absent: 'backups.import.absent',
 } as const;
 
-function Found({ found }: { readonly found: ServerImport }) {
+function ImportResult({ result }: { readonly result: ServerImport }) {
   const t = useTranslate();
   return (
     <div role="status" className="flex flex-col gap-1">
       <p>
         {t('backups.import.found', {
-          count: found.backup.znodes,
-          snapshot: found.snapshot,
-          transactions: found.transactions,
+          count: result.backup.znodes,
+          snapshot: result.snapshot,
+          transactions: result.transactions,
         })}
       </p>
-      <p className={found.digest === 'differs' ? 'text-bad' : 'text-ink-2'}>{t(digests[found.digest])}</p>
-      {found.passedOver.length > 0 && (
+      <p className={result.digest === 'differs' ? 'text-bad' : 'text-ink-2'}>{t(digests[result.digest])}</p>
+      {result.passedOver.length > 0 && (
         <>
-          <p className="text-ink-2">{t('backups.import.passedOver')}</p>
+          <p className="text-ink-2">{t('backups.import.skipped')}</p>
           <ul className="list-disc pl-4 text-xs text-ink-2">
-            {found.passedOver.map((line) => (
+            {result.passedOver.map((line) => (
               <li key={String(line)} className="break-words">
                 <ServerText text={line} />
               </li>

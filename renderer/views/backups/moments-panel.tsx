@@ -13,12 +13,12 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
-import { PastActLine } from './past-act-line.tsx';
-import { usePastActs } from './use-past-acts.ts';
+import { PastChangeRow } from './past-act-line.tsx';
+import { usePastChanges } from './use-past-acts.ts';
 
 const pathPattern = /^\/(?:[^/]+(?:\/[^/]+)*)?$/;
 
-export function MomentsPanel(props: {
+export function RestorePointsPanel(props: {
   readonly list: BackupList;
   readonly backup: string | null;
   readonly restoring: Restoring;
@@ -26,26 +26,26 @@ export function MomentsPanel(props: {
   const t = useTranslate();
   const { go } = useOperations();
   const { list, backup, restoring } = props;
-  const [typed, type] = useState('/');
-  const [what, setWhat] = useState<'deleted' | 'any'>('deleted');
-  const [path, look] = useState('/');
-  const take = (): void => look(pathPattern.test(typed) ? typed : '/');
+  const [pathInput, setPathInput] = useState('/');
+  const [changeType, setChangeType] = useState<'deleted' | 'any'>('deleted');
+  const [path, setPath] = useState('/');
+  const commitPath = (): void => setPath(pathPattern.test(pathInput) ? pathInput : '/');
   const choose = ({ path: top, first }: PastAct): void =>
     go({ screen: 'backups', backup: null, restoring: { path: top, before: first.zxid } });
   return (
-    <Panel title={t('restore.moment')}>
+    <Panel title={t('restore.selectPoint')}>
       <div className="flex flex-col gap-3 px-3 pb-3">
         <form
           className="flex flex-wrap items-end gap-2"
           onSubmit={(event) => {
             event.preventDefault();
-            take();
+            commitPath();
           }}
         >
           <Segmented<'deleted' | 'any'>
-            label={t('restore.what')}
-            value={what}
-            onChoose={setWhat}
+            label={t('restore.changeType')}
+            value={changeType}
+            onChoose={setChangeType}
             choices={[
               { value: 'deleted', label: t('restore.deletions') },
               { value: 'any', label: t('restore.everything') },
@@ -57,35 +57,42 @@ export function MomentsPanel(props: {
               <TextInput
                 {...ids}
                 className="w-44 font-mono"
-                value={typed}
-                onChange={({ target }) => type(target.value)}
-                onBlur={take}
+                value={pathInput}
+                onChange={({ target }) => setPathInput(target.value)}
+                onBlur={commitPath}
               />
             )}
           />
         </form>
-        <Acts key={`${what} ${path}`} {...{ what, path }} chosen={restoring.before} onChoose={choose} />
+        <PastChanges
+          key={`${changeType} ${path}`}
+          {...{ what: changeType, path }}
+          chosen={restoring.before}
+          onChoose={choose}
+        />
         <BackupChoice list={list} backup={backup} path={restoring.path} />
       </div>
     </Panel>
   );
 }
 
-function Acts(props: {
+function PastChanges(props: {
   readonly what: 'deleted' | 'any';
   readonly path: string;
   readonly chosen: string | null;
-  readonly onChoose: (act: PastAct) => void;
+  readonly onChoose: (change: PastAct) => void;
 }) {
   const t = useTranslate();
-  const { acts, state, failure, more } = usePastActs(props);
+  const { changes, state, failure, loadMore } = usePastChanges(props);
   return (
     <ScrollRegion
       label={t(props.what === 'deleted' ? 'restore.deletions' : 'restore.everything')}
       className="max-h-96 overflow-y-auto rounded-md border border-line"
     >
-      {acts.length === 0 && state === 'looking' && <Message kind="waiting" title={t('restore.looking')} />}
-      {acts.length === 0 && state === 'done' && (
+      {changes.length === 0 && state === 'loading' && (
+        <Message kind="waiting" title={t('restore.searching')} />
+      )}
+      {changes.length === 0 && state === 'done' && (
         <Message
           kind="empty"
           title={t(props.what === 'deleted' ? 'restore.nothingDeleted' : 'restore.nothingDone')}
@@ -93,12 +100,12 @@ function Acts(props: {
         />
       )}
       <ul>
-        {acts.map((act) => (
-          <PastActLine
-            key={`${act.first.zxid} ${act.what} ${act.path}`}
-            act={act}
-            isChosen={act.first.zxid === props.chosen}
-            onChoose={() => props.onChoose(act)}
+        {changes.map((change) => (
+          <PastChangeRow
+            key={`${change.first.zxid} ${change.what} ${change.path}`}
+            change={change}
+            isSelected={change.first.zxid === props.chosen}
+            onChoose={() => props.onChoose(change)}
           />
         ))}
       </ul>
@@ -107,10 +114,10 @@ function Acts(props: {
           <FailureText failure={failure} />
         </div>
       )}
-      {more !== null && (
+      {loadMore !== null && (
         <div className="flex justify-center border-t border-line p-2">
-          <Button disabled={state === 'looking'} onClick={more}>
-            {state === 'looking' ? t('restore.looking') : t('restore.further')}
+          <Button disabled={state === 'loading'} onClick={loadMore}>
+            {state === 'loading' ? t('restore.searching') : t('restore.loadOlder')}
           </Button>
         </div>
       )}

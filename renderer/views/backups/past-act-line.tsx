@@ -7,44 +7,44 @@ import { classNames } from '../../ui/class-names.ts';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 
-const looks = {
-  deleted: { icon: Minus, color: 'text-bad', words: 'restore.act.deleted' },
-  changed: { icon: Pencil, color: 'text-warn', words: 'restore.act.changed' },
-  created: { icon: Plus, color: 'text-ok', words: 'restore.act.created' },
-  replaced: { icon: RotateCcw, color: 'text-warn', words: 'restore.act.replaced' },
+const styles = {
+  deleted: { icon: Minus, color: 'text-bad', label: 'restore.change.deleted' },
+  changed: { icon: Pencil, color: 'text-warn', label: 'restore.change.changed' },
+  created: { icon: Plus, color: 'text-ok', label: 'restore.change.created' },
+  replaced: { icon: RotateCcw, color: 'text-warn', label: 'restore.change.replaced' },
 } as const;
 
-export function PastActLine(props: {
-  readonly act: PastAct;
-  readonly isChosen: boolean;
+export function PastChangeRow(props: {
+  readonly change: PastAct;
+  readonly isSelected: boolean;
   readonly onChoose: () => void;
 }) {
   const t = useTranslate();
   const ageOf = useAge();
   const { clock } = useFormats();
-  const { act, isChosen } = props;
-  const { icon: Icon, color, words } = looks[act.what];
+  const { change, isSelected } = props;
+  const { icon: Icon, color, label } = styles[change.what];
   return (
     <li className="border-b border-line last:border-b-0">
       <button
         type="button"
-        aria-pressed={isChosen}
+        aria-pressed={isSelected}
         onClick={props.onChoose}
         className={classNames(
           'flex w-full items-start gap-2 px-2.5 py-1.5 text-left -outline-offset-2',
-          isChosen ? 'bg-accent-soft' : 'hover:bg-hover',
+          isSelected ? 'bg-accent-soft' : 'hover:bg-hover',
         )}
       >
         <Icon size="0.875rem" aria-hidden className={`mt-0.5 shrink-0 ${color}`} />
         <span className="min-w-0 grow">
-          <span className="block font-mono text-xs break-all">{act.path}</span>
-          <span className="block text-xs text-ink-2">{t(words, { count: act.znodes })}</span>
+          <span className="block font-mono text-xs break-all">{change.path}</span>
+          <span className="block text-xs text-ink-2">{t(label, { count: change.znodes })}</span>
           <span className="block text-xs text-ink-3">
-            {clock(act.first.atMs)}
-            {act.session !== null && ` · ${t('restore.bySession', { session: hexId(act.session) })}`}
+            {clock(change.first.atMs)}
+            {change.session !== null && ` · ${t('restore.bySession', { session: hexId(change.session) })}`}
           </span>
         </span>
-        <span className="text-xs whitespace-nowrap text-ink-3">{ageOf(act.last.atMs)}</span>
+        <span className="text-xs whitespace-nowrap text-ink-3">{ageOf(change.last.atMs)}</span>
       </button>
     </li>
   );

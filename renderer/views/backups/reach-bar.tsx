@@ -5,52 +5,60 @@ import { Panel } from '../../ui/panel.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { gapsIn, reachableSpans, type Span } from './reach.ts';
-import type { ReachOptions } from './use-reach.ts';
+import { findGaps, restorableRanges, type TimeInterval } from './reach.ts';
+import type { CoverageOptions } from './use-reach.ts';
 
-const wholeMsMin = 60_000;
+const minRangeMs = 60_000;
 
-export function ReachBar({
-  reach,
+export function CoverageBar({
+  coverage,
   selected,
 }: {
-  readonly reach: ReachOptions;
+  readonly coverage: CoverageOptions;
   readonly selected: string | null;
 }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   const ageOf = useAge();
-  const { backups, nowMs, rememberedSinceMs, cluster } = reach;
-  const own = backups.filter((backup) => backup.cluster === cluster);
-  const oldestMs = Math.min(rememberedSinceMs ?? nowMs, ...own.map(({ takenAtMs }) => takenAtMs));
-  const whole = { fromMs: Math.min(oldestMs, nowMs - wholeMsMin), toMs: nowMs };
-  const spans = reachableSpans(reach);
-  const gaps = gapsIn(spans, { ...whole, fromMs: oldestMs });
-  const at = (timeMs: number): string => `${((timeMs - whole.fromMs) / (whole.toMs - whole.fromMs)) * 100}%`;
-  const place = ({ fromMs, toMs }: Span) => ({ left: at(fromMs), right: `calc(100% - ${at(toMs)})` });
+  const { backups, nowMs, logStartMs, cluster } = coverage;
+  const ownBackups = backups.filter((backup) => backup.cluster === cluster);
+  const oldestMs = Math.min(logStartMs ?? nowMs, ...ownBackups.map(({ takenAtMs }) => takenAtMs));
+  const fullRange = { fromMs: Math.min(oldestMs, nowMs - minRangeMs), toMs: nowMs };
+  const ranges = restorableRanges(coverage);
+  const gaps = findGaps(ranges, { ...fullRange, fromMs: oldestMs });
+  const offsetOf = (timeMs: number): string =>
+    `${((timeMs - fullRange.fromMs) / (fullRange.toMs - fullRange.fromMs)) * 100}%`;
+  const positionOf = ({ fromMs, toMs }: TimeInterval) => ({
+    left: offsetOf(fromMs),
+    right: `calc(100% - ${offsetOf(toMs)})`,
+  });
   return (
-    <Panel title={t('backups.reach')} aside={<Legend />}>
+    <Panel title={t('backups.coverage')} aside={<Legend />}>
       <div className="px-4 pb-2">
-        <TimeTrack whole={whole} spans={spans}>
+        <TimeTrack fullRange={fullRange} ranges={ranges}>
           {gaps.map((gap) => (
-            <span key={gap.fromMs} className="absolute inset-y-0 bg-hatched" style={place(gap)} />
+            <span key={gap.fromMs} className="absolute inset-y-0 bg-hatched" style={positionOf(gap)} />
           ))}
-          {spans.map((span) => (
-            <span key={span.fromMs} className="absolute inset-y-0 rounded-sm bg-ok" style={place(span)} />
+          {ranges.map((range) => (
+            <span
+              key={range.fromMs}
+              className="absolute inset-y-0 rounded-sm bg-ok"
+              style={positionOf(range)}
+            />
           ))}
         </TimeTrack>
         <div aria-hidden className="relative h-4">
-          {own.map(({ name, takenAtMs }) => (
+          {ownBackups.map(({ name, takenAtMs }) => (
             <span
               key={name}
-              title={t('backups.of', { time: dateTime(takenAtMs) })}
+              title={t('backups.backupFrom', { time: dateTime(takenAtMs) })}
               className={`absolute top-1 -ml-1 size-2 rotate-45 rounded-[1px] ${name === selected ? 'z-[1] bg-accent' : 'bg-ink-2'}`}
-              style={{ left: at(takenAtMs) }}
+              style={{ left: offsetOf(takenAtMs) }}
             />
           ))}
         </div>
         <p className="flex justify-between text-xs text-ink-3">
-          <span>{dateTime(whole.fromMs)}</span>
+          <span>{dateTime(fullRange.fromMs)}</span>
           <span className={gaps.length === 0 ? '' : 'font-medium text-warn'}>
             {gaps.length === 0
               ? t('backups.noGaps', { age: ageOf(oldestMs) })
@@ -65,17 +73,17 @@ export function ReachBar({
 
 /** A click opens the restore preview for that time. */
 function TimeTrack(props: {
-  readonly whole: Span;
-  readonly spans: readonly Span[];
+  readonly fullRange: TimeInterval;
+  readonly ranges: readonly TimeInterval[];
   readonly children: React.ReactNode;
 }) {
   const t = useTranslate();
   const { ask, go } = useOperations();
-  const { whole } = props;
+  const { fullRange } = props;
 
   async function pick(event: MouseEvent<HTMLDivElement>): Promise<void> {
     const { left, width } = event.currentTarget.getBoundingClientRect();
-    const timeMs = whole.fromMs + ((event.clientX - left) / width) * (whole.toMs - whole.fromMs);
+    const timeMs = fullRange.fromMs + ((event.clientX - left) / width) * (fullRange.toMs - fullRange.fromMs);
     const found = await ask('log.find', { member: null, place: { kind: 'time', timeMs } });
     if (!found.ok || found.value.index === null) return;
     const { member, index } = found.value;
@@ -88,7 +96,7 @@ function TimeTrack(props: {
     // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users select from the restore point list.
     // biome-ignore lint/a11y/useKeyWithClickEvents: as above.
     <div
-      title={t('backups.pickMoment')}
+      title={t('backups.selectTime')}
       onClick={(event) => void pick(event)}
       className="relative h-5 cursor-pointer overflow-hidden rounded-sm bg-sunken"
     >
@@ -103,11 +111,11 @@ function Legend() {
     <span className="flex items-center gap-3 text-xs text-ink-3">
       <span className="flex items-center gap-1.5">
         <span className="h-2 w-4 rounded-sm bg-ok" />
-        {t('backups.anyMoment')}
+        {t('backups.restorable')}
       </span>
       <span className="flex items-center gap-1.5">
         <span className="h-2 w-4 rounded-sm bg-sunken bg-hatched" />
-        {t('backups.noMoment')}
+        {t('backups.gap')}
       </span>
       <span className="flex items-center gap-1.5">
         <span className="size-2 rotate-45 rounded-[1px] bg-ink-2" />

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { BackupView } from '../../../cluster/api/backups.ts';
-import { gapsIn, lostWith, reachableSpans } from './reach.ts';
+import { findGaps, rangesLostWithout, restorableRanges } from './reach.ts';
 
 const backup = (at: number, follows: number | null, cluster = 'a'): BackupView => ({
   name: `${at}.gz`,
@@ -19,18 +19,18 @@ const backup = (at: number, follows: number | null, cluster = 'a'): BackupView =
   verified: null,
 });
 const backups = [backup(10, 0), backup(20, 10), backup(30, 20), backup(50, null), backup(40, 30, 'b')];
-const options = { backups, cluster: 'a', rememberedSinceMs: 60, nowMs: 100 };
+const options = { backups, cluster: 'a', logStartMs: 60, nowMs: 100 };
 
-it('covers the time between chained backups and the time in the members\' logs', () => {
-  const spans = reachableSpans(options);
-  expect(spans).toEqual([
+it("covers the time between chained backups and the time in the members' logs", () => {
+  const ranges = restorableRanges(options);
+  expect(ranges).toEqual([
     { fromMs: 10, toMs: 30 },
     { fromMs: 60, toMs: 100 },
   ]);
-  expect(gapsIn(spans, { fromMs: 10, toMs: 100 })).toEqual([{ fromMs: 30, toMs: 60 }]);
+  expect(findGaps(ranges, { fromMs: 10, toMs: 100 })).toEqual([{ fromMs: 30, toMs: 60 }]);
 });
 
 it('returns the ranges lost by deleting a backup', () => {
-  expect(lostWith(backups[1] ?? backup(0, 0), options)).toEqual([{ fromMs: 10, toMs: 30 }]);
-  expect(lostWith(backups[3] ?? backup(0, 0), options)).toEqual([]);
+  expect(rangesLostWithout(backups[1] ?? backup(0, 0), options)).toEqual([{ fromMs: 10, toMs: 30 }]);
+  expect(rangesLostWithout(backups[3] ?? backup(0, 0), options)).toEqual([]);
 });

@@ -1,68 +1,74 @@
 /** Computes the time ranges that can be restored from backups and the members' logs. */
 import type { BackupView } from '../../../cluster/api/backups.ts';
 
-export interface Span {
+export interface TimeInterval {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
 /** A backup that includes the log entries since its predecessor covers the whole time between the two. */
-export function reachableSpans({
+export function restorableRanges({
   backups,
   cluster,
-  rememberedSinceMs,
+  logStartMs,
   nowMs,
 }: {
   readonly backups: readonly BackupView[];
   /** Current cluster ID. Backups of other clusters are ignored. */
   readonly cluster: string;
   /** Earliest time restorable from the members' logs, or null if unknown. */
-  readonly rememberedSinceMs: number | null;
+  readonly logStartMs: number | null;
   readonly nowMs: number;
-}): readonly Span[] {
-  const own = backups.filter((backup) => backup.cluster === cluster && backup.index !== null);
-  const spans = own.flatMap(({ follows, takenAtMs }): Span[] => {
-    const before = own.find(({ index, term }) => index === follows?.index && term === follows?.term);
-    return before === undefined ? [] : [{ fromMs: before.takenAtMs, toMs: takenAtMs }];
+}): readonly TimeInterval[] {
+  const ownBackups = backups.filter((backup) => backup.cluster === cluster && backup.index !== null);
+  const ranges = ownBackups.flatMap(({ follows, takenAtMs }): TimeInterval[] => {
+    const previous = ownBackups.find(({ index, term }) => index === follows?.index && term === follows?.term);
+    return previous === undefined ? [] : [{ fromMs: previous.takenAtMs, toMs: takenAtMs }];
   });
-  if (rememberedSinceMs !== null) spans.push({ fromMs: rememberedSinceMs, toMs: nowMs });
-  return merged(spans);
+  if (logStartMs !== null) ranges.push({ fromMs: logStartMs, toMs: nowMs });
+  return mergeRanges(ranges);
 }
 
-function merged(spans: readonly Span[]): readonly Span[] {
-  const joined: Span[] = [];
-  for (const span of spans.toSorted((one, other) => one.fromMs - other.fromMs)) {
+function mergeRanges(ranges: readonly TimeInterval[]): readonly TimeInterval[] {
+  const joined: TimeInterval[] = [];
+  for (const range of ranges.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = joined.at(-1);
-    if (last !== undefined && span.fromMs <= last.toMs)
-      joined[joined.length - 1] = { fromMs: last.fromMs, toMs: Math.max(last.toMs, span.toMs) };
-    else joined.push(span);
+    if (last !== undefined && range.fromMs <= last.toMs)
+      joined[joined.length - 1] = { fromMs: last.fromMs, toMs: Math.max(last.toMs, range.toMs) };
+    else joined.push(range);
   }
   return joined;
 }
 
 /** The input ranges must be sorted and must not overlap. */
-export function gapsIn(spans: readonly Span[], whole: Span): readonly Span[] {
-  const gaps: Span[] = [];
-  let atMs = whole.fromMs;
-  for (const { fromMs, toMs } of spans) {
+export function findGaps(ranges: readonly TimeInterval[], fullRange: TimeInterval): readonly TimeInterval[] {
+  const gaps: TimeInterval[] = [];
+  let atMs = fullRange.fromMs;
+  for (const { fromMs, toMs } of ranges) {
     if (fromMs > atMs) gaps.push({ fromMs: atMs, toMs: fromMs });
     atMs = Math.max(atMs, toMs);
   }
-  if (atMs < whole.toMs) gaps.push({ fromMs: atMs, toMs: whole.toMs });
+  if (atMs < fullRange.toMs) gaps.push({ fromMs: atMs, toMs: fullRange.toMs });
   return gaps;
 }
 
 /** Returns the ranges that would no longer be restorable without `backup`. */
-export function lostWith(backup: BackupView, options: Parameters<typeof reachableSpans>[0]): readonly Span[] {
-  const without = reachableSpans({
+export function rangesLostWithout(
+  backup: BackupView,
+  options: Parameters<typeof restorableRanges>[0],
+): readonly TimeInterval[] {
+  const without = restorableRanges({
     ...options,
     backups: options.backups.filter(({ name }) => name !== backup.name),
   });
-  return reachableSpans(options).flatMap((span) => gapsIn(within(without, span), span));
+  return restorableRanges(options).flatMap((range) => findGaps(clipRanges(without, range), range));
 }
 
-function within(spans: readonly Span[], { fromMs, toMs }: Span): readonly Span[] {
-  return spans
-    .filter((span) => span.toMs > fromMs && span.fromMs < toMs)
-    .map((span) => ({ fromMs: Math.max(span.fromMs, fromMs), toMs: Math.min(span.toMs, toMs) }));
+function clipRanges(
+  ranges: readonly TimeInterval[],
+  { fromMs, toMs }: TimeInterval,
+): readonly TimeInterval[] {
+  return ranges
+    .filter((range) => range.toMs > fromMs && range.fromMs < toMs)
+    .map((range) => ({ fromMs: Math.max(range.fromMs, fromMs), toMs: Math.min(range.toMs, toMs) }));
 }

@@ -11,7 +11,7 @@ import { useCommand } from '../use-command.ts';
 export function RestoreConfirm(props: {
   readonly plan: RestorePlan;
   readonly request: RestoreRequest;
-  readonly isWhole: boolean;
+  readonly isFullRestore: boolean;
   /** False while the plan is being refreshed. */
   readonly isFresh: boolean;
   readonly onDone: (outcome: RestoreOutcome) => void;
@@ -21,7 +21,7 @@ export function RestoreConfirm(props: {
   const live = useSelect(selectIsLive);
   const ensemble = useSelect(selectEnsemble);
   const { state, give } = useCommand('backup.restore');
-  const { plan, request, isWhole } = props;
+  const { plan, request, isFullRestore } = props;
   const { added, changed, removed } = plan.difference;
   const isBusy = state.kind === 'running';
   const isDisabled = !live || isBusy || !props.isFresh || ensemble?.leader === null;
@@ -33,25 +33,25 @@ export function RestoreConfirm(props: {
     else props.onChanged();
   }
 
-  const phrase = isWhole ? (ensemble?.name ?? '') : request.path;
+  const phrase = isFullRestore ? (ensemble?.name ?? '') : request.path;
   return (
     <div className="flex max-w-md flex-col items-start gap-2">
       {plan.destroys ? (
         <>
           <p className="text-warn">
-            {t(isWhole ? 'restore.destroysWhole' : 'restore.destroys', { changed, removed })}
+            {t(isFullRestore ? 'restore.destroysWhole' : 'restore.destroys', { changed, removed })}
           </p>
           <ConfirmPhrase
             phrase={phrase}
             request={t('recovery.apply.type', { phrase })}
-            action={isWhole ? t('restore.goWhole') : t('restore.go', { path: request.path })}
+            action={isFullRestore ? t('restore.replaceTree') : t('restore.submit', { path: request.path })}
             disabled={isDisabled}
             onConfirm={() => void restore()}
           />
         </>
       ) : (
         <Button tone="primary" changes disabled={isDisabled} onClick={() => void restore()}>
-          {t('restore.go', { path: request.path })}
+          {t('restore.submit', { path: request.path })}
         </Button>
       )}
       {isBusy && <p role="status">{t('restore.running')}</p>}

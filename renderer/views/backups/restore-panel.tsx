@@ -22,7 +22,7 @@ import { DifferenceView } from './difference-view.tsx';
 import { RestoreConfirm } from './restore-confirm.tsx';
 import { RestoreResult } from './restore-result.tsx';
 
-const now = { backup: null, upTo: null };
+const currentTree = { backup: null, upTo: null };
 const pathPattern = /^\/(?:[^/]+(?:\/[^/]+)*)?$/;
 
 const rules = {
@@ -44,12 +44,12 @@ export function RestorePanel(props: {
   const upTo = restoring.before === null ? null : String(BigInt(restoring.before) - 1n);
   const source = { backup, upTo };
   const request = { ...source, path: restoring.path, existing, confirm: null };
-  const isWhole = restoring.path === '/' && existing === 'replace';
+  const isFullRestore = restoring.path === '/' && existing === 'replace';
   return (
     <Panel title={t('restore.preview')}>
       <div className="flex flex-col gap-3 px-3 pb-3">
-        <SourceWords list={list} backup={backup} before={restoring.before} />
-        <PathChoice backup={backup} restoring={restoring} />
+        <SourceSummary list={list} backup={backup} before={restoring.before} />
+        <PathInput backup={backup} restoring={restoring} />
         <div className="flex flex-col items-start gap-1">
           <Segmented<ExistingRule>
             label={t('restore.rule')}
@@ -62,14 +62,14 @@ export function RestorePanel(props: {
             ]}
           />
           <p className="max-w-prose text-xs text-ink-2">
-            {t(isWhole ? 'restore.rule.wholeHelp' : rules[existing])}
+            {t(isFullRestore ? 'restore.rule.wholeHelp' : rules[existing])}
           </p>
         </div>
         {outcome === null ? (
           <Plan
             key={existing}
             request={request}
-            isWhole={isWhole}
+            isFullRestore={isFullRestore}
             onDone={(value) => {
               setOutcome(value);
               onDone();
@@ -85,7 +85,7 @@ export function RestorePanel(props: {
 
 function Plan(props: {
   readonly request: RestoreRequest;
-  readonly isWhole: boolean;
+  readonly isFullRestore: boolean;
   readonly onDone: (outcome: RestoreOutcome) => void;
 }) {
   const t = useTranslate();
@@ -95,7 +95,7 @@ function Plan(props: {
     return (
       <div role="alert" className="flex flex-col items-start gap-2 text-bad">
         <FailureText failure={reading.failure} />
-        <Button onClick={again}>{t('restore.again')}</Button>
+        <Button onClick={again}>{t('restore.retry')}</Button>
       </div>
     );
   if (plan === null) return <p role="status">{t('restore.planning')}</p>;
@@ -103,12 +103,12 @@ function Plan(props: {
     <>
       <DifferenceView
         difference={plan.difference}
-        from={now}
+        from={currentTree}
         to={{ backup: request.backup, upTo: request.upTo }}
       />
       <RestoreConfirm
         {...{ plan, request }}
-        isWhole={props.isWhole}
+        isFullRestore={props.isFullRestore}
         isFresh={reading.kind === 'answered'}
         onDone={props.onDone}
         onChanged={again}
@@ -117,7 +117,7 @@ function Plan(props: {
   );
 }
 
-function SourceWords(props: {
+function SourceSummary(props: {
   readonly list: BackupList;
   readonly backup: string | null;
   readonly before: string | null;
@@ -128,42 +128,36 @@ function SourceWords(props: {
   if (props.before !== null)
     return <p className="font-medium">{t('restore.rightBefore', { zxid: hexId(props.before) })}</p>;
   if (backup === undefined) return <p className="text-bad">{t('restore.backupGone')}</p>;
-  return <p className="font-medium">{t('restore.asIn', { time: dateTime(backup.takenAtMs) })}</p>;
+  return <p className="font-medium">{t('restore.fromBackup', { time: dateTime(backup.takenAtMs) })}</p>;
 }
 
 /** Commits the path on Enter or blur. */
-function PathChoice({
-  backup,
-  restoring,
-}: {
-  readonly backup: string | null;
-  readonly restoring: Restoring;
-}) {
+function PathInput({ backup, restoring }: { readonly backup: string | null; readonly restoring: Restoring }) {
   const t = useTranslate();
   const { replace } = useOperations();
-  const [typed, type] = useState(restoring.path);
-  const isPath = pathPattern.test(typed);
-  const take = (): void => {
-    if (isPath && typed !== restoring.path)
-      replace({ screen: 'backups', backup, restoring: { ...restoring, path: typed } });
+  const [input, setInput] = useState(restoring.path);
+  const isPath = pathPattern.test(input);
+  const commit = (): void => {
+    if (isPath && input !== restoring.path)
+      replace({ screen: 'backups', backup, restoring: { ...restoring, path: input } });
   };
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        take();
+        commit();
       }}
     >
       <Field
         label={t('restore.path')}
-        {...(isPath ? { help: t('restore.pathHelp') } : { complaint: t('restore.pathWrong') })}
+        {...(isPath ? { help: t('restore.pathHelp') } : { complaint: t('restore.pathInvalid') })}
         control={(ids) => (
           <TextInput
             {...ids}
             className="font-mono"
-            value={typed}
-            onChange={({ target }) => type(target.value)}
-            onBlur={take}
+            value={input}
+            onChange={({ target }) => setInput(target.value)}
+            onBlur={commit}
           />
         )}
       />

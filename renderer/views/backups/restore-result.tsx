@@ -25,15 +25,15 @@ export function RestoreResult({
       <DifferenceCounts difference={difference} />
       <p>
         <a href={routeHash({ screen: 'znodes', path })} className={link}>
-          {t('restore.lookAt', { path })}
+          {t('restore.view', { path })}
         </a>
       </p>
       <p className="text-ink-2">
         {before === null ? (
-          t('restore.nothingWent')
+          t('restore.nothingModified')
         ) : (
           <>
-            {t('restore.wayBack')}{' '}
+            {t('restore.undo')}{' '}
             <a
               href={routeHash({ screen: 'backups', backup: before, restoring: { path, before: null } })}
               className={`${link} font-mono text-xs break-all`}

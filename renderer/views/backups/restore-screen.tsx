@@ -9,7 +9,7 @@ import { Banner } from '../../ui/banner.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { WorkUnderWay } from '../work-under-way.tsx';
-import { MomentsPanel } from './moments-panel.tsx';
+import { RestorePointsPanel } from './moments-panel.tsx';
 import { RestorePanel } from './restore-panel.tsx';
 
 export function RestoreScreen(props: {
@@ -21,7 +21,7 @@ export function RestoreScreen(props: {
   const t = useTranslate();
   const { list, backup, restoring, onDone } = props;
   const hasLeader = useSelect((state) => selectEnsemble(state)?.leader !== null);
-  const isChosen = backup !== null || restoring.before !== null;
+  const isSelected = backup !== null || restoring.before !== null;
   return (
     <>
       <header className="flex items-center gap-3 px-1">
@@ -53,8 +53,8 @@ export function RestoreScreen(props: {
       )}
       <WorkUnderWay except="listActs" />
       <div className="grid grow items-start gap-2.5 @4xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
-        <MomentsPanel list={list} backup={backup} restoring={restoring} />
-        {isChosen ? (
+        <RestorePointsPanel list={list} backup={backup} restoring={restoring} />
+        {isSelected ? (
           <RestorePanel
             key={`${backup} ${restoring.path} ${restoring.before}`}
             list={list}

@@ -22,14 +22,14 @@ export function SchedulePanel(props: {
   return (
     <Panel title={t('backups.schedule')}>
       <div className="px-3 pb-3">
-        <ScheduleWords schedule={schedule} newest={newest} />
+        <ScheduleSummary schedule={schedule} newest={newest} />
         <ScheduleForm key={JSON.stringify(schedule)} schedule={schedule} onChanged={props.onChanged} />
       </div>
     </Panel>
   );
 }
 
-function ScheduleWords({
+function ScheduleSummary({
   schedule,
   newest,
 }: {
@@ -41,10 +41,10 @@ function ScheduleWords({
   const nowMs = useSelect(selectNow);
   const { everyMs, kept } = schedule;
   if (everyMs === null) return <p className="text-warn">{t('backups.schedule.off')}</p>;
-  const leftMs = (newest?.takenAtMs ?? 0) + everyMs - nowMs;
+  const remainingMs = (newest?.takenAtMs ?? 0) + everyMs - nowMs;
   return (
     <p className="text-ink-2">
-      {leftMs > 0 ? t('backups.schedule.next', { span: span(leftMs) }) : t('backups.schedule.due')}{' '}
+      {remainingMs > 0 ? t('backups.schedule.next', { span: span(remainingMs) }) : t('backups.schedule.due')}{' '}
       {t('backups.schedule.covers', { span: span(everyMs * kept) })}
     </p>
   );
@@ -63,7 +63,7 @@ function ScheduleForm({
   const [keptText, setKept] = useState(String(schedule.kept));
   const kept = /^[1-9][0-9]{0,4}$/.test(keptText) && Number(keptText) <= 10_000 ? Number(keptText) : null;
   const choices = everyMs === null || periods.includes(everyMs) ? periods : [...periods, everyMs];
-  const isSame = everyMs === schedule.everyMs && kept === schedule.kept;
+  const isUnchanged = everyMs === schedule.everyMs && kept === schedule.kept;
   return (
     <div className="mt-2 flex flex-wrap items-end gap-3">
       <Field
@@ -85,7 +85,7 @@ function ScheduleForm({
       />
       <Field
         label={t('backups.schedule.keep')}
-        {...(kept === null ? { complaint: t('backups.schedule.keepWrong') } : {})}
+        {...(kept === null ? { complaint: t('backups.schedule.keepInvalid') } : {})}
         control={(ids) => (
           <TextInput
             {...ids}
@@ -99,7 +99,7 @@ function ScheduleForm({
       <CommandButton
         name="backup.schedule"
         input={{ schedule: { everyMs, kept: kept ?? schedule.kept } }}
-        disabled={isSame || kept === null}
+        disabled={isUnchanged || kept === null}
         onDone={onChanged}
       >
         {t('backups.schedule.apply')}

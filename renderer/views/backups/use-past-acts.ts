@@ -6,44 +6,44 @@ import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 
-export interface PastActsFound {
-  readonly acts: readonly PastAct[];
-  readonly state: 'looking' | 'done';
+export interface PastChangesResult {
+  readonly changes: readonly PastAct[];
+  readonly state: 'loading' | 'done';
   readonly failure: Failure | null;
   /** Loads older changes. Null if there are none. */
-  readonly more: (() => void) | null;
+  readonly loadMore: (() => void) | null;
 }
 
-interface Found {
+interface LoadedPages {
   readonly acts: readonly PastAct[];
   /** Last zxid of the next (older) page, or null at the end. */
   readonly next: string | null;
 }
 
-export function usePastActs({
+export function usePastChanges({
   what,
   path,
 }: {
   readonly what: 'deleted' | 'any';
   readonly path: string;
-}): PastActsFound {
+}): PastChangesResult {
   const { ask } = useOperations();
   const live = useSelect(selectIsLive);
-  const [found, setFound] = useState<Found>({ acts: [], next: null });
-  const [state, setState] = useState<'looking' | 'done'>('looking');
+  const [loaded, setLoaded] = useState<LoadedPages>({ acts: [], next: null });
+  const [state, setState] = useState<'loading' | 'done'>('loading');
   const [failure, setFailure] = useState<Failure | null>(null);
 
-  const look = useCallback(
-    async (before: string | null, isWanted: () => boolean) => {
-      setState('looking');
-      const answer = await ask('moment.list', { what, path, before });
-      if (!isWanted()) return;
+  const loadPage = useCallback(
+    async (before: string | null, isCurrent: () => boolean) => {
+      setState('loading');
+      const response = await ask('moment.list', { what, path, before });
+      if (!isCurrent()) return;
       setState('done');
-      if (!answer.ok) return setFailure(answer.error);
-      const { acts, since } = answer.value;
+      if (!response.ok) return setFailure(response.error);
+      const { acts, since } = response.value;
       setFailure(null);
-      setFound((known) => ({
-        acts: before === null ? acts : [...known.acts, ...acts],
+      setLoaded((previous) => ({
+        acts: before === null ? acts : [...previous.acts, ...acts],
         next: since === null || since === '0' ? null : since,
       }));
     },
@@ -52,14 +52,14 @@ export function usePastActs({
 
   useEffect(() => {
     if (!live) return;
-    let wanted = true;
-    void look(null, () => wanted);
+    let isActive = true;
+    void loadPage(null, () => isActive);
     return () => {
-      wanted = false;
+      isActive = false;
     };
-  }, [live, look]);
+  }, [live, loadPage]);
 
-  const { acts, next } = found;
-  const more = next === null ? null : () => void look(String(BigInt(next) + 1n), () => true);
-  return { acts, state, failure, more };
+  const { acts, next } = loaded;
+  const loadMore = next === null ? null : () => void loadPage(String(BigInt(next) + 1n), () => true);
+  return { changes: acts, state, failure, loadMore };
 }

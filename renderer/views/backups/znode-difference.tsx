@@ -25,12 +25,12 @@ export function ZnodeDifference(props: {
       {reading.kind === 'waiting' && znode === null && (
         <p className="text-ink-3">{t('backups.readingZnode')}</p>
       )}
-      {znode !== null && <TwoValues before={znode.from} after={znode.to} />}
+      {znode !== null && <ValueDiff before={znode.from} after={znode.to} />}
     </section>
   );
 }
 
-function TwoValues({
+function ValueDiff({
   before,
   after,
 }: {
@@ -39,10 +39,11 @@ function TwoValues({
 }) {
   const t = useTranslate();
   const { bytes } = useFormats();
-  const [one, other] = useMemo(() => [textOf(before), textOf(after)], [before, after]);
+  const [beforeText, afterText] = useMemo(() => [decodeText(before), decodeText(after)], [before, after]);
   const lines = useMemo(
-    () => (one === null || other === null ? null : lineDiff({ before: one, after: other })),
-    [one, other],
+    () =>
+      beforeText === null || afterText === null ? null : lineDiff({ before: beforeText, after: afterText }),
+    [beforeText, afterText],
   );
   const acls = [before, after].map((znode) => aclText(znode));
   const sameAcl = before === null || after === null || acls[0] === acls[1];
@@ -60,7 +61,7 @@ function TwoValues({
           <DiffView label={t('backups.valueDiff')} lines={lines} />
         </div>
       ) : (
-        <p className="text-ink-2">{t(one === '' ? 'backups.emptyValue' : 'backups.sameValue')}</p>
+        <p className="text-ink-2">{t(beforeText === '' ? 'backups.emptyValue' : 'backups.sameValue')}</p>
       )}
       {!sameAcl && (
         <p className="font-mono text-2xs break-words">
@@ -72,7 +73,7 @@ function TwoValues({
 }
 
 /** Returns null for binary or oversized data, and an empty string for a missing znode. */
-function textOf(znode: PastZnode | null): string | null {
+function decodeText(znode: PastZnode | null): string | null {
   if (znode === null) return '';
   if (znode.data === null) return null;
   const bytes = Uint8Array.from(atob(znode.data.base64), (character) => character.charCodeAt(0));

@@ -11,20 +11,20 @@ import { Button } from '../../ui/button.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { FailureText } from '../failure-text.tsx';
-import { HealProof } from '../frame/heal-proof.tsx';
+import { HealResult } from '../frame/heal-proof.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useReading } from '../use-reading.ts';
 import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
-import { membersWords } from './fault-sentence.ts';
+import { formatMemberList } from './fault-sentence.ts';
 
 export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord[] }) {
   const t = useTranslate();
   const live = useSelect(selectIsLive);
   const healing = useCommand('fault.heal');
   const { state, clear } = healing;
-  useArrivals(faults, clear);
+  useOnNewFault(faults, clear);
   return (
     <Panel
       title={t('faults.activeTitle')}
@@ -49,7 +49,7 @@ export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord
         )}
         {state.kind === 'done' && (
           <div className="rounded-md bg-sunken px-2.5 py-2">
-            <HealProof report={state.value} />
+            <HealResult report={state.value} />
           </div>
         )}
         {state.kind === 'failed' && (
@@ -60,7 +60,7 @@ export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord
         {faults.length === 0 && state.kind !== 'done' && (
           <p className="flex items-center gap-2 py-1 text-ink-2">
             <CircleCheck size="1rem" className="text-ok" aria-hidden />
-            {t('faults.nothingBroken')}
+            {t('faults.noneActive')}
           </p>
         )}
         <RunningSchedule />
@@ -75,13 +75,13 @@ export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord
 }
 
 /** Detects newly injected faults, which make the last heal report obsolete. */
-function useArrivals(faults: readonly FaultRecord[], onArrival: () => void): void {
+function useOnNewFault(faults: readonly FaultRecord[], onNewFault: () => void): void {
   const known = useRef<ReadonlySet<string>>(new Set());
   useEffect(() => {
     const isNew = faults.some(({ id }) => !known.current.has(id));
     known.current = new Set(faults.map(({ id }) => id));
-    if (isNew) onArrival();
-  }, [faults, onArrival]);
+    if (isNew) onNewFault();
+  }, [faults, onNewFault]);
 }
 
 /** Warns of a running schedule, which would otherwise be invisible between two faults. */
@@ -123,7 +123,7 @@ function ActiveFault({ record }: { readonly record: FaultRecord }) {
             <span className="font-medium">{name}</span>{' '}
             <span className="font-mono text-2xs text-ink-3">{id}</span>
             <span className="block text-xs text-ink-2">
-              {members.length === 0 ? t('faults.nobody') : membersWords({ t }, members)}
+              {members.length === 0 ? t('faults.noMembers') : formatMemberList({ t }, members)}
             </span>
           </span>
         </button>
@@ -174,16 +174,16 @@ function Countdown({ record }: { readonly record: FaultRecord }) {
         {t('faults.since', { span: stopwatch(nowMs - injectedAtMs) })}
       </p>
     );
-  const left = Math.max(0, endsAtMs - nowMs);
+  const remainingMs = Math.max(0, endsAtMs - nowMs);
   return (
     <div className="mt-1.5 flex items-center gap-2 text-xs text-ink-3">
       <span className="h-1 grow overflow-hidden rounded-full bg-sunken" aria-hidden>
         <span
           className="block h-full rounded-full bg-bad"
-          style={{ width: `${(100 * left) / Math.max(1, endsAtMs - injectedAtMs)}%` }}
+          style={{ width: `${(100 * remainingMs) / Math.max(1, endsAtMs - injectedAtMs)}%` }}
         />
       </span>
-      <span className="whitespace-nowrap">{t('faults.healsIn', { span: stopwatch(left) })}</span>
+      <span className="whitespace-nowrap">{t('faults.healsIn', { span: stopwatch(remainingMs) })}</span>
     </div>
   );
 }

@@ -17,7 +17,7 @@ export function FaultChooser(props: {
   const { platform } = useHost();
   const list = useRef<HTMLDivElement>(null);
 
-  function pressed(event: KeyboardEvent): void {
+  function handleKeyDown(event: KeyboardEvent): void {
     const step = steps[event.key];
     if (step === undefined) return;
     event.preventDefault();
@@ -33,7 +33,7 @@ export function FaultChooser(props: {
       ref={list}
       role="radiogroup"
       aria-label={t('faults.choose')}
-      onKeyDown={pressed}
+      onKeyDown={handleKeyDown}
       className="flex min-h-0 w-50 shrink-0 flex-col overflow-y-auto border-r border-line px-1.5 py-2 2xl:w-56"
     >
       {faultGroups.map(({ layer, label, kinds }) => (

@@ -4,7 +4,7 @@ import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
 import { useLanguage, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { faultSentence } from './fault-sentence.ts';
+import { describeFaultEffect } from './fault-sentence.ts';
 
 export function FaultDetails({ record }: { readonly record: FaultRecord }) {
   const t = useTranslate();
@@ -14,7 +14,9 @@ export function FaultDetails({ record }: { readonly record: FaultRecord }) {
   return (
     <div className="flex flex-col gap-1 text-xs text-ink-2">
       <p>
-        {members.length === 0 ? t('faults.spared') : faultSentence({ t, formats }, request.fault, members)}
+        {members.length === 0
+          ? t('faults.noneAffected')
+          : describeFaultEffect({ t, formats }, request.fault, members)}
       </p>
       {record.state !== 'healed' && (
         <p>{t('faults.undo', { what: faultCatalogue[request.fault.kind].undo[language] })}</p>

@@ -1,7 +1,7 @@
 /** State of the fault form, and its conversion to and from a fault request. */
 import { faultFields, usualFault } from '../../../cluster/api/fault-fields.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '../../../cluster/api/faults.ts';
-import { drawSeed } from './seed.ts';
+import { randomSeed } from './seed.ts';
 
 export interface FaultDraft {
   readonly kind: FaultKind;
@@ -14,21 +14,21 @@ export interface FaultDraft {
   readonly seed: string;
 }
 
-const usualDurationMs = 30_000;
+const defaultDurationMs = 30_000;
 
-export function newDraft(kind: FaultKind, before: Partial<FaultDraft> = {}): FaultDraft {
+export function newDraft(kind: FaultKind, overrides: Partial<FaultDraft> = {}): FaultDraft {
   return {
     target: 'leader',
-    durationMs: usualDurationMs,
+    durationMs: defaultDurationMs,
     probability: '100',
-    seed: drawSeed(),
-    ...before,
+    seed: randomSeed(),
+    ...overrides,
     kind,
     values: {},
   };
 }
 
-export function draftOf({ fault, target, durationMs, probability, seed }: FaultRequest): FaultDraft {
+export function draftFromRequest({ fault, target, durationMs, probability, seed }: FaultRequest): FaultDraft {
   const { kind, ...values } = fault;
   return {
     kind,
@@ -36,25 +36,25 @@ export function draftOf({ fault, target, durationMs, probability, seed }: FaultR
     values,
     durationMs,
     probability: String(probability * 100),
-    seed: seed ?? drawSeed(),
+    seed: seed ?? randomSeed(),
   };
 }
 
-export type ReadDraft =
+export type ParsedDraft =
   | { readonly kind: 'request'; readonly request: FaultRequest }
   /** `fields` names the invalid fields, which may include `target`, `probability` and `seed`. */
-  | { readonly kind: 'wrong'; readonly fields: ReadonlySet<string> };
+  | { readonly kind: 'invalid'; readonly fields: ReadonlySet<string> };
 
-export function readDraft({ kind, target, values, durationMs, probability, seed }: FaultDraft): ReadDraft {
+export function parseDraft({ kind, target, values, durationMs, probability, seed }: FaultDraft): ParsedDraft {
   const known = new Set(faultFields(kind).map(({ name }) => name));
-  const set = Object.entries(values).filter(([name]) => known.has(name));
+  const edited = Object.entries(values).filter(([name]) => known.has(name));
   const parsed = faultRequest.safeParse({
-    fault: { ...usualFault(kind), ...Object.fromEntries(set) },
+    fault: { ...usualFault(kind), ...Object.fromEntries(edited) },
     target,
     durationMs,
     probability: probability.trim() === '' ? null : Number(probability) / 100,
     seed: seed.trim() === '' ? null : seed.trim(),
   });
   if (parsed.success) return { kind: 'request', request: parsed.data };
-  return { kind: 'wrong', fields: new Set(parsed.error.issues.map(({ path }) => String(path.at(-1)))) };
+  return { kind: 'invalid', fields: new Set(parsed.error.issues.map(({ path }) => String(path.at(-1)))) };
 }

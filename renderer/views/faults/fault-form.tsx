@@ -11,10 +11,10 @@ import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useFormats } from '../use-formats.ts';
-import { type FaultDraft, readDraft } from './fault-draft.ts';
+import { type FaultDraft, parseDraft } from './fault-draft.ts';
 import { faultNames } from './fault-groups.ts';
-import { Foresight } from './foresight.tsx';
-import { drawSeed } from './seed.ts';
+import { FaultPreview } from './foresight.tsx';
+import { randomSeed } from './seed.ts';
 import { SettingInput } from './setting-input.tsx';
 import { TargetPicker } from './target-picker.tsx';
 
@@ -32,13 +32,13 @@ export function FaultForm(props: {
   const live = useSelect(selectIsLive);
   const injecting = useCommand('fault.inject');
   const { draft, onChange } = props;
-  const read = readDraft(draft);
-  const wrong = read.kind === 'wrong' ? read.fields : new Set<string>();
+  const parsed = parseDraft(draft);
+  const invalid = parsed.kind === 'invalid' ? parsed.fields : new Set<string>();
   const change = (changed: Partial<FaultDraft>) => {
     injecting.clear();
     onChange({ ...draft, ...changed });
   };
-  const request = read.kind === 'request' ? read.request : null;
+  const request = parsed.kind === 'request' ? parsed.request : null;
   const isRunning = injecting.state.kind === 'running';
   return (
     <form
@@ -52,7 +52,7 @@ export function FaultForm(props: {
       <div className="min-h-0 grow overflow-y-auto px-4 py-3">
         <h2 className="text-lg font-semibold">{t(faultNames[draft.kind])}</h2>
         <p className="text-ink-2">
-          {capital(faultCatalogue[draft.kind].what[language])}
+          {capitalize(faultCatalogue[draft.kind].what[language])}
           <span className="text-ink-3"> ({faultCatalogue[draft.kind].anchor})</span>
         </p>
         <div className="mt-3 flex flex-col gap-1">
@@ -64,12 +64,12 @@ export function FaultForm(props: {
           />
         </div>
         <div className="mt-3 grid grid-cols-[repeat(auto-fill,minmax(10.5rem,1fr))] gap-x-4 gap-y-1">
-          <Settings draft={draft} wrong={wrong} onChange={change} />
-          <Timing draft={draft} wrong={wrong} onChange={change} />
+          <Settings draft={draft} invalid={invalid} onChange={change} />
+          <Timing draft={draft} invalid={invalid} onChange={change} />
         </div>
       </div>
       <div className="flex shrink-0 flex-col gap-2 border-t border-line px-4 py-3">
-        <Foresight request={request} />
+        <FaultPreview request={request} />
         {injecting.state.kind === 'failed' && (
           <div role="alert" className="text-bad">
             <FailureText failure={injecting.state.failure} />
@@ -80,13 +80,13 @@ export function FaultForm(props: {
             <p role="status" className="mr-auto text-ink-2">
               {t('faults.injected', {
                 id: injecting.state.value.id,
-                members: injecting.state.value.members.join(', ') || t('faults.nobody'),
+                members: injecting.state.value.members.join(', ') || t('faults.noMembers'),
               })}
             </p>
           )}
           <Button
             disabled={request === null || request.durationMs === null}
-            title={request?.durationMs === null ? t('faults.scheduleNeedsEnd') : undefined}
+            title={request?.durationMs === null ? t('faults.scheduleNeedsDuration') : undefined}
             icon={<CalendarPlus size="0.875rem" aria-hidden />}
             onClick={() => request !== null && props.onSchedule(request)}
           >
@@ -109,30 +109,28 @@ export function FaultForm(props: {
 
 interface PartProps {
   readonly draft: FaultDraft;
-  readonly wrong: ReadonlySet<string>;
+  readonly invalid: ReadonlySet<string>;
   readonly onChange: (changed: Partial<FaultDraft>) => void;
 }
 
-function Settings({ draft, wrong, onChange }: PartProps) {
+function Settings({ draft, invalid, onChange }: PartProps) {
   return faultFields(draft.kind).map((field) => (
     <SettingInput
       key={field.name}
       field={field}
       value={draft.values[field.name] === undefined ? field.usual : (draft.values[field.name] ?? null)}
-      isWrong={wrong.has(field.name)}
+      isInvalid={invalid.has(field.name)}
       onChange={(value) => onChange({ values: { ...draft.values, [field.name]: value } })}
     />
   ));
 }
 
-function Timing({ draft, wrong, onChange }: PartProps) {
+function Timing({ draft, invalid, onChange }: PartProps) {
   const t = useTranslate();
   const { span } = useFormats();
   const { durationMs } = draft;
   const choices: readonly number[] =
-    durationMs === null || durations.some((one) => one === durationMs)
-      ? durations
-      : [...durations, durationMs];
+    durationMs === null || durations.some((ms) => ms === durationMs) ? durations : [...durations, durationMs];
   return (
     <>
       <Field
@@ -157,7 +155,7 @@ function Timing({ draft, wrong, onChange }: PartProps) {
       />
       <Field
         label={t('faults.probability')}
-        complaint={wrong.has('probability') ? t('faults.between', { min: 0, max: 100 }) : null}
+        complaint={invalid.has('probability') ? t('faults.between', { min: 0, max: 100 }) : null}
         help={t('faults.probabilityHelp')}
         control={(ids) => (
           <span className="flex items-center gap-1.5">
@@ -184,7 +182,7 @@ function Timing({ draft, wrong, onChange }: PartProps) {
               onChange={({ target }) => onChange({ seed: target.value })}
               className="w-full min-w-0 font-mono"
             />
-            <IconButton label={t('faults.drawSeed')} onClick={() => onChange({ seed: drawSeed() })}>
+            <IconButton label={t('faults.newSeed')} onClick={() => onChange({ seed: randomSeed() })}>
               <Dices size="0.875rem" aria-hidden />
             </IconButton>
           </span>
@@ -194,6 +192,6 @@ function Timing({ draft, wrong, onChange }: PartProps) {
   );
 }
 
-function capital(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.。]$/.test(text) ? '' : ''}`;
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -38,11 +38,11 @@ export function FaultHistory(props: {
           <tr>
             <th className={cell}>{t('faults.column.at')}</th>
             <th className={cell}>{t('faults.column.fault')}</th>
-            <th className={cell}>{t('faults.column.struck')}</th>
+            <th className={cell}>{t('faults.column.members')}</th>
             <th className={cell}>{t('faults.column.lasted')}</th>
             <th className={cell}>{t('faults.column.state')}</th>
             <th className={cell}>
-              <span className="sr-only">{t('faults.again')}</span>
+              <span className="sr-only">{t('faults.repeat')}</span>
             </th>
           </tr>
         </thead>
@@ -89,7 +89,7 @@ function Row(props: {
           <span className="font-mono text-2xs text-ink-3">{id}</span>
         </td>
         <td className={cell}>
-          {members.join(', ') || t('faults.nobody')}
+          {members.join(', ') || t('faults.noMembers')}
           {!/^[\d,]+$/.test(request.target) && (
             <span className="text-xs text-ink-3"> ({request.target})</span>
           )}
@@ -103,10 +103,10 @@ function Row(props: {
         <td className={classNames(cell, 'text-right')}>
           <Button
             icon={<RotateCcw size="0.875rem" aria-hidden />}
-            aria-label={`${t('faults.again')}${t('common.colon')}${name} ${id}`}
+            aria-label={`${t('faults.repeat')}${t('common.colon')}${name} ${id}`}
             onClick={() => props.onRepeat(request)}
           >
-            {t('faults.again')}
+            {t('faults.repeat')}
           </Button>
         </td>
       </tr>

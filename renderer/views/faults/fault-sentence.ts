@@ -5,71 +5,77 @@ import type { NumberFormats } from '../../format/numbers.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import { choiceLabels } from './field-words.ts';
 
-export interface Words {
+export interface FormatContext {
   readonly t: Translate;
   readonly formats: NumberFormats;
 }
 
 /** For example, `member 2` or `members 1, 3`. */
-export function membersWords({ t }: Pick<Words, 't'>, members: readonly number[]): string {
+export function formatMemberList({ t }: Pick<FormatContext, 't'>, members: readonly number[]): string {
   const names = members.join(', ');
   return t('faults.members', { count: members.length, names });
 }
 
-export function faultSentence(words: Words, fault: Fault, struck: readonly number[]): string {
-  const { t, formats } = words;
-  const members = membersWords(words, struck);
+export function describeFaultEffect(
+  context: FormatContext,
+  fault: Fault,
+  affected: readonly number[],
+): string {
+  const { t, formats } = context;
+  const members = formatMemberList(context, affected);
   const time = formats.duration;
   const choice = (name: string) => t(choiceLabels[name] ?? 'faults.choice.anywhere');
   switch (fault.kind) {
     case 'kill':
-      return t('faults.will.kill', { members });
+      return t('faults.effect.kill', { members });
     case 'stop':
-      return t('faults.will.stop', { members });
+      return t('faults.effect.stop', { members });
     case 'pause':
-      return t('faults.will.pause', { members });
+      return t('faults.effect.pause', { members });
     case 'starve':
-      return t('faults.will.starve', {
+      return t('faults.effect.starve', {
         members,
         share: percent(fault.cpuShare),
         memory: formats.bytes(fault.memoryBytes),
       });
     case 'crashAt':
-      return t('faults.will.crashAt', { members, place: choice(fault.point) });
+      return t('faults.effect.crashAt', { members, place: choice(fault.point) });
     case 'slowDisk':
-      return t('faults.will.slowDisk', { members, time: time(fault.delayMs) });
+      return t('faults.effect.slowDisk', { members, time: time(fault.delayMs) });
     case 'writeErrors':
       return fault.how === 'failing'
-        ? t('faults.will.diskFails', { members })
-        : t('faults.will.diskFull', { members, bytes: formats.bytes(fault.freeBytes) });
+        ? t('faults.effect.diskFails', { members })
+        : t('faults.effect.diskFull', { members, bytes: formats.bytes(fault.freeBytes) });
     case 'tearTail':
-      return t('faults.will.tearTail', { members });
+      return t('faults.effect.tearTail', { members });
     case 'flipBits':
-      return t('faults.will.flipBits', { members, count: fault.bytes, place: choice(fault.part) });
+      return t('faults.effect.flipBits', { members, count: fault.bytes, place: choice(fault.part) });
     case 'lieAboutSync':
       return fault.powerCutAfterMs === null
-        ? t('faults.will.lieAboutSync', { members })
-        : t('faults.will.lieAndCut', { members, time: time(fault.powerCutAfterMs) });
+        ? t('faults.effect.lieAboutSync', { members })
+        : t('faults.effect.ignoredFsyncWithPowerLoss', { members, time: time(fault.powerCutAfterMs) });
     case 'deleteFiles':
-      return t('faults.will.deleteFiles', { members, what: choice(fault.what) });
+      return t('faults.effect.deleteFiles', { members, what: choice(fault.what) });
     case 'skewClock':
-      return t('faults.will.skewClock', {
+      return t('faults.effect.skewClock', {
         members,
         offset: `${fault.offsetMs < 0 ? '−' : '+'}${time(Math.abs(fault.offsetMs))}`,
         rate: fault.rate,
       });
     case 'misconfigure':
-      return t('faults.will.misconfigure', { members, what: choice(fault.what) });
+      return t('faults.effect.misconfigure', { members, what: choice(fault.what) });
     case 'misuseMembership':
-      return fault.how === 'twice' ? t('faults.will.addTwice', { members }) : t('faults.will.addUnreachable');
+      return fault.how === 'twice'
+        ? t('faults.effect.addTwice', { members })
+        : t('faults.effect.addUnreachable');
     case 'zombie':
-      return t('faults.will.zombie', { members });
+      return t('faults.effect.zombie', { members });
     case 'spoilApply':
       return fault.how === 'stall'
-        ? t('faults.will.stallApply', { members })
-        : t('faults.will.skipApply', { members, count: fault.entries, path: fault.path });
+        ? t('faults.effect.stallApply', { members })
+        : t('faults.effect.skipApply', { members, count: fault.entries, path: fault.path });
     case 'load':
-      return t('faults.will.load', {
+      return t('faults.effect.load', {
         members,
         count: fault.clients,
         what: choice(fault.how),
@@ -77,7 +83,7 @@ export function faultSentence(words: Words, fault: Fault, struck: readonly numbe
         path: fault.path,
       });
     default:
-      return linkSentence(words, fault, members);
+      return describeLinkFault(context, fault, members);
   }
 }
 
@@ -96,40 +102,40 @@ type LinkFault = Extract<
   }
 >;
 
-function linkSentence({ t, formats }: Words, fault: LinkFault, members: string): string {
+function describeLinkFault({ t, formats }: FormatContext, fault: LinkFault, members: string): string {
   const time = formats.duration;
   switch (fault.kind) {
     case 'partition':
-      return t('faults.will.partition', { members });
+      return t('faults.effect.partition', { members });
     case 'cutOneWay':
       return fault.direction === 'to'
-        ? t('faults.will.cutTo', { members })
-        : t('faults.will.cutFrom', { members });
+        ? t('faults.effect.cutTo', { members })
+        : t('faults.effect.cutFrom', { members });
     case 'cutPartly':
-      return t('faults.will.cutPartly', { members });
+      return t('faults.effect.cutPartly', { members });
     case 'delayLinks':
-      return t('faults.will.delayLinks', {
+      return t('faults.effect.delayLinks', {
         members,
         time: time(fault.delayMs),
         jitter: time(fault.jitterMs),
       });
     case 'unreliableLinks':
-      return t('faults.will.unreliableLinks', {
+      return t('faults.effect.unreliableLinks', {
         members,
         loss: percent(fault.loss),
         duplicate: percent(fault.duplicate),
         reorder: percent(fault.reorder),
       });
     case 'throttleLinks':
-      return t('faults.will.throttleLinks', { members, bytes: formats.bytes(fault.bytesPerSecond) });
+      return t('faults.effect.throttleLinks', { members, bytes: formats.bytes(fault.bytesPerSecond) });
     case 'breakConnections':
       return fault.how === 'halfOpen'
-        ? t('faults.will.halfOpen', { members })
-        : t('faults.will.reset', { members, time: time(fault.everyMs) });
+        ? t('faults.effect.halfOpen', { members })
+        : t('faults.effect.reset', { members, time: time(fault.everyMs) });
     case 'clientLinks':
       return fault.how === 'cut'
-        ? t('faults.will.cutClients', { members, share: percent(fault.clients) })
-        : t('faults.will.delayClients', {
+        ? t('faults.effect.cutClients', { members, share: percent(fault.clients) })
+        : t('faults.effect.delayClients', {
             members,
             share: percent(fault.clients),
             time: time(fault.delayMs),
@@ -139,7 +145,7 @@ function linkSentence({ t, formats }: Words, fault: LinkFault, members: string):
   }
 }
 
-export function endSentence({ t, formats }: Words, request: FaultRequest): string {
+export function describeFaultDuration({ t, formats }: FormatContext, request: FaultRequest): string {
   const { fault, durationMs } = request;
   const restart = fault.kind === 'stop' ? fault.restartAfterMs : null;
   const ends = [durationMs, restart].filter((ms) => ms !== null);
@@ -148,6 +154,6 @@ export function endSentence({ t, formats }: Words, request: FaultRequest): strin
     : t('faults.healsAfter', { time: formats.span(Math.min(...ends)) });
 }
 
-function percent(share: number): number {
-  return Math.round(share * 1_000) / 10;
+function percent(fraction: number): number {
+  return Math.round(fraction * 1_000) / 10;
 }

@@ -7,25 +7,25 @@ import { selectRoute } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
-import { useBroken } from '../frame/use-broken.ts';
+import { useActiveFaults } from '../frame/use-broken.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { FaultChooser } from './fault-chooser.tsx';
-import { draftOf, type FaultDraft, newDraft } from './fault-draft.ts';
+import { draftFromRequest, type FaultDraft, newDraft } from './fault-draft.ts';
 import { FaultForm } from './fault-form.tsx';
 import { FaultHistory } from './fault-history.tsx';
-import { LinksPart } from './links-part.tsx';
-import { emptySchedule, type ScheduleDraft, SchedulePart } from './schedule-part.tsx';
+import { LinksTab } from './links-part.tsx';
+import { emptySchedule, type ScheduleDraft, ScheduleTab } from './schedule-part.tsx';
 
 export function FaultsScreen() {
   const { reading } = useReading('fault.list', {});
   // The server rejects `fault.list` during a drill, so that the operator must diagnose the faults.
-  if (reading.kind === 'failed' && reading.failure.code === 'refused') return <InDrill />;
-  return <Workbench all={reading.last?.value ?? []} />;
+  if (reading.kind === 'failed' && reading.failure.code === 'refused') return <DrillNotice />;
+  return <FaultTabs all={reading.last?.value ?? []} />;
 }
 
-function InDrill() {
+function DrillNotice() {
   const t = useTranslate();
   return (
     <Message kind="empty" title={t('faults.inDrill')} detail={t('faults.inDrillWhy')}>
@@ -36,18 +36,18 @@ function InDrill() {
   );
 }
 
-function Workbench({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['faults'] }) {
+function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['faults'] }) {
   const t = useTranslate();
   const { go } = useOperations();
   const route = useSelect(selectRoute);
-  const { faults } = useBroken();
+  const { faults } = useActiveFaults();
   const [draft, setDraft] = useState<FaultDraft>(() => newDraft('kill'));
   const [schedule, setSchedule] = useState<ScheduleDraft>(emptySchedule);
   const part = route.screen === 'faults' ? route.part : 'inject';
   const show = (next: FaultsPart) => go({ screen: 'faults', part: next });
 
   function repeat(request: FaultRequest): void {
-    setDraft(draftOf(request));
+    setDraft(draftFromRequest(request));
     show('inject');
   }
   function addStep(request: FaultRequest): void {
@@ -82,11 +82,11 @@ function Workbench({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
                 </div>
               ),
             },
-            { value: 'links', label: t('faults.part.links'), content: <LinksPart /> },
+            { value: 'links', label: t('faults.part.links'), content: <LinksTab /> },
             {
               value: 'schedule',
               label: t('faults.part.schedule'),
-              content: <SchedulePart draft={schedule} onChange={setSchedule} />,
+              content: <ScheduleTab draft={schedule} onChange={setSchedule} />,
             },
             {
               value: 'history',

@@ -75,13 +75,13 @@ export function fieldLabel({ name }: FaultField): LabelKey {
 }
 
 /** Fractions are stored as 0 to 1 and displayed as percentages. */
-export function isShare({ max, isWhole }: FaultField): boolean {
+export function isFraction({ max, isWhole }: FaultField): boolean {
   return max === 1 && !isWhole;
 }
 
 /** Returns null for a plain count. */
 export function unitOf(field: FaultField): string | null {
-  if (isShare(field)) return '%';
+  if (isFraction(field)) return '%';
   if (field.name.endsWith('Ms')) return 'ms';
   if (field.name === 'bytesPerSecond') return 'B/s';
   if (field.name === 'rate') return '×';
@@ -90,16 +90,16 @@ export function unitOf(field: FaultField): string | null {
 
 type Value = string | number | boolean | null;
 
-export function shownValue(field: FaultField, value: Value): string {
+export function formatFieldValue(field: FaultField, value: Value): string {
   if (value === null) return '';
-  return isShare(field) ? String(Math.round(Number(value) * 10_000) / 100) : String(value);
+  return isFraction(field) ? String(Math.round(Number(value) * 10_000) / 100) : String(value);
 }
 
 /** Invalid numbers are returned as text, so that schema validation reports them. */
-export function readValue(field: FaultField, text: string): Value {
+export function parseFieldValue(field: FaultField, text: string): Value {
   if (text.trim() === '') return field.isOptional ? null : text;
   if (field.type !== 'number') return text;
   const number = Number(text);
   if (Number.isNaN(number)) return text;
-  return isShare(field) ? number / 100 : number;
+  return isFraction(field) ? number / 100 : number;
 }

@@ -7,17 +7,17 @@ import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 import { useReading } from '../use-reading.ts';
-import { endSentence, faultSentence } from './fault-sentence.ts';
+import { describeFaultDuration, describeFaultEffect } from './fault-sentence.ts';
 
 /** Polled because role-based targets change with the leader. */
 const everyMs = 2_000;
 
-export function Foresight({ request }: { readonly request: FaultRequest | null }) {
+export function FaultPreview({ request }: { readonly request: FaultRequest | null }) {
   const t = useTranslate();
   if (request === null)
     return (
       <p role="status" className="min-h-10 text-bad">
-        {t('faults.wrongInput')}
+        {t('faults.invalidInput')}
       </p>
     );
   return <Plan request={request} />;
@@ -32,17 +32,17 @@ function Plan({ request }: { readonly request: FaultRequest }) {
   if (plan === null)
     return (
       <div role="status" className="min-h-10 text-ink-3">
-        {reading.kind === 'failed' ? <FailureText failure={reading.failure} /> : t('faults.lookingAhead')}
+        {reading.kind === 'failed' ? <FailureText failure={reading.failure} /> : t('faults.resolvingTargets')}
       </div>
     );
   const { members, links, refusal } = plan;
-  const words = { t, formats };
+  const context = { t, formats };
   if (refusal !== null)
     return (
       <p role="status" className="flex min-h-10 gap-2 text-warn">
         <CircleAlert size="1rem" className="mt-0.5 shrink-0" aria-hidden />
         <span>
-          {t('faults.strikesNobody')}{' '}
+          {t('faults.cannotInject')}{' '}
           <span className="text-xs text-ink-2">
             <ServerText text={refusal.what} />
           </span>
@@ -54,17 +54,19 @@ function Plan({ request }: { readonly request: FaultRequest }) {
       <Target size="1rem" className="mt-0.5 shrink-0 text-bad" aria-hidden />
       <div className="min-w-0">
         <p className="font-medium">
-          {members.length === 0 ? t('faults.spared') : faultSentence(words, request.fault, members)}
+          {members.length === 0
+            ? t('faults.noneAffected')
+            : describeFaultEffect(context, request.fault, members)}
         </p>
         <p className="text-ink-2">
           {t('common.sentences', {
-            first: endSentence(words, request),
+            first: describeFaultDuration(context, request),
             second: t('faults.undo', { what: faultCatalogue[request.fault.kind].undo[language] }),
           })}
         </p>
         {links.length > 0 && (
           <p className="text-xs text-ink-3">
-            {t('faults.linksConcerned', { links: links.map(({ from, to }) => `${from} → ${to}`).join(', ') })}
+            {t('faults.affectedLinks', { links: links.map(({ from, to }) => `${from} → ${to}`).join(', ') })}
           </p>
         )}
       </div>

@@ -1,16 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { cutsBetween, possibleLeaders, presetCuts, presetNames, toggled, waysOf } from './link-cuts.ts';
+import {
+  cutsBetween,
+  possibleLeaders,
+  presetCuts,
+  presetNames,
+  toDirectedLinks,
+  toggleCut,
+} from './link-cuts.ts';
 
 const five = { members: [1, 2, 3, 4, 5], leader: 2 } as const;
 
 describe('link cuts', () => {
   it('toggles each direction independently', () => {
-    const once = toggled(new Set(['1>2']), { from: 2, to: 1 });
-    expect(waysOf(once)).toEqual([
+    const once = toggleCut(new Set(['1>2']), { from: 2, to: 1 });
+    expect(toDirectedLinks(once)).toEqual([
       { from: 1, to: 2 },
       { from: 2, to: 1 },
     ]);
-    expect(waysOf(toggled(once, { from: 1, to: 2 }))).toEqual([{ from: 2, to: 1 }]);
+    expect(toDirectedLinks(toggleCut(once, { from: 1, to: 2 }))).toEqual([{ from: 2, to: 1 }]);
   });
 
   it('allows a leader only on the majority side of a partition', () => {
@@ -33,8 +40,8 @@ describe('link cuts', () => {
         leaderAlone: [1, 3, 4, 5],
         halves: [3, 4, 5],
         ring: [1, 2, 3, 4, 5],
-        leaderDeaf: [1, 3, 4, 5],
-        leaderMute: [1, 3, 4, 5],
+        leaderInbound: [1, 3, 4, 5],
+        leaderOutbound: [1, 3, 4, 5],
         everyone: [],
       }[name],
     );

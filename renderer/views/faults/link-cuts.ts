@@ -9,43 +9,50 @@ export function linkName({ from, to }: LinkWay): string {
   return `${from}>${to}`;
 }
 
-export function waysOf(cuts: Cuts): LinkWay[] {
+export function toDirectedLinks(cuts: Cuts): LinkWay[] {
   return [...cuts].map((name) => {
     const [from = 0, to = 0] = name.split('>').map(Number);
     return { from, to };
   });
 }
 
-export function allWays(members: readonly number[]): readonly LinkWay[] {
+export function allDirectedLinks(members: readonly number[]): readonly LinkWay[] {
   return members.flatMap((from) => members.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
-export function toggled(cuts: Cuts, way: LinkWay): Cuts {
+export function toggleCut(cuts: Cuts, link: LinkWay): Cuts {
   const next = new Set(cuts);
-  if (!next.delete(linkName(way))) next.add(linkName(way));
+  if (!next.delete(linkName(link))) next.add(linkName(link));
   return next;
 }
 
 /** Cuts all links between groups. A member in no group is isolated. */
 export function cutsBetween(members: readonly number[], groups: Groups): Cuts {
   return new Set(
-    allWays(members)
-      .filter((way) => isCutBy(groups, way))
+    allDirectedLinks(members)
+      .filter((link) => isCutBy(groups, link))
       .map(linkName),
   );
 }
 
 /** Each member reaches just enough neighbours for a quorum, and each sees a different quorum. */
-function ring(members: readonly number[]): Cuts {
-  const reach = Math.max(1, Math.ceil(Math.floor(members.length / 2) / 2));
-  const far = ({ from, to }: LinkWay) => {
-    const apart = Math.abs(members.indexOf(from) - members.indexOf(to));
-    return members.length <= 3 ? apart === 2 : Math.min(apart, members.length - apart) > reach;
+function ringCuts(members: readonly number[]): Cuts {
+  const maxDistance = Math.max(1, Math.ceil(Math.floor(members.length / 2) / 2));
+  const isTooFar = ({ from, to }: LinkWay) => {
+    const distance = Math.abs(members.indexOf(from) - members.indexOf(to));
+    return members.length <= 3 ? distance === 2 : Math.min(distance, members.length - distance) > maxDistance;
   };
-  return new Set(allWays(members).filter(far).map(linkName));
+  return new Set(allDirectedLinks(members).filter(isTooFar).map(linkName));
 }
 
-export const presetNames = ['leaderAlone', 'halves', 'ring', 'leaderDeaf', 'leaderMute', 'everyone'] as const;
+export const presetNames = [
+  'leaderAlone',
+  'halves',
+  'ring',
+  'leaderInbound',
+  'leaderOutbound',
+  'everyone',
+] as const;
 export type PresetName = (typeof presetNames)[number];
 
 /** Returns null if the preset needs a leader or more members. */
@@ -66,10 +73,10 @@ export function presetCuts(
       return cutsBetween(members, [first, members.filter((id) => !first.includes(id))]);
     }
     case 'ring':
-      return members.length < 3 ? null : ring(members);
-    case 'leaderDeaf':
+      return members.length < 3 ? null : ringCuts(members);
+    case 'leaderInbound':
       return leader === null ? null : new Set(others.map((from) => linkName({ from, to: leader })));
-    case 'leaderMute':
+    case 'leaderOutbound':
       return leader === null ? null : new Set(others.map((to) => linkName({ from: leader, to })));
     case 'everyone':
       return cutsBetween(members, []);
@@ -79,9 +86,9 @@ export function presetCuts(
 /** Returns the voters that have two-way connectivity to a quorum. */
 export function possibleLeaders(voters: readonly number[], cuts: Cuts): readonly number[] {
   const needed = Math.floor(voters.length / 2) + 1;
-  const hears = (a: number, b: number) =>
+  const isConnected = (a: number, b: number) =>
     !cuts.has(linkName({ from: a, to: b })) && !cuts.has(linkName({ from: b, to: a }));
   return voters.filter(
-    (one) => voters.filter((other) => other === one || hears(one, other)).length >= needed,
+    (voter) => voters.filter((other) => other === voter || isConnected(voter, other)).length >= needed,
   );
 }

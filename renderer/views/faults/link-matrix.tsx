@@ -20,7 +20,7 @@ export interface MatrixProps {
   readonly planned: Cuts | null;
   readonly nowMs: number | null;
   readonly isBusy: boolean;
-  readonly onToggle: (way: LinkWay) => void;
+  readonly onToggle: (link: LinkWay) => void;
 }
 
 const moves: Readonly<Record<string, readonly [number, number]>> = {
@@ -33,16 +33,16 @@ const moves: Readonly<Record<string, readonly [number, number]>> = {
 export function LinkMatrix(props: MatrixProps) {
   const t = useTranslate();
   const table = useRef<HTMLTableElement>(null);
-  const [reached, setReached] = useState('');
+  const [focused, setFocused] = useState('');
   const { members } = props;
   const ids = members.map(({ id }) => id);
   const first = linkName({ from: ids[0] ?? 0, to: ids[1] ?? 0 });
 
-  function pressed(event: KeyboardEvent): void {
+  function handleKeyDown(event: KeyboardEvent): void {
     const move = moves[event.key];
     if (move === undefined) return;
     event.preventDefault();
-    const [from = 0, to = 0] = (reached === '' ? first : reached)
+    const [from = 0, to = 0] = (focused === '' ? first : focused)
       .split('>')
       .map((id) => ids.indexOf(Number(id)));
     let [row, column] = [from + move[0], to + move[1]];
@@ -53,7 +53,7 @@ export function LinkMatrix(props: MatrixProps) {
   }
 
   return (
-    <table ref={table} onKeyDown={pressed} className="border-separate border-spacing-1 text-center">
+    <table ref={table} onKeyDown={handleKeyDown} className="border-separate border-spacing-1 text-center">
       <caption className="pb-1 text-left text-xs text-ink-3">{t('links.caption')}</caption>
       <thead>
         <tr>
@@ -76,8 +76,8 @@ export function LinkMatrix(props: MatrixProps) {
                     {...props}
                     from={from}
                     to={to}
-                    isReached={linkName({ from: from.id, to: to.id }) === (reached === '' ? first : reached)}
-                    onReach={setReached}
+                    isTabStop={linkName({ from: from.id, to: to.id }) === (focused === '' ? first : focused)}
+                    onFocus={setFocused}
                   />
                 </td>
               ),
@@ -118,12 +118,12 @@ function MemberHead(props: {
 interface CellProps extends MatrixProps {
   readonly from: MemberView;
   readonly to: MemberView;
-  readonly isReached: boolean;
-  readonly onReach: (link: string) => void;
+  readonly isTabStop: boolean;
+  readonly onFocus: (link: string) => void;
 }
 
-const looks = {
-  carries: { label: 'links.carries', colors: 'border-transparent bg-ok-soft text-ok' },
+const styles = {
+  up: { label: 'links.up', colors: 'border-transparent bg-ok-soft text-ok' },
   silent: { label: 'links.silent', colors: 'border-warn bg-warn-soft text-warn' },
   unknown: { label: 'links.unknown', colors: 'border-dashed border-line-strong bg-surface text-ink-3' },
   cut: { label: 'links.cut', colors: 'border-transparent bg-bad text-on-bad' },
@@ -137,24 +137,24 @@ function Cell(props: CellProps) {
   // Editing a preview is allowed in read-only mode.
   const blocked = useBlocked(props.planned === null);
   const isIdle = !props.isBusy && blocked === null;
-  const way = { from: from.id, to: to.id };
-  const name = linkName(way);
-  const { look, detail } = useLook(props, name);
-  const state = t(looks[look].label);
+  const link = { from: from.id, to: to.id };
+  const name = linkName(link);
+  const { status, detail } = useLinkStatus(props, name);
+  const state = t(styles[status].label);
   return (
     <button
       type="button"
       data-link={name}
-      tabIndex={props.isReached ? 0 : -1}
+      tabIndex={props.isTabStop ? 0 : -1}
       aria-pressed={(props.planned ?? props.cut).has(name)}
-      aria-label={`${t('links.way', way)}${t('common.colon')}${state}${detail === null ? '' : `, ${detail}`}`}
+      aria-label={`${t('links.direction', link)}${t('common.colon')}${state}${detail === null ? '' : `, ${detail}`}`}
       aria-disabled={!isIdle}
       title={blocked ?? undefined}
-      onFocus={() => props.onReach(name)}
-      onClick={() => isIdle && props.onToggle(way)}
+      onFocus={() => props.onFocus(name)}
+      onClick={() => isIdle && props.onToggle(link)}
       className={classNames(
         'flex h-11 w-full min-w-22 flex-col items-center justify-center rounded-md border px-1.5 text-xs leading-4 font-medium hover:brightness-95',
-        looks[look].colors,
+        styles[status].colors,
         !isIdle && 'opacity-60',
       )}
     >
@@ -165,25 +165,25 @@ function Cell(props: CellProps) {
 }
 
 /** Combines known and planned cuts with the traffic that the receiving member reports. */
-function useLook(
+function useLinkStatus(
   { from, to, cut, planned, nowMs }: CellProps,
   name: string,
-): { readonly look: keyof typeof looks; readonly detail: string | null } {
+): { readonly status: keyof typeof styles; readonly detail: string | null } {
   const t = useTranslate();
   const { duration, span } = useFormats();
   const link = to.report?.links.find(({ id }) => id === from.id);
-  const isNow = [from, to].every((member) => {
+  const areReporting = [from, to].every((member) => {
     const condition = conditionOf(member, nowMs);
     return condition === 'leader' || condition === 'follower' || /andidate$/.test(condition);
   });
-  const heardMsAgo = isNow ? (link?.heardMsAgo ?? null) : null;
-  const silence = heardMsAgo === null ? null : t('links.heard', { age: span(heardMsAgo) });
-  const trip = link?.roundTripMs ?? null;
-  const time = trip === null ? null : duration(trip);
+  const heardMsAgo = areReporting ? (link?.heardMsAgo ?? null) : null;
+  const lastSeen = heardMsAgo === null ? null : t('links.lastSeen', { age: span(heardMsAgo) });
+  const roundTripMs = link?.roundTripMs ?? null;
+  const time = roundTripMs === null ? null : duration(roundTripMs);
   const isCut = cut.has(name);
   if (planned !== null && planned.has(name) !== isCut)
-    return { look: isCut ? 'willHeal' : 'willCut', detail: isCut ? silence : time };
-  if (isCut) return { look: 'cut', detail: silence };
-  if (heardMsAgo === null) return { look: 'unknown', detail: null };
-  return heardMsAgo > silentAfterMs ? { look: 'silent', detail: silence } : { look: 'carries', detail: time };
+    return { status: isCut ? 'willHeal' : 'willCut', detail: isCut ? lastSeen : time };
+  if (isCut) return { status: 'cut', detail: lastSeen };
+  if (heardMsAgo === null) return { status: 'unknown', detail: null };
+  return heardMsAgo > silentAfterMs ? { status: 'silent', detail: lastSeen } : { status: 'up', detail: time };
 }

@@ -19,8 +19,8 @@ import {
   possibleLeaders,
   presetCuts,
   presetNames,
-  toggled,
-  waysOf,
+  toDirectedLinks,
+  toggleCut,
 } from './link-cuts.ts';
 import { LinkMatrix } from './link-matrix.tsx';
 
@@ -28,18 +28,18 @@ const presetLabels: Readonly<Record<PresetName, LabelKey>> = {
   leaderAlone: 'links.preset.leaderAlone',
   halves: 'links.preset.halves',
   ring: 'links.preset.ring',
-  leaderDeaf: 'links.preset.leaderDeaf',
-  leaderMute: 'links.preset.leaderMute',
+  leaderInbound: 'links.preset.leaderInbound',
+  leaderOutbound: 'links.preset.leaderOutbound',
   everyone: 'links.preset.everyone',
 };
 
-export function LinksPart() {
+export function LinksTab() {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   const live = useSelect(selectIsLive);
   const nowMs = useSelect(selectNow);
   const cutting = useCommand('fault.cutLinks');
-  const [planned, plan] = useState<Cuts | null>(null);
+  const [planned, setPlanned] = useState<Cuts | null>(null);
   if (ensemble === null) return null;
   const { members, leader } = ensemble;
   const ids = members.map(({ id }) => id);
@@ -47,11 +47,11 @@ export function LinksPart() {
   const cut = cutLinks(members);
   const isBusy = cutting.state.kind === 'running' || !live;
   const apply = async (cuts: Cuts) => {
-    const done = await cutting.give({ links: waysOf(cuts) });
-    if (done.ok) plan(null);
+    const result = await cutting.give({ links: toDirectedLinks(cuts) });
+    if (result.ok) setPlanned(null);
   };
-  const toggle = (way: LinkWay) =>
-    planned === null ? void apply(toggled(cut, way)) : plan(toggled(planned, way));
+  const toggle = (link: LinkWay) =>
+    planned === null ? void apply(toggleCut(cut, link)) : setPlanned(toggleCut(planned, link));
   return (
     <div className="flex min-h-0 grow flex-wrap content-start gap-x-8 gap-y-4 overflow-auto px-4 py-3">
       <div className="overflow-x-auto">
@@ -67,14 +67,14 @@ export function LinksPart() {
           {presetNames.map((name) => {
             const cuts = presetCuts(name, { members: ids, leader });
             return (
-              <Button key={name} disabled={cuts === null || isBusy} onClick={() => plan(cuts)}>
+              <Button key={name} disabled={cuts === null || isBusy} onClick={() => setPlanned(cuts)}>
                 {t(presetLabels[name])}
               </Button>
             );
           })}
         </div>
-        <GroupsInput members={ids} onPlan={plan} />
-        <Outlook voters={voters} cuts={planned ?? cut} isPlanned={planned !== null} />
+        <GroupsInput members={ids} onPlan={setPlanned} />
+        <QuorumSummary voters={voters} cuts={planned ?? cut} isPlanned={planned !== null} />
         {planned !== null && (
           <div className="flex gap-2">
             <Button
@@ -86,12 +86,12 @@ export function LinksPart() {
             >
               {t('links.apply')}
             </Button>
-            <Button onClick={() => plan(null)}>{t('common.cancel')}</Button>
+            <Button onClick={() => setPlanned(null)}>{t('common.cancel')}</Button>
           </div>
         )}
         {planned === null && cut.size > 0 && (
           <Button changes className="self-start" disabled={isBusy} onClick={() => void apply(new Set())}>
-            {t('links.joinAll')}
+            {t('links.healAll')}
           </Button>
         )}
         {cutting.state.kind === 'failed' && (
@@ -117,7 +117,7 @@ function GroupsInput(props: {
     <Field
       label={t('links.groups')}
       help={t('links.groupsHelp')}
-      complaint={complaintAbout(t, parsed)}
+      complaint={validationError(t, parsed)}
       control={(ids) => (
         <TextInput
           {...ids}
@@ -136,7 +136,7 @@ function GroupsInput(props: {
   );
 }
 
-function complaintAbout(t: Translate, parsed: ParsedGroups): string | null {
+function validationError(t: Translate, parsed: ParsedGroups): string | null {
   switch (parsed.kind) {
     case 'unreadable':
       return t('links.unreadable');
@@ -150,7 +150,7 @@ function complaintAbout(t: Translate, parsed: ParsedGroups): string | null {
 }
 
 /** Shows which voters can still reach a quorum with these cuts. */
-function Outlook(props: {
+function QuorumSummary(props: {
   readonly voters: readonly number[];
   readonly cuts: Cuts;
   readonly isPlanned: boolean;
@@ -158,12 +158,12 @@ function Outlook(props: {
   const t = useTranslate();
   const { voters, cuts } = props;
   const leaders = possibleLeaders(voters, cuts);
-  if (cuts.size === 0) return <p role="status">{t('links.whole')}</p>;
+  if (cuts.size === 0) return <p role="status">{t('links.noneCut')}</p>;
   return (
     <p role="status">
       {t(props.isPlanned ? 'links.willCutCount' : 'links.cutCount', { count: cuts.size })}{' '}
       <span className={leaders.length === 0 ? 'font-medium text-bad' : 'text-ink-2'}>
-        {leaders.length === 0 ? t('links.nobodyLeads') : t('links.canLead', { members: leaders.join(', ') })}
+        {leaders.length === 0 ? t('links.noQuorum') : t('links.canLead', { members: leaders.join(', ') })}
       </span>
     </p>
   );

@@ -27,7 +27,7 @@ export interface ScheduleDraft {
 
 export const emptySchedule: ScheduleDraft = { steps: [], pause: '30', rounds: '3' };
 
-export function SchedulePart(props: {
+export function ScheduleTab(props: {
   readonly draft: ScheduleDraft;
   readonly onChange: (draft: ScheduleDraft) => void;
 }) {
@@ -102,28 +102,28 @@ function Progress({ view, onEnd }: { readonly view: ScheduleView; readonly onEnd
 function Steps(props: {
   readonly steps: readonly FaultRequest[];
   readonly current: number | null;
-  readonly onRemove?: (at: number) => void;
+  readonly onRemove?: (position: number) => void;
 }) {
   const t = useTranslate();
   const { span } = useFormats();
   return (
     <ol className="mt-2 flex flex-col gap-1">
-      {props.steps.map((request, at) => (
+      {props.steps.map((request, position) => (
         <li
           // biome-ignore lint/suspicious/noArrayIndexKey: steps can be identical, so only the index is unique.
-          key={at}
-          {...(props.current === at ? { 'aria-current': 'step' } : {})}
+          key={position}
+          {...(props.current === position ? { 'aria-current': 'step' } : {})}
           className={classNames(
             'flex items-center gap-2 rounded-md px-2 py-1',
-            props.current === at ? 'bg-bad-soft font-medium' : 'bg-sunken',
+            props.current === position ? 'bg-bad-soft font-medium' : 'bg-sunken',
           )}
         >
-          <span className="w-4 text-right text-xs text-ink-3">{at + 1}</span>
+          <span className="w-4 text-right text-xs text-ink-3">{position + 1}</span>
           {t(faultNames[request.fault.kind])}
           <span className="text-xs text-ink-2">→ {request.target}</span>
           <span className="ml-auto text-xs text-ink-2">{span(request.durationMs ?? 0)}</span>
           {props.onRemove !== undefined && (
-            <IconButton label={t('schedule.remove')} onClick={() => props.onRemove?.(at)}>
+            <IconButton label={t('schedule.remove')} onClick={() => props.onRemove?.(position)}>
               <Trash2 size="0.875rem" aria-hidden />
             </IconButton>
           )}
@@ -164,7 +164,9 @@ function Setup(props: {
       <Steps
         steps={draft.steps}
         current={null}
-        onRemove={(at) => onChange({ ...draft, steps: draft.steps.filter((_, index) => index !== at) })}
+        onRemove={(position) =>
+          onChange({ ...draft, steps: draft.steps.filter((_, index) => index !== position) })
+        }
       />
       <div className="mt-3 flex flex-wrap items-start gap-3">
         <Field
@@ -204,7 +206,7 @@ function Setup(props: {
           {t('schedule.start')}
         </Button>
       </div>
-      {!parsed.success && <p className="text-xs text-bad">{t('schedule.wrong')}</p>}
+      {!parsed.success && <p className="text-xs text-bad">{t('schedule.invalid')}</p>}
       {starting.state.kind === 'failed' && (
         <div role="alert" className="text-bad">
           <FailureText failure={starting.state.failure} />

@@ -4,7 +4,14 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Field, Select, TextInput } from '../../ui/field.tsx';
 import { useFormats } from '../use-formats.ts';
-import { choiceLabels, fieldLabel, isShare, readValue, shownValue, unitOf } from './field-words.ts';
+import {
+  choiceLabels,
+  fieldLabel,
+  formatFieldValue,
+  isFraction,
+  parseFieldValue,
+  unitOf,
+} from './field-words.ts';
 import { TargetPicker } from './target-picker.tsx';
 
 type Value = string | number | boolean | null;
@@ -12,12 +19,12 @@ type Value = string | number | boolean | null;
 export function SettingInput(props: {
   readonly field: FaultField;
   readonly value: Value;
-  readonly isWrong: boolean;
+  readonly isInvalid: boolean;
   readonly onChange: (value: Value) => void;
 }) {
   const t = useTranslate();
-  const { field, value, isWrong, onChange } = props;
-  const bounds = useBounds(field);
+  const { field, value, isInvalid, onChange } = props;
+  const rangeHint = useRangeHint(field);
   const label = t(fieldLabel(field));
   if (field.type === 'flag')
     return (
@@ -29,15 +36,15 @@ export function SettingInput(props: {
   return (
     <Field
       label={label}
-      complaint={isWrong ? bounds : null}
-      help={bounds}
+      complaint={isInvalid ? rangeHint : null}
+      help={rangeHint}
       control={(ids) => {
         if (field.type === 'members')
           return (
             <TargetPicker
               id={ids.id}
               value={String(value ?? '')}
-              nobody={t('faults.everybody')}
+              emptyLabel={t('faults.allPeers')}
               onChange={(target) => onChange(target === '' ? null : target)}
             />
           );
@@ -56,10 +63,10 @@ export function SettingInput(props: {
             <TextInput
               {...ids}
               inputMode={field.type === 'number' ? 'decimal' : 'text'}
-              value={shownValue(field, value)}
+              value={formatFieldValue(field, value)}
               placeholder={field.isOptional ? t('common.none') : ''}
-              aria-invalid={isWrong}
-              onChange={({ target }) => onChange(readValue(field, target.value))}
+              aria-invalid={isInvalid}
+              onChange={({ target }) => onChange(parseFieldValue(field, target.value))}
               className="w-full min-w-0"
             />
             {unit !== null && <span className="text-xs text-ink-3">{unit}</span>}
@@ -70,12 +77,12 @@ export function SettingInput(props: {
   );
 }
 
-function useBounds(field: FaultField): string {
+function useRangeHint(field: FaultField): string {
   const t = useTranslate();
   const { count, span } = useFormats();
   const { min, max, type, name } = field;
   if (type !== 'number') return '';
-  if (isShare(field)) return t('faults.between', { min: 0, max: 100 });
+  if (isFraction(field)) return t('faults.between', { min: 0, max: 100 });
   if (min !== null && max !== null && name.endsWith('Ms'))
     return t('faults.between', { min: count(min), max: span(max) });
   if (min !== null && max !== null) return t('faults.between', { min: count(min), max: count(max) });

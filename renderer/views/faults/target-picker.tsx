@@ -18,55 +18,57 @@ const roles: Readonly<Record<string, LabelKey>> = {
 };
 
 /** Selectors that only the CLI creates, such as `random:2`, are not ID lists and are kept unchanged. */
-const isNamed = (target: string) => /^[\d,]*$/.test(target);
+const isIdList = (target: string) => /^[\d,]*$/.test(target);
 
 export function TargetPicker(props: {
   readonly id: string;
   readonly value: string;
   /** Label of the empty selection. If omitted, a target is required. */
-  readonly nobody?: string;
+  readonly emptyLabel?: string;
   readonly onChange: (target: string) => void;
 }) {
   const t = useTranslate();
   const members = useSelect(selectMembers).map(({ id }) => id);
-  const named = isNamed(props.value) ? props.value.split(',').filter(Boolean).map(Number) : [];
-  const isByName = props.value !== '' && isNamed(props.value);
+  const selectedIds = isIdList(props.value) ? props.value.split(',').filter(Boolean).map(Number) : [];
+  const isById = props.value !== '' && isIdList(props.value);
   const toggle = (id: number) => {
-    const next = named.includes(id) ? named.filter((one) => one !== id) : [...named, id];
+    const next = selectedIds.includes(id)
+      ? selectedIds.filter((other) => other !== id)
+      : [...selectedIds, id];
     if (next.length > 0) props.onChange(next.sort((a, b) => a - b).join(','));
-    else if (props.nobody !== undefined) props.onChange('');
+    else if (props.emptyLabel !== undefined) props.onChange('');
   };
   return (
     <div className="flex flex-wrap items-center gap-1.5">
       <Select
         id={props.id}
-        value={isByName ? 'named' : props.value}
+        value={isById ? 'named' : props.value}
         onChange={({ target }) =>
           props.onChange(target.value === 'named' ? String(members[0] ?? 1) : target.value)
         }
       >
-        {props.nobody !== undefined && <option value="">{props.nobody}</option>}
+        {props.emptyLabel !== undefined && <option value="">{props.emptyLabel}</option>}
         {Object.entries(roles).map(([role, label]) => (
           <option key={role} value={role}>
             {t(label)}
           </option>
         ))}
-        {props.value !== '' && !isByName && roles[props.value] === undefined && (
+        {props.value !== '' && !isById && roles[props.value] === undefined && (
           <option value={props.value}>{props.value}</option>
         )}
         <option value="named">{t('faults.target.named')}</option>
       </Select>
-      {isByName &&
+      {isById &&
         members.map((id) => (
           <button
             key={id}
             type="button"
-            aria-pressed={named.includes(id)}
+            aria-pressed={selectedIds.includes(id)}
             aria-label={t('common.member', { id })}
             onClick={() => toggle(id)}
             className={classNames(
               'flex size-7 items-center justify-center rounded-md border text-sm font-semibold',
-              named.includes(id)
+              selectedIds.includes(id)
                 ? 'border-accent bg-accent text-on-accent'
                 : 'border-line bg-surface text-ink-2 hover:border-line-strong',
             )}

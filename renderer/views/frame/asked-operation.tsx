@@ -3,9 +3,9 @@ import { useRef } from 'react';
 import { selectMembers } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
-import { LaterChange, LaterConfirmation } from '../overview/later-dialogs.tsx';
+import { LazyChangeDialog, LazyConfirmOperation } from '../overview/later-dialogs.tsx';
 
-export function AskedOperation() {
+export function PendingOperationDialog() {
   const { tell } = useOperations();
   const asked = useSelect((state) => state.frame.asked);
   const members = useSelect(selectMembers);
@@ -17,7 +17,11 @@ export function AskedOperation() {
   const onClose = () => tell({ kind: 'frame.changed', change: { asked: null } });
   if (operation === 'replace')
     return (
-      <LaterChange change={{ kind: 'replace', member: member.id }} returnTo={returnTo} onClose={onClose} />
+      <LazyChangeDialog
+        change={{ kind: 'replace', member: member.id }}
+        returnTo={returnTo}
+        onClose={onClose}
+      />
     );
   if (
     operation === 'start' ||
@@ -27,5 +31,5 @@ export function AskedOperation() {
     operation === 'snapshot'
   )
     return null;
-  return <LaterConfirmation operation={operation} member={member} returnTo={returnTo} onClose={onClose} />;
+  return <LazyConfirmOperation operation={operation} member={member} returnTo={returnTo} onClose={onClose} />;
 }

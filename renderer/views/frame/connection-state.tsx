@@ -10,9 +10,9 @@ import { Popover } from '../../ui/popover.tsx';
 import { CodeText } from '../code-text.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { WaysOn } from './ways-on.tsx';
+import { SwitchEnsembleButtons } from './ways-on.tsx';
 
-const looks = {
+const styles = {
   connected: { icon: Cable, color: 'text-ok', label: 'connection.connected' },
   reconnecting: { icon: Unplug, color: 'text-bad', label: 'connection.lost' },
   connecting: { icon: PlugZap, color: 'text-ink-3', label: 'connection.connecting' },
@@ -25,7 +25,7 @@ export function ConnectionState() {
     icon: Icon,
     color,
     label,
-  } = kind === 'connected' || kind === 'reconnecting' ? looks[kind] : looks.connecting;
+  } = kind === 'connected' || kind === 'reconnecting' ? styles[kind] : styles.connecting;
   return (
     <Popover
       label={t('connection.title')}
@@ -54,7 +54,7 @@ function History() {
   const ageOf = useAge();
   const { span, dateTime } = useFormats();
   const { facts, connectedAtMs, outages, lastOutage, gaps, lastGapAtMs } = useSelect((state) => state.run);
-  if (facts === null) return <p>{t('connection.nothing')}</p>;
+  if (facts === null) return <p>{t('connection.notConnected')}</p>;
   const outage =
     lastOutage === null
       ? t('common.none')
@@ -71,7 +71,7 @@ function History() {
         ...(facts.purpose === 'foreign'
           ? []
           : [{ name: t('connection.dataFolder'), value: facts.dataFolder, mono: true }]),
-        { name: t('connection.lostBefore'), value: outage },
+        { name: t('connection.disconnections'), value: outage },
         {
           name: t('connection.gaps'),
           value:
@@ -84,9 +84,9 @@ function History() {
   );
 }
 
-const backShownMs = 8_000;
+const reconnectedBannerMs = 8_000;
 /** A killed instance sends no shutdown notice. After this long, offer to switch to another ensemble. */
-const overMs = 5_000;
+const presumedStoppedMs = 5_000;
 
 export function ConnectionBanner() {
   const t = useTranslate();
@@ -96,32 +96,38 @@ export function ConnectionBanner() {
   const lastOutage = useSelect((state) => state.run.lastOutage);
   const purpose = useSelect((state) => state.run.facts?.purpose ?? null);
   const nowMs = useSelect(selectNow);
-  if (connection.kind === 'connected' && lastOutage !== null && nowMs - lastOutage.toMs < backShownMs) {
+  if (
+    connection.kind === 'connected' &&
+    lastOutage !== null &&
+    nowMs - lastOutage.toMs < reconnectedBannerMs
+  ) {
     const age = span(lastOutage.toMs - lastOutage.fromMs);
     return (
       <Banner tone="info">
-        {lastOutage.anotherRun ? t('connection.anotherRun', { age }) : t('connection.back', { age })}
+        {lastOutage.anotherRun
+          ? t('connection.instanceRestarted', { age })
+          : t('connection.reconnected', { age })}
       </Banner>
     );
   }
   if (connection.kind !== 'reconnecting') return null;
   const { closing, sinceMs, retryAtMs } = connection;
   const age = span(nowMs - sinceMs);
-  const mayBeOver = closing || nowMs - sinceMs > overMs;
+  const mayHaveStopped = closing || nowMs - sinceMs > presumedStoppedMs;
   if (closing && (purpose === 'drill' || purpose === 'foreign'))
     return (
-      <Banner tone="info" action={<WaysOn />}>
-        {purpose === 'drill' ? t('ensembles.drillGone', { age }) : t('foreign.closed', { age })}
+      <Banner tone="info" action={<SwitchEnsembleButtons />}>
+        {purpose === 'drill' ? t('ensembles.drillEnded', { age }) : t('foreign.closed', { age })}
       </Banner>
     );
-  const lost = hasView
+  const message = hasView
     ? closing
       ? t('connection.closing', { age })
       : t('connection.stale', { age })
-    : t('connection.nothing');
+    : t('connection.notConnected');
   return (
-    <Banner tone="bad" action={mayBeOver && <WaysOn />}>
-      {lost}{' '}
+    <Banner tone="bad" action={mayHaveStopped && <SwitchEnsembleButtons />}>
+      {message}{' '}
       {closing ? (
         <CodeText text={t('connection.startAgain')} />
       ) : (

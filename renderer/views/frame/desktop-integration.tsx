@@ -10,7 +10,7 @@ import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { resultLabels } from '../drills/run-words.ts';
 import { useOperations } from '../operations-context.tsx';
-import { foreignHealthSentence, shortHealthSentence } from './health-words.ts';
+import { foreignHealthSentence, formatShortHealth } from './health-words.ts';
 
 /** A health level must last this long, so that an election or a restart causes no notification. */
 const healthStableMs = 1_500;
@@ -50,7 +50,7 @@ function useHealthNotification(): void {
   const body = useSelect((state) => {
     if (state.foreign !== null) return foreignHealthSentence(t, state.foreign);
     const health = selectEnsemble(state)?.health;
-    return health === undefined ? '' : shortHealthSentence(t, health);
+    return health === undefined ? '' : formatShortHealth(t, health);
   });
   const notified = useRef('healthy');
   const notify = useEffectEvent(() => {

@@ -3,25 +3,25 @@ import { Flag } from 'lucide-react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { drillOf, useNeighbours } from './use-neighbours.ts';
+import { drillIdOfRun, useNeighbours } from './use-neighbours.ts';
 
-export function DrillsElsewhere() {
+export function RunningDrillLink() {
   const t = useTranslate();
   const { others, goTo } = useNeighbours();
   // Hidden if this console already shows a drill.
-  const speaksOfDrill = useSelect(
+  const showsDrill = useSelect(
     (state) =>
       state.run.facts?.purpose === 'drill' || (state.drill !== null && state.drill.phase !== 'finished'),
   );
   const running = others.find(({ drill }) => drill !== null);
-  if (speaksOfDrill || running?.drill === undefined || running.drill === null) return null;
+  if (showsDrill || running?.drill === undefined || running.drill === null) return null;
   return (
     <Button
       icon={<Flag size="0.875rem" aria-hidden />}
       className="shrink-0 border-accent"
       onClick={() => goTo(running)}
     >
-      {t('ensembles.drillRuns', { drill: drillOf(running.drill) })}
+      {t('ensembles.drillRunning', { drill: drillIdOfRun(running.drill) })}
     </Button>
   );
 }

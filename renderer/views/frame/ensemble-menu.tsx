@@ -12,7 +12,7 @@ import { useConnections } from '../connections/use-connections.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { healthLooks } from './health-looks.ts';
-import { shortHealthSentence } from './health-words.ts';
+import { formatShortHealth } from './health-words.ts';
 import { useNeighbours, useTitle } from './use-neighbours.ts';
 
 export function EnsembleMenu() {
@@ -37,7 +37,7 @@ export function EnsembleMenu() {
     >
       <MenuHeading>{t('ensembles.running')}</MenuHeading>
       {instances.map((instance) => (
-        <Line
+        <InstanceItem
           key={instance.dataFolder}
           instance={instance}
           title={titleOf(instance, instances)}
@@ -46,16 +46,16 @@ export function EnsembleMenu() {
       ))}
       {instances.length === 0 && (
         <p className="px-2 pb-1.5 text-xs text-ink-3">
-          <CodeText text={t('ensembles.noneRuns')} />
+          <CodeText text={t('ensembles.noneRunning')} />
         </p>
       )}
       <MenuSeparator />
-      <Elsewhere />
+      <RemoteConnections />
     </Menu>
   );
 }
 
-function Elsewhere() {
+function RemoteConnections() {
   const t = useTranslate();
   const { tell } = useOperations();
   const { saved, goTo } = useConnections();
@@ -92,7 +92,7 @@ function Elsewhere() {
   );
 }
 
-function Line(props: {
+function InstanceItem(props: {
   readonly instance: RunningInstance;
   readonly title: string;
   readonly onChoose: () => void;
@@ -100,13 +100,13 @@ function Line(props: {
   const t = useTranslate();
   const ageOf = useAge();
   const { dataFolder, startedAtMs, isAsked, health } = props.instance;
-  const look = health === null ? null : healthLooks[health.level];
-  const Icon = look?.icon ?? CircleHelp;
+  const style = health === null ? null : healthLooks[health.level];
+  const Icon = style?.icon ?? CircleHelp;
   return (
     <MenuItem
-      icon={<Icon size="1rem" className={look?.ink ?? 'text-ink-3'} aria-hidden />}
+      icon={<Icon size="1rem" className={style?.ink ?? 'text-ink-3'} aria-hidden />}
       label={props.title}
-      hint={health === null ? t('ensembles.silent') : shortHealthSentence(t, health)}
+      hint={health === null ? t('ensembles.unresponsive') : formatShortHealth(t, health)}
       detail={t('ensembles.detail', { folder: dataFolder, age: ageOf(startedAtMs) })}
       mark={isAsked && <Check size="0.875rem" aria-label={t('ensembles.shown')} />}
       onSelect={() => {

@@ -13,16 +13,16 @@ import { Popover } from '../../ui/popover.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { faultLabel } from '../timeline/fault-words.ts';
 import { type GivenCommand, useCommand } from '../use-command.ts';
-import { HealProof } from './heal-proof.tsx';
-import { type Broken, useBroken } from './use-broken.ts';
+import { HealResult } from './heal-proof.tsx';
+import { type ActiveFaultState, useActiveFaults } from './use-broken.ts';
 
 export function FaultsChip() {
   const t = useTranslate();
-  const broken = useBroken();
+  const active = useActiveFaults();
   const healing = useCommand('fault.heal');
   const blocked = useBlocked();
   const [open, setOpen] = useState(false);
-  const count = broken.faults.length + broken.cuts;
+  const count = active.faults.length + active.cuts;
   const isIdle = healing.state.kind === 'idle';
   // After healing, stay visible until the report is closed.
   if (count === 0 && (isIdle || !open)) return null;
@@ -33,7 +33,7 @@ export function FaultsChip() {
   return (
     <div className="flex h-7 shrink-0 items-center overflow-hidden rounded-md bg-bad-soft text-bad">
       <Popover
-        label={t('broken.title')}
+        label={t('activeFaults.title')}
         open={open}
         onOpenChange={(next) => {
           setOpen(next);
@@ -42,16 +42,16 @@ export function FaultsChip() {
         trigger={
           <button
             type="button"
-            aria-label={t('broken.count', { count })}
+            aria-label={t('activeFaults.count', { count })}
             className="flex h-full items-center gap-1.5 px-2 font-medium whitespace-nowrap -outline-offset-2 hover:brightness-97"
           >
             <Zap size="1rem" aria-hidden />
             {count}
-            <span className="max-2xl:hidden">{t('broken.active', { count })}</span>
+            <span className="max-2xl:hidden">{t('activeFaults.active', { count })}</span>
           </button>
         }
       >
-        <Details broken={broken} healing={healing} onHeal={heal} />
+        <Details active={active} healing={healing} onHeal={heal} />
       </Popover>
       <button
         type="button"
@@ -67,12 +67,12 @@ export function FaultsChip() {
 }
 
 function Details(props: {
-  readonly broken: Broken;
+  readonly active: ActiveFaultState;
   readonly healing: GivenCommand<'fault.heal'>;
   readonly onHeal: () => void;
 }) {
   const t = useTranslate();
-  const { faults, cuts } = props.broken;
+  const { faults, cuts } = props.active;
   const { state } = props.healing;
   return (
     <div className="flex flex-col gap-2">
@@ -86,10 +86,10 @@ function Details(props: {
       {cuts > 0 && <p>{t('broken.cuts', { count: cuts })}</p>}
       {state.kind === 'running' && (
         <p role="status" className="text-ink-2">
-          {t('broken.healing')}
+          {t('activeFaults.healing')}
         </p>
       )}
-      {state.kind === 'done' && <HealProof report={state.value} />}
+      {state.kind === 'done' && <HealResult report={state.value} />}
       {state.kind === 'failed' && (
         <div role="alert">
           <FailureText failure={state.failure} />
@@ -97,7 +97,7 @@ function Details(props: {
       )}
       <div className="flex items-center justify-between gap-3">
         <a href={routeHash(entryRoutes.faults)} className="text-accent underline underline-offset-2">
-          {t('broken.toFaults')}
+          {t('activeFaults.toFaults')}
         </a>
         {state.kind !== 'running' && faults.length + cuts > 0 && (
           <Button changes tone="danger" onClick={props.onHeal}>
@@ -116,13 +116,13 @@ function FaultRow({ fault }: { readonly fault: FaultRecord }) {
   return (
     <li className="flex items-baseline justify-between gap-4">
       <span>
-        {t('broken.fault', { fault: faultLabel(t, request.fault.kind), members: members.join(', ') })}
-        {state === 'stuck' && <span className="font-medium text-bad"> {t('broken.isStuck')}</span>}
+        {t('activeFaults.fault', { fault: faultLabel(t, request.fault.kind), members: members.join(', ') })}
+        {state === 'stuck' && <span className="font-medium text-bad"> {t('activeFaults.isStuck')}</span>}
       </span>
       <span className="text-xs whitespace-nowrap text-ink-3">
         {endsAtMs === null
-          ? t('broken.since', { span: stopwatch(nowMs - injectedAtMs) })
-          : t('broken.ends', { span: stopwatch(endsAtMs - nowMs) })}
+          ? t('activeFaults.since', { span: stopwatch(nowMs - injectedAtMs) })
+          : t('activeFaults.ends', { span: stopwatch(endsAtMs - nowMs) })}
       </span>
     </li>
   );

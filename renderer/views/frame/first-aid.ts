@@ -5,7 +5,7 @@ import type { LabelKey } from '../../i18n/translate.ts';
 import type { MemberOperation } from '../../store/operation.ts';
 import { entryRoutes, type Route } from '../../store/route.ts';
 
-export interface FirstAid {
+export interface RecommendedAction {
   readonly advice: LabelKey;
   /** One-click fix, or null if the finding needs manual work or resolves with time. */
   readonly operation: { readonly operation: MemberOperation; readonly member: number } | null;
@@ -14,42 +14,43 @@ export interface FirstAid {
 }
 
 /** Considers overall `health`: once a majority of data directories is lost, only a recovery helps. */
-export function firstAidFor(reason: HealthReason, health: Health): FirstAid {
+export function recommendActionFor(reason: HealthReason, health: Health): RecommendedAction {
   const { aid, left } = lossesOf(health);
   const isLost = reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isMixedUp(reason));
-  if (aid !== null && isLost) return look(left === 0 ? 'aid.refound' : 'aid.recover', entryRoutes.recovery);
+  if (aid !== null && isLost)
+    return withRoute(left === 0 ? 'advice.rebuild' : 'advice.recover', entryRoutes.recovery);
   switch (reason.kind) {
     case 'noQuorum':
-      return advise('aid.noQuorum');
+      return adviceOnly('advice.noQuorum');
     case 'noLeader':
-      return advise('aid.noLeader');
+      return adviceOnly('advice.noLeader');
     case 'electionStorm':
-      return look('aid.electionStorm', entryRoutes.settings);
+      return withRoute('advice.electionStorm', entryRoutes.settings);
     case 'partitioned':
-      return advise('aid.partitioned');
+      return adviceOnly('advice.partitioned');
     case 'linkCut':
     case 'linkDead':
     case 'linkLossy':
     case 'linkSlow':
-      return advise('aid.link');
+      return adviceOnly('advice.link');
     case 'voterUnknown':
-      return advise('aid.voterUnknown');
+      return adviceOnly('advice.voterUnknown');
     case 'removedKnocks':
-      return advise('aid.removedKnocks');
+      return adviceOnly('advice.removedStillRunning');
     case 'overload':
-      return look('aid.overload', entryRoutes.sessions);
+      return withRoute('advice.overload', entryRoutes.sessions);
     case 'sessionsExpiring':
-      return look('aid.sessionsExpiring', entryRoutes.sessions);
+      return withRoute('advice.sessionsExpiring', entryRoutes.sessions);
     case 'znodesGone':
-      return look('aid.znodesGone', {
+      return withRoute('advice.znodesGone', {
         screen: 'backups',
         backup: null,
         restoring: { path: '/', before: null },
       });
     case 'evenVoters':
-      return advise('aid.evenVoters');
+      return adviceOnly('advice.evenVoters');
     default:
-      return aidForMember(reason);
+      return recommendForMember(reason);
   }
 }
 
@@ -58,9 +59,9 @@ type MemberReason = Exclude<
   { kind: 'voterUnknown' | 'removedKnocks' | 'overload' }
 >;
 
-function aidForMember(reason: MemberReason): FirstAid {
+function recommendForMember(reason: MemberReason): RecommendedAction {
   const { member } = reason;
-  const act = (advice: LabelKey, operation: MemberOperation): FirstAid => ({
+  const withOperation = (advice: LabelKey, operation: MemberOperation): RecommendedAction => ({
     advice,
     operation: { operation, member },
     route: null,
@@ -68,46 +69,50 @@ function aidForMember(reason: MemberReason): FirstAid {
   switch (reason.kind) {
     case 'memberDown':
       return reason.state === 'stopped' || reason.state === 'crashed'
-        ? act('aid.start', 'start')
-        : advise('aid.wait');
+        ? withOperation('advice.start', 'start')
+        : adviceOnly('advice.wait');
     case 'crashLoop':
-      return act('aid.crashLoop', 'start');
+      return withOperation('advice.crashLoop', 'start');
     case 'directoryRefused':
-      return isMixedUp(reason) ? advise('aid.mixedUp') : act('aid.directoryRefused', 'replace');
+      return isMixedUp(reason)
+        ? adviceOnly('advice.directoryMismatch')
+        : withOperation('advice.directoryRefused', 'replace');
     case 'memberPaused':
-      return act('aid.resume', 'resume');
+      return withOperation('advice.resume', 'resume');
     case 'memberSilent':
     case 'applyStalled':
-      return act('aid.restart', 'restart');
+      return withOperation('advice.restart', 'restart');
     case 'restartPending':
-      return act('aid.restartPending', 'restart');
+      return withOperation('advice.restartPending', 'restart');
     case 'diverged':
-      return reason.majority.length === 0 ? advise('aid.divergedNobody') : act('aid.replace', 'replace');
+      return reason.majority.length === 0
+        ? adviceOnly('advice.divergedNoMajority')
+        : withOperation('advice.replace', 'replace');
     case 'memberFenced':
     case 'memberLost':
-      return act('aid.replace', 'replace');
+      return withOperation('advice.replace', 'replace');
     default:
-      return advise(words[reason.kind === 'diskTrouble' ? reason.disk : reason.kind]);
+      return adviceOnly(adviceKeys[reason.kind === 'diskTrouble' ? reason.disk : reason.kind]);
   }
 }
 
 /** Advice for findings that have no one-click fix. */
-const words = {
-  starved: 'aid.starved',
-  memberLagging: 'aid.catchUp',
-  memberRepairing: 'aid.catchUp',
-  full: 'aid.diskFull',
-  failing: 'aid.diskFailing',
-  slowDisk: 'aid.slowDisk',
-  clockOff: 'aid.clockOff',
-  changeUnfinished: 'aid.changeUnfinished',
-  learnerWaits: 'aid.learnerWaits',
+const adviceKeys = {
+  starved: 'advice.starved',
+  memberLagging: 'advice.catchUp',
+  memberRepairing: 'advice.catchUp',
+  full: 'advice.diskFull',
+  failing: 'advice.diskFailing',
+  slowDisk: 'advice.slowDisk',
+  clockOff: 'advice.clockOff',
+  changeUnfinished: 'advice.changeUnfinished',
+  learnerWaits: 'advice.learnerWaits',
 } as const satisfies Readonly<Record<string, LabelKey>>;
 
-function advise(advice: LabelKey): FirstAid {
+function adviceOnly(advice: LabelKey): RecommendedAction {
   return { advice, operation: null, route: null };
 }
 
-function look(advice: LabelKey, route: Route): FirstAid {
+function withRoute(advice: LabelKey, route: Route): RecommendedAction {
   return { advice, operation: null, route };
 }

@@ -15,10 +15,10 @@ export function FrameShortcuts() {
   useShortcut('everywhere.shortcuts', () => tell({ kind: 'shortcuts.toggled', open: !open }));
   useShortcut('everywhere.palette', () => tell({ kind: 'frame.changed', change: { palette: true } }));
   useShortcut('everywhere.timeline', () => prefer({ timelineOpen: !timelineOpen }));
-  return screens.map((screen) => <Way key={screen} to={screen} />);
+  return screens.map((screen) => <ScreenShortcut key={screen} to={screen} />);
 }
 
-function Way({ to }: { readonly to: Screen }) {
+function ScreenShortcut({ to }: { readonly to: Screen }) {
   const { go } = useOperations();
   const entry = useEntry();
   useShortcut(`go.${to}` satisfies ShortcutName, () => go(entry(to)));

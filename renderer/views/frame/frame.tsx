@@ -8,12 +8,12 @@ import { Message } from '../../ui/message.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
 import { Timeline } from '../timeline/timeline.tsx';
 import { useCan } from '../use-can.ts';
-import { AskedOperation } from './asked-operation.tsx';
+import { PendingOperationDialog } from './asked-operation.tsx';
 import { ConnectionBanner } from './connection-state.tsx';
 import { FrameShortcuts } from './frame-shortcuts.tsx';
-import { LaterParts } from './later-parts.tsx';
+import { LazyOverlays } from './later-parts.tsx';
 import { Notices } from './notices.tsx';
-import { PurposeLine } from './purpose-mark.tsx';
+import { EnsembleStripe } from './purpose-mark.tsx';
 import { Rail } from './rail.tsx';
 import { screens } from './screens.ts';
 import { TopBar } from './top-bar.tsx';
@@ -31,7 +31,7 @@ export function Frame() {
   const main = useRef<HTMLElement>(null);
   const palette = useSelect((state) => state.frame.palette);
   const Palette = usePalette();
-  const runsHere = useCan('members');
+  const isLocal = useCan('members');
   const runbook = useSelect((state) => state.frame.runbook);
   return (
     <div className="flex h-dvh flex-col">
@@ -42,7 +42,7 @@ export function Frame() {
       >
         {t('app.skipToMain')}
       </button>
-      <PurposeLine />
+      <EnsembleStripe />
       <TopBar />
       <div className="flex min-h-0 grow">
         <Rail />
@@ -51,15 +51,15 @@ export function Frame() {
           <main ref={main} id="main" tabIndex={-1} className="min-h-0 grow overflow-auto focus:outline-none">
             <CurrentScreen />
           </main>
-          {runsHere && <Timeline />}
+          {isLocal && <Timeline />}
         </div>
         <Suspense fallback={null}>{runbook !== null && <RunbookPanel />}</Suspense>
         <DrillDock />
       </div>
       <Notices />
       <FrameShortcuts />
-      <AskedOperation />
-      <LaterParts />
+      <PendingOperationDialog />
+      <LazyOverlays />
       {palette && Palette !== null && <Palette />}
     </div>
   );
@@ -75,13 +75,13 @@ function usePalette(): ComponentType | null {
 function CurrentScreen() {
   const t = useTranslate();
   const { screen } = useSelect(selectRoute);
-  const known = useSelect(selectAbilities).screens;
-  const isForeign = !useCan('members');
-  const { component: Own } = screens[screen];
-  const Screen = isForeign && screen === 'overview' ? ForeignOverview : Own;
+  const available = useSelect(selectAbilities).screens;
+  const isRemote = !useCan('members');
+  const { component: LocalScreen } = screens[screen];
+  const Screen = isRemote && screen === 'overview' ? ForeignOverview : LocalScreen;
   return (
     <Suspense fallback={<Message kind="waiting" title={t('app.opening')} />}>
-      {known.includes(screen) ? <Screen /> : <AbsentScreen screen={screen} />}
+      {available.includes(screen) ? <Screen /> : <AbsentScreen screen={screen} />}
     </Suspense>
   );
 }

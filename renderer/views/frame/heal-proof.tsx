@@ -5,11 +5,11 @@ import type { DisplayText } from '../../../cluster/base/i18n/message.ts';
 import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
 
-export function HealProof({ report }: { readonly report: HealReport }) {
+export function HealResult({ report }: { readonly report: HealReport }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const felt = report.probes.filter(({ ok }) => !ok);
-  const isClean = felt.length === 0 && report.stuck.length === 0;
+  const failedProbes = report.probes.filter(({ ok }) => !ok);
+  const isClean = failedProbes.length === 0 && report.stuck.length === 0;
   const Icon = isClean ? CircleCheck : CircleAlert;
   return (
     <div role="status" className="flex gap-2">
@@ -17,16 +17,16 @@ export function HealProof({ report }: { readonly report: HealReport }) {
       <div className="min-w-0">
         <p className="font-medium">
           {isClean
-            ? t('broken.healed', { count: report.healed.length })
-            : t('broken.stillFelt', { count: felt.length + report.stuck.length })}
+            ? t('activeFaults.healed', { count: report.healed.length })
+            : t('activeFaults.problemsRemain', { count: failedProbes.length + report.stuck.length })}
         </p>
-        <p className="text-ink-2">{t('broken.proof', { count: report.probes.length })}</p>
+        <p className="text-ink-2">{t('activeFaults.checks', { count: report.probes.length })}</p>
         <ul className="mt-1 flex flex-col gap-1">
           {report.stuck.map(({ id, reason }) => (
-            <Remains key={id} what={t('broken.stuck', { id })} found={reason} />
+            <RemainingProblem key={id} what={t('activeFaults.stuck', { id })} found={reason} />
           ))}
-          {felt.map(({ what, found }) => (
-            <Remains key={String(what)} what={localize(what)} found={found} />
+          {failedProbes.map(({ what, found }) => (
+            <RemainingProblem key={String(what)} what={localize(what)} found={found} />
           ))}
         </ul>
       </div>
@@ -34,7 +34,7 @@ export function HealProof({ report }: { readonly report: HealReport }) {
   );
 }
 
-function Remains(props: { readonly what: string; readonly found: DisplayText }) {
+function RemainingProblem(props: { readonly what: string; readonly found: DisplayText }) {
   return (
     <li>
       {props.what}{' '}

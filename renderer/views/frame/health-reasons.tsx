@@ -12,8 +12,8 @@ import { Button } from '../../ui/button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useOperate } from '../use-operate.ts';
-import { firstAidFor } from './first-aid.ts';
-import { reasonRoute, reasonSentence } from './health-words.ts';
+import { recommendActionFor } from './first-aid.ts';
+import { formatHealthReason, reasonRoute } from './health-words.ts';
 import { memberSentences } from './operation-words.ts';
 import { screenLabels } from './screen-labels.ts';
 
@@ -54,14 +54,14 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
   const operate = useOperate();
   const { tell } = useOperations();
   const nowMs = useSelect(selectNow);
-  const { advice, operation, route } = firstAidFor(reason, health);
+  const { advice, operation, route } = recommendActionFor(reason, health);
   const close = () => tell({ kind: 'frame.changed', change: { health: false } });
   return (
     <li className="flex gap-2.5 border-t border-line py-2 first:border-t-0 first:pt-0 last:pb-0">
       <span className={`w-1 shrink-0 rounded-full ${colors[suffersFrom(reason)]}`} aria-hidden />
       <div className="min-w-0 grow">
         <p className="flex items-baseline justify-between gap-4">
-          <span className="font-medium">{reasonSentence(t, reason)}</span>
+          <span className="font-medium">{formatHealthReason(t, reason)}</span>
           <span className="text-xs whitespace-nowrap text-ink-3">{stopwatch(nowMs - reason.sinceMs)}</span>
         </p>
         {'words' in reason && reason.words !== null && (
@@ -82,16 +82,16 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
               {t(memberSentences[operation.operation], { member: operation.member })}
             </Button>
           )}
-          {waysTo(reason, route).map((way) => (
+          {relatedRoutes(reason, route).map((target) => (
             <a
-              key={routeHash(way)}
-              href={routeHash(way)}
+              key={routeHash(target)}
+              href={routeHash(target)}
               onClick={close}
               className="text-accent underline underline-offset-2"
             >
-              {way.screen === 'overview' && way.member !== null
-                ? t('common.member', { id: way.member })
-                : t(screenLabels[way.screen])}
+              {target.screen === 'overview' && target.member !== null
+                ? t('common.member', { id: target.member })
+                : t(screenLabels[target.screen])}
             </a>
           ))}
           <button
@@ -111,12 +111,12 @@ function Reason({ reason, health }: { readonly reason: Finding; readonly health:
 }
 
 /** Deduplicated links to the finding's subject, the affected members and the follow-up screen. */
-function waysTo(reason: Finding, route: Route | null): readonly Route[] {
+function relatedRoutes(reason: Finding, route: Route | null): readonly Route[] {
   const members = membersOf(reason).map((member): Route => ({ screen: 'overview', member }));
-  const ways = [reasonRoute(reason), ...members, ...(route === null ? [] : [route])];
-  return ways.filter(
-    (way, at) =>
-      !(way.screen === 'overview' && way.member === null) &&
-      ways.findIndex((other) => routeHash(other) === routeHash(way)) === at,
+  const targets = [reasonRoute(reason), ...members, ...(route === null ? [] : [route])];
+  return targets.filter(
+    (target, index) =>
+      !(target.screen === 'overview' && target.member === null) &&
+      targets.findIndex((other) => routeHash(other) === routeHash(target)) === index,
   );
 }

@@ -12,11 +12,11 @@ import { useOperations } from '../operations-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useShortcut } from '../use-shortcut.ts';
 import { healthLooks } from './health-looks.ts';
-import { healthSentence, shortHealthSentence } from './health-words.ts';
+import { formatShortHealth, healthSentence } from './health-words.ts';
 
 const HealthReasons = lazy(async () => ({ default: (await import('./health-reasons.tsx')).HealthReasons }));
 
-export function HealthSentence() {
+export function HealthSummary() {
   const t = useTranslate();
   const health = useSelect((state) => selectEnsemble(state)?.health ?? null);
   const live = useSelect(selectIsLive);
@@ -24,9 +24,9 @@ export function HealthSentence() {
   const tolerance = Math.max(0, health.tolerance);
   return (
     <div data-tour="health" className="flex min-w-0 items-center gap-1.5">
-      <SentenceWithReasons health={health} />
+      <HealthPopover health={health} />
       <span className="sr-only" role="status">
-        {shortHealthSentence(t, health)}
+        {formatShortHealth(t, health)}
       </span>
       {live && (
         <Hint
@@ -44,7 +44,7 @@ export function HealthSentence() {
   );
 }
 
-function SentenceWithReasons({ health }: { readonly health: Health }) {
+function HealthPopover({ health }: { readonly health: Health }) {
   const t = useTranslate();
   const { tell } = useOperations();
   const ageOf = useAge();
@@ -74,7 +74,7 @@ function SentenceWithReasons({ health }: { readonly health: Health }) {
           <Icon size="1rem" className="shrink-0" aria-hidden />
           <span className="truncate">
             <span className="@max-4xl:hidden">{healthSentence(t, health, live ? nowMs : seenAtMs)}</span>
-            <span className="@4xl:hidden">{shortHealthSentence(t, health)}</span>
+            <span className="@4xl:hidden">{formatShortHealth(t, health)}</span>
           </span>
           {!live && (
             <span className="font-normal whitespace-nowrap @max-3xl:hidden">

@@ -26,42 +26,42 @@ export function healthSentence(t: Translate, health: Health, nowMs: number): str
   }
 }
 
-export function shortHealthSentence(t: Translate, health: Health): string {
+export function formatShortHealth(t: Translate, health: Health): string {
   const { level, working, total } = health;
   if (lacksLeader(health)) return t('health.short.noLeader');
   if (level === 'stopped') return t('health.short.stopped');
-  return t(shortSentences[level], { working, total });
+  return t(shortKeys[level], { working, total });
 }
 
-const shortSentences = {
+const shortKeys = {
   healthy: 'health.short.healthy',
   degraded: 'health.short.degraded',
   noQuorum: 'health.short.noQuorum',
 } as const satisfies Record<Exclude<Health['level'], 'stopped'>, string>;
 
 type DownState = Extract<HealthReason, { kind: 'memberDown' }>['state'];
-const downSentences = {
+const downKeys = {
   stopped: 'health.reason.stopped',
   starting: 'health.reason.starting',
   stopping: 'health.reason.stopping',
   crashed: 'health.reason.crashed',
 } as const satisfies Record<DownState, string>;
 
-const diskSentences = {
+const diskKeys = {
   full: 'health.reason.diskFull',
   failing: 'health.reason.diskFailing',
 } as const satisfies Record<Extract<HealthReason, { kind: 'diskTrouble' }>['disk'], string>;
 
-const refusedSentences = {
+const directoryKeys = {
   missing: 'health.reason.directoryMissing',
   elsewhere: 'health.reason.directoryElsewhere',
   damaged: 'health.reason.directoryDamaged',
-  foreign: 'health.reason.directoryForeign',
+  foreign: 'health.reason.directoryMismatch',
   outdated: 'health.reason.directoryOutdated',
-  givenUp: 'health.reason.directoryGivenUp',
+  givenUp: 'health.reason.directoryFenced',
 } as const satisfies Record<Extract<HealthReason, { kind: 'directoryRefused' }>['problem'], string>;
 
-export function reasonSentence(t: Translate, reason: HealthReason): string {
+export function formatHealthReason(t: Translate, reason: HealthReason): string {
   switch (reason.kind) {
     case 'noQuorum':
       return t('health.reason.noQuorum', { working: reason.working, needed: reason.needed });
@@ -70,11 +70,11 @@ export function reasonSentence(t: Translate, reason: HealthReason): string {
     case 'electionStorm':
       return t('health.reason.electionStorm', { count: reason.termsPerMinute });
     case 'memberDown':
-      return t(downSentences[reason.state], { member: reason.member });
+      return t(downKeys[reason.state], { member: reason.member });
     case 'crashLoop':
       return t('health.reason.crashLoop', { member: reason.member, count: reason.crashes });
     case 'directoryRefused':
-      return t(refusedSentences[reason.problem], { member: reason.member });
+      return t(directoryKeys[reason.problem], { member: reason.member });
     case 'memberPaused':
       return t('health.reason.memberPaused', { member: reason.member });
     case 'memberSilent':
@@ -109,7 +109,7 @@ export function reasonSentence(t: Translate, reason: HealthReason): string {
     case 'memberFenced':
       return t('health.reason.memberFenced', { member: reason.member });
     case 'diskTrouble':
-      return t(diskSentences[reason.disk], { member: reason.member });
+      return t(diskKeys[reason.disk], { member: reason.member });
     case 'slowDisk':
       return t('health.reason.slowDisk', { member: reason.member, fsyncMs: reason.fsyncP99Ms });
     case 'clockOff':
@@ -126,14 +126,14 @@ export function reasonSentence(t: Translate, reason: HealthReason): string {
     case 'voterUnknown':
       return t('health.reason.voterUnknown', { member: reason.member });
     case 'removedKnocks':
-      return t('health.reason.removedKnocks', { member: reason.member });
+      return t('health.reason.removedStillRunning', { member: reason.member });
     default:
-      return intentSentence(t, reason);
+      return formatAdvisory(t, reason);
   }
 }
 
 /** Describes findings about configuration or unfinished operator actions, which are not failures. */
-function intentSentence(
+function formatAdvisory(
   t: Translate,
   reason: Extract<
     HealthReason,
@@ -172,14 +172,14 @@ export function reasonRoute(reason: HealthReason): Route {
 }
 
 /** The health of a ZooKeeper ensemble that Muster does not run. */
-export function foreignHealthSentence(t: Translate, foreign: ForeignView): string {
-  const { level, serving, total } = foreignHealth(foreign);
-  const sentences = {
+export function foreignHealthSentence(t: Translate, remote: ForeignView): string {
+  const { level, serving, total } = foreignHealth(remote);
+  const messages = {
     unknown: t('foreign.asking'),
     noQuorum: t('foreign.nobodyServes'),
     shut: t('foreign.notConnected'),
     degraded: t('foreign.someServe', { serving, total }),
     healthy: t('foreign.allServe', { count: total }),
   };
-  return sentences[level];
+  return messages[level];
 }

@@ -14,35 +14,35 @@ const ConnectionsDialog = lazy(async () => ({
   default: (await import('../connections/connections-dialog.tsx')).ConnectionsDialog,
 }));
 
-export function LaterParts() {
+export function LazyOverlays() {
   const shortcutsOpen = useSelect((state) => state.shortcutsOpen);
   const connections = useSelect((state) => state.frame.connections);
-  const runsHere = useCan('members');
+  const isLocal = useCan('members');
   return (
     <>
-      <Later>
+      <LazyBoundary>
         <Tour />
-      </Later>
+      </LazyBoundary>
       {shortcutsOpen && (
-        <Later>
+        <LazyBoundary>
           <ShortcutsSheet />
-        </Later>
+        </LazyBoundary>
       )}
-      {!runsHere && (
-        <Later>
+      {!isLocal && (
+        <LazyBoundary>
           <ConfirmWrites />
-        </Later>
+        </LazyBoundary>
       )}
       {connections !== null && (
-        <Later>
+        <LazyBoundary>
           <ConnectionsDialog shown={connections} />
-        </Later>
+        </LazyBoundary>
       )}
     </>
   );
 }
 
 /** Each overlay has its own Suspense boundary, so loading one does not hide the others. */
-function Later({ children }: { readonly children: ReactNode }) {
+function LazyBoundary({ children }: { readonly children: ReactNode }) {
   return <Suspense fallback={null}>{children}</Suspense>;
 }

@@ -6,7 +6,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { WatchNotice } from '../znodes/changes/watch-notice.tsx';
-import { operationSentence } from './operation-words.ts';
+import { formatOperationTitle } from './operation-words.ts';
 
 const icons = {
   pending: <LoaderCircle size="1rem" className="animate-[turn_1s_linear_infinite] text-ink-3" aria-hidden />,
@@ -40,7 +40,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
       <span className="flex h-5 items-center">{icons[outcome.kind]}</span>
       <div className="min-w-0">
         <p className="font-medium break-words">
-          {operationSentence(t, notice.operation)}{' '}
+          {formatOperationTitle(t, notice.operation)}{' '}
           <span className="font-normal text-ink-3">
             {outcome.kind === 'pending' && outcome.progress !== null
               ? t('notice.progress', outcome.progress)

@@ -3,7 +3,7 @@ import { unreachable } from '../../../cluster/base/assert.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { MemberOperation, Operation } from '../../store/operation.ts';
 
-export function operationSentence(t: Translate, operation: Operation): string {
+export function formatOperationTitle(t: Translate, operation: Operation): string {
   switch (operation.kind) {
     case 'member':
       return t(memberSentences[operation.operation], { member: operation.member });

@@ -6,13 +6,13 @@ import { classNames } from '../../ui/class-names.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { EnvironmentTag } from '../connections/environment-tag.tsx';
 
-export function PurposeMark() {
+export function EnsembleBadge() {
   const t = useTranslate();
   const facts = useSelect((state) => state.run.facts);
-  const foreign = useSelect((state) => state.foreign);
+  const remote = useSelect((state) => state.foreign);
   if (facts === null) return null;
   if (facts.purpose === 'foreign')
-    return foreign === null ? null : <EnvironmentTag environment={foreign.connection.environment} />;
+    return remote === null ? null : <EnvironmentTag environment={remote.connection.environment} />;
   const isDrill = facts.purpose === 'drill';
   const Icon = isDrill ? Flag : House;
   return (
@@ -36,7 +36,7 @@ export function PurposeMark() {
 }
 
 /** Decorative stripe across the window for production, drill and read-only consoles. */
-export function PurposeLine() {
+export function EnsembleStripe() {
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
   const readOnly = useSelect((state) => state.preferences.chosen.readOnly);
   const isProduction = useSelect((state) => state.foreign?.connection.environment === 'production');

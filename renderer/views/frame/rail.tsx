@@ -11,14 +11,14 @@ import { useEntry } from './frame-shortcuts.tsx';
 import { screenLabels } from './screen-labels.ts';
 import { screens } from './screens.ts';
 
-const shape =
+const itemClass =
   'flex w-full flex-col items-center gap-0.5 rounded-md py-1 text-2xs font-medium hover:bg-hover hover:text-ink';
 
 export function Rail() {
   const t = useTranslate();
   const { screen: current } = useSelect(selectRoute);
   const entry = useEntry();
-  const { screens: known } = useSelect(selectAbilities);
+  const { screens: available } = useSelect(selectAbilities);
   const { tell } = useOperations();
   return (
     <nav
@@ -26,14 +26,14 @@ export function Rail() {
       data-tour="rail"
       className="flex w-[4.5rem] shrink-0 flex-col gap-0.5 overflow-y-auto border-r border-line bg-surface p-1.5"
     >
-      {known.map((name) => {
+      {available.map((name) => {
         const { icon: Icon } = screens[name];
         return (
           <a
             key={name}
             href={routeHash(entry(name))}
             aria-current={name === current ? 'page' : undefined}
-            className={classNames(shape, name === current ? 'bg-accent-soft text-accent' : 'text-ink-2')}
+            className={classNames(itemClass, name === current ? 'bg-accent-soft text-accent' : 'text-ink-2')}
           >
             <Icon size="1.125rem" aria-hidden />
             {t(screenLabels[name])}
@@ -43,7 +43,7 @@ export function Rail() {
       <button
         type="button"
         onClick={() => tell({ kind: 'shortcuts.toggled', open: true })}
-        className={classNames(shape, 'mt-auto text-ink-3')}
+        className={classNames(itemClass, 'mt-auto text-ink-3')}
       >
         <Keyboard size="1.125rem" aria-hidden />
         {t('shortcuts.label')}

@@ -14,7 +14,7 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useAge } from '../use-age.ts';
 import { useCommand } from '../use-command.ts';
-import { reasonSentence } from './health-words.ts';
+import { formatHealthReason } from './health-words.ts';
 import { pageTitles } from './page-titles.ts';
 
 type Mode = 'autopilot' | 'manual';
@@ -25,9 +25,9 @@ export function RecoveryMode() {
   if (autopilot === null) return null;
   const total = autopilot.policies.length;
   const on = autopilot.policies.filter((policy) => policy.on).length;
-  const needed = autopilot.needsPerson.length;
+  const taskCount = autopilot.needsPerson.length;
   const Icon = on > 0 ? Bot : Hand;
-  const word =
+  const label =
     on === 0 ? t('mode.manual') : on === total ? t('mode.autopilot') : t('mode.some', { on, total });
   return (
     <Popover
@@ -37,22 +37,22 @@ export function RecoveryMode() {
         <button
           type="button"
           data-tour="mode"
-          title={`${t('mode.label')}${t('common.colon')}${word}`}
+          title={`${t('mode.label')}${t('common.colon')}${label}`}
           className={classNames(
             'flex h-7 shrink-0 items-center gap-1.5 rounded-md border border-line px-2 text-xs font-medium whitespace-nowrap hover:bg-hover',
-            needed > 0 && 'border-warn bg-warn-soft text-warn',
+            taskCount > 0 && 'border-warn bg-warn-soft text-warn',
           )}
         >
           <Icon size="1rem" aria-hidden />
           <span className="sr-only">{t('mode.label')}: </span>
-          <span className="@max-5xl:sr-only">{word}</span>
-          {needed > 0 && <span aria-hidden>{needed}</span>}
+          <span className="@max-5xl:sr-only">{label}</span>
+          {taskCount > 0 && <span aria-hidden>{taskCount}</span>}
           <ChevronDown size="0.75rem" aria-hidden />
         </button>
       }
     >
-      <Choice mode={on > 0 ? 'autopilot' : 'manual'} />
-      <Needs autopilot={autopilot} isOn={on > 0} />
+      <ModeSwitch mode={on > 0 ? 'autopilot' : 'manual'} />
+      <OperatorTasks autopilot={autopilot} isOn={on > 0} />
       <a
         href={routeHash(entryRoutes.settings)}
         className="mt-2 inline-block text-accent underline underline-offset-2"
@@ -63,7 +63,7 @@ export function RecoveryMode() {
   );
 }
 
-function Choice({ mode }: { readonly mode: Mode }) {
+function ModeSwitch({ mode }: { readonly mode: Mode }) {
   const t = useTranslate();
   const setting = useCommand('autopilot.set');
   return (
@@ -78,7 +78,7 @@ function Choice({ mode }: { readonly mode: Mode }) {
         ]}
         onChoose={(chosen) => void setting.give({ policy: null, on: chosen === 'autopilot' })}
       />
-      <p className="text-ink-2">{mode === 'autopilot' ? t('mode.autopilotMeans') : t('mode.manualMeans')}</p>
+      <p className="text-ink-2">{mode === 'autopilot' ? t('mode.autopilotMeans') : t('mode.manualHelp')}</p>
       {setting.state.kind === 'failed' && (
         <div role="alert" className="text-bad">
           <FailureText failure={setting.state.failure} />
@@ -88,37 +88,37 @@ function Choice({ mode }: { readonly mode: Mode }) {
   );
 }
 
-function Needs({ autopilot, isOn }: { readonly autopilot: AutopilotView; readonly isOn: boolean }) {
+function OperatorTasks({ autopilot, isOn }: { readonly autopilot: AutopilotView; readonly isOn: boolean }) {
   const t = useTranslate();
   const ageOf = useAge();
   const { tell } = useOperations();
   if (!isOn) return null;
   const { needsPerson } = autopilot;
-  if (needsPerson.length === 0) return <p className="mt-2 text-ink-2">{t('mode.needsNobody')}</p>;
+  if (needsPerson.length === 0) return <p className="mt-2 text-ink-2">{t('mode.noActionNeeded')}</p>;
   return (
     <>
-      <h3 className="mt-3 font-medium">{t('mode.needsPerson', { count: needsPerson.length })}</h3>
+      <h3 className="mt-3 font-medium">{t('mode.needsOperator', { count: needsPerson.length })}</h3>
       <ul className="mt-1 flex flex-col gap-1.5">
         {needsPerson.map(({ page, member, what, finding, sinceMs }) => {
-          const known = pageNames.find((name) => name === page);
+          const runbookPage = pageNames.find((name) => name === page);
           return (
             <li key={`${page} ${member}`} className="flex items-baseline justify-between gap-3">
               {finding === undefined ? (
                 <span>
-                  {known === undefined ? null : t(pageTitles[known])}{' '}
+                  {runbookPage === undefined ? null : t(pageTitles[runbookPage])}{' '}
                   <span className="text-xs text-ink-3">
                     <ServerText text={what} />
                   </span>
                 </span>
               ) : (
-                <span>{reasonSentence(t, finding)}</span>
+                <span>{formatHealthReason(t, finding)}</span>
               )}
               <span className="flex shrink-0 items-center gap-2 text-xs text-ink-3">
                 {ageOf(sinceMs)}
-                {known !== undefined && (
+                {runbookPage !== undefined && (
                   <button
                     type="button"
-                    onClick={() => tell({ kind: 'frame.changed', change: { runbook: known } })}
+                    onClick={() => tell({ kind: 'frame.changed', change: { runbook: runbookPage } })}
                     className="inline-flex items-center gap-1 text-accent underline underline-offset-2"
                   >
                     <BookOpen size="0.75rem" aria-hidden />

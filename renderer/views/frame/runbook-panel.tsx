@@ -20,13 +20,13 @@ export function RunbookPanel() {
 function OpenPanel({ page }: { readonly page: PageName }) {
   const t = useTranslate();
   const { tell } = useOperations();
-  const [before, setBefore] = useState<readonly PageName[]>([]);
+  const [visited, setVisited] = useState<readonly PageName[]>([]);
   const panel = useRef<HTMLElement>(null);
   const open = (runbook: PageName | null) => tell({ kind: 'frame.changed', change: { runbook } });
   // Focus the panel so that keyboard users can read it and close it with Escape.
   // biome-ignore lint/correctness/useExhaustiveDependencies: refocus when the page changes.
   useEffect(() => panel.current?.focus(), [page]);
-  const last = before.at(-1);
+  const last = visited.at(-1);
   return (
     <aside
       ref={panel}
@@ -40,7 +40,7 @@ function OpenPanel({ page }: { readonly page: PageName }) {
           <IconButton
             label={t('runbook.back')}
             onClick={() => {
-              setBefore(before.slice(0, -1));
+              setVisited(visited.slice(0, -1));
               open(last);
             }}
           >
@@ -56,7 +56,7 @@ function OpenPanel({ page }: { readonly page: PageName }) {
         <Page
           page={page}
           onOpen={(next) => {
-            setBefore([...before, page]);
+            setVisited([...visited, page]);
             open(next);
           }}
         />
@@ -71,13 +71,13 @@ function Page(props: { readonly page: PageName; readonly onOpen: (page: PageName
   const { page } = props;
   const [blocks, setBlocks] = useState<readonly Block[] | null>(null);
   useEffect(() => {
-    let wanted = true;
+    let isActive = true;
     setBlocks(null);
     void loadPage(page, language).then((text) => {
-      if (wanted) setBlocks(parseMarkdown(text));
+      if (isActive) setBlocks(parseMarkdown(text));
     });
     return () => {
-      wanted = false;
+      isActive = false;
     };
   }, [page, language]);
   if (blocks === null) return <p className="text-ink-3">{t('runbook.loading')}</p>;
@@ -113,9 +113,9 @@ function PageBlock({ block, onOpen }: { readonly block: Block; readonly onOpen: 
 /** Renders inline code, turning `muster doctor PAGE` into a link to that page. */
 function Line({ text, onOpen }: { readonly text: string; readonly onOpen: (page: PageName) => void }) {
   const t = useTranslate();
-  return codeParts(text).map((part, at) => {
+  return codeParts(text).map((part, index) => {
     const page = part.code ? pageNamedIn(part.text) : null;
-    const key = `${at} ${part.text}`;
+    const key = `${index} ${part.text}`;
     if (!part.code) return part.text;
     return page === null ? (
       <code key={key} className="rounded bg-sunken px-1 font-mono text-xs text-ink">

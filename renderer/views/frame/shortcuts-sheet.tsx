@@ -15,7 +15,7 @@ export function ShortcutsSheet() {
   const t = useTranslate();
   const { tell, go } = useOperations();
   const open = useSelect((state) => state.shortcutsOpen);
-  const { shortcuts: chosen } = useSelect(selectPreferences);
+  const { shortcuts: bindings } = useSelect(selectPreferences);
   const close = () => tell({ kind: 'shortcuts.toggled', open: false });
   return (
     <Dialog
@@ -29,9 +29,9 @@ export function ShortcutsSheet() {
         {shortcutGroups.map(({ group, names }) => (
           <Group key={group} title={t(groupLabel(group))}>
             {names
-              .filter((name) => keysOf(name, chosen) !== '')
+              .filter((name) => keysOf(name, bindings) !== '')
               .map((name) => (
-                <Row key={name} does={t(shortcuts[name].label)} keys={keysOf(name, chosen)} />
+                <Row key={name} does={t(shortcuts[name].label)} keys={keysOf(name, bindings)} />
               ))}
           </Group>
         ))}

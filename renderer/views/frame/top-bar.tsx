@@ -13,11 +13,11 @@ import { useCan } from '../use-can.ts';
 import { AccessSwitch } from './access-switch.tsx';
 import { AppearanceMenu } from './appearance-menu.tsx';
 import { ConnectionState } from './connection-state.tsx';
-import { DrillsElsewhere } from './drills-elsewhere.tsx';
+import { RunningDrillLink } from './drills-elsewhere.tsx';
 import { EnsembleMenu } from './ensemble-menu.tsx';
 import { FaultsChip } from './faults-chip.tsx';
-import { HealthSentence } from './health-sentence.tsx';
-import { PurposeMark } from './purpose-mark.tsx';
+import { HealthSummary } from './health-sentence.tsx';
+import { EnsembleBadge } from './purpose-mark.tsx';
 import { RecoveryMode } from './recovery-mode.tsx';
 
 // Loaded lazily because only remote connections use them.
@@ -29,7 +29,7 @@ const ProtectionMenu = lazy(async () => ({
 }));
 
 export function TopBar() {
-  const runsHere = useCan('members');
+  const isLocal = useCan('members');
   const { readOnly } = useSelect(selectPreferences);
   const ensemble = useSelect(selectEnsemble);
   return (
@@ -42,22 +42,22 @@ export function TopBar() {
             <span className="font-mono text-xs text-ink-3 @max-6xl:hidden">{ensemble.engine}</span>
           )}
         </h1>
-        <PurposeMark />
+        <EnsembleBadge />
         <span className="h-5 w-px shrink-0 bg-line" aria-hidden />
-        {runsHere ? (
-          <OwnState />
+        {isLocal ? (
+          <LocalStatus />
         ) : (
           <Suspense fallback={null}>
             <ForeignHealthSentence />
           </Suspense>
         )}
-        <DrillsElsewhere />
+        <RunningDrillLink />
         <div className="ml-auto flex shrink-0 items-center gap-1">
-          {runsHere && <RecoveryMode />}
+          {isLocal && <RecoveryMode />}
           <PaletteButton />
           {/* Read-only mode also applies to remote connections, so it must be possible to turn it off. */}
-          {(runsHere || readOnly) && <AccessSwitch />}
-          {!runsHere && (
+          {(isLocal || readOnly) && <AccessSwitch />}
+          {!isLocal && (
             <Suspense fallback={null}>
               <ProtectionMenu />
             </Suspense>
@@ -70,11 +70,11 @@ export function TopBar() {
   );
 }
 
-function OwnState() {
+function LocalStatus() {
   return (
     <>
-      <PresentMark />
-      <HealthSentence />
+      <LiveBadge />
+      <HealthSummary />
       <FaultsChip />
       <DrillClock />
     </>
@@ -82,7 +82,7 @@ function OwnState() {
 }
 
 /** During replay, indicates that the top bar still shows and controls the live ensemble. */
-function PresentMark() {
+function LiveBadge() {
   const t = useTranslate();
   const isPast = useSelect(({ route }) => 'at' in route && route.at !== undefined);
   if (!isPast) return null;

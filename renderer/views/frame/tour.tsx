@@ -21,31 +21,31 @@ export function Tour() {
   const isUp = useSelect(
     (state) => selectEnsemble(state) !== null && state.run.facts?.purpose === 'ensemble',
   );
-  const at = useSelect((state) => state.frame.tour);
+  const index = useSelect((state) => state.frame.tour);
   // Wait for the ensemble to load, so that the tour has elements to point at.
   useEffect(() => {
     if (isUp && !tourSeen) tell({ kind: 'frame.changed', change: { tour: 0 } });
   }, [isUp, tourSeen, tell]);
-  const step = at === null ? undefined : steps[at];
-  return at === null || step === undefined ? null : <Step key={at} at={at} step={step} />;
+  const step = index === null ? undefined : steps[index];
+  return index === null || step === undefined ? null : <Step key={index} index={index} step={step} />;
 }
 
-function Step({ at, step }: { readonly at: number; readonly step: (typeof steps)[number] }) {
+function Step({ index, step }: { readonly index: number; readonly step: (typeof steps)[number] }) {
   const t = useTranslate();
   const { tell, prefer, go } = useOperations();
   const { shortcuts } = useSelect(selectPreferences);
-  const place = usePlace(step.target);
+  const position = useCardPosition(step.target);
   const move = (tour: number | null) => {
     if (tour === null) prefer({ tourSeen: true });
     tell({ kind: 'frame.changed', change: { tour } });
   };
-  const isLast = at === steps.length - 1;
+  const isLast = index === steps.length - 1;
   const keys = keyCaps(keysOf('everywhere.palette', shortcuts)).join(' ');
   return (
     <section
       aria-label={t('tour.title')}
       aria-live="polite"
-      style={place}
+      style={position}
       onKeyDown={(event) => event.key === 'Escape' && move(null)}
       className="fixed z-30 w-[min(22rem,90vw)] animate-[appear_150ms_ease-out] rounded-lg border border-accent bg-surface p-4 shadow-overlay"
     >
@@ -60,9 +60,9 @@ function Step({ at, step }: { readonly at: number; readonly step: (typeof steps)
       </p>
       <div className="mt-3 flex items-center gap-2">
         <span className="mr-auto text-xs text-ink-3">
-          {t('tour.step', { step: at + 1, total: steps.length })}
+          {t('tour.step', { step: index + 1, total: steps.length })}
         </span>
-        {at > 0 && <Button onClick={() => move(at - 1)}>{t('tour.back')}</Button>}
+        {index > 0 && <Button onClick={() => move(index - 1)}>{t('tour.back')}</Button>}
         {isLast ? (
           <Button
             tone="primary"
@@ -74,7 +74,7 @@ function Step({ at, step }: { readonly at: number; readonly step: (typeof steps)
             {t('tour.drill')}
           </Button>
         ) : (
-          <Button tone="primary" onClick={() => move(at + 1)}>
+          <Button tone="primary" onClick={() => move(index + 1)}>
             {t('tour.next')}
           </Button>
         )}
@@ -87,26 +87,26 @@ const gap = 12;
 const cardWidth = 352;
 
 /** Highlights the target element and returns a position for the card next to it. */
-function usePlace(target: string): CSSProperties {
-  const [place, setPlace] = useState<CSSProperties>({ top: 56, left: 96 });
+function useCardPosition(target: string): CSSProperties {
+  const [position, setPosition] = useState<CSSProperties>({ top: 56, left: 96 });
   useLayoutEffect(() => {
-    const thing = document.querySelector<HTMLElement>(`[data-tour=${target}]`);
-    if (thing === null) return;
-    const look = () => {
-      const { left, right, top, bottom, height } = thing.getBoundingClientRect();
+    const element = document.querySelector<HTMLElement>(`[data-tour=${target}]`);
+    if (element === null) return;
+    const updatePosition = () => {
+      const { left, right, top, bottom, height } = element.getBoundingClientRect();
       const isTall = height > 200;
-      setPlace({
+      setPosition({
         top: isTall ? top + gap : bottom + gap,
         left: Math.max(gap, Math.min(isTall ? right + gap : left, innerWidth - cardWidth - gap)),
       });
     };
-    look();
-    thing.dataset['pointed'] = 'true';
-    addEventListener('resize', look);
+    updatePosition();
+    element.dataset['pointed'] = 'true';
+    addEventListener('resize', updatePosition);
     return () => {
-      delete thing.dataset['pointed'];
-      removeEventListener('resize', look);
+      delete element.dataset['pointed'];
+      removeEventListener('resize', updatePosition);
     };
   }, [target]);
-  return place;
+  return position;
 }

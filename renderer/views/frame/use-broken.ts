@@ -8,18 +8,18 @@ import { useReading } from '../use-reading.ts';
 /** Timeline events trigger a refresh. Polling catches faults that end without an event. */
 const everyMs = 10_000;
 
-const about = /^(fault|healed)/;
+const faultEventPattern = /^(fault|healed)/;
 
-export interface Broken {
+export interface ActiveFaultState {
   readonly faults: readonly FaultRecord[];
   /** Number of member pairs with a cut link. Zero while any fault is listed, to avoid double counting. */
   readonly cuts: number;
 }
 
-export function useBroken(): Broken {
+export function useActiveFaults(): ActiveFaultState {
   const { reading, again } = useReading('fault.list', {}, { everyMs });
   const newest = useSelect(
-    ({ timeline }) => timeline.events.findLast(({ kind }) => about.test(kind))?.sequence ?? 0,
+    ({ timeline }) => timeline.events.findLast(({ kind }) => faultEventPattern.test(kind))?.sequence ?? 0,
   );
   const cuts = useSelect((state) => cutPairs(selectMembers(state)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetch after a fault event or link cut.

@@ -8,9 +8,9 @@ import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 
-const lookPeriodMs = 5_000;
+const pollIntervalMs = 5_000;
 
-export interface Neighbours {
+export interface LocalInstances {
   /** Includes the current instance. */
   readonly instances: readonly RunningInstance[];
   readonly others: readonly RunningInstance[];
@@ -20,10 +20,10 @@ export interface Neighbours {
 const none: readonly RunningInstance[] = [];
 
 /** Keeps the last known list while the console is disconnected. */
-export function useNeighbours(): Neighbours {
+export function useNeighbours(): LocalInstances {
   const { visit } = useOperations();
   const route = useSelect(selectRoute);
-  const { reading } = useReading('instance.list', {}, { everyMs: lookPeriodMs });
+  const { reading } = useReading('instance.list', {}, { everyMs: pollIntervalMs });
   const instances = reading.last?.value ?? none;
   return {
     instances,
@@ -33,17 +33,17 @@ export function useNeighbours(): Neighbours {
 }
 
 /** Ensembles with the same name are distinguished by their data folders. */
-export function useTitle(): (instance: RunningInstance, among: readonly RunningInstance[]) => string {
+export function useTitle(): (instance: RunningInstance, instances: readonly RunningInstance[]) => string {
   const t = useTranslate();
-  return ({ name, drill, dataFolder }, among) => {
-    if (drill !== null) return t('ensembles.drill', { drill: drillOf(drill) });
-    const namesakes = among.filter((other) => other.drill === null && other.name === name);
+  return ({ name, drill, dataFolder }, instances) => {
+    if (drill !== null) return t('ensembles.drill', { drill: drillIdOfRun(drill) });
+    const sameName = instances.filter((other) => other.drill === null && other.name === name);
     const folder = dataFolder.split(/[/\\]/).at(-1) ?? dataFolder;
-    return namesakes.length > 1 ? t('ensembles.namesake', { name, folder }) : name;
+    return sameName.length > 1 ? t('ensembles.nameWithFolder', { name, folder }) : name;
   };
 }
 
 /** A run ID is the drill ID followed by a hyphen and a suffix. */
-export function drillOf(run: string): string {
+export function drillIdOfRun(run: string): string {
   return run.replace(/-[^-]*$/, '');
 }

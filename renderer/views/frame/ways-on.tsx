@@ -5,13 +5,13 @@ import { useNeighbours, useTitle } from './use-neighbours.ts';
 
 const shownMax = 3;
 
-export function WaysOn() {
+export function SwitchEnsembleButtons() {
   const t = useTranslate();
   const titleOf = useTitle();
   const { instances, others, goTo } = useNeighbours();
   // List drill ensembles last because they are temporary.
-  const lasting = others.toSorted((a, b) => Number(a.drill !== null) - Number(b.drill !== null));
-  return lasting.slice(0, shownMax).map((instance) => (
+  const sorted = others.toSorted((a, b) => Number(a.drill !== null) - Number(b.drill !== null));
+  return sorted.slice(0, shownMax).map((instance) => (
     <Button
       key={instance.dataFolder}
       title={instance.dataFolder}

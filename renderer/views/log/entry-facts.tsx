@@ -24,7 +24,7 @@ const modeLabels: Readonly<Record<NonNullable<LogEntryView['mode']>, LabelKey>> 
   ttlSequential: 'log.mode.ttlSequential',
 };
 
-export function EntryFacts({ entry }: { readonly entry: LogEntryView }) {
+export function EntryDetails({ entry }: { readonly entry: LogEntryView }) {
   const t = useTranslate();
   const { bytes, dateTime } = useFormats();
   const { mode, version, session, membership, timeMs, origin, zxid } = entry;
@@ -77,11 +77,11 @@ function Znodes({ entry: { path, parts, result } }: { readonly entry: LogEntryVi
   const more = parts.total - parts.first.length;
   return (
     <ol className="[&>li]:min-h-6">
-      {parts.first.map((part, at) => (
+      {parts.first.map((part, index) => (
         <li
           // biome-ignore lint/suspicious/noArrayIndexKey: entries are immutable, and paths can repeat.
-          key={at}
-          className={result?.kind === 'refused' && result.part === at ? 'text-bad' : undefined}
+          key={index}
+          className={result?.kind === 'refused' && result.part === index ? 'text-bad' : undefined}
         >
           {t(operationLabels[part.operation])}{' '}
           <a href={routeHash({ screen: 'znodes', path: part.path })} className={`font-mono ${link}`}>
@@ -101,7 +101,7 @@ function ZnodeLinks({ path }: { readonly path: string }) {
       <a href={routeHash({ screen: 'znodes', path })} className={`font-mono ${link}`}>
         {path}
       </a>
-      <a href={routeHash({ ...nowhere, question: { ...noQuestion, path } })} className={link}>
+      <a href={routeHash({ ...logRoute, question: { ...noQuestion, path } })} className={link}>
         {t('log.allOfZnode')}
       </a>
     </span>
@@ -115,14 +115,14 @@ function SessionLinks({ session }: { readonly session: string }) {
       <a href={routeHash({ screen: 'sessions', session: hexId(session) })} className={`font-mono ${link}`}>
         {hexId(session)}
       </a>
-      <a href={routeHash({ ...nowhere, question: { ...noQuestion, session } })} className={link}>
+      <a href={routeHash({ ...logRoute, question: { ...noQuestion, session } })} className={link}>
         {t('log.allOfSession')}
       </a>
     </span>
   );
 }
 
-const nowhere = { screen: 'log', index: null, member: null } as const;
+const logRoute = { screen: 'log', index: null, member: null } as const;
 
 /** Voters are filled, learners dashed, and outgoing voters struck through. */
 function Membership({
@@ -132,22 +132,22 @@ function Membership({
 }) {
   const t = useTranslate();
   const leaving = outgoing.filter((id) => !voters.includes(id));
-  const seat = 'inline-flex size-5 items-center justify-center rounded-full border font-semibold';
+  const badge = 'inline-flex size-5 items-center justify-center rounded-full border font-semibold';
   return (
     <span className="flex flex-col items-end gap-1">
       <span className="flex gap-1">
         {voters.map((id) => (
-          <span key={id} title={t('log.voter')} className={`${seat} border-accent bg-accent-soft`}>
+          <span key={id} title={t('log.voter')} className={`${badge} border-accent bg-accent-soft`}>
             {id}
           </span>
         ))}
         {learners.map((id) => (
-          <span key={id} title={t('log.learner')} className={`${seat} border-dashed border-line-strong`}>
+          <span key={id} title={t('log.learner')} className={`${badge} border-dashed border-line-strong`}>
             {id}
           </span>
         ))}
         {leaving.map((id) => (
-          <span key={id} title={t('log.leaving')} className={`${seat} border-bad text-bad line-through`}>
+          <span key={id} title={t('log.leaving')} className={`${badge} border-bad text-bad line-through`}>
             {id}
           </span>
         ))}

@@ -8,12 +8,12 @@ import { selectMembers, selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { ScrollRegion } from '../../ui/scroll-region.tsx';
-import { GoBackLink } from '../backups/go-back-link.tsx';
+import { RestoreLink } from '../backups/go-back-link.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
-import { EntryFacts } from './entry-facts.tsx';
-import { ResultSentence } from './entry-result.tsx';
-import { cellsAt, Holders, type MemberCell, Standing } from './entry-standing.tsx';
+import { EntryDetails } from './entry-facts.tsx';
+import { ResultDescription } from './entry-result.tsx';
+import { CommitStatus, cellsAt, type MemberCell, ReplicaList } from './entry-standing.tsx';
 
 export function EntryPanel({ index, onClose }: { readonly index: number; readonly onClose: () => void }) {
   const t = useTranslate();
@@ -37,16 +37,16 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
       </header>
       <ScrollRegion label={title} className="flex min-h-0 grow flex-col gap-3 overflow-y-auto px-3 pb-3">
         {variants.length === 0 && <p className="text-ink-2">{t('log.entryUnknown')}</p>}
-        {variants.length > 1 && <p className="text-bad">{t('log.differsLong')}</p>}
+        {variants.length > 1 && <p className="text-bad">{t('log.conflictHelp')}</p>}
         {variants.map((entry) => (
           <section key={entry.term} className="flex flex-col gap-2 rounded-md border border-line px-2.5 py-2">
-            <EntryFacts entry={entry} />
-            <ResultSentence entry={entry} />
-            <GoBackLink entry={entry} />
-            <Standing index={index} term={entry.term} cells={cells} disputed={variants.length > 1} />
+            <EntryDetails entry={entry} />
+            <ResultDescription entry={entry} />
+            <RestoreLink entry={entry} />
+            <CommitStatus index={index} term={entry.term} cells={cells} hasConflict={variants.length > 1} />
           </section>
         ))}
-        <Holders cells={cells} />
+        <ReplicaList cells={cells} />
       </ScrollRegion>
     </aside>
   );

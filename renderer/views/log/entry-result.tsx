@@ -39,7 +39,7 @@ export function ResultText({ entry }: { readonly entry: LogEntryView }) {
   }
 }
 
-export function ResultSentence({ entry }: { readonly entry: LogEntryView }) {
+export function ResultDescription({ entry }: { readonly entry: LogEntryView }) {
   const t = useTranslate();
   const { result } = entry;
   if (result === null) return <p className="text-ink-2">{t('log.resultUnknownLong')}</p>;
@@ -55,13 +55,13 @@ export function ResultSentence({ entry }: { readonly entry: LogEntryView }) {
     case 'void':
       return <p>{t('log.resultVoidLong')}</p>;
     case 'refused': {
-      const why = refusals[result.error];
+      const explanation = refusals[result.error];
       return (
         <p className="text-bad">
           {result.part === null
             ? t('log.resultRefused', { error: errorName(result.error) })
             : t('log.resultPartRefused', { error: errorName(result.error), part: result.part + 1 })}{' '}
-          {why !== undefined && t(why)}
+          {explanation !== undefined && t(explanation)}
         </p>
       );
     }

@@ -27,30 +27,30 @@ export function cellsAt(
   );
 }
 
-export function Standing(props: {
+export function CommitStatus(props: {
   readonly index: number;
   readonly term: number;
   readonly cells: readonly MemberCell[];
   /** Another member has a different entry at this index. */
-  readonly disputed: boolean;
+  readonly hasConflict: boolean;
 }) {
   const t = useTranslate();
   const voters = props.cells.filter(([{ standing }]) => standing === 'voter');
   const majority = Math.floor(voters.length / 2) + 1;
-  const holders = voters.filter(([member, cell]) => holds(member, cell, props)).length;
+  const holders = voters.filter(([member, cell]) => hasPersisted(member, cell, props)).length;
   const isCommitted = props.cells.some(
     ([, cell]) => cell.kind === 'entry' && cell.entry.term === props.term && cell.mark !== 'uncommitted',
   );
   if (isCommitted) return <p>{t('log.isCommitted', { holders, voters: voters.length })}</p>;
   return (
-    <p className={props.disputed ? 'text-bad' : 'text-warn'}>
+    <p className={props.hasConflict ? 'text-bad' : 'text-warn'}>
       {t('log.isNotCommitted', { holders, voters: voters.length, majority })}
     </p>
   );
 }
 
 /** True if the entry is in the member's on-disk log or in a snapshot. */
-function holds(
+function hasPersisted(
   { report }: MemberView,
   cell: LogCell,
   { index, term }: { readonly index: number; readonly term: number },
@@ -59,16 +59,16 @@ function holds(
   return cell.kind === 'entry' && cell.entry.term === term && (report?.persisted ?? 0) >= index;
 }
 
-export function Holders({ cells }: { readonly cells: readonly MemberCell[] }) {
+export function ReplicaList({ cells }: { readonly cells: readonly MemberCell[] }) {
   const t = useTranslate();
   return (
     <section>
-      <h4 className="text-xs font-medium text-ink-3">{t('log.whoHas')}</h4>
+      <h4 className="text-xs font-medium text-ink-3">{t('log.replication')}</h4>
       <ul className="mt-1 flex flex-col gap-1">
         {cells.map(([{ id }, cell]) => (
           <li key={id} className="flex items-center gap-2">
             <span className="w-6 font-semibold">{id}</span>
-            <CellWords cell={cell} member={id} />
+            <ReplicaStatus cell={cell} member={id} />
           </li>
         ))}
       </ul>
@@ -76,7 +76,7 @@ export function Holders({ cells }: { readonly cells: readonly MemberCell[] }) {
   );
 }
 
-function CellWords({ cell, member }: { readonly member: number; readonly cell: LogCell }) {
+function ReplicaStatus({ cell, member }: { readonly member: number; readonly cell: LogCell }) {
   const t = useTranslate();
   switch (cell.kind) {
     case 'entry':
@@ -96,7 +96,7 @@ function CellWords({ cell, member }: { readonly member: number; readonly cell: L
     case 'compacted':
       return <span className="text-ink-3">{t('log.compacted')}</span>;
     case 'absent':
-      return <span className="text-ink-3">{t('log.notThere')}</span>;
+      return <span className="text-ink-3">{t('log.absent')}</span>;
   }
 }
 

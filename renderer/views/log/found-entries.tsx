@@ -15,17 +15,17 @@ import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
 import { type FoundEntry, type LogSearchState, useLogSearch } from './use-log-search.ts';
 
-export function FoundEntries(props: {
-  readonly question: LogQuestion;
+export function SearchResults(props: {
+  readonly query: LogQuestion;
   readonly member: number | null;
   readonly following: boolean;
   readonly selected: number | null;
   readonly onSelect: (index: number) => void;
 }) {
   const t = useTranslate();
-  const { question, member, following } = props;
-  const { state, more, stop } = useLogSearch(question, { member, following });
-  const columns = useColumns(question.path);
+  const { query, member, following } = props;
+  const { state, more, stop } = useLogSearch(query, { member, following });
+  const columns = useColumns(query.path);
   return (
     <div className="flex min-w-0 grow flex-col">
       <SearchState state={state} onMore={() => void more()} onStop={stop} />
@@ -38,7 +38,7 @@ export function FoundEntries(props: {
         onOpen={({ index }) => props.onSelect(index)}
         empty={
           state.kind === 'complete' && (
-            <Message kind="empty" title={t('log.foundNothing')} detail={t('log.foundNothingDetail')} />
+            <Message kind="empty" title={t('log.noMatches')} detail={t('log.noMatchesDetail')} />
           )
         }
       />
@@ -53,9 +53,9 @@ function SearchState(props: {
 }) {
   const t = useTranslate();
   const { count } = useFormats();
-  const { found, member, first, last, lookedFrom, kind, failure } = props.state;
+  const { found, member, first, last, scannedFrom, kind, failure } = props.state;
   const total = last - first + 1;
-  const looked = lookedFrom === null ? 0 : last - lookedFrom + 1;
+  const scanned = scannedFrom === null ? 0 : last - scannedFrom + 1;
   return (
     <div className="flex min-h-9 items-center gap-3 border-b border-line px-3 py-1 text-xs">
       <p role="status">
@@ -63,14 +63,14 @@ function SearchState(props: {
         {member !== null && (
           <span className="text-ink-3">
             {' '}
-            {t('log.lookedAt', { looked: count(looked), total: count(total), member })}
+            {t('log.scanned', { scanned: count(scanned), total: count(total), member })}
           </span>
         )}
       </p>
       {kind === 'searching' && (
         <>
           <span className="w-32">
-            <ProgressBar label={t('log.searching')} done={total <= 0 ? null : looked / total} />
+            <ProgressBar label={t('log.searching')} done={total <= 0 ? null : scanned / total} />
           </span>
           <Button tone="quiet" onClick={props.onStop}>
             {t('log.searchStop')}
@@ -78,7 +78,7 @@ function SearchState(props: {
         </>
       )}
       {(kind === 'stopped' || kind === 'failed') && (
-        <Button onClick={props.onMore}>{t('log.searchOn')}</Button>
+        <Button onClick={props.onMore}>{t('log.searchContinue')}</Button>
       )}
       {failure !== null && (
         <div role="alert" className="text-bad">
@@ -93,12 +93,12 @@ function SearchState(props: {
 }
 
 /** For a `multi`, prefers the first path that matches the filter. */
-function pathShown({ path, parts }: FoundEntry, wanted: string | null): string | null {
-  const about = parts?.first.find((part) => wanted !== null && part.path.startsWith(wanted));
-  return about?.path ?? path;
+function displayPath({ path, parts }: FoundEntry, filterPath: string | null): string | null {
+  const match = parts?.first.find((part) => filterPath !== null && part.path.startsWith(filterPath));
+  return match?.path ?? path;
 }
 
-function useColumns(wanted: string | null): readonly Column<FoundEntry>[] {
+function useColumns(filterPath: string | null): readonly Column<FoundEntry>[] {
   const t = useTranslate();
   const { count, clock, bytes } = useFormats();
   return [
@@ -130,7 +130,7 @@ function useColumns(wanted: string | null): readonly Column<FoundEntry>[] {
       track: 'minmax(10rem,2fr)',
       cell: (entry) => (
         <span className="font-mono text-xs">
-          {pathShown(entry, wanted)}
+          {displayPath(entry, filterPath)}
           {entry.parts !== null && entry.parts.total > 1 && ` +${count(entry.parts.total - 1)}`}
         </span>
       ),

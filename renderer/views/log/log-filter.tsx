@@ -13,43 +13,43 @@ import { Select, TextInput } from '../../ui/field.tsx';
 import { operationLabels } from './operation-labels.ts';
 
 export function LogFilterBar(props: {
-  readonly question: LogQuestion;
+  readonly query: LogQuestion;
   readonly member: number | null;
-  readonly onAsk: (question: LogQuestion, member: number | null) => void;
+  readonly onSearch: (query: LogQuestion, member: number | null) => void;
 }) {
   const t = useTranslate();
   const members = useSelect(selectMembers);
-  const { question, member, onAsk } = props;
-  const ask = (change: Partial<LogQuestion>): void => onAsk({ ...question, ...change }, member);
+  const { query, member, onSearch } = props;
+  const update = (change: Partial<LogQuestion>): void => onSearch({ ...query, ...change }, member);
   return (
     <search aria-label={t('log.filter')} className="flex flex-wrap items-center gap-x-3 gap-y-1.5 px-3 pb-2">
-      <Word
+      <FilterInput
         label={t('log.filterPath')}
-        value={question.path ?? ''}
-        read={(text) => (text.startsWith('/') ? trimmed(text) : null)}
-        onSay={(path) => ask({ path })}
+        value={query.path ?? ''}
+        parse={(text) => (text.startsWith('/') ? trimTrailingSlashes(text) : null)}
+        onCommit={(path) => update({ path })}
         className="w-64"
       />
-      <Word
+      <FilterInput
         label={t('log.filterSession')}
-        value={question.session === null ? '' : `0x${BigInt(question.session).toString(16)}`}
-        read={parseId}
-        onSay={(session) => ask({ session })}
+        value={query.session === null ? '' : `0x${BigInt(query.session).toString(16)}`}
+        parse={parseId}
+        onCommit={(session) => update({ session })}
         className="w-40"
       />
-      <Word
+      <FilterInput
         label={t('log.filterTerm')}
-        value={question.term === null ? '' : String(question.term)}
-        read={(text) => (/^[1-9][0-9]{0,6}$/.test(text) ? text : null)}
-        onSay={(term) => ask({ term: term === null ? null : Number(term) })}
+        value={query.term === null ? '' : String(query.term)}
+        parse={(text) => (/^[1-9][0-9]{0,6}$/.test(text) ? text : null)}
+        onCommit={(term) => update({ term: term === null ? null : Number(term) })}
         className="w-20"
       />
       <Select
         aria-label={t('log.operation')}
-        value={question.operation ?? ''}
+        value={query.operation ?? ''}
         onChange={({ target }) => {
           const operation = logOperation.safeParse(target.value);
-          ask({ operation: operation.success ? operation.data : null });
+          update({ operation: operation.success ? operation.data : null });
         }}
       >
         <option value="">{t('log.anyOperation')}</option>
@@ -61,15 +61,15 @@ export function LogFilterBar(props: {
       </Select>
       <Checkbox
         label={t('log.onlyRefused')}
-        checked={question.refused}
-        onChange={(refused) => ask({ refused })}
+        checked={query.refused}
+        onChange={(refused) => update({ refused })}
       />
-      {!asksNothing(question) && (
+      {!asksNothing(query) && (
         <>
           <Select
             aria-label={t('log.searchedLog')}
             value={member ?? ''}
-            onChange={({ target }) => onAsk(question, Number(target.value) || null)}
+            onChange={({ target }) => onSearch(query, Number(target.value) || null)}
           >
             <option value="">{t('log.ofLeader')}</option>
             {members.map(({ id }) => (
@@ -81,7 +81,7 @@ export function LogFilterBar(props: {
           <Button
             tone="quiet"
             icon={<X size="0.875rem" aria-hidden />}
-            onClick={() => onAsk(noQuestion, null)}
+            onClick={() => onSearch(noQuestion, null)}
           >
             {t('log.filterClear')}
           </Button>
@@ -91,35 +91,35 @@ export function LogFilterBar(props: {
   );
 }
 
-function trimmed(path: string): string {
+function trimTrailingSlashes(path: string): string {
   return path.length > 1 ? path.replace(/\/+$/, '') || '/' : path;
 }
 
 /** Commits its value on Enter or blur. */
-function Word(props: {
+function FilterInput(props: {
   readonly label: string;
   readonly value: string;
   /** Returns null for invalid input. */
-  readonly read: (text: string) => string | null;
-  readonly onSay: (value: string | null) => void;
+  readonly parse: (text: string) => string | null;
+  readonly onCommit: (value: string | null) => void;
   readonly className: string;
 }): ReactNode {
-  const [typed, setTyped] = useState(props.value);
-  useEffect(() => setTyped(props.value), [props.value]);
-  const word = typed.trim();
-  const isWrong = word !== '' && props.read(word) === null;
-  const say = (): void => {
-    if (word !== props.value && !isWrong) props.onSay(word === '' ? null : props.read(word));
+  const [input, setInput] = useState(props.value);
+  useEffect(() => setInput(props.value), [props.value]);
+  const text = input.trim();
+  const isInvalid = text !== '' && props.parse(text) === null;
+  const commit = (): void => {
+    if (text !== props.value && !isInvalid) props.onCommit(text === '' ? null : props.parse(text));
   };
   return (
     <TextInput
       aria-label={props.label}
       placeholder={props.label}
-      aria-invalid={isWrong}
-      value={typed}
-      onChange={({ target }) => setTyped(target.value)}
-      onBlur={say}
-      onKeyDown={({ key }) => key === 'Enter' && say()}
+      aria-invalid={isInvalid}
+      value={input}
+      onChange={({ target }) => setInput(target.value)}
+      onBlur={commit}
+      onKeyDown={({ key }) => key === 'Enter' && commit()}
       className={`${props.className} font-mono text-xs aria-invalid:border-bad`}
     />
   );

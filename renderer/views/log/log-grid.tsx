@@ -17,18 +17,18 @@ import type { LogRange } from './log-rows.ts';
 const pageRows = 15;
 const overscan = 4;
 /** Scrolling more rows than this between renders switches to cheaper plain-text cells. */
-const hurriedRows = 8;
-const endPixels = 8;
+const fastScrollRows = 8;
+const endTolerancePx = 8;
 
 interface LogGridProps {
   readonly range: LogRange;
   readonly selected: number | null;
   readonly tails: ReadonlyMap<number, LooseTail>;
-  readonly onSight: (first: number, last: number) => void;
+  readonly onVisibleRange: (first: number, last: number) => void;
 }
 
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { range, selected, onSight } = props;
+  const { range, selected, onVisibleRange } = props;
   const t = useTranslate();
   const { tell, go, replace } = useOperations();
   const id = useId();
@@ -48,12 +48,12 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const visible = rows.getVirtualItems();
   const first = range.from + (visible[0]?.index ?? 0);
   const last = range.from + (visible.at(-1)?.index ?? 0);
-  useLoading(first, last);
+  useChunkLoading(first, last);
   // Excludes overscan rows.
   const top = range.from + (rows.range?.startIndex ?? 0);
   const bottom = range.from + (rows.range?.endIndex ?? 0);
-  useEffect(() => onSight(top, bottom), [onSight, top, bottom]);
-  const hurried = useHurry(rows.isScrolling, top);
+  useEffect(() => onVisibleRange(top, bottom), [onVisibleRange, top, bottom]);
+  const isFast = useFastScroll(rows.isScrolling, top);
   const select = useCallback((index: number) => go({ screen: 'log', index, member: null }), [go]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll when a new entry arrives.
@@ -71,19 +71,19 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     return visible.some((row) => row.index === index - range.from);
   }
 
-  function pressed(event: KeyboardEvent): void {
+  function handleKeyDown(event: KeyboardEvent): void {
     if (event.key === 'Escape' && selected !== null) {
       replace({ screen: 'log', index: null, member: null });
       return;
     }
-    const index = targetOf(event.key, range, selected);
+    const index = indexForKey(event.key, range, selected);
     if (index === null) return;
     event.preventDefault();
     replace({ screen: 'log', index, member: null });
   }
 
   // Row keys wrap around so that React reuses DOM nodes, which is cheaper than creating them.
-  const places = Math.ceil((rows.scrollRect?.height ?? 0) / rowHeight) + 1 + 2 * overscan;
+  const rowPoolSize = Math.ceil((rows.scrollRect?.height ?? 0) / rowHeight) + 1 + 2 * overscan;
   const columns = `5.5rem repeat(${members.length}, minmax(11rem, 1fr))`;
   return (
     <div
@@ -93,9 +93,9 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       aria-label={t('log.grid')}
       aria-rowcount={range.to}
       aria-activedescendant={selected === null ? undefined : `${id}-${selected}`}
-      onKeyDown={pressed}
+      onKeyDown={handleKeyDown}
       onScroll={({ currentTarget: grid }) => {
-        const atEnd = grid.scrollHeight - grid.scrollTop - grid.clientHeight < endPixels;
+        const atEnd = grid.scrollHeight - grid.scrollTop - grid.clientHeight < endTolerancePx;
         if (following && !atEnd) tell({ kind: 'log.followed', following: false });
       }}
       className="min-w-0 grow overflow-auto -outline-offset-2"
@@ -105,7 +105,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         <div className="relative" role="rowgroup">
           {visible.map(({ index, start }) => (
             <LogRow
-              key={(range.from + index) % Math.max(places, visible.length)}
+              key={(range.from + index) % Math.max(rowPoolSize, visible.length)}
               id={`${id}-${range.from + index}`}
               index={range.from + index}
               columns={columns}
@@ -113,7 +113,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
               height={rowHeight}
               selected={range.from + index === selected}
               tails={props.tails}
-              plain={hurried}
+              plain={isFast}
               onSelect={select}
             />
           ))}
@@ -124,14 +124,14 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 });
 
 /** True from the moment scrolling becomes too fast to read until it stops. */
-function useHurry(scrolling: boolean, top: number): boolean {
-  const before = useRef({ top, hurried: false });
-  const { current } = before;
-  const hurried = scrolling && (current.hurried || Math.abs(top - current.top) > hurriedRows);
+function useFastScroll(scrolling: boolean, top: number): boolean {
+  const previous = useRef({ top, isFast: false });
+  const { current } = previous;
+  const isFast = scrolling && (current.isFast || Math.abs(top - current.top) > fastScrollRows);
   useEffect(() => {
-    before.current = { top, hurried };
+    previous.current = { top, isFast };
   });
-  return hurried;
+  return isFast;
 }
 
 const steps: Readonly<Record<string, number>> = {
@@ -142,7 +142,7 @@ const steps: Readonly<Record<string, number>> = {
 };
 
 /** Returns null for keys that do not navigate. */
-function targetOf(key: string, range: LogRange, selected: number | null): number | null {
+function indexForKey(key: string, range: LogRange, selected: number | null): number | null {
   if (key === 'Home') return range.from;
   if (key === 'End') return range.to;
   const step = steps[key];
@@ -151,7 +151,7 @@ function targetOf(key: string, range: LogRange, selected: number | null): number
 }
 
 /** Loads the visible chunks and prefetches one more in each direction. */
-function useLoading(first: number, last: number): void {
+function useChunkLoading(first: number, last: number): void {
   const { loadLog } = useOperations();
   const log = useSelect((state) => state.log);
   useEffect(() => {

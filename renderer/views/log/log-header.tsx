@@ -12,7 +12,7 @@ import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 
 /** Smaller lags are normal, because some entries are always in flight. */
-const lagShownMin = 100;
+const lagWarningThreshold = 100;
 
 export function LogHeader(props: { readonly columns: string; readonly height: number }) {
   const t = useTranslate();
@@ -44,25 +44,25 @@ function MemberHeader({ member }: { readonly member: MemberView }) {
   const ageOf = useAge();
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
-  const read = useSelect((state) => state.log.members.get(member.id));
-  const isAsked = useSelect((state) => {
+  const loaded = useSelect((state) => state.log.members.get(member.id));
+  const isSelected = useSelect((state) => {
     const route = selectRoute(state);
     return route.screen === 'log' && route.member === member.id;
   });
   const newest = useSelect((state) => highestCommit(selectMembers(state)));
   // Approximate: members are sampled at different times.
   const lag = newest - (member.report?.persisted ?? newest);
-  const behind = lag > lagShownMin ? lag : 0;
+  const behind = lag > lagWarningThreshold ? lag : 0;
   const condition = conditionOf(member, live ? nowMs : null);
   const current = live && isCurrent(condition);
   // Logs are read only while this screen is open, so the last report may be much newer.
-  const log = current ? read : (member.report ?? read);
+  const log = current ? loaded : (member.report ?? loaded);
   return (
     <div
       role="columnheader"
       className={classNames(
         'flex min-w-0 flex-col justify-center gap-0.5 border-l border-line px-2',
-        isAsked && 'bg-accent-soft',
+        isSelected && 'bg-accent-soft',
       )}
     >
       <span className="flex items-center gap-1.5 font-semibold">
@@ -83,7 +83,7 @@ function MemberHeader({ member }: { readonly member: MemberView }) {
           {' · '}
           {current
             ? t('log.appliedAt', { index: count(log.applied) })
-            : t('log.readAt', { age: ageOf(member.reportedAtMs ?? read?.readAtMs ?? null) })}
+            : t('log.readAt', { age: ageOf(member.reportedAtMs ?? loaded?.readAtMs ?? null) })}
         </span>
       )}
     </div>

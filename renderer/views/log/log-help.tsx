@@ -6,7 +6,7 @@ import type { LabelKey } from '../../i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { LogMarkDot } from './log-mark.tsx';
-import { PlaceMark } from './place-marks.tsx';
+import { IndexMarker } from './place-marks.tsx';
 import { TermTag } from './term-tag.tsx';
 
 const steps: readonly { readonly title: LabelKey; readonly text: LabelKey }[] = [
@@ -43,24 +43,24 @@ export function LogHelp() {
         </ol>
         <h3 className="mt-4 mb-1.5 font-semibold">{t('log.help.signs')}</h3>
         <ul className="grid grid-cols-[auto_1fr] items-center gap-x-3 gap-y-1.5">
-          <Sign sign={<TermTag term={4} />} text={t('log.help.signTerm')} />
-          <Sign sign={<LogMarkDot mark="applied" />} text={t('log.help.signApplied')} />
-          <Sign sign={<LogMarkDot mark="committed" />} text={t('log.help.signCommitted')} />
-          <Sign sign={<LogMarkDot mark="uncommitted" />} text={t('log.help.signUncommitted')} />
-          <Sign sign={<PlaceMark place="commit" />} text={t('log.help.signCommit')} />
-          <Sign sign={<PlaceMark place="applied" />} text={t('log.help.signApply')} />
-          <Sign sign={<PlaceMark place="persisted" />} text={t('log.help.signPersisted')} />
-          <Sign sign={<PlaceMark place="snapshot" />} text={t('log.help.signSnapshot')} />
+          <LegendItem symbol={<TermTag term={4} />} text={t('log.help.signTerm')} />
+          <LegendItem symbol={<LogMarkDot mark="applied" />} text={t('log.help.signApplied')} />
+          <LegendItem symbol={<LogMarkDot mark="committed" />} text={t('log.help.signCommitted')} />
+          <LegendItem symbol={<LogMarkDot mark="uncommitted" />} text={t('log.help.signUncommitted')} />
+          <LegendItem symbol={<IndexMarker marker="commit" />} text={t('log.help.signCommit')} />
+          <LegendItem symbol={<IndexMarker marker="applied" />} text={t('log.help.signApply')} />
+          <LegendItem symbol={<IndexMarker marker="persisted" />} text={t('log.help.signPersisted')} />
+          <LegendItem symbol={<IndexMarker marker="snapshot" />} text={t('log.help.signSnapshot')} />
         </ul>
       </Dialog>
     </>
   );
 }
 
-function Sign(props: { readonly sign: ReactNode; readonly text: string }) {
+function LegendItem(props: { readonly symbol: ReactNode; readonly text: string }) {
   return (
     <li className="contents">
-      <span className="justify-self-center">{props.sign}</span>
+      <span className="justify-self-center">{props.symbol}</span>
       <span className="text-ink-2">{props.text}</span>
     </li>
   );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readTarget } from './log-jump.tsx';
+import { parseJumpTarget } from './log-jump.tsx';
 
 const nowMs = new Date(2030, 4, 2, 12, 0, 0).getTime();
 const at = (...parts: [number, number, number, number, number, number?]) => ({
@@ -17,5 +17,5 @@ it.each([
   ['yesterday', null],
   ['25:61', null],
 ])('parses %j', (text, target) => {
-  expect(readTarget(text, nowMs)).toEqual(target);
+  expect(parseJumpTarget(text, nowMs)).toEqual(target);
 });

@@ -16,17 +16,17 @@ export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
   const t = useTranslate();
   const { ask } = useOperations();
   const nowMs = useSelect(selectNow);
-  const [typed, setTyped] = useState('');
+  const [input, setInput] = useState('');
   const [problem, setProblem] = useState<LabelKey | null>(null);
 
   async function jump(): Promise<void> {
-    const target = readTarget(typed, nowMs);
-    setProblem(target === null ? 'log.jumpUnclear' : null);
+    const target = parseJumpTarget(input, nowMs);
+    setProblem(target === null ? 'log.jumpInvalid' : null);
     if (target === null) return;
     if (target.kind === 'index') return onGo(target.index);
     const found = await ask('log.find', { member: null, place: target });
     if (!found.ok) setProblem('log.jumpFailed');
-    else if (found.value.index === null) setProblem('log.jumpNowhere');
+    else if (found.value.index === null) setProblem('log.jumpNotFound');
     else onGo(found.value.index);
   }
 
@@ -43,14 +43,14 @@ export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
         aria-describedby="log-jump-problem"
         aria-invalid={problem !== null}
         placeholder={t('log.jumpExample')}
-        value={typed}
+        value={input}
         onChange={({ target }) => {
-          setTyped(target.value);
+          setInput(target.value);
           setProblem(null);
         }}
         className="w-52 font-mono text-xs"
       />
-      <Button type="submit" disabled={typed.trim() === ''}>
+      <Button type="submit" disabled={input.trim() === ''}>
         {t('log.jumpButton')}
       </Button>
       <span id="log-jump-problem" role="status" className="text-xs text-bad">
@@ -61,16 +61,16 @@ export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
 }
 
 /** Accepts `1234`, `0x10000004d`, `14:03:07` or `2030-05-01 14:03`. Returns null otherwise. */
-export function readTarget(text: string, nowMs: number): Target | null {
-  const word = text.trim().replaceAll(',', '');
-  if (/^[1-9][0-9]{0,14}$/.test(word)) return { kind: 'index', index: Number(word) };
-  const zxid = /[a-fx]/i.test(word) ? parseId(word) : null;
+export function parseJumpTarget(text: string, nowMs: number): Target | null {
+  const trimmed = text.trim().replaceAll(',', '');
+  if (/^[1-9][0-9]{0,14}$/.test(trimmed)) return { kind: 'index', index: Number(trimmed) };
+  const zxid = /[a-fx]/i.test(trimmed) ? parseId(trimmed) : null;
   if (zxid !== null) return { kind: 'zxid', zxid };
-  const time = /^(?:(\d{4}-\d{2}-\d{2})[ T])?(\d{1,2}:\d{2}(?::\d{2}(?:\.\d{1,3})?)?)$/.exec(word);
+  const time = /^(?:(\d{4}-\d{2}-\d{2})[ T])?(\d{1,2}:\d{2}(?::\d{2}(?:\.\d{1,3})?)?)$/.exec(trimmed);
   if (time === null) return null;
   const [, date, clock = ''] = time;
   const timeMs = Date.parse(
-    `${date ?? dayOf(nowMs)}T${clock.padStart(clock.indexOf(':') === 1 ? clock.length + 1 : 0, '0')}`,
+    `${date ?? formatLocalDate(nowMs)}T${clock.padStart(clock.indexOf(':') === 1 ? clock.length + 1 : 0, '0')}`,
   );
   if (Number.isNaN(timeMs)) return null;
   const dayMs = 86_400_000;
@@ -79,8 +79,8 @@ export function readTarget(text: string, nowMs: number): Target | null {
 }
 
 /** Formats YYYY-MM-DD in the local time zone. */
-function dayOf(atMs: number): string {
+function formatLocalDate(atMs: number): string {
   const day = new Date(atMs);
-  const two = (value: number): string => String(value).padStart(2, '0');
-  return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`;
+  const pad = (value: number): string => String(value).padStart(2, '0');
+  return `${day.getFullYear()}-${pad(day.getMonth() + 1)}-${pad(day.getDate())}`;
 }

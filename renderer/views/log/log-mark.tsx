@@ -2,7 +2,7 @@
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LogMark } from './log-rows.ts';
 
-const looks = {
+const styles = {
   applied: { className: 'border-ok bg-ok', label: 'log.applied' },
   committed: {
     className: 'border-ok bg-[linear-gradient(90deg,var(--ok)_50%,transparent_50%)]',
@@ -13,7 +13,7 @@ const looks = {
 
 export function LogMarkDot({ mark }: { readonly mark: LogMark }) {
   const t = useTranslate();
-  const { className, label } = looks[mark];
+  const { className, label } = styles[mark];
   return (
     <span
       title={t(label)}
@@ -24,17 +24,17 @@ export function LogMarkDot({ mark }: { readonly mark: LogMark }) {
   );
 }
 
-export function LogMarkKey() {
+export function LogMarkLegend() {
   const t = useTranslate();
   return (
-    <ul aria-label={t('log.key')} className="ml-auto flex gap-3 text-xs text-ink-3">
+    <ul aria-label={t('log.legend')} className="ml-auto flex gap-3 text-xs text-ink-3">
       {(['applied', 'committed', 'uncommitted'] as const).map((mark) => (
         <li key={mark} className="flex items-center gap-1.5">
           <span
             aria-hidden
-            className={`inline-block size-2.5 rounded-full border-[1.5px] ${looks[mark].className}`}
+            className={`inline-block size-2.5 rounded-full border-[1.5px] ${styles[mark].className}`}
           />
-          {t(looks[mark].label)}
+          {t(styles[mark].label)}
         </li>
       ))}
     </ul>

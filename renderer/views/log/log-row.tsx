@@ -13,9 +13,9 @@ import { conditionOf, isCurrent } from '../member-state.ts';
 import { useFormats } from '../use-formats.ts';
 import { errorName } from './entry-result.tsx';
 import { LogMarkDot } from './log-mark.tsx';
-import { cellOf, differs, isSameCell, type LogCell } from './log-rows.ts';
+import { cellOf, hasTermConflict, isSameCell, type LogCell } from './log-rows.ts';
 import { operationLabels } from './operation-labels.ts';
-import { PlaceMark, placesAt } from './place-marks.tsx';
+import { IndexMarker, markersAt } from './place-marks.tsx';
 import { TermTag } from './term-tag.tsx';
 
 interface LogRowProps {
@@ -40,9 +40,9 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const nowMs = useSelect(selectNow);
   const live = useSelect(selectIsLive);
   const { index } = props;
-  const conflicting = differs(log, index);
+  const conflicting = hasTermConflict(log, index);
   // Set on both the row and its header: `inherit` causes increasingly slow style recalculation of all rows.
-  const ground = props.selected ? 'bg-accent-soft' : 'bg-surface group-hover/row:bg-hover';
+  const background = props.selected ? 'bg-accent-soft' : 'bg-surface group-hover/row:bg-hover';
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the grid handles keyboard input for its rows.
     <div
@@ -53,7 +53,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       onClick={() => props.onSelect(index)}
       className={classNames(
         'group/row absolute inset-x-0 grid cursor-pointer items-stretch contain-strict',
-        ground,
+        background,
       )}
       style={{ top: props.top, height: props.height, gridTemplateColumns: props.columns }}
     >
@@ -61,25 +61,25 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         role="rowheader"
         className={classNames(
           'sticky left-0 flex items-center justify-end gap-1 px-3 font-mono text-xs text-ink-2',
-          ground,
+          background,
         )}
       >
         {conflicting && (
-          <TriangleAlert size="0.875rem" className="text-bad" role="img" aria-label={t('log.differs')} />
+          <TriangleAlert size="0.875rem" className="text-bad" role="img" aria-label={t('log.conflict')} />
         )}
         {count(index)}
       </div>
       {members.map((member) => {
-        const held = log.members.get(member.id);
+        const memberLog = log.members.get(member.id);
         const current = live && isCurrent(conditionOf(member, nowMs));
         return (
           <Cell
             key={member.id}
-            cell={cellOf(member, held, index, current)}
+            cell={cellOf(member, memberLog, index, current)}
             plain={props.plain}
             current={current}
-            loose={index >= (props.tails.get(member.id)?.from ?? Number.POSITIVE_INFINITY)}
-            places={placesAt(index, { member, log: held })}
+            willTruncate={index >= (props.tails.get(member.id)?.from ?? Number.POSITIVE_INFINITY)}
+            markers={markersAt(index, { member, log: memberLog })}
           />
         );
       })}
@@ -93,12 +93,12 @@ interface CellProps {
   /** The member is responding. */
   readonly current: boolean;
   /** The entry conflicts with the leader's log. */
-  readonly loose: boolean;
-  readonly places: ReturnType<typeof placesAt>;
+  readonly willTruncate: boolean;
+  readonly markers: ReturnType<typeof markersAt>;
 }
 
 /** Memoized because the log updates many times per second while most cells stay the same. */
-const Cell = memo(function Cell({ cell, plain, current, loose, places }: CellProps) {
+const Cell = memo(function Cell({ cell, plain, current, willTruncate, markers }: CellProps) {
   const t = useTranslate();
   if (plain && cell.kind === 'entry') {
     const { term, operation, path } = cell.entry;
@@ -108,7 +108,7 @@ const Cell = memo(function Cell({ cell, plain, current, loose, places }: CellPro
       </div>
     );
   }
-  const isLoose = loose && cell.kind === 'entry';
+  const isConflicting = willTruncate && cell.kind === 'entry';
   return (
     <div
       role="gridcell"
@@ -116,31 +116,33 @@ const Cell = memo(function Cell({ cell, plain, current, loose, places }: CellPro
         'flex min-w-0 items-center gap-1.5 border-l border-line px-2',
         !current && 'opacity-80 grayscale',
         (cell.kind === 'absent' || cell.kind === 'compacted') && 'bg-hatched',
-        isLoose && 'bg-bad-soft',
+        isConflicting && 'bg-bad-soft',
       )}
     >
-      <CellContent cell={cell} loose={isLoose} />
+      <CellContent cell={cell} willTruncate={isConflicting} />
       <span className="ml-auto flex shrink-0 gap-0.5">
-        {isLoose && <Scissors size="0.875rem" className="text-bad" role="img" aria-label={t('log.loose')} />}
-        {places.map((place) => (
-          <PlaceMark key={place} place={place} />
+        {isConflicting && (
+          <Scissors size="0.875rem" className="text-bad" role="img" aria-label={t('log.willTruncate')} />
+        )}
+        {markers.map((marker) => (
+          <IndexMarker key={marker} marker={marker} />
         ))}
       </span>
     </div>
   );
-}, looksTheSame);
+}, areCellPropsEqual);
 
-function looksTheSame(one: CellProps, other: CellProps): boolean {
+function areCellPropsEqual(a: CellProps, b: CellProps): boolean {
   return (
-    one.plain === other.plain &&
-    one.current === other.current &&
-    one.loose === other.loose &&
-    one.places.join() === other.places.join() &&
-    isSameCell(one.cell, other.cell)
+    a.plain === b.plain &&
+    a.current === b.current &&
+    a.willTruncate === b.willTruncate &&
+    a.markers.join() === b.markers.join() &&
+    isSameCell(a.cell, b.cell)
   );
 }
 
-function CellContent({ cell, loose }: { readonly cell: LogCell; readonly loose: boolean }) {
+function CellContent({ cell, willTruncate }: { readonly cell: LogCell; readonly willTruncate: boolean }) {
   const t = useTranslate();
   switch (cell.kind) {
     case 'entry':
@@ -148,7 +150,7 @@ function CellContent({ cell, loose }: { readonly cell: LogCell; readonly loose: 
         <>
           <LogMarkDot mark={cell.mark} />
           <TermTag term={cell.entry.term} />
-          <EntryText entry={cell.entry} loose={loose} />
+          <EntryText entry={cell.entry} willTruncate={willTruncate} />
         </>
       );
     case 'unread':
@@ -158,15 +160,21 @@ function CellContent({ cell, loose }: { readonly cell: LogCell; readonly loose: 
     case 'compacted':
       return <span className="text-xs text-ink-3">{t('log.compacted')}</span>;
     case 'absent':
-      return <span className="sr-only">{t('log.notThere')}</span>;
+      return <span className="sr-only">{t('log.absent')}</span>;
   }
 }
 
-function EntryText({ entry, loose }: { readonly entry: LogEntryView; readonly loose: boolean }) {
+function EntryText({
+  entry,
+  willTruncate,
+}: {
+  readonly entry: LogEntryView;
+  readonly willTruncate: boolean;
+}) {
   const t = useTranslate();
   const { result, parts, membership } = entry;
   return (
-    <span className={classNames('min-w-0 truncate text-xs', loose && 'line-through decoration-bad')}>
+    <span className={classNames('min-w-0 truncate text-xs', willTruncate && 'line-through decoration-bad')}>
       {result?.kind === 'refused' && (
         <Ban
           size="0.75rem"

@@ -13,7 +13,7 @@ export interface LogRange {
 }
 
 /** Returns the newest indexes, or a range starting at `selected` if that index is older. */
-export function logRange(log: LogState, wanted: number | null): LogRange {
+export function logRange(log: LogState, selected: number | null): LogRange {
   let first = Number.POSITIVE_INFINITY;
   let last = 0;
   for (const member of log.members.values()) {
@@ -22,7 +22,7 @@ export function logRange(log: LogState, wanted: number | null): LogRange {
   }
   if (last === 0) return { from: 1, to: 0 };
   const newest = Math.max(first, last - rowsMax + 1);
-  const from = wanted !== null && wanted < newest ? Math.max(first, wanted) : newest;
+  const from = selected !== null && selected < newest ? Math.max(first, selected) : newest;
   return { from, to: Math.min(last, from + rowsMax - 1) };
 }
 
@@ -55,15 +55,14 @@ function cellAt(log: MemberLog, index: number): LogCell {
   return { kind: 'entry', entry, mark };
 }
 
-export function isSameCell(one: LogCell, other: LogCell): boolean {
-  if (one.kind === 'entry' && other.kind === 'entry')
-    return one.entry === other.entry && one.mark === other.mark;
-  if (one.kind === 'unread' && other.kind === 'unread') return one.failed === other.failed;
-  return one.kind === other.kind;
+export function isSameCell(a: LogCell, b: LogCell): boolean {
+  if (a.kind === 'entry' && b.kind === 'entry') return a.entry === b.entry && a.mark === b.mark;
+  if (a.kind === 'unread' && b.kind === 'unread') return a.failed === b.failed;
+  return a.kind === b.kind;
 }
 
 /** True if members have entries of different terms at this index. */
-export function differs(log: LogState, index: number): boolean {
+export function hasTermConflict(log: LogState, index: number): boolean {
   const terms = new Set<number>();
   for (const member of log.members.values()) {
     const entry = index <= member.last ? entryAt(member, index) : undefined;

@@ -14,14 +14,14 @@ import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
 import { EntryPanel } from './entry-panel.tsx';
 import { ExportButton } from './export-button.tsx';
-import { FoundEntries } from './found-entries.tsx';
+import { SearchResults } from './found-entries.tsx';
 import { LogFilterBar } from './log-filter.tsx';
 import { LogGrid } from './log-grid.tsx';
 import { LogHelp } from './log-help.tsx';
 import { LogJump } from './log-jump.tsx';
-import { LogMarkKey } from './log-mark.tsx';
+import { LogMarkLegend } from './log-mark.tsx';
 import { logRange } from './log-rows.ts';
-import { LooseBanner } from './loose-banner.tsx';
+import { ConflictBanner } from './loose-banner.tsx';
 
 export function LogScreen() {
   const { go, tell } = useOperations();
@@ -31,31 +31,31 @@ export function LogScreen() {
     route.screen === 'log'
       ? { question: noQuestion, ...route }
       : { question: noQuestion, index: null, member: null };
-  const isAsked = !asksNothing(question);
-  const at = (to: number | null): void => go(logRoute(to, member, question));
+  const isSearching = !asksNothing(question);
+  const selectIndex = (to: number | null): void => go(logRoute(to, member, question));
   return (
     <div className="flex h-full flex-col bg-surface">
       <Toolbar onGo={(to) => go(logRoute(to, null, noQuestion))} />
       <LogFilterBar
-        question={question}
-        member={isAsked ? member : null}
-        onAsk={(asked, of) => go(logRoute(null, of, asked))}
+        query={question}
+        member={isSearching ? member : null}
+        onSearch={(nextQuery, nextMember) => go(logRoute(null, nextMember, nextQuery))}
       />
-      {isAsked ? (
+      {isSearching ? (
         <div className="flex min-h-0 grow border-t border-line">
-          <FoundEntries
-            question={question}
+          <SearchResults
+            query={question}
             member={member}
             following={following}
             selected={index}
-            onSelect={at}
+            onSelect={selectIndex}
           />
-          {index !== null && <EntryPanel index={index} onClose={() => at(null)} />}
+          {index !== null && <EntryPanel index={index} onClose={() => selectIndex(null)} />}
         </div>
       ) : (
         <SideBySide
           index={index}
-          onSelect={at}
+          onSelect={selectIndex}
           onFollow={() => tell({ kind: 'log.followed', following: true })}
         />
       )}
@@ -84,7 +84,7 @@ function Toolbar({ onGo }: { readonly onGo: (index: number) => void }) {
       </span>
       <LogJump onGo={onGo} />
       <span className="ml-auto flex items-center gap-3">
-        <LogMarkKey />
+        <LogMarkLegend />
         <LogHelp />
       </span>
     </div>
@@ -102,33 +102,37 @@ function SideBySide(props: {
   const members = useSelect(selectMembers);
   const leader = useSelect((state) => selectEnsemble(state)?.leader ?? null);
   const tails = useMemo(() => looseTails(log, { members, leader }), [log, members, leader]);
-  const [sight, setSight] = useState({ first: 0, last: 0 });
-  const onSight = useCallback((first: number, last: number) => setSight({ first, last }), []);
+  const [visibleRange, setVisibleRange] = useState({ first: 0, last: 0 });
+  const onVisibleRange = useCallback((first: number, last: number) => setVisibleRange({ first, last }), []);
   const { index } = props;
   const { from, to } = logRange(log, index);
   const range = useMemo(() => ({ from, to }), [from, to]);
   return (
     <>
-      <LooseBanner tails={tails} leader={leader} onShow={props.onSelect} />
+      <ConflictBanner tails={tails} leader={leader} onShow={props.onSelect} />
       <div className="flex min-h-0 grow border-t border-line">
         {log.members.size === 0 || members.length === 0 ? (
           <Message kind="waiting" title={t('log.waiting')} />
         ) : range.to < range.from ? (
           <Message kind="empty" title={t('log.empty')} />
         ) : (
-          <LogGrid range={range} selected={index} tails={tails} onSight={onSight} />
+          <LogGrid range={range} selected={index} tails={tails} onVisibleRange={onVisibleRange} />
         )}
         {index !== null && <EntryPanel index={index} onClose={() => props.onSelect(null)} />}
       </div>
       <footer className="flex h-8 shrink-0 items-center gap-3 border-t border-line px-3 text-xs text-ink-3">
-        {t('log.rowsShown', { first: count(sight.first), last: count(sight.last), total: count(range.to) })}
+        {t('log.rowsShown', {
+          first: count(visibleRange.first),
+          last: count(visibleRange.last),
+          total: count(range.to),
+        })}
         {!log.following && (
           <Button tone="quiet" icon={<ArrowDown size="0.875rem" aria-hidden />} onClick={props.onFollow}>
             {t('log.toNewest')}
           </Button>
         )}
         <span className="ml-auto">
-          <ExportButton name="log" lines={() => entriesIn(log, sight)} />
+          <ExportButton name="log" lines={() => entriesIn(log, visibleRange)} />
         </span>
       </footer>
     </>
@@ -139,8 +143,8 @@ function SideBySide(props: {
 function entriesIn(log: LogState, { first, last }: { readonly first: number; readonly last: number }) {
   const lines: unknown[] = [];
   for (let index = first; index <= last; index += 1) {
-    for (const [member, held] of log.members) {
-      const entry = entryAt(held, index);
+    for (const [member, memberLog] of log.members) {
+      const entry = entryAt(memberLog, index);
       if (entry !== undefined) lines.push({ member, ...entry });
     }
   }

@@ -4,7 +4,7 @@ import type { LooseTail } from '../../store/loose-tails.ts';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 
-export function LooseBanner(props: {
+export function ConflictBanner(props: {
   readonly tails: ReadonlyMap<number, LooseTail>;
   readonly leader: number | null;
   readonly onShow: (index: number) => void;
@@ -15,9 +15,9 @@ export function LooseBanner(props: {
     <Banner
       key={member}
       tone="warn"
-      action={<Button onClick={() => props.onShow(from)}>{t('log.looseShow')}</Button>}
+      action={<Button onClick={() => props.onShow(from)}>{t('log.showConflict')}</Button>}
     >
-      {t('log.looseLong', { count: to - from + 1, member, from, term, leader: leader ?? '' })}
+      {t('log.conflictingTail', { count: to - from + 1, member, from, term, leader: leader ?? '' })}
     </Banner>
   ));
 }

@@ -3,18 +3,18 @@ import type { MemberView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { MemberLog } from '../../store/log.ts';
 
-type Place = 'persisted' | 'commit' | 'applied' | 'snapshot';
+type Marker = 'persisted' | 'commit' | 'applied' | 'snapshot';
 
-const looks = {
-  persisted: { letter: 'D', label: 'log.place.persisted', className: 'border-line-strong text-ink-2' },
-  commit: { letter: 'C', label: 'log.place.commit', className: 'border-accent text-accent' },
-  applied: { letter: 'A', label: 'log.place.applied', className: 'border-ok text-ok' },
-  snapshot: { letter: 'S', label: 'log.place.snapshot', className: 'border-warn text-warn' },
-} as const satisfies Record<Place, unknown>;
+const styles = {
+  persisted: { letter: 'D', label: 'log.marker.persisted', className: 'border-line-strong text-ink-2' },
+  commit: { letter: 'C', label: 'log.marker.commit', className: 'border-accent text-accent' },
+  applied: { letter: 'A', label: 'log.marker.applied', className: 'border-ok text-ok' },
+  snapshot: { letter: 'S', label: 'log.marker.snapshot', className: 'border-warn text-warn' },
+} as const satisfies Record<Marker, unknown>;
 
-export function PlaceMark({ place }: { readonly place: Place }) {
+export function IndexMarker({ marker }: { readonly marker: Marker }) {
   const t = useTranslate();
-  const { letter, label, className } = looks[place];
+  const { letter, label, className } = styles[marker];
   return (
     <abbr
       title={t(label)}
@@ -25,14 +25,15 @@ export function PlaceMark({ place }: { readonly place: Place }) {
   );
 }
 
-export function placesAt(
+export function markersAt(
   index: number,
   { member, log }: { readonly member: MemberView; readonly log: MemberLog | undefined },
-): readonly Place[] {
-  const places: Place[] = [];
-  if (member.report?.snapshots.some((snapshot) => snapshot.index === index) === true) places.push('snapshot');
-  if (member.report?.persisted === index) places.push('persisted');
-  if (log?.commit === index) places.push('commit');
-  if (log?.applied === index) places.push('applied');
-  return places;
+): readonly Marker[] {
+  const markers: Marker[] = [];
+  if (member.report?.snapshots.some((snapshot) => snapshot.index === index) === true)
+    markers.push('snapshot');
+  if (member.report?.persisted === index) markers.push('persisted');
+  if (log?.commit === index) markers.push('commit');
+  if (log?.applied === index) markers.push('applied');
+  return markers;
 }

@@ -8,7 +8,7 @@ import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 
 /** Number of matches to find before pausing. */
-const portion = 200;
+const pageSize = 200;
 /** Poll interval for new matches in follow mode. */
 const followMs = 1_000;
 
@@ -22,94 +22,107 @@ export interface LogSearchState {
   readonly first: number;
   readonly last: number;
   /** Lowest index scanned so far. */
-  readonly lookedFrom: number | null;
+  readonly scannedFrom: number | null;
   readonly kind: 'searching' | 'stopped' | 'complete' | 'failed';
   readonly failure: Failure | null;
 }
 
-const begun: LogSearchState = {
-  ...{ found: [], member: null, first: 1, last: 0, lookedFrom: null },
-  ...{ kind: 'searching', failure: null },
+const initialState: LogSearchState = {
+  found: [],
+  member: null,
+  first: 1,
+  last: 0,
+  scannedFrom: null,
+  kind: 'searching',
+  failure: null,
 };
 
 export function useLogSearch(
-  question: LogQuestion,
+  query: LogQuestion,
   { member, following }: { readonly member: number | null; readonly following: boolean },
 ) {
   const { ask } = useOperations();
   const live = useSelect(selectIsLive);
-  const [state, setState] = useState(begun);
+  const [state, setState] = useState(initialState);
   const latest = useRef(state);
   /** Incremented per search, so that stale responses are ignored. */
-  const run = useRef(0);
+  const generation = useRef(0);
   /** Entries after this index were not applied yet and may change, so they are scanned again. */
-  const settled = useRef(0);
+  const appliedIndex = useRef(0);
 
-  const show = useCallback((next: LogSearchState) => {
+  const update = useCallback((next: LogSearchState) => {
     latest.current = next;
     setState(next);
   }, []);
 
   const search = useCallback(async () => {
-    run.current += 1;
-    const mine = run.current;
-    const wanted = latest.current.found.length + portion;
-    show({ ...latest.current, kind: 'searching', failure: null });
-    while (latest.current.found.length < wanted) {
-      const { lookedFrom, member: known } = latest.current;
-      const from = lookedFrom === null ? null : lookedFrom - 1;
-      const answer = await ask('log.search', {
-        ...{ member: member ?? known, filter: filterOf(question), from, direction: 'older', data: false },
-        count: portion,
+    generation.current += 1;
+    const startedGeneration = generation.current;
+    const targetCount = latest.current.found.length + pageSize;
+    update({ ...latest.current, kind: 'searching', failure: null });
+    while (latest.current.found.length < targetCount) {
+      const { scannedFrom, member: searchedMember } = latest.current;
+      const from = scannedFrom === null ? null : scannedFrom - 1;
+      const response = await ask('log.search', {
+        member: member ?? searchedMember,
+        filter: filterOf(query),
+        from,
+        direction: 'older',
+        data: false,
+        count: pageSize,
       });
-      if (run.current !== mine) return;
-      if (!answer.ok) return show({ ...latest.current, kind: 'failed', failure: answer.error });
-      if (lookedFrom === null) settled.current = answer.value.applied;
-      const { next, entries, ...marks } = answer.value;
+      if (generation.current !== startedGeneration) return;
+      if (!response.ok) return update({ ...latest.current, kind: 'failed', failure: response.error });
+      if (scannedFrom === null) appliedIndex.current = response.value.applied;
+      const { next, entries, ...marks } = response.value;
       const found = [...latest.current.found, ...entries];
       const { first, last } = marks;
       const oldest = next === null ? first : next + 1;
-      show({ ...latest.current, member: marks.member, first, last, found, lookedFrom: oldest });
-      if (next === null) return show({ ...latest.current, kind: 'complete' });
+      update({ ...latest.current, member: marks.member, first, last, found, scannedFrom: oldest });
+      if (next === null) return update({ ...latest.current, kind: 'complete' });
     }
-    show({ ...latest.current, kind: 'stopped' });
-  }, [ask, member, question, show]);
+    update({ ...latest.current, kind: 'stopped' });
+  }, [ask, member, query, update]);
 
-  const lookForNew = useCallback(async () => {
-    const mine = run.current;
-    const from = settled.current + 1;
-    const { member: known, lookedFrom } = latest.current;
-    if (known === null || lookedFrom === null) return;
-    const answer = await ask('log.search', {
-      ...{ member: member ?? known, filter: filterOf(question), from, direction: 'newer', data: false },
-      count: portion,
+  const pollNewEntries = useCallback(async () => {
+    const startedGeneration = generation.current;
+    const from = appliedIndex.current + 1;
+    const { member: searchedMember, scannedFrom } = latest.current;
+    if (searchedMember === null || scannedFrom === null) return;
+    const response = await ask('log.search', {
+      member: member ?? searchedMember,
+      filter: filterOf(query),
+      from,
+      direction: 'newer',
+      data: false,
+      count: pageSize,
     });
-    if (!answer.ok || run.current !== mine) return;
-    const { entries, next, applied, first, last } = answer.value;
+    if (!response.ok || generation.current !== startedGeneration) return;
+    const { entries, next, applied, first, last } = response.value;
     const older = latest.current.found.filter(({ index }) => index < from);
-    settled.current = Math.min(applied, next === null ? last : next - 1);
-    show({ ...latest.current, first, last, found: [...entries.toReversed(), ...older] });
-  }, [ask, member, question, show]);
+    appliedIndex.current = Math.min(applied, next === null ? last : next - 1);
+    update({ ...latest.current, first, last, found: [...entries.toReversed(), ...older] });
+  }, [ask, member, query, update]);
 
   useEffect(() => {
     if (!live) return;
-    show(begun);
+    update(initialState);
     void search();
     return () => {
-      run.current += 1;
+      generation.current += 1;
     };
-  }, [live, search, show]);
+  }, [live, search, update]);
 
   const follows = live && following && state.kind !== 'searching' && state.kind !== 'failed';
   useEffect(() => {
     if (!follows) return;
-    const timer = setInterval(() => void lookForNew(), followMs);
+    const timer = setInterval(() => void pollNewEntries(), followMs);
     return () => clearInterval(timer);
-  }, [follows, lookForNew]);
+  }, [follows, pollNewEntries]);
 
   const stop = useCallback(() => {
-    run.current += 1;
-    show({ ...latest.current, kind: 'stopped' });
-  }, [show]);
+    generation.current += 1;
+    update({ ...latest.current, kind: 'stopped' });
+  }, [update]);
   return { state, more: search, stop };
 }

@@ -4,7 +4,7 @@ import type { Translate } from '../../i18n/translate.ts';
 import type { MetricSpan } from '../../store/metric-span.ts';
 import { type MetricQuantile, type MetricsChoice, metricQuantiles } from '../../store/metrics-choice.ts';
 import type { ChartLine } from '../../ui/chart-parts.ts';
-import { type MetricChart, type QuantileMetrics, quantileLabel, type Together } from './chart-table.ts';
+import { type Aggregation, type MetricChart, type QuantileMetrics, quantileLabel } from './chart-table.ts';
 
 type Values = readonly (number | null)[];
 
@@ -20,50 +20,50 @@ const dashes: readonly (readonly number[] | undefined)[] = [
 ];
 
 /** Depends only on the index, so a member has the same style in every chart. */
-export function lineLook(place: number): Pick<ChartLine, 'token' | 'dash'> {
-  const dash = dashes[place % dashes.length];
-  return { token: `--term-${place % 8}`, ...(dash === undefined ? {} : { dash }) };
+export function lineStyle(index: number): Pick<ChartLine, 'token' | 'dash'> {
+  const dash = dashes[index % dashes.length];
+  return { token: `--term-${index % 8}`, ...(dash === undefined ? {} : { dash }) };
 }
 
-export function linesOf(
+export function buildChartLines(
   { source }: MetricChart,
-  parts: {
+  options: {
     readonly span: MetricSpan;
     readonly choice: Pick<MetricsChoice, 'grouping' | 'quantile'>;
     readonly t: Translate;
   },
 ): readonly ChartLine[] {
-  const { span, choice, t } = parts;
+  const { span, choice, t } = options;
   const { members } = span;
-  const nothing: Values = span.timesMs.map(() => null);
+  const emptySeries: Values = span.timesMs.map(() => null);
   if (source.kind === 'clients') {
-    return source.lines.map(({ metric, label }, place) => ({
+    return source.lines.map(({ metric, label }, index) => ({
       label: t(label),
-      ...lineLook(place),
-      values: span.values(null, metric) ?? nothing,
+      ...lineStyle(index),
+      values: span.values(null, metric) ?? emptySeries,
     }));
   }
   if (choice.grouping === 'members') {
     const metric = source.kind === 'members' ? source.metric : atQuantile(source.metrics, choice.quantile);
     return members.map((member) => ({
       label: t('metrics.member', { member }),
-      ...lineLook(member - 1),
-      values: span.values(member, metric) ?? nothing,
+      ...lineStyle(member - 1),
+      values: span.values(member, metric) ?? emptySeries,
     }));
   }
-  const together = (metric: MemberMetric, how: Together) =>
-    combined(
+  const aggregate = (metric: MemberMetric, aggregation: Aggregation) =>
+    combineSeries(
       members.flatMap((member) => [span.values(member, metric)]).filter((values) => values !== null),
-      { how, nothing },
+      { aggregation, emptySeries },
     );
   if (source.kind === 'members') {
-    const label = t(source.together === 'sum' ? 'metrics.sum' : 'metrics.highest');
-    return [{ label, ...lineLook(0), filled: true, values: together(source.metric, source.together) }];
+    const label = t(source.aggregation === 'sum' ? 'metrics.sum' : 'metrics.highest');
+    return [{ label, ...lineStyle(0), filled: true, values: aggregate(source.metric, source.aggregation) }];
   }
-  return metricQuantiles.flatMap((quantile, place) => {
+  return metricQuantiles.flatMap((quantile, index) => {
     const metric = source.metrics[quantile];
     const label = t(quantileLabel(quantile));
-    return metric === undefined ? [] : [{ label, ...lineLook(place), values: together(metric, 'highest') }];
+    return metric === undefined ? [] : [{ label, ...lineStyle(index), values: aggregate(metric, 'highest') }];
   });
 }
 
@@ -73,16 +73,16 @@ function atQuantile({ p50, p99 = p50, p999 = p99 }: QuantileMetrics, quantile: M
 }
 
 /** Ignores missing samples. A point is null only if it is null in every series. */
-function combined(
+function combineSeries(
   lines: readonly Values[],
-  { how, nothing }: { readonly how: Together; readonly nothing: Values },
+  { aggregation, emptySeries }: { readonly aggregation: Aggregation; readonly emptySeries: Values },
 ): Values {
-  return nothing.map((_, at) => {
+  return emptySeries.map((_, index) => {
     let value: number | null = null;
     for (const line of lines) {
-      const next = line[at] ?? null;
+      const next = line[index] ?? null;
       if (next === null) continue;
-      value = value === null ? next : how === 'sum' ? value + next : Math.max(value, next);
+      value = value === null ? next : aggregation === 'sum' ? value + next : Math.max(value, next);
     }
     return value;
   });

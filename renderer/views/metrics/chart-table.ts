@@ -6,7 +6,7 @@ import type { MetricQuantile } from '../../store/metrics-choice.ts';
 export type MetricUnit = 'count' | 'perSecond' | 'bytes' | 'bytesPerSecond' | 'duration' | 'percent';
 
 /** Use `highest` for replicated values and where the worst member matters. */
-export type Together = 'sum' | 'highest';
+export type Aggregation = 'sum' | 'highest';
 
 interface ClientChart {
   readonly kind: 'clients';
@@ -16,7 +16,7 @@ interface ClientChart {
 interface MemberChart {
   readonly kind: 'members';
   readonly metric: MemberMetric;
-  readonly together: Together;
+  readonly aggregation: Aggregation;
 }
 
 /** Latency chart: one quantile per member, or the maximum across members for each quantile. */
@@ -39,10 +39,10 @@ export interface MetricChart {
   readonly source: ClientChart | MemberChart | QuantileChart;
 }
 
-const ofMembers = (metric: MemberMetric, together: Together): MemberChart => ({
+const memberSource = (metric: MemberMetric, aggregation: Aggregation): MemberChart => ({
   kind: 'members',
   metric,
-  together,
+  aggregation,
 });
 
 const quantileLabels = { p50: 'metrics.p50', p99: 'metrics.p99', p999: 'metrics.p999' } as const;
@@ -62,7 +62,7 @@ export const metricCharts: readonly MetricChart[] = [
       lines: [
         { metric: 'clientWrites', label: 'metrics.writes' },
         { metric: 'clientReads', label: 'metrics.reads' },
-        { metric: 'clientTroubles', label: 'metrics.troubles' },
+        { metric: 'clientTroubles', label: 'metrics.failures' },
       ],
     },
   },
@@ -99,7 +99,7 @@ export const metricCharts: readonly MetricChart[] = [
     title: 'metrics.requests',
     help: 'metrics.requests.help',
     unit: 'perSecond',
-    source: ofMembers('requests', 'sum'),
+    source: memberSource('requests', 'sum'),
   },
   {
     name: 'writeTimes',
@@ -127,104 +127,104 @@ export const metricCharts: readonly MetricChart[] = [
     title: 'metrics.unanswered',
     help: 'metrics.unanswered.help',
     unit: 'count',
-    source: ofMembers('unanswered', 'sum'),
+    source: memberSource('unanswered', 'sum'),
   },
   {
     name: 'forwarded',
     title: 'metrics.forwarded',
     help: 'metrics.forwarded.help',
     unit: 'count',
-    source: ofMembers('outstanding', 'sum'),
+    source: memberSource('outstanding', 'sum'),
   },
   {
     name: 'lag',
     title: 'metrics.lag',
     help: 'metrics.lag.help',
     unit: 'count',
-    source: ofMembers('lag', 'highest'),
+    source: memberSource('lag', 'highest'),
   },
   {
     name: 'term',
     title: 'metrics.term',
     help: 'metrics.term.help',
     unit: 'count',
-    source: ofMembers('term', 'highest'),
+    source: memberSource('term', 'highest'),
   },
   {
     name: 'entries',
     title: 'metrics.entries',
     help: 'metrics.entries.help',
     unit: 'perSecond',
-    source: ofMembers('entries', 'highest'),
+    source: memberSource('entries', 'highest'),
   },
   {
     name: 'sessions',
     title: 'metrics.sessions',
     help: 'metrics.sessions.help',
     unit: 'count',
-    source: ofMembers('sessions', 'highest'),
+    source: memberSource('sessions', 'highest'),
   },
   {
     name: 'connections',
     title: 'metrics.connections',
     help: 'metrics.connections.help',
     unit: 'count',
-    source: ofMembers('connections', 'sum'),
+    source: memberSource('connections', 'sum'),
   },
   {
     name: 'watches',
     title: 'metrics.watches',
     help: 'metrics.watches.help',
     unit: 'count',
-    source: ofMembers('watches', 'sum'),
+    source: memberSource('watches', 'sum'),
   },
   {
     name: 'znodes',
     title: 'metrics.znodes',
     help: 'metrics.znodes.help',
     unit: 'count',
-    source: ofMembers('znodes', 'highest'),
+    source: memberSource('znodes', 'highest'),
   },
   {
     name: 'bytesIn',
     title: 'metrics.bytesIn',
     help: 'metrics.bytesIn.help',
     unit: 'bytesPerSecond',
-    source: ofMembers('bytesIn', 'sum'),
+    source: memberSource('bytesIn', 'sum'),
   },
   {
     name: 'bytesOut',
     title: 'metrics.bytesOut',
     help: 'metrics.bytesOut.help',
     unit: 'bytesPerSecond',
-    source: ofMembers('bytesOut', 'sum'),
+    source: memberSource('bytesOut', 'sum'),
   },
   {
     name: 'log',
     title: 'metrics.logBytes',
     help: 'metrics.logBytes.help',
     unit: 'bytes',
-    source: ofMembers('logBytes', 'sum'),
+    source: memberSource('logBytes', 'sum'),
   },
   {
     name: 'cpu',
     title: 'metrics.cpu',
     help: 'metrics.cpu.help',
     unit: 'percent',
-    source: ofMembers('cpu', 'sum'),
+    source: memberSource('cpu', 'sum'),
   },
   {
     name: 'memory',
     title: 'metrics.memory',
     help: 'metrics.memory.help',
     unit: 'bytes',
-    source: ofMembers('memory', 'sum'),
+    source: memberSource('memory', 'sum'),
   },
   {
     name: 'loopLag',
     title: 'metrics.loopLag',
     help: 'metrics.loopLag.help',
     unit: 'duration',
-    source: ofMembers('loopLag', 'highest'),
+    source: memberSource('loopLag', 'highest'),
   },
 ];

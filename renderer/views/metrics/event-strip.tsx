@@ -5,29 +5,29 @@ import type { TimeRange } from '../../ui/chart-parts.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useSize } from '../../ui/use-size.ts';
 import { useFormats } from '../use-formats.ts';
-import type { Happening } from './happenings.ts';
+import type { Annotation } from './happenings.ts';
 
-const labelMin = 120;
+const minLabelWidthPx = 120;
 const lanes = 3;
 const laneRem = 1.625;
-const aroundMs = 15_000;
+const zoomPaddingMs = 15_000;
 
-const looks: Readonly<Record<Happening['kind'], string>> = {
+const styles: Readonly<Record<Annotation['kind'], string>> = {
   fault: 'border-warn bg-warn-soft text-warn',
   down: 'border-line-strong bg-sunken text-ink-2',
   leaderless: 'border-bad bg-bad-soft text-bad',
-  moment: 'border-accent text-ink-2',
+  instant: 'border-accent text-ink-2',
 };
 
 interface Placed {
-  readonly happening: Happening;
+  readonly annotation: Annotation;
   readonly left: number;
   readonly width: number;
   readonly lane: number;
 }
 
 export function EventStrip(props: {
-  readonly happenings: readonly Happening[];
+  readonly annotations: readonly Annotation[];
   readonly range: TimeRange;
   readonly onRange: (range: TimeRange) => void;
 }) {
@@ -35,8 +35,11 @@ export function EventStrip(props: {
   const { clock } = useFormats();
   const box = useRef<HTMLUListElement>(null);
   const { width } = useSize(box);
-  const { happenings, range } = props;
-  const { placed, hidden } = useMemo(() => place(happenings, { range, width }), [happenings, range, width]);
+  const { annotations, range } = props;
+  const { placed, hidden } = useMemo(
+    () => assignLanes(annotations, { range, width }),
+    [annotations, range, width],
+  );
   return (
     <section
       aria-label={t('metrics.events')}
@@ -52,23 +55,23 @@ export function EventStrip(props: {
         style={{ height: `${Math.max(1, ...placed.map(({ lane }) => lane + 1)) * laneRem}rem` }}
       >
         {placed.length === 0 && <li className="text-xs leading-6 text-ink-3">{t('metrics.noEvents')}</li>}
-        {placed.map(({ happening, left, width, lane }) => (
-          <li key={happening.key} className="absolute" style={{ left, width, top: `${lane * laneRem}rem` }}>
+        {placed.map(({ annotation, left, width, lane }) => (
+          <li key={annotation.key} className="absolute" style={{ left, width, top: `${lane * laneRem}rem` }}>
             <button
               type="button"
-              title={`${clock(happening.fromMs)} ${happening.label}`}
+              title={`${clock(annotation.fromMs)} ${annotation.label}`}
               onClick={() =>
                 props.onRange({
-                  fromMs: happening.fromMs - aroundMs,
-                  toMs: (happening.toMs ?? range.toMs) + aroundMs,
+                  fromMs: annotation.fromMs - zoomPaddingMs,
+                  toMs: (annotation.toMs ?? range.toMs) + zoomPaddingMs,
                 })
               }
               className={classNames(
                 'h-6 w-full truncate border-l-2 px-1.5 text-left text-2xs leading-6 hover:text-ink',
-                looks[happening.kind],
+                styles[annotation.kind],
               )}
             >
-              {happening.label}
+              {annotation.label}
             </button>
           </li>
         ))}
@@ -78,22 +81,23 @@ export function EventStrip(props: {
 }
 
 /** Puts each annotation in the first free lane and counts those that do not fit. */
-function place(
-  happenings: readonly Happening[],
+function assignLanes(
+  annotations: readonly Annotation[],
   { range, width }: { readonly range: TimeRange; readonly width: number },
 ): { readonly placed: readonly Placed[]; readonly hidden: number } {
   const { fromMs, toMs } = range;
-  const inRange = happenings.filter((one) => one.fromMs <= toMs && (one.toMs ?? toMs) >= fromMs);
-  const at = (ms: number) => ((Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs)) * width;
+  const inRange = annotations.filter((item) => item.fromMs <= toMs && (item.toMs ?? toMs) >= fromMs);
+  const toPixels = (ms: number) =>
+    ((Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs)) * width;
   const ends: number[] = Array.from({ length: lanes }, () => -1);
   const placed: Placed[] = [];
-  for (const happening of inRange) {
-    const length = Math.max(labelMin, at(happening.toMs ?? toMs) - at(happening.fromMs));
-    const left = Math.max(0, Math.min(at(happening.fromMs), width - labelMin));
+  for (const annotation of inRange) {
+    const length = Math.max(minLabelWidthPx, toPixels(annotation.toMs ?? toMs) - toPixels(annotation.fromMs));
+    const left = Math.max(0, Math.min(toPixels(annotation.fromMs), width - minLabelWidthPx));
     const lane = ends.findIndex((end) => end < left);
     if (lane === -1) continue;
     ends[lane] = left + length;
-    placed.push({ happening, left, width: Math.min(length, width - left), lane });
+    placed.push({ annotation, left, width: Math.min(length, width - left), lane });
   }
   return { placed, hidden: inRange.length - placed.length };
 }

@@ -8,20 +8,20 @@ export interface NamedChart extends Pick<ChartContent, 'timesMs' | 'lines'> {
 }
 
 /** Timestamps are in UTC. */
-export function figuresCsv(charts: readonly NamedChart[], { fromMs, toMs }: TimeRange): string {
+export function chartsToCsv(charts: readonly NamedChart[], { fromMs, toMs }: TimeRange): string {
   const timesMs = charts[0]?.timesMs ?? [];
-  const heads = charts.flatMap(({ title, unitName, lines }) =>
+  const headers = charts.flatMap(({ title, unitName, lines }) =>
     lines.map(({ label }) => `${title}, ${label}${unitName === '' ? '' : ` (${unitName})`}`),
   );
-  const rows = [['time', ...heads].map(quoted).join()];
+  const rows = [['time', ...headers].map(escapeField).join()];
   const last = indexAt(timesMs, toMs);
-  for (let at = indexAt(timesMs, fromMs - 1) + 1; at <= last; at += 1) {
-    const values = charts.flatMap(({ lines }) => lines.map((line) => String(line.values[at] ?? '')));
-    rows.push([new Date(timesMs[at] ?? 0).toISOString(), ...values].join());
+  for (let index = indexAt(timesMs, fromMs - 1) + 1; index <= last; index += 1) {
+    const values = charts.flatMap(({ lines }) => lines.map((line) => String(line.values[index] ?? '')));
+    rows.push([new Date(timesMs[index] ?? 0).toISOString(), ...values].join());
   }
   return `${rows.join('\r\n')}\r\n`;
 }
 
-function quoted(text: string): string {
+function escapeField(text: string): string {
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

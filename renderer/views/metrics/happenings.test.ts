@@ -3,7 +3,7 @@ import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import { en } from '../../i18n/catalogue.en.ts';
 import { createTranslate } from '../../i18n/translate.ts';
 import { noon, sampleEvent } from '../../store/testing/samples.ts';
-import { happenings } from './happenings.ts';
+import { buildAnnotations } from './happenings.ts';
 
 it('pairs start and end events and leaves ongoing intervals open', () => {
   const events = (
@@ -15,17 +15,17 @@ it('pairs start and end events and leaves ongoing intervals open', () => {
       { kind: 'memberStarted', member: 1 },
       { kind: 'memberPaused', member: 2 },
     ] satisfies Partial<TimelineEvent>[]
-  ).map((event, at) => sampleEvent(at + 1, event));
-  const told = happenings(events, createTranslate('en', en)).map(({ kind, fromMs, toMs }) => [
+  ).map((event, index) => sampleEvent(index + 1, event));
+  const intervals = buildAnnotations(events, createTranslate('en', en)).map(({ kind, fromMs, toMs }) => [
     kind,
     fromMs - noon,
     toMs === null ? null : toMs - noon,
   ]);
-  expect(told).toEqual([
+  expect(intervals).toEqual([
     ['fault', 1, null],
     ['down', 2, 5],
     ['leaderless', 3, 4],
-    ['moment', 4, 4],
+    ['instant', 4, 4],
     ['down', 6, null],
   ]);
 });

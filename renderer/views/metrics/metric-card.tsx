@@ -7,9 +7,9 @@ import type { ChartBand, TimeRange } from '../../ui/chart-parts.ts';
 import { Hint } from '../../ui/hint.tsx';
 import { TimeChart } from '../../ui/time-chart.tsx';
 import { useFormats } from '../use-formats.ts';
-import { linesOf } from './chart-lines.ts';
+import { buildChartLines } from './chart-lines.ts';
 import type { MetricChart } from './chart-table.ts';
-import { unitLook } from './units.ts';
+import { unitFormat } from './units.ts';
 
 export const MetricCard = memo(function MetricCard(props: {
   readonly chart: MetricChart;
@@ -23,8 +23,8 @@ export const MetricCard = memo(function MetricCard(props: {
   const t = useTranslate();
   const formats = useFormats();
   const { chart, span, choice, bands, range } = props;
-  const lines = useMemo(() => linesOf(chart, { span, choice, t }), [chart, span, choice, t]);
-  const { unit, format } = unitLook(chart.unit, formats);
+  const lines = useMemo(() => buildChartLines(chart, { span, choice, t }), [chart, span, choice, t]);
+  const { unit, format } = unitFormat(chart.unit, formats);
   return (
     <TimeChart
       label={t('metrics.chartOf', { title: t(chart.title) })}

@@ -11,7 +11,7 @@ import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { metricCharts } from './chart-table.ts';
 import { EventStrip } from './event-strip.tsx';
-import { type Happening, happenings } from './happenings.ts';
+import { type Annotation, buildAnnotations } from './happenings.ts';
 import { MetricCard } from './metric-card.tsx';
 import { MetricsToolbar } from './metrics-toolbar.tsx';
 import { useTimeWindow } from './time-window.ts';
@@ -19,31 +19,35 @@ import { useExport } from './use-export.ts';
 
 const selectMetrics = (state: AppState) => state.metrics;
 
-const bandTokens: Readonly<Record<Happening['kind'], string>> = {
+const bandTokens: Readonly<Record<Annotation['kind'], string>> = {
   fault: '--warn-soft',
   down: '--sunken',
   leaderless: '--bad-soft',
-  moment: '--line-strong',
+  instant: '--line-strong',
 };
 
 export function MetricsScreen() {
   const t = useTranslate();
   const metrics = useSelect(selectMetrics);
-  const known = useMemo(() => knownSpan(metrics), [metrics]);
-  return known === null ? <Message kind="waiting" title={t('metrics.waiting')} /> : <Charts {...known} />;
+  const dataRange = useMemo(() => knownSpan(metrics), [metrics]);
+  return dataRange === null ? (
+    <Message kind="waiting" title={t('metrics.waiting')} />
+  ) : (
+    <Charts {...dataRange} />
+  );
 }
 
-function Charts(known: { readonly firstMs: number; readonly lastMs: number }) {
+function Charts(dataRange: { readonly firstMs: number; readonly lastMs: number }) {
   const t = useTranslate();
   const { prefer } = useOperations();
   const metrics = useSelect(selectMetrics);
   const { metrics: choice } = useSelect(selectPreferences);
-  const window = useTimeWindow(choice.span, known);
+  const window = useTimeWindow(choice.span, dataRange);
   const { fromMs, toMs } = window.range;
   const range = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
   const span = useMemo(() => metricSpan(metrics, fromMs), [metrics, fromMs]);
-  const happened = useMemo(() => happenings(metrics.events, t), [metrics.events, t]);
-  const bands = useMemo(() => happened.map(bandOf), [happened]);
+  const annotations = useMemo(() => buildAnnotations(metrics.events, t), [metrics.events, t]);
+  const bands = useMemo(() => annotations.map(bandOf), [annotations]);
   const charts = metricCharts.filter(({ name }) => !choice.hidden.includes(name));
   const exportAs = useExport({ charts, span, choice, bands, range });
   return (
@@ -54,7 +58,7 @@ function Charts(known: { readonly firstMs: number; readonly lastMs: number }) {
         onChoose={(change) => prefer({ metrics: { ...choice, ...change } })}
         onExport={exportAs}
       />
-      <EventStrip happenings={happened} range={range} onRange={window.zoom} />
+      <EventStrip annotations={annotations} range={range} onRange={window.zoom} />
       {charts.length === 0 && <Message kind="empty" title={t('metrics.noCharts')} />}
       <ScrollRegion
         label={t('metrics.charts')}
@@ -73,6 +77,6 @@ function Charts(known: { readonly firstMs: number; readonly lastMs: number }) {
   );
 }
 
-function bandOf({ kind, label, fromMs, toMs }: Happening): ChartBand {
+function bandOf({ kind, label, fromMs, toMs }: Annotation): ChartBand {
   return { label, token: bandTokens[kind], fromMs, toMs: toMs ?? Number.MAX_SAFE_INTEGER };
 }

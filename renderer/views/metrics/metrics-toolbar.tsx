@@ -24,7 +24,7 @@ const spanLabels = {
   hour: 'metrics.span.hour',
   all: 'metrics.span.all',
 } as const;
-const groupingLabels = { members: 'metrics.perMember', together: 'metrics.together' } as const;
+const groupingLabels = { members: 'metrics.perMember', together: 'metrics.aggregated' } as const;
 
 export function MetricsToolbar(props: {
   readonly choice: MetricsChoice;
@@ -151,7 +151,7 @@ function ChartChoice(props: {
       </ul>
       <div className="mt-3 flex gap-2">
         <Button onClick={() => onChoose([])}>{t('metrics.allCharts')}</Button>
-        <Button onClick={() => onChoose(usualMetrics.hidden)}>{t('metrics.usualCharts')}</Button>
+        <Button onClick={() => onChoose(usualMetrics.hidden)}>{t('metrics.defaultCharts')}</Button>
       </div>
     </Popover>
   );

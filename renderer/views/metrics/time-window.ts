@@ -10,7 +10,7 @@ export const spanMs: Readonly<Record<MetricSpanChoice, number>> = {
   all: Number.POSITIVE_INFINITY,
 };
 
-const shownMsMin = 60_000;
+const minRangeMs = 60_000;
 
 /** A zoom may extend this far into the future, to show the effects of a recent event as they arrive. */
 const aheadMs = 15_000;
@@ -30,29 +30,29 @@ export interface TimeWindow {
 
 export function useTimeWindow(
   choice: MetricSpanChoice,
-  known: { readonly firstMs: number; readonly lastMs: number },
+  dataRange: { readonly firstMs: number; readonly lastMs: number },
 ): TimeWindow {
   const [zooms, setZooms] = useState<readonly TimeRange[]>([]);
   const [pausedAtMs, setPaused] = useState<number | null>(null);
-  const toMs = pausedAtMs ?? known.lastMs;
-  const fromMs = Math.min(toMs - shownMsMin, Math.max(known.firstMs, toMs - spanMs[choice]));
+  const toMs = pausedAtMs ?? dataRange.lastMs;
+  const fromMs = Math.min(toMs - minRangeMs, Math.max(dataRange.firstMs, toMs - spanMs[choice]));
   const zoomed = zooms.at(-1);
   return {
     range: zoomed ?? { fromMs, toMs },
     isZoomed: zoomed !== undefined,
     pausedAtMs,
     zoom(range) {
-      const bounded = {
-        fromMs: Math.max(range.fromMs, Math.min(fromMs, known.firstMs)),
+      const clamped = {
+        fromMs: Math.max(range.fromMs, Math.min(fromMs, dataRange.firstMs)),
         toMs: Math.min(range.toMs, pausedAtMs ?? toMs + aheadMs),
       };
-      const isAll = bounded.fromMs <= fromMs && bounded.toMs >= toMs;
+      const isAll = clamped.fromMs <= fromMs && clamped.toMs >= toMs;
       // Ranges shorter than two samples are ignored.
       if (isAll) setZooms([]);
-      else if (bounded.toMs - bounded.fromMs >= 2_000) setZooms([...zooms, bounded]);
+      else if (clamped.toMs - clamped.fromMs >= 2_000) setZooms([...zooms, clamped]);
     },
     back: () => setZooms(zooms.slice(0, -1)),
-    pause: () => setPaused(known.lastMs),
+    pause: () => setPaused(dataRange.lastMs),
     live() {
       setZooms([]);
       setPaused(null);

@@ -3,14 +3,14 @@ import type { NumberFormats } from '../../format/numbers.ts';
 import type { ChartUnit } from '../../ui/chart-parts.ts';
 import type { MetricUnit } from './chart-table.ts';
 
-interface UnitLook {
+interface UnitFormat {
   readonly unit: ChartUnit;
   /** Unit of the raw values in CSV exports. */
   readonly name: string;
   readonly format: (value: number) => string;
 }
 
-export function unitLook(unit: MetricUnit, { count, bytes, duration }: NumberFormats): UnitLook {
+export function unitFormat(unit: MetricUnit, { count, bytes, duration }: NumberFormats): UnitFormat {
   switch (unit) {
     case 'count':
       return { unit: 'whole', name: '', format: count };

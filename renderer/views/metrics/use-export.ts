@@ -9,10 +9,10 @@ import { chartPicture } from '../../ui/chart-picture.ts';
 import { useTokenColors } from '../../ui/use-token-colors.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
-import { linesOf } from './chart-lines.ts';
+import { buildChartLines } from './chart-lines.ts';
 import type { MetricChart } from './chart-table.ts';
-import { figuresCsv } from './figures-csv.ts';
-import { unitLook } from './units.ts';
+import { chartsToCsv } from './figures-csv.ts';
+import { unitFormat } from './units.ts';
 
 export function useExport(shown: {
   readonly charts: readonly MetricChart[];
@@ -30,8 +30,8 @@ export function useExport(shown: {
 
   return (kind) => {
     const charts = shown.charts.map((chart) => {
-      const { unit, name, format } = unitLook(chart.unit, formats);
-      const lines = linesOf(chart, { span, choice, t });
+      const { unit, name, format } = unitFormat(chart.unit, formats);
+      const lines = buildChartLines(chart, { span, choice, t });
       return {
         title: t(chart.title),
         unitName: name,
@@ -45,7 +45,7 @@ export function useExport(shown: {
     });
     const name = `metrics-${new Date(range.toMs).toISOString().slice(0, 19).replaceAll(':', '')}.${kind}`;
     if (kind === 'csv') {
-      saveFile(name, new Blob([figuresCsv(charts, range)], { type: 'text/csv' }));
+      saveFile(name, new Blob([chartsToCsv(charts, range)], { type: 'text/csv' }));
       return;
     }
     const heading = `${ensemble} · ${formats.dateTime(range.fromMs)} – ${formats.dateTime(range.toMs)}`;

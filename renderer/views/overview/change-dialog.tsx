@@ -12,21 +12,21 @@ import { ServerText } from '../server-text.tsx';
 import { useCommand } from '../use-command.ts';
 import { useReading } from '../use-reading.ts';
 import { changeTitles, stepDetail, stepLabels } from './change-words.ts';
-import { refusalWords } from './refusal-words.ts';
+import { formatRejection } from './refusal-words.ts';
 
-export type WantedChange =
+export type RequestedChange =
   | { readonly kind: 'promote' | 'replace' | 'remove'; readonly member: number }
   | { readonly kind: 'add' };
 
 const effects = {
-  add: 'change.does.add',
-  promote: 'change.does.promote',
-  replace: 'change.does.replace',
-  remove: 'change.does.remove',
+  add: 'change.effect.add',
+  promote: 'change.effect.promote',
+  replace: 'change.effect.replace',
+  remove: 'change.effect.remove',
 } as const;
 
 export function ChangeDialog(props: {
-  readonly change: WantedChange;
+  readonly change: RequestedChange;
   readonly returnTo: RefObject<HTMLElement | null>;
   readonly onClose: () => void;
 }) {
@@ -35,12 +35,12 @@ export function ChangeDialog(props: {
   const [promote, setPromote] = useState(true);
   const request: ChangeRequest = change.kind === 'add' ? { kind: 'add', promote } : change;
   const { reading } = useReading('change.plan', { change: request }, { everyMs: 2_000 });
-  const beginning = useCommand('change.begin');
+  const startCommand = useCommand('change.begin');
   const plan = reading.last?.value ?? null;
-  const isReady = plan !== null && plan.refusals.length === 0 && beginning.state.kind !== 'running';
-  const begin = async () => {
-    const begun = await beginning.give({ change: request });
-    if (begun.ok) onClose();
+  const isReady = plan !== null && plan.refusals.length === 0 && startCommand.state.kind !== 'running';
+  const start = async () => {
+    const result = await startCommand.give({ change: request });
+    if (result.ok) onClose();
   };
   const member = plan?.member ?? ('member' in change ? change.member : 0);
   const title = change.kind === 'add' ? t('change.addTitle') : t(changeTitles[change.kind], { member });
@@ -58,9 +58,9 @@ export function ChangeDialog(props: {
           <FailureText failure={reading.failure} />
         </div>
       )}
-      {beginning.state.kind === 'failed' && (
+      {startCommand.state.kind === 'failed' && (
         <div role="alert" className="mt-3 text-bad">
-          <FailureText failure={beginning.state.failure} />
+          <FailureText failure={startCommand.state.failure} />
         </div>
       )}
       {change.kind === 'remove' ? (
@@ -70,7 +70,7 @@ export function ChangeDialog(props: {
             request={t('change.typeNumber', { member })}
             action={t('member.remove')}
             disabled={!isReady}
-            onConfirm={() => void begin()}
+            onConfirm={() => void start()}
           >
             <Button onClick={onClose}>{t('common.cancel')}</Button>
           </ConfirmPhrase>
@@ -82,7 +82,7 @@ export function ChangeDialog(props: {
             changes
             tone={change.kind === 'replace' ? 'danger' : 'primary'}
             disabled={!isReady}
-            onClick={() => void begin()}
+            onClick={() => void start()}
           >
             {change.kind === 'add' ? t('change.addAction') : t(`member.${change.kind}`)}
           </Button>
@@ -104,7 +104,7 @@ function Steps({ plan }: { readonly plan: ChangePlan }) {
         >
           <CircleAlert size="1rem" className="mt-0.5 shrink-0" aria-hidden />
           <div className="min-w-0">
-            <p className="font-medium">{refusalWords(t, refusal)}</p>
+            <p className="font-medium">{formatRejection(t, refusal)}</p>
             <p className="text-xs">
               <ServerText text={refusal.what} />
             </p>
@@ -114,10 +114,10 @@ function Steps({ plan }: { readonly plan: ChangePlan }) {
       <ol className="mt-3 flex flex-col gap-1.5">
         {plan.steps
           .filter(({ done }) => !done)
-          .map((planned, at) => (
+          .map((planned, index) => (
             <li key={planned.step} className="flex gap-2.5">
               <span className="flex size-5 shrink-0 items-center justify-center rounded-full bg-sunken text-xs font-medium text-ink-2">
-                {at + 1}
+                {index + 1}
               </span>
               <span className="min-w-0">
                 {t(stepLabels[planned.step])}

@@ -15,14 +15,14 @@ import { useFormats } from '../use-formats.ts';
 import { useReading } from '../use-reading.ts';
 import { changeTitles, stepLabels } from './change-words.ts';
 
-const looks = {
+const styles = {
   running: {
     icon: LoaderCircle,
     colors: 'border-accent',
-    sign: 'animate-[turn_1s_linear_infinite] text-accent',
+    iconClass: 'animate-[turn_1s_linear_infinite] text-accent',
   },
-  failed: { icon: CircleAlert, colors: 'border-bad', sign: 'text-bad' },
-  interrupted: { icon: CirclePause, colors: 'border-warn', sign: 'text-warn' },
+  failed: { icon: CircleAlert, colors: 'border-bad', iconClass: 'text-bad' },
+  interrupted: { icon: CirclePause, colors: 'border-warn', iconClass: 'text-warn' },
 } as const;
 
 export function ChangeProgress({ change }: { readonly change: EnsembleChange | null }) {
@@ -30,14 +30,14 @@ export function ChangeProgress({ change }: { readonly change: EnsembleChange | n
   return <Unfinished change={change} state={change.state} />;
 }
 
-function Unfinished(props: { readonly change: EnsembleChange; readonly state: keyof typeof looks }) {
+function Unfinished(props: { readonly change: EnsembleChange; readonly state: keyof typeof styles }) {
   const t = useTranslate();
   const { span } = useFormats();
   const nowMs = useSelect(selectNow);
   const { change, state } = props;
   const { reading } = useReading('change.plan', { change: null }, { everyMs: 1_000 });
   const steps = reading.last?.value.steps ?? [{ step: change.step, done: false }];
-  const { icon: Icon, colors, sign } = looks[state];
+  const { icon: Icon, colors, iconClass } = styles[state];
   return (
     <section
       aria-label={t('change.progress')}
@@ -47,7 +47,7 @@ function Unfinished(props: { readonly change: EnsembleChange; readonly state: ke
       )}
     >
       <p role="status" className="flex items-center gap-2 font-medium whitespace-nowrap">
-        <Icon size="1rem" className={sign} aria-hidden />
+        <Icon size="1rem" className={iconClass} aria-hidden />
         {t(changeTitles[change.kind], { member: change.member })}
         {state !== 'running' && <span>{t(state === 'failed' ? 'change.failed' : 'change.interrupted')}</span>}
         {change.by === 'autopilot' && (
@@ -67,7 +67,7 @@ function Unfinished(props: { readonly change: EnsembleChange; readonly state: ke
       {state === 'running' ? (
         <span className="ml-auto text-xs text-ink-3">{span(nowMs - change.startedAtMs)}</span>
       ) : (
-        <WhatNow error={change.error?.what ?? null} />
+        <ResumeOrAbort error={change.error?.what ?? null} />
       )}
     </section>
   );
@@ -90,21 +90,21 @@ function Step(props: { readonly step: ChangeStep; readonly done: boolean; readon
   );
 }
 
-function WhatNow({ error }: { readonly error: DisplayText | null }) {
+function ResumeOrAbort({ error }: { readonly error: DisplayText | null }) {
   const t = useTranslate();
-  const goOn = useCommand('change.continue');
-  const giveUp = useCommand('change.abandon');
-  const isBusy = goOn.state.kind === 'running' || giveUp.state.kind === 'running';
-  const [failed] = [goOn.state, giveUp.state].flatMap((state) =>
+  const resume = useCommand('change.continue');
+  const abort = useCommand('change.abandon');
+  const isBusy = resume.state.kind === 'running' || abort.state.kind === 'running';
+  const [failed] = [resume.state, abort.state].flatMap((state) =>
     state.kind === 'failed' ? [state.failure] : [],
   );
   return (
     <>
       <span className="ml-auto flex gap-2">
-        <Button changes disabled={isBusy} onClick={() => void giveUp.give({})}>
+        <Button changes disabled={isBusy} onClick={() => void abort.give({})}>
           {t('change.abandon')}
         </Button>
-        <Button changes tone="primary" disabled={isBusy} onClick={() => void goOn.give({})}>
+        <Button changes tone="primary" disabled={isBusy} onClick={() => void resume.give({})}>
           {t('change.continue')}
         </Button>
       </span>

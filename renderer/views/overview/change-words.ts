@@ -3,8 +3,8 @@ import type { ChangeKind, ChangeStep, PlannedStep } from '../../../cluster/api/c
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
 
 export const stepLabels: Readonly<Record<ChangeStep, LabelKey>> = {
-  handOver: 'step.handOver',
-  removeSeat: 'step.removeSeat',
+  handOver: 'step.transferLeadership',
+  removeSeat: 'step.removeMember',
   stopProcess: 'step.stopProcess',
   archive: 'step.archive',
   makeDirectory: 'step.makeDirectory',

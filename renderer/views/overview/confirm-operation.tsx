@@ -8,28 +8,38 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog, DialogButtons } from '../../ui/dialog.tsx';
 import { useOperations } from '../operations-context.tsx';
 import type { ConfirmedOperation } from './confirmed-operation.ts';
-import { consequenceOfLosing } from './consequence.ts';
+import { predictLossImpact } from './consequence.ts';
 
-const words = {
-  stop: { title: 'confirm.stop', does: 'confirm.does.stop', undo: 'confirm.undo.start', go: 'member.stop' },
-  kill: { title: 'confirm.kill', does: 'confirm.does.kill', undo: 'confirm.undo.start', go: 'member.kill' },
+const messageKeys = {
+  stop: {
+    title: 'confirm.stop',
+    effect: 'confirm.effect.stop',
+    undo: 'confirm.undo.start',
+    submit: 'member.stop',
+  },
+  kill: {
+    title: 'confirm.kill',
+    effect: 'confirm.effect.kill',
+    undo: 'confirm.undo.start',
+    submit: 'member.kill',
+  },
   pause: {
     title: 'confirm.pause',
-    does: 'confirm.does.pause',
+    effect: 'confirm.effect.pause',
     undo: 'confirm.undo.resume',
-    go: 'member.pause',
+    submit: 'member.pause',
   },
   restart: {
     title: 'confirm.restart',
-    does: 'confirm.does.restart',
+    effect: 'confirm.effect.restart',
     undo: 'confirm.undo.none',
-    go: 'member.restart',
+    submit: 'member.restart',
   },
   isolate: {
     title: 'confirm.isolate',
-    does: 'confirm.does.isolate',
+    effect: 'confirm.effect.isolate',
     undo: 'confirm.undo.heal',
-    go: 'member.isolate',
+    submit: 'member.isolate',
   },
 } as const satisfies Record<ConfirmedOperation, unknown>;
 
@@ -42,7 +52,7 @@ export function ConfirmOperation(props: {
   const t = useTranslate();
   const { operateMember } = useOperations();
   const { operation, member, onClose } = props;
-  const { title, undo, go } = words[operation];
+  const { title, undo, submit } = messageKeys[operation];
   return (
     <Dialog
       title={t(title, { member: member.id })}
@@ -53,9 +63,9 @@ export function ConfirmOperation(props: {
     >
       <ul className="flex list-disc flex-col gap-1.5 pl-4 text-ink-2">
         <li className="text-ink">
-          <WhatItDoes operation={operation} member={member} />
+          <ProcessEffect operation={operation} member={member} />
         </li>
-        <Consequences member={member} />
+        <QuorumImpact member={member} />
         <li>{t(undo)}</li>
       </ul>
       <DialogButtons>
@@ -69,14 +79,14 @@ export function ConfirmOperation(props: {
             onClose();
           }}
         >
-          {t(go)}
+          {t(submit)}
         </Button>
       </DialogButtons>
     </Dialog>
   );
 }
 
-function WhatItDoes({
+function ProcessEffect({
   operation,
   member,
 }: {
@@ -85,15 +95,15 @@ function WhatItDoes({
 }) {
   const t = useTranslate();
   const pid = 'pid' in member.process ? String(member.process.pid) : t('common.unknown');
-  if (operation === 'isolate') return t(words[operation].does, { member: member.id });
-  return t(words[operation].does, { pid });
+  if (operation === 'isolate') return t(messageKeys[operation].effect, { member: member.id });
+  return t(messageKeys[operation].effect, { pid });
 }
 
-function Consequences({ member }: { readonly member: MemberView }) {
+function QuorumImpact({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   if (ensemble === null) return null;
-  const { isLeader, clients, working, total, needed, tolerance } = consequenceOfLosing(ensemble, member);
+  const { isLeader, clients, working, total, needed, tolerance } = predictLossImpact(ensemble, member);
   return (
     <>
       {isLeader && <li>{tolerance < 0 ? t('confirm.leaderNoOther') : t('confirm.leader')}</li>}

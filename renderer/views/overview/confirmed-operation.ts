@@ -10,6 +10,6 @@ const confirmed = [
 ] as const satisfies readonly MemberOperation[];
 export type ConfirmedOperation = (typeof confirmed)[number];
 
-export function isConfirmed(operation: MemberOperation): operation is ConfirmedOperation {
-  return confirmed.some((one) => one === operation);
+export function needsMemberConfirmation(operation: MemberOperation): operation is ConfirmedOperation {
+  return confirmed.some((candidate) => candidate === operation);
 }

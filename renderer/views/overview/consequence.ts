@@ -2,7 +2,7 @@
 import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts';
 import { toleranceOf } from '../../../cluster/api/tolerance.ts';
 
-export interface Consequence {
+export interface LossImpact {
   readonly isLeader: boolean;
   readonly clients: number;
   /** Voters that would remain available. */
@@ -13,24 +13,24 @@ export interface Consequence {
   readonly tolerance: number;
 }
 
-export function consequenceOfLosing(ensemble: EnsembleView, member: MemberView): Consequence {
+export function predictLossImpact(ensemble: EnsembleView, member: MemberView): LossImpact {
   const total = ensemble.health.total;
   const needed = Math.floor(total / 2) + 1;
-  const left = ensemble.members.flatMap((other) =>
-    other.id !== member.id && countsAsWorking(ensemble, other) ? [other.id] : [],
+  const remaining = ensemble.members.flatMap((other) =>
+    other.id !== member.id && isAvailableVoter(ensemble, other) ? [other.id] : [],
   );
   return {
     isLeader: ensemble.leader === member.id,
     clients: member.report?.connections ?? 0,
-    working: left.length,
+    working: remaining.length,
     total,
     needed,
-    tolerance: toleranceOf({ working: left, needed, reasons: ensemble.health.reasons }),
+    tolerance: toleranceOf({ working: remaining, needed, reasons: ensemble.health.reasons }),
   };
 }
 
 /** Uses the same criteria for an available voter as the server's health rules. */
-function countsAsWorking(
+function isAvailableVoter(
   { health, leader }: EnsembleView,
   { id, standing, process, report }: MemberView,
 ): boolean {

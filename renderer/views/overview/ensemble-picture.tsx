@@ -8,23 +8,23 @@ import { classNames } from '../../ui/class-names.ts';
 import { useRowHeight } from '../../ui/use-row-height.ts';
 import { useSize } from '../../ui/use-size.ts';
 import { conditionOf, judgedMoment } from '../member-state.ts';
-import { lagsOf, shareOf } from './lag.ts';
+import { progressForLag, replicationLags } from './lag.ts';
 import { LinkLine, VoteArrow } from './link-lines.tsx';
 import { linksOf, type Vote, votesOf } from './links.ts';
 import { MemberButtons } from './member-buttons.tsx';
 import { MemberDisc } from './member-disc.tsx';
 import { MemberLabel } from './member-label.tsx';
-import { troublesOf } from './member-trouble.ts';
-import { PictureMiddle } from './picture-middle.tsx';
-import { type Places, ringPosition, stageFor } from './ring-geometry.ts';
+import { memberProblems } from './member-trouble.ts';
+import { TermStatus } from './picture-middle.tsx';
+import { computeRingLayout, type MemberPositions, ringPosition } from './ring-geometry.ts';
 
 /** How long a new leader and its votes stay highlighted. */
 const justElectedMs = 6_000;
 
 /** In larger ensembles, only leader links and degraded links show a round-trip time, to avoid overlap. */
-const allTimesMembersMax = 3;
+const maxMembersForAllRoundTrips = 3;
 
-export function EnsemblePicture({ ensemble }: { readonly ensemble: EnsembleView }) {
+export function EnsembleDiagram({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const frame = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(frame);
@@ -33,29 +33,29 @@ export function EnsemblePicture({ ensemble }: { readonly ensemble: EnsembleView 
   const nowMs = useSelect(selectNow);
   const leaderChangedAtMs = useSelect((state) => state.ensemble.leaderChangedAtMs);
   const { members, leader } = ensemble;
-  const stage = stageFor({ width, height, rem, members: members.length });
-  const points = new Map(members.map(({ id }, at) => [id, ringPosition(stage, at, members.length)]));
-  const places: Places = { stage, at: (member) => points.get(member) ?? stage.centre };
-  const judgedAt = live ? judgedMoment(ensemble, nowMs) : null;
-  const isNews = leaderChangedAtMs !== null && nowMs - leaderChangedAtMs < justElectedMs;
-  const votes = votesOf(ensemble, { nowMs: judgedAt, isNews });
+  const layout = computeRingLayout({ width, height, rem, members: members.length });
+  const points = new Map(members.map(({ id }, index) => [id, ringPosition(layout, index, members.length)]));
+  const places: MemberPositions = { layout, at: (member) => points.get(member) ?? layout.centre };
+  const evaluatedAtMs = live ? judgedMoment(ensemble, nowMs) : null;
+  const isNewLeader = leaderChangedAtMs !== null && nowMs - leaderChangedAtMs < justElectedMs;
+  const votes = votesOf(ensemble, { nowMs: evaluatedAtMs, isNewLeader });
   const leaderText = leader === null ? t('overview.leaderNone') : t('overview.leaderIs', { member: leader });
   return (
     // biome-ignore lint/a11y/useSemanticElements: this groups diagram nodes, and a fieldset is for form controls.
     <div
       ref={frame}
       role="group"
-      aria-label={t('overview.pictureText', { count: members.length, leader: leaderText })}
+      aria-label={t('overview.diagramDescription', { count: members.length, leader: leaderText })}
       className={classNames('relative size-full', !live && 'opacity-80')}
     >
       {width > 0 && (
         <>
-          <Drawing {...{ ensemble, places, judgedAt, votes, isNews }} />
-          <PictureMiddle
-            {...{ stage, ensemble, votes, judgedAt }}
-            changedAtMs={isNews ? leaderChangedAtMs : null}
+          <Drawing {...{ ensemble, places, evaluatedAtMs, votes, isNewLeader }} />
+          <TermStatus
+            {...{ layout, ensemble, votes, evaluatedAtMs }}
+            changedAtMs={isNewLeader ? leaderChangedAtMs : null}
           />
-          <MemberButtons {...{ ensemble, places, judgedAt }} />
+          <MemberButtons {...{ ensemble, places, evaluatedAtMs }} />
         </>
       )}
     </div>
@@ -64,51 +64,58 @@ export function EnsemblePicture({ ensemble }: { readonly ensemble: EnsembleView 
 
 function Drawing(props: {
   readonly ensemble: EnsembleView;
-  readonly places: Places;
-  readonly judgedAt: number | null;
+  readonly places: MemberPositions;
+  readonly evaluatedAtMs: number | null;
   readonly votes: readonly Vote[];
-  readonly isNews: boolean;
+  readonly isNewLeader: boolean;
 }) {
-  const { ensemble, places, judgedAt, votes, isNews } = props;
+  const { ensemble, places, evaluatedAtMs, votes, isNewLeader } = props;
   const route = useSelect(selectRoute);
   const beat = Math.floor(useSelect(selectNow) / 1_000);
   const { members, leader } = ensemble;
-  const { stage, at } = places;
-  const lags = lagsOf(ensemble);
+  const { layout, at } = places;
+  const lags = replicationLags(ensemble);
   return (
-    <svg width={stage.width} height={stage.height} className="absolute inset-0 overflow-visible" aria-hidden>
+    <svg
+      width={layout.width}
+      height={layout.height}
+      className="absolute inset-0 overflow-visible"
+      aria-hidden
+    >
       <Patterns />
-      {linksOf(ensemble, judgedAt).map((link) => (
+      {linksOf(ensemble, evaluatedAtMs).map((link) => (
         <LinkLine
           key={`${link.a}-${link.b}`}
-          stage={stage}
+          layout={layout}
           link={link}
           ends={{ from: at(link.a), to: at(link.b) }}
-          showTime={link.flow !== null || link.trouble !== null || members.length <= allTimesMembersMax}
+          showTime={
+            link.flow !== null || link.problem !== null || members.length <= maxMembersForAllRoundTrips
+          }
           beat={beat}
         />
       ))}
       {votes
         .filter(({ from, to }) => from !== to)
         .map(({ from, to }) => (
-          <VoteArrow key={from} stage={stage} ends={{ from: at(from), to: at(to) }} />
+          <VoteArrow key={from} layout={layout} ends={{ from: at(from), to: at(to) }} />
         ))}
       {members.map((member) => {
         const { id, standing } = member;
-        const condition = conditionOf(member, judgedAt);
-        const [trouble = null] = troublesOf(ensemble, id);
+        const condition = conditionOf(member, evaluatedAtMs);
+        const [problem = null] = memberProblems(ensemble, id);
         const lag = lags.get(id) ?? null;
         const position = at(id);
         return (
           <g key={id}>
             <MemberDisc
-              {...{ id, condition, position, radius: stage.radius, trouble: trouble?.kind ?? null }}
+              {...{ id, condition, position, radius: layout.radius, problem: problem?.kind ?? null }}
               isLearner={standing !== 'voter' && standing !== 'lost'}
-              share={shareOf(lag)}
-              justElected={isNews && id === leader}
+              progress={progressForLag(lag)}
+              justElected={isNewLeader && id === leader}
               selected={route.screen === 'overview' && route.member === id}
             />
-            <MemberLabel {...{ stage, member, condition, trouble, lag, position }} />
+            <MemberLabel {...{ layout, member, condition, problem, lag, position }} />
           </g>
         );
       })}

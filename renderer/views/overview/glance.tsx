@@ -13,9 +13,9 @@ import { Panel } from '../../ui/panel.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useIsPast } from '../past-context.tsx';
 import { ChangeProgress } from './change-progress.tsx';
-import { EnsemblePicture } from './ensemble-picture.tsx';
-import { LaterChange } from './later-dialogs.tsx';
-import { LinkKey } from './link-key.tsx';
+import { EnsembleDiagram } from './ensemble-picture.tsx';
+import { LazyChangeDialog } from './later-dialogs.tsx';
+import { LinkLegend } from './link-key.tsx';
 import { MemberTable } from './member-table.tsx';
 
 /** Loaded lazily so that the chart library does not delay the diagram. */
@@ -43,15 +43,15 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
     >
       <div className="grid min-h-[21rem] grow [@media(max-height:47rem)]:min-h-[18.5rem] grid-cols-[minmax(0,1fr)] grid-rows-[21rem_auto] gap-2.5 @[38rem]:grid-cols-[minmax(0,1fr)_15rem] @[38rem]:grid-rows-[auto] @3xl:grid-cols-[minmax(0,1fr)_19rem] @[90rem]:grid-cols-[minmax(0,1fr)_25rem]">
         <Panel
-          title={t('overview.picture')}
-          aside={isPast ? undefined : <PictureTools connect={ensemble.connect} />}
+          title={t('overview.diagram')}
+          aside={isPast ? undefined : <DiagramToolbar connect={ensemble.connect} />}
         >
           <div className="relative min-h-0 grow">
             <div className="absolute inset-0 px-2">
-              <EnsemblePicture ensemble={ensemble} />
+              <EnsembleDiagram ensemble={ensemble} />
             </div>
           </div>
-          <LinkKey />
+          <LinkLegend />
         </Panel>
         <div className="@[38rem]:relative">
           <div className="flex flex-col gap-2.5 @[38rem]:absolute @[38rem]:inset-0">
@@ -68,10 +68,10 @@ function Content({ ensemble, aside }: { readonly ensemble: EnsembleView; readonl
   );
 }
 
-function PictureTools({ connect }: { readonly connect: string }) {
+function DiagramToolbar({ connect }: { readonly connect: string }) {
   const t = useTranslate();
   const { copyText, go } = useOperations();
-  const adder = useRef<HTMLButtonElement>(null);
+  const addButton = useRef<HTMLButtonElement>(null);
   const [adding, setAdding] = useState(false);
   return (
     <div className="flex min-w-0 items-center gap-1.5 text-xs">
@@ -81,12 +81,19 @@ function PictureTools({ connect }: { readonly connect: string }) {
         <Copy size="0.875rem" aria-hidden />
       </IconButton>
       <Button icon={<Zap size="0.875rem" aria-hidden />} onClick={() => go(entryRoutes.faults)}>
-        {t('overview.break')}
+        {t('overview.injectFault')}
       </Button>
-      <Button ref={adder} changes icon={<Plus size="0.875rem" aria-hidden />} onClick={() => setAdding(true)}>
+      <Button
+        ref={addButton}
+        changes
+        icon={<Plus size="0.875rem" aria-hidden />}
+        onClick={() => setAdding(true)}
+      >
         {t('overview.add')}
       </Button>
-      {adding && <LaterChange change={{ kind: 'add' }} returnTo={adder} onClose={() => setAdding(false)} />}
+      {adding && (
+        <LazyChangeDialog change={{ kind: 'add' }} returnTo={addButton} onClose={() => setAdding(false)} />
+      )}
     </div>
   );
 }

@@ -4,25 +4,28 @@ import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { highestCommit } from '../member-state.ts';
 
 /** In entries. Smaller lags are normal, because some entries are always in flight. */
-export const worthTelling = 100;
+export const lagWarningThreshold = 100;
 
 /** Maps each member to the entries it has yet to receive or apply, or to null if it has not reported. */
-export function lagsOf({ members, leader }: Pick<EnsembleView, 'members' | 'leader'>) {
-  const leading = members.find(({ id }) => id === leader)?.report ?? null;
+export function replicationLags({ members, leader }: Pick<EnsembleView, 'members' | 'leader'>) {
+  const leaderReport = members.find(({ id }) => id === leader)?.report ?? null;
   const commit = highestCommit(members);
   return new Map(
     members.map(({ id, report }): readonly [number, number | null] => {
       if (report === null) return [id, null];
       const toApply = Math.max(0, report.commit - report.applied);
-      if (leading === null) return [id, Math.max(0, commit - report.applied)];
-      const toGet = Math.max(0, leading.commit - (agreedUpTo({ id, report }, leading) ?? leading.commit));
-      return [id, toApply + toGet];
+      if (leaderReport === null) return [id, Math.max(0, commit - report.applied)];
+      const toReceive = Math.max(
+        0,
+        leaderReport.commit - (agreedUpTo({ id, report }, leaderReport) ?? leaderReport.commit),
+      );
+      return [id, toApply + toReceive];
     }),
   );
 }
 
 /** Fill of a member's progress ring, from 0 to 1. Logarithmic: a lag of about 100 entries fills half. */
-export function shareOf(lag: number | null): number {
+export function progressForLag(lag: number | null): number {
   if (lag === null) return 0;
-  return lag < worthTelling / 2 ? 1 : Math.max(0.08, 1 - Math.log10(lag) / 4.5);
+  return lag < lagWarningThreshold / 2 ? 1 : Math.max(0.08, 1 - Math.log10(lag) / 4.5);
 }

@@ -6,7 +6,7 @@ import type { ConfirmOperation } from './confirm-operation.tsx';
 const Change = lazy(async () => ({ default: (await import('./change-dialog.tsx')).ChangeDialog }));
 const Confirm = lazy(async () => ({ default: (await import('./confirm-operation.tsx')).ConfirmOperation }));
 
-export function LaterChange(props: ComponentProps<typeof ChangeDialog>) {
+export function LazyChangeDialog(props: ComponentProps<typeof ChangeDialog>) {
   return (
     <Suspense>
       <Change {...props} />
@@ -14,7 +14,7 @@ export function LaterChange(props: ComponentProps<typeof ChangeDialog>) {
   );
 }
 
-export function LaterConfirmation(props: ComponentProps<typeof ConfirmOperation>) {
+export function LazyConfirmOperation(props: ComponentProps<typeof ConfirmOperation>) {
   return (
     <Suspense>
       <Confirm {...props} />

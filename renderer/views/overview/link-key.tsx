@@ -20,7 +20,7 @@ const samples: readonly Sample[] = [
   { label: 'overview.legend.unknown', stroke: 'var(--line-strong)', width: 2, dash: '0.1 5' },
 ];
 
-export function LinkKey() {
+export function LinkLegend() {
   const t = useTranslate();
   return (
     <ul

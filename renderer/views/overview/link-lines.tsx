@@ -4,56 +4,73 @@ import { unreachable } from '../../../cluster/base/assert.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useFormats } from '../use-formats.ts';
 import type { Link, LinkState } from './links.ts';
-import { along, between, degreesOf, type Line, lengthOf, type Point, type Stage } from './ring-geometry.ts';
+import {
+  degreesOf,
+  type Line,
+  lengthOf,
+  type Point,
+  pointAlong,
+  type RingLayout,
+  segmentBetween,
+} from './ring-geometry.ts';
 
 /** Offset of each direction when the two directions have different states. */
-const apart = 6;
+const directionOffsetPx = 6;
 /** Fraction of the link's length at which a broken line ends. */
 const brokenAt = 0.44;
-const labelledFrom = 6.5;
+const minLabelledLengthRem = 6.5;
 
 export function LinkLine(props: {
-  readonly stage: Stage;
+  readonly layout: RingLayout;
   readonly link: Link;
   readonly ends: Line;
   readonly showTime: boolean;
   /** Changes every second to restart the heartbeat animation. */
   readonly beat: number;
 }) {
-  const { stage, link, ends } = props;
+  const { layout, link, ends } = props;
   const back = { from: ends.to, to: ends.from };
-  const line = between(stage, ends, 0);
-  if (link.forth !== link.back) {
+  const line = segmentBetween(layout, ends, 0);
+  if (link.forward !== link.back) {
     return (
       <g>
-        <OneWay line={between(stage, ends, apart)} state={link.forth} />
-        <OneWay line={between(stage, back, apart)} state={link.back} />
+        <OneWay line={segmentBetween(layout, ends, directionOffsetPx)} state={link.forward} />
+        <OneWay line={segmentBetween(layout, back, directionOffsetPx)} state={link.back} />
       </g>
     );
   }
-  if (isBroken(link.forth)) {
+  if (isBroken(link.forward)) {
     return (
       <g>
-        <Stump line={line} state={link.forth} />
-        <Stump line={between(stage, back, 0)} state={link.forth} />
-        <Cross at={along(line, 0.5)} state={link.forth} />
+        <BlockedLine line={line} state={link.forward} />
+        <BlockedLine line={segmentBetween(layout, back, 0)} state={link.forward} />
+        <BreakIcon at={pointAlong(line, 0.5)} state={link.forward} />
       </g>
     );
   }
-  const hasTime = props.showTime && link.roundTripMs !== null && lengthOf(line) > labelledFrom * stage.rem;
+  const hasTime =
+    props.showTime && link.roundTripMs !== null && lengthOf(line) > minLabelledLengthRem * layout.rem;
   return (
     <g>
       <line {...endsOf(line)} strokeLinecap="round" {...strokeOf(link)} />
-      {link.flow !== null && link.forth === 'live' && (
-        <Flowing line={link.flow.to === link.b ? line : between(stage, back, 0)} {...props} />
+      {link.flow !== null && link.forward === 'live' && (
+        <FlowAnimation line={link.flow.to === link.b ? line : segmentBetween(layout, back, 0)} {...props} />
       )}
-      {hasTime && <TimeLabel at={along(line, 0.5)} link={link} />}
+      {hasTime && <TimeLabel at={pointAlong(line, 0.5)} link={link} />}
     </g>
   );
 }
 
 /** Animates replicated entries and, more faintly, heartbeats. Each key change replays the animation once. */
-function Flowing({ line, link, beat }: { readonly line: Line; readonly link: Link; readonly beat: number }) {
+function FlowAnimation({
+  line,
+  link,
+  beat,
+}: {
+  readonly line: Line;
+  readonly link: Link;
+  readonly beat: number;
+}) {
   const shape = { ...endsOf(line), pathLength: 100, stroke: 'var(--accent)', className: 'link-flow' };
   return (
     <>
@@ -72,13 +89,13 @@ function OneWay({ line, state }: { readonly line: Line; readonly state: LinkStat
     return (
       <g>
         <line
-          {...endsOf({ from: along(line, brokenAt), to: line.to })}
+          {...endsOf({ from: pointAlong(line, brokenAt), to: line.to })}
           stroke="var(--line-strong)"
           strokeDasharray="1 6"
           strokeLinecap="round"
         />
-        <Stump line={line} state={state} />
-        <Cross at={along(line, brokenAt + 0.07)} state={state} />
+        <BlockedLine line={line} state={state} />
+        <BreakIcon at={pointAlong(line, brokenAt + 0.07)} state={state} />
       </g>
     );
   }
@@ -104,8 +121,8 @@ const brokenColors = { cut: 'var(--bad)', silent: 'var(--warn)' } as const;
 const colorOf = (state: LinkState) => (state === 'silent' ? brokenColors.silent : brokenColors.cut);
 
 /** A partial line that ends in a crossbar. */
-function Stump({ line, state }: { readonly line: Line; readonly state: LinkState }) {
-  const end = along(line, brokenAt);
+function BlockedLine({ line, state }: { readonly line: Line; readonly state: LinkState }) {
+  const end = pointAlong(line, brokenAt);
   const stroke = colorOf(state);
   return (
     <g>
@@ -123,7 +140,7 @@ function Stump({ line, state }: { readonly line: Line; readonly state: LinkState
 }
 
 /** A cross for an injected cut, or a question mark for unexplained loss of traffic. */
-function Cross({ at, state }: { readonly at: Point; readonly state: LinkState }) {
+function BreakIcon({ at, state }: { readonly at: Point; readonly state: LinkState }) {
   return (
     <path
       d={
@@ -144,14 +161,14 @@ function endsOf({ from, to }: Line) {
   return { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
 }
 
-function strokeOf({ forth, flow, trouble }: Link) {
-  switch (forth) {
+function strokeOf({ forward, flow, problem }: Link) {
+  switch (forward) {
     case 'live':
-      if (trouble !== null)
+      if (problem !== null)
         return {
           stroke: 'var(--warn)',
           strokeWidth: 2,
-          strokeDasharray: trouble === 'slow' ? '14 5' : '5 4 1 4',
+          strokeDasharray: problem === 'slow' ? '14 5' : '5 4 1 4',
         };
       return flow === null
         ? { stroke: 'var(--line-strong)', strokeWidth: 1, opacity: 0.7 }
@@ -162,7 +179,7 @@ function strokeOf({ forth, flow, trouble }: Link) {
     case 'cut':
       return {};
     default:
-      return unreachable(forth);
+      return unreachable(forward);
   }
 }
 
@@ -173,7 +190,7 @@ function TimeLabel({ at, link }: { readonly at: Point; readonly link: Link }) {
   const { duration } = useFormats();
   const text = duration(link.roundTripMs ?? 0);
   const width = labelWidth(text);
-  const isBad = link.trouble !== null;
+  const isBad = link.problem !== null;
   return (
     <g transform={`translate(${at.x} ${at.y})`} className="text-2xs">
       <rect
@@ -198,12 +215,12 @@ function TimeLabel({ at, link }: { readonly at: Point; readonly link: Link }) {
 }
 
 /** Points from the voter to the candidate. */
-export function VoteArrow(props: { readonly stage: Stage; readonly ends: Line }) {
-  const line = between(props.stage, props.ends, -apart - 4);
+export function VoteArrow(props: { readonly layout: RingLayout; readonly ends: Line }) {
+  const line = segmentBetween(props.layout, props.ends, -directionOffsetPx - 4);
   return (
     <g>
       <line {...endsOf(line)} stroke="var(--warn)" strokeWidth="1.75" strokeDasharray="5 4" />
-      <g transform={`translate(${along(line, 0.3).x} ${along(line, 0.3).y})`}>
+      <g transform={`translate(${pointAlong(line, 0.3).x} ${pointAlong(line, 0.3).y})`}>
         <rect x="-8" y="-8" width="16" height="16" rx="3" fill="var(--warn-soft)" stroke="var(--warn)" />
         <path
           d="M-4 0 L-1 3 L4 -3.5"

@@ -12,10 +12,10 @@ export type LinkState = 'live' | 'silent' | 'cut' | 'unknown';
 export interface Link {
   readonly a: number;
   readonly b: number;
-  readonly forth: LinkState;
+  readonly forward: LinkState;
   readonly back: LinkState;
   readonly roundTripMs: number | null;
-  readonly trouble: 'slow' | 'lossy' | null;
+  readonly problem: 'slow' | 'lossy' | null;
   /** Replication from leader to follower. Null if neither endpoint is the leader. */
   readonly flow: Flow | null;
 }
@@ -37,18 +37,18 @@ export function linksOf(
   nowMs: number | null,
 ): readonly Link[] {
   const cut = cutLinks(members);
-  return members.flatMap((a, at) =>
-    members.slice(at + 1).map((b): Link => {
-      const forth = stateOf({ from: a, to: b, cut, nowMs });
+  return members.flatMap((a, index) =>
+    members.slice(index + 1).map((b): Link => {
+      const forward = stateOf({ from: a, to: b, cut, nowMs });
       const back = stateOf({ from: b, to: a, cut, nowMs });
-      const carries = forth === 'live' || back === 'live';
+      const isLive = forward === 'live' || back === 'live';
       return {
         a: a.id,
         b: b.id,
-        forth,
+        forward,
         back,
-        roundTripMs: carries ? roundTripBetween(a, b) : null,
-        trouble: troubleOf(health, [a.id, b.id]),
+        roundTripMs: isLive ? roundTripBetween(a, b) : null,
+        problem: linkProblem(health, [a.id, b.id]),
         flow: leader === a.id ? flowOf(a, b.id) : leader === b.id ? flowOf(b, a.id) : null,
       };
     }),
@@ -67,8 +67,8 @@ function stateOf(link: {
   const heardMsAgo = to.report?.links.find(({ id }) => id === from.id)?.heardMsAgo ?? null;
   if (heardMsAgo !== null && heardMsAgo <= silentAfterMs) return 'live';
   // A member that just started may not have connected yet.
-  const isYoung = [from, to].some(({ report }) => (report?.uptimeMs ?? 0) < silentAfterMs);
-  return isYoung ? 'unknown' : 'silent';
+  const justStarted = [from, to].some(({ report }) => (report?.uptimeMs ?? 0) < silentAfterMs);
+  return justStarted ? 'unknown' : 'silent';
 }
 
 /** The lower of the two endpoints' latest measurements, or null if there is none. */
@@ -80,7 +80,7 @@ export function roundTripBetween(a: MemberView, b: MemberView): number | null {
   return measured.length === 0 ? null : Math.min(...measured);
 }
 
-function troubleOf({ reasons }: EnsembleView['health'], pair: readonly number[]): Link['trouble'] {
+function linkProblem({ reasons }: EnsembleView['health'], pair: readonly number[]): Link['problem'] {
   for (const reason of reasons) {
     if (reason.kind !== 'linkSlow' && reason.kind !== 'linkLossy') continue;
     if (pair.every((id) => reason.members.includes(id))) return reason.kind === 'linkSlow' ? 'slow' : 'lossy';
@@ -103,19 +103,19 @@ export interface Vote {
 /** Returns current-term votes for candidates and for a newly elected leader. */
 export function votesOf(
   { members, leader }: Pick<EnsembleView, 'members' | 'leader'>,
-  { nowMs, isNews }: { readonly nowMs: number | null; readonly isNews: boolean },
+  { nowMs, isNewLeader }: { readonly nowMs: number | null; readonly isNewLeader: boolean },
 ): readonly Vote[] {
-  const standing = new Map(
+  const candidateTerms = new Map(
     members.flatMap((member) => {
-      const stands = conditionOf(member, nowMs) === 'candidate' || (isNews && member.id === leader);
-      return stands ? [[member.id, member.report?.term] as const] : [];
+      const isCandidate = conditionOf(member, nowMs) === 'candidate' || (isNewLeader && member.id === leader);
+      return isCandidate ? [[member.id, member.report?.term] as const] : [];
     }),
   );
   return members.flatMap((member) => {
     const { report, id } = member;
     if (report === null || !isCurrent(conditionOf(member, nowMs))) return [];
     const { votedFor, term } = report;
-    if (votedFor === null || standing.get(votedFor) !== term) return [];
+    if (votedFor === null || candidateTerms.get(votedFor) !== term) return [];
     return [{ from: id, to: votedFor }];
   });
 }

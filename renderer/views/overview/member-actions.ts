@@ -20,7 +20,7 @@ import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts'
 import type { Translate } from '../../i18n/translate.ts';
 import type { MemberOperation } from '../../store/operation.ts';
 import { conditionLabels } from '../member-state.ts';
-import { refusalWords } from './refusal-words.ts';
+import { formatRejection } from './refusal-words.ts';
 
 /** Membership changes have several steps and their own dialog. */
 export type MemberChange = 'promote' | 'replace' | 'remove';
@@ -42,11 +42,17 @@ const running = ['starting', 'up', 'paused', 'stopping'] as const;
 export const memberActions: readonly (readonly ActionRow[])[] = [
   [
     {
-      ...{ action: 'start', icon: Play, label: 'member.start', hint: 'member.hint.start' },
+      action: 'start',
+      icon: Play,
+      label: 'member.start',
+      hint: 'member.hint.start',
       when: ['stopped', 'crashed'],
     },
     {
-      ...{ action: 'resume', icon: StepForward, label: 'member.resume', hint: 'member.hint.resume' },
+      action: 'resume',
+      icon: StepForward,
+      label: 'member.resume',
+      hint: 'member.hint.resume',
       when: ['paused'],
     },
     { action: 'pause', icon: Pause, label: 'member.pause', hint: 'member.hint.pause', when: up },
@@ -54,7 +60,10 @@ export const memberActions: readonly (readonly ActionRow[])[] = [
     { action: 'stop', icon: Power, label: 'member.stop', hint: 'member.hint.stop', when: up },
     { action: 'kill', icon: Skull, label: 'member.kill', hint: 'member.hint.kill', when: running },
     {
-      ...{ action: 'isolate', icon: Split, label: 'member.isolate', hint: 'member.hint.isolate' },
+      action: 'isolate',
+      icon: Split,
+      label: 'member.isolate',
+      hint: 'member.hint.isolate',
       when: ['up', 'paused'],
     },
   ],
@@ -74,7 +83,7 @@ export const memberActions: readonly (readonly ActionRow[])[] = [
 export type Plans = Partial<Readonly<Record<MemberAction, Pick<ActionPlan | ChangePlan, 'refusals'> | null>>>;
 
 /** Returns why the action is disabled, or null if it is available. */
-export function refusalOf(
+export function disabledReason(
   t: Translate,
   { action, when }: ActionRow,
   facts: {
@@ -93,5 +102,5 @@ export function refusalOf(
   if (when !== null && !when.includes(kind))
     return t('refusal.state', { state: t(kind === 'up' ? 'process.up' : conditionLabels[kind]) });
   const [refusal] = plans[action]?.refusals ?? [];
-  return refusal === undefined ? null : refusalWords(t, refusal);
+  return refusal === undefined ? null : formatRejection(t, refusal);
 }

@@ -19,52 +19,61 @@ import {
   X,
 } from 'lucide-react';
 import type { MemberCondition } from '../member-state.ts';
-import type { TroubleKind } from './member-trouble.ts';
+import type { MemberProblemKind } from './member-trouble.ts';
 import type { Point } from './ring-geometry.ts';
 
-interface DiscLook {
+interface DiscStyle {
   readonly fill: string;
   readonly stroke: string;
   readonly ink: string;
   readonly dash?: string;
-  readonly sign?: LucideIcon;
+  readonly icon?: LucideIcon;
 }
 
-const looks: Readonly<Record<MemberCondition, DiscLook>> = {
+const styles: Readonly<Record<MemberCondition, DiscStyle>> = {
   leader: { fill: 'var(--accent)', stroke: 'var(--accent)', ink: 'var(--on-accent)' },
   follower: { fill: 'var(--surface)', stroke: 'var(--ok)', ink: 'var(--ink)' },
   candidate: {
-    ...{ fill: 'var(--warn-soft)', stroke: 'var(--warn)', ink: 'var(--warn)' },
-    ...{ dash: '14 6', sign: ArrowUp },
+    fill: 'var(--warn-soft)',
+    stroke: 'var(--warn)',
+    ink: 'var(--warn)',
+    dash: '14 6',
+    icon: ArrowUp,
   },
   preCandidate: {
-    ...{ fill: 'var(--surface)', stroke: 'var(--warn)', ink: 'var(--warn)' },
-    ...{ dash: '6 6', sign: Ellipsis },
+    fill: 'var(--surface)',
+    stroke: 'var(--warn)',
+    ink: 'var(--warn)',
+    dash: '6 6',
+    icon: Ellipsis,
   },
   starting: {
-    ...{ fill: 'var(--surface)', stroke: 'var(--line-strong)', ink: 'var(--ink-2)' },
-    ...{ dash: '3 4', sign: Play },
+    fill: 'var(--surface)',
+    stroke: 'var(--line-strong)',
+    ink: 'var(--ink-2)',
+    dash: '3 4',
+    icon: Play,
   },
   stopping: {
-    ...{ fill: 'var(--surface)', stroke: 'var(--line-strong)', ink: 'var(--ink-2)' },
-    ...{ dash: '3 4', sign: Square },
+    fill: 'var(--surface)',
+    stroke: 'var(--line-strong)',
+    ink: 'var(--ink-2)',
+    dash: '3 4',
+    icon: Square,
   },
   stopped: {
-    ...{ fill: 'var(--sunken)', stroke: 'var(--line-strong)', ink: 'var(--ink-3)' },
-    ...{ dash: '1 6', sign: Square },
+    fill: 'var(--sunken)',
+    stroke: 'var(--line-strong)',
+    ink: 'var(--ink-3)',
+    dash: '1 6',
+    icon: Square,
   },
-  paused: { fill: 'url(#muster-hatch)', stroke: 'var(--warn)', ink: 'var(--warn)', sign: Pause },
-  crashed: {
-    ...{ fill: 'var(--bad-soft)', stroke: 'var(--bad)', ink: 'var(--bad)' },
-    ...{ dash: '22 9 8 9', sign: X },
-  },
-  silent: {
-    ...{ fill: 'var(--surface)', stroke: 'var(--warn)', ink: 'var(--warn)' },
-    ...{ dash: '1 6', sign: Hourglass },
-  },
+  paused: { fill: 'url(#muster-hatch)', stroke: 'var(--warn)', ink: 'var(--warn)', icon: Pause },
+  crashed: { fill: 'var(--bad-soft)', stroke: 'var(--bad)', ink: 'var(--bad)', dash: '22 9 8 9', icon: X },
+  silent: { fill: 'var(--surface)', stroke: 'var(--warn)', ink: 'var(--warn)', dash: '1 6', icon: Hourglass },
 };
 
-const troubleSigns: Readonly<Record<TroubleKind, LucideIcon>> = {
+const problemIcons: Readonly<Record<MemberProblemKind, LucideIcon>> = {
   crashLoop: RotateCw,
   directoryRefused: FolderX,
   starved: Snail,
@@ -85,10 +94,10 @@ const troubleSigns: Readonly<Record<TroubleKind, LucideIcon>> = {
 export interface DiscProps {
   readonly id: number;
   readonly condition: MemberCondition;
-  readonly trouble: TroubleKind | null;
+  readonly problem: MemberProblemKind | null;
   readonly isLearner: boolean;
   /** Replication progress, from 0 to 1. */
-  readonly share: number;
+  readonly progress: number;
   readonly position: Point;
   readonly radius: number;
   readonly justElected: boolean;
@@ -97,11 +106,11 @@ export interface DiscProps {
 
 export function MemberDisc(props: DiscProps) {
   const { condition, position, radius } = props;
-  const look = looks[condition];
-  const leads = condition === 'leader';
+  const style = styles[condition];
+  const isLeader = condition === 'leader';
   return (
     <g transform={`translate(${position.x} ${position.y})`}>
-      {leads && <circle r={radius * 2.1} fill="url(#muster-halo)" />}
+      {isLeader && <circle r={radius * 2.1} fill="url(#muster-halo)" />}
       {props.justElected && (
         <circle
           r={radius + 6}
@@ -114,32 +123,38 @@ export function MemberDisc(props: DiscProps) {
       {props.selected && (
         <circle r={radius + 11} fill="none" stroke="var(--accent)" strokeWidth="1.5" strokeDasharray="2 4" />
       )}
-      <Outline {...props} look={look} />
+      <Outline {...props} style={style} />
       <text
         dy="0.36em"
         textAnchor="middle"
-        fontSize={radius * (leads ? 0.95 : 0.85)}
+        fontSize={radius * (isLeader ? 0.95 : 0.85)}
         fontWeight="600"
-        fill={look.ink}
+        fill={style.ink}
       >
         {props.id}
       </text>
-      {leads && <Crown radius={radius} />}
-      <Sign {...props} look={look} />
+      {isLeader && <Crown radius={radius} />}
+      <StatusIcon {...props} style={style} />
     </g>
   );
 }
 
 /** Voters are round and learners square. A follower's outline closes as it catches up. */
-function Outline({ look, condition, isLearner, share, radius }: DiscProps & { readonly look: DiscLook }) {
-  const { fill, stroke, dash } = look;
+function Outline({
+  style,
+  condition,
+  isLearner,
+  progress,
+  radius,
+}: DiscProps & { readonly style: DiscStyle }) {
+  const { fill, stroke, dash } = style;
   if (isLearner) {
     const side = radius * 1.75;
     return (
       <rect
         {...{ x: -side / 2, y: -side / 2, width: side, height: side, rx: radius * 0.38 }}
         {...{ fill, stroke, strokeWidth: 2.5, pathLength: 100 }}
-        strokeDasharray={dash ?? `${share * 100} 100`}
+        strokeDasharray={dash ?? `${progress * 100} 100`}
       />
     );
   }
@@ -161,7 +176,7 @@ function Outline({ look, condition, isLearner, share, radius }: DiscProps & { re
         stroke={stroke}
         strokeWidth={isGauge ? 3.5 : 2.25}
         transform="rotate(-90)"
-        {...(isGauge ? { pathLength: 100, strokeDasharray: `${share * 100} 100` } : {})}
+        {...(isGauge ? { pathLength: 100, strokeDasharray: `${progress * 100} 100` } : {})}
         {...(dash === undefined ? {} : { strokeDasharray: dash })}
       />
     </>
@@ -182,10 +197,10 @@ function Crown({ radius }: { readonly radius: number }) {
 }
 
 /** Top-right icon for the member's state or, if that has none, for its problem. */
-function Sign({ look, trouble, radius }: DiscProps & { readonly look: DiscLook }) {
-  const Icon = look.sign ?? (trouble === null ? null : troubleSigns[trouble]);
+function StatusIcon({ style, problem, radius }: DiscProps & { readonly style: DiscStyle }) {
+  const Icon = style.icon ?? (problem === null ? null : problemIcons[problem]);
   if (Icon === null) return null;
-  const color = look.sign === undefined ? 'var(--warn)' : look.stroke;
+  const color = style.icon === undefined ? 'var(--warn)' : style.stroke;
   return (
     <g transform={`translate(${radius * 0.76} ${-radius * 0.76})`}>
       <circle r="11" fill="var(--surface)" stroke={color} strokeWidth="1.5" />

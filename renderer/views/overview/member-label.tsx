@@ -4,9 +4,9 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { conditionLabels, isCurrent, type MemberCondition } from '../member-state.ts';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { worthTelling } from './lag.ts';
-import type { Trouble } from './member-trouble.ts';
-import { labelPlace, type Point, type Stage } from './ring-geometry.ts';
+import { lagWarningThreshold } from './lag.ts';
+import type { MemberProblem } from './member-trouble.ts';
+import { labelOffset, type Point, type RingLayout } from './ring-geometry.ts';
 
 const tones: Readonly<Record<MemberCondition, string>> = {
   leader: 'var(--accent)',
@@ -22,37 +22,37 @@ const tones: Readonly<Record<MemberCondition, string>> = {
 };
 
 export interface LabelProps {
-  readonly stage: Stage;
+  readonly layout: RingLayout;
   readonly member: MemberView;
   readonly condition: MemberCondition;
-  readonly trouble: Trouble | null;
+  readonly problem: MemberProblem | null;
   readonly lag: number | null;
   readonly position: Point;
 }
 
 export function MemberLabel(props: LabelProps) {
   const t = useTranslate();
-  const { stage, member, condition, position } = props;
-  const place = labelPlace(stage, position);
+  const { layout, member, condition, position } = props;
+  const offset = labelOffset(layout, position);
   const isLearner = member.standing === 'learner' && condition === 'follower';
-  const lines = useLines(props).slice(0, stage.labels === 'beside' ? 2 : stage.labels === 'below' ? 1 : 0);
+  const lines = useLines(props).slice(0, layout.labels === 'beside' ? 2 : layout.labels === 'below' ? 1 : 0);
   return (
     <g
-      textAnchor={place.anchor}
-      className={stage.labels === 'beside' ? 'text-xs' : 'text-2xs'}
+      textAnchor={offset.anchor}
+      className={layout.labels === 'beside' ? 'text-xs' : 'text-2xs'}
       stroke="var(--surface)"
       strokeWidth="5"
       strokeLinejoin="round"
       paintOrder="stroke"
-      transform={`translate(${position.x + place.x} ${position.y + place.y})`}
+      transform={`translate(${position.x + offset.x} ${position.y + offset.y})`}
     >
       <text fill={tones[condition]} fontWeight="600">
-        {isLearner ? t('standing.learner') : t(conditionLabels[condition])}
+        {isLearner ? t('membershipStatus.learner') : t(conditionLabels[condition])}
       </text>
-      {lines.map(({ text, isBad }, at) => (
+      {lines.map(({ text, isBad }, index) => (
         <text
           key={text}
-          y={`${(at + 1) * 1.35}em`}
+          y={`${(index + 1) * 1.35}em`}
           fill={isBad ? 'var(--warn)' : 'var(--ink-3)'}
           fontWeight={isBad ? 600 : 400}
         >
@@ -63,24 +63,24 @@ export function MemberLabel(props: LabelProps) {
   );
 }
 
-interface Words {
+interface LabelLine {
   readonly text: string;
   readonly isBad: boolean;
 }
 
 /** Ordered by importance, because small layouts show only the first lines. */
-function useLines({ member, condition, trouble, lag }: LabelProps): readonly Words[] {
+function useLines({ member, condition, problem, lag }: LabelProps): readonly LabelLine[] {
   const t = useTranslate();
   const { count, duration } = useFormats();
   const ageOf = useAge();
   const { report, reportedAtMs } = member;
   if (report === null) return [];
   if (!isCurrent(condition))
-    return [{ text: t('overview.lastWord', { age: ageOf(reportedAtMs) }), isBad: false }];
-  const lines: Words[] = [];
-  if (lag !== null && lag > worthTelling)
+    return [{ text: t('overview.lastSeen', { age: ageOf(reportedAtMs) }), isBad: false }];
+  const lines: LabelLine[] = [];
+  if (lag !== null && lag > lagWarningThreshold)
     lines.push({ text: t('overview.behind', { count: lag }), isBad: true });
-  else if (trouble !== null) lines.push({ text: t(trouble.label), isBad: true });
+  else if (problem !== null) lines.push({ text: t(problem.label), isBad: true });
   lines.push({ text: t('overview.commitOf', { index: count(report.commit) }), isBad: false });
   if (report.fsyncP99Ms !== null)
     lines.push({ text: t('overview.fsyncOf', { time: duration(report.fsyncP99Ms) }), isBad: false });

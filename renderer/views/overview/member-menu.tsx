@@ -10,17 +10,17 @@ import { Menu, MenuHeading, MenuItem, MenuSeparator } from '../../ui/menu.tsx';
 import { useCanPause } from '../host-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
-import { type ConfirmedOperation, isConfirmed } from './confirmed-operation.ts';
-import { LaterChange, LaterConfirmation } from './later-dialogs.tsx';
+import { type ConfirmedOperation, needsMemberConfirmation } from './confirmed-operation.ts';
+import { LazyChangeDialog, LazyConfirmOperation } from './later-dialogs.tsx';
 import {
+  disabledReason,
   type MemberAction,
   type MemberChange,
   memberActions,
   type Plans,
-  refusalOf,
 } from './member-actions.ts';
 
-type Asking =
+type OpenDialog =
   | { readonly kind: 'operation'; readonly operation: ConfirmedOperation }
   | { readonly kind: 'change'; readonly change: MemberChange };
 
@@ -28,14 +28,14 @@ export function MemberMenu(props: { readonly member: MemberView; readonly trigge
   const t = useTranslate();
   const { operateMember } = useOperations();
   const trigger = useRef<HTMLButtonElement>(null);
-  const [asking, setAsking] = useState<Asking | null>(null);
+  const [dialog, setDialog] = useState<OpenDialog | null>(null);
   const { member } = props;
-  const close = () => setAsking(null);
+  const close = () => setDialog(null);
 
-  function chosen(action: MemberAction): void {
+  function handleAction(action: MemberAction): void {
     if (action === 'promote' || action === 'replace' || action === 'remove')
-      setAsking({ kind: 'change', change: action });
-    else if (isConfirmed(action)) setAsking({ kind: 'operation', operation: action });
+      setDialog({ kind: 'change', change: action });
+    else if (needsMemberConfirmation(action)) setDialog({ kind: 'operation', operation: action });
     else operateMember(action, member.id);
   }
 
@@ -43,15 +43,24 @@ export function MemberMenu(props: { readonly member: MemberView; readonly trigge
     <>
       <Menu trigger={props.trigger} triggerRef={trigger} align="center">
         <MenuHeading>{t('common.member', { id: member.id })}</MenuHeading>
-        <Actions member={member} onChoose={chosen} />
+        <Actions member={member} onChoose={handleAction} />
         <MenuSeparator />
-        <Places member={member} />
+        <MemberLinks member={member} />
       </Menu>
-      {asking?.kind === 'operation' && (
-        <LaterConfirmation operation={asking.operation} member={member} returnTo={trigger} onClose={close} />
+      {dialog?.kind === 'operation' && (
+        <LazyConfirmOperation
+          operation={dialog.operation}
+          member={member}
+          returnTo={trigger}
+          onClose={close}
+        />
       )}
-      {asking?.kind === 'change' && (
-        <LaterChange change={{ kind: asking.change, member: member.id }} returnTo={trigger} onClose={close} />
+      {dialog?.kind === 'change' && (
+        <LazyChangeDialog
+          change={{ kind: dialog.change, member: member.id }}
+          returnTo={trigger}
+          onClose={close}
+        />
       )}
     </>
   );
@@ -69,15 +78,15 @@ function Actions(props: { readonly member: MemberView; readonly onChoose: (actio
     return faults.kind === 'failed' && faults.failure.code === 'refused';
   });
   if (ensemble === null) return null;
-  return memberActions.map((group, at) => (
+  return memberActions.map((group, index) => (
     <div key={group[0]?.action}>
-      {at > 0 && <MenuSeparator />}
+      {index > 0 && <MenuSeparator />}
       {group.map((row) => {
         const { action, icon: Icon, label, hint } = row;
         const refusal =
           action === 'pause' && !canPause
             ? t('common.unsupported')
-            : refusalOf(t, row, { member, ensemble, plans, isDrill });
+            : disabledReason(t, row, { member, ensemble, plans, isDrill });
         return (
           <MenuItem
             key={action}
@@ -110,7 +119,7 @@ function usePlans(member: number): Plans {
   };
 }
 
-function Places({ member }: { readonly member: MemberView }) {
+function MemberLinks({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   const { go, copyText, openFolder } = useOperations();
   const { id, clientPort, adminPort, dataFolder } = member;

@@ -25,16 +25,16 @@ import {
 import { useIsPast } from '../past-context.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-import { lagsOf, worthTelling } from './lag.ts';
+import { lagWarningThreshold, replicationLags } from './lag.ts';
 import { MemberMenu } from './member-menu.tsx';
-import { ProcessTag, RoleTag, StandingTags } from './member-tags.tsx';
+import { ProcessTag, RoleTag, StatusTags } from './member-tags.tsx';
 
 interface Column {
   readonly label: LabelKey;
   readonly help?: LabelKey;
 }
 
-const numbers: readonly Column[] = [
+const numericColumns: readonly Column[] = [
   { label: 'table.term' },
   { label: 'table.last', help: 'table.lastHelp' },
   { label: 'table.commit', help: 'table.commitHelp' },
@@ -59,7 +59,7 @@ export function MemberTable() {
   const live = useSelect(selectIsLive);
   const isPast = useIsPast();
   if (ensemble === null) return null;
-  const lags = lagsOf(ensemble);
+  const lags = replicationLags(ensemble);
   return (
     <ScrollRegion
       label={t('table.caption')}
@@ -72,9 +72,9 @@ export function MemberTable() {
             <th className={classNames(cell, 'text-left font-medium')}>{t('table.member')}</th>
             <th className={classNames(cell, 'text-left font-medium')}>{t('table.role')}</th>
             <th className={classNames(cell, 'text-left font-medium')}>{t('table.process')}</th>
-            {numbers.map(({ label, help }) => (
+            {numericColumns.map(({ label, help }) => (
               <th key={label} className={classNames(cell, 'text-right font-medium')}>
-                {help === undefined ? t(label) : <Explained label={t(label)} help={t(help)} />}
+                {help === undefined ? t(label) : <HeaderWithHelp label={t(label)} help={t(help)} />}
               </th>
             ))}
             {!isPast && (
@@ -99,7 +99,7 @@ export function MemberTable() {
   );
 }
 
-function Explained(props: { readonly label: string; readonly help: string }) {
+function HeaderWithHelp(props: { readonly label: string; readonly help: string }) {
   return (
     <Hint
       text={props.help}
@@ -140,7 +140,7 @@ function MemberRow(props: {
       <td className={cell}>
         <span className="flex items-center gap-1.5">
           <RoleTag condition={condition} lastRole={member.report?.role ?? null} />
-          <StandingTags member={member} />
+          <StatusTags member={member} />
         </span>
       </td>
       <td className={cell}>
@@ -185,7 +185,7 @@ function ReportCells(props: {
   if (report === null || reportedAtMs === null) {
     return (
       <>
-        {numbers.slice(1).map(({ label }) => (
+        {numericColumns.slice(1).map(({ label }) => (
           <NumberCell key={label} stale>
             {t('common.unknown')}
           </NumberCell>
@@ -211,7 +211,7 @@ function ReportCells(props: {
       <NumberCell stale={stale}>{count(report.commit)}</NumberCell>
       <NumberCell stale={stale}>{count(report.applied)}</NumberCell>
       <NumberCell stale={stale}>
-        <span className={lag > worthTelling ? 'font-semibold text-warn' : ''}>
+        <span className={lag > lagWarningThreshold ? 'font-semibold text-warn' : ''}>
           {count(stale ? lag : commit - report.applied)}
         </span>
       </NumberCell>

@@ -17,7 +17,7 @@ import { selectEnsemble } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
 import { conditionLabels, isCurrent, type MemberCondition } from '../member-state.ts';
-import { troublesOf } from './member-trouble.ts';
+import { memberProblems } from './member-trouble.ts';
 
 const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: ReactNode }>> = {
   leader: { tone: 'accent', icon: <Crown size="0.75rem" aria-hidden /> },
@@ -49,17 +49,17 @@ export function RoleTag(props: {
 }
 
 /** Renders nothing for a healthy voter. */
-export function StandingTags({ member }: { readonly member: MemberView }) {
+export function StatusTags({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   const { standing, id } = member;
-  const troubles = ensemble === null ? [] : troublesOf(ensemble, id);
+  const problems = ensemble === null ? [] : memberProblems(ensemble, id);
   return (
     <>
       {standing !== 'voter' && (
-        <Tag tone={standing === 'lost' ? 'bad' : 'idle'}>{t(standings[standing])}</Tag>
+        <Tag tone={standing === 'lost' ? 'bad' : 'idle'}>{t(statusLabels[standing])}</Tag>
       )}
-      {troubles.map(({ kind, label }) => (
+      {problems.map(({ kind, label }) => (
         <Tag key={kind} tone="warn">
           {t(label)}
         </Tag>
@@ -68,14 +68,14 @@ export function StandingTags({ member }: { readonly member: MemberView }) {
   );
 }
 
-const standings = {
-  making: 'standing.making',
-  joining: 'standing.joining',
-  learner: 'standing.learner',
-  lost: 'standing.lost',
+const statusLabels = {
+  making: 'membershipStatus.making',
+  joining: 'membershipStatus.joining',
+  learner: 'membershipStatus.learner',
+  lost: 'membershipStatus.lost',
 } as const satisfies Record<Exclude<MemberView['standing'], 'voter'>, string>;
 
-const signs: Readonly<Partial<Record<MemberCondition, ReactNode>>> = {
+const icons: Readonly<Partial<Record<MemberCondition, ReactNode>>> = {
   crashed: <CircleX size="0.875rem" className="text-bad" aria-hidden />,
   paused: <Pause size="0.875rem" className="text-warn" aria-hidden />,
   silent: <CircleHelp size="0.875rem" className="text-warn" aria-hidden />,
@@ -92,11 +92,11 @@ export function ProcessTag(props: { readonly member: MemberView; readonly condit
   const t = useTranslate();
   const { member, condition } = props;
   const { process } = member;
-  const word = condition === 'silent' ? t('process.silent') : t(processLabels[process.kind]);
+  const label = condition === 'silent' ? t('process.silent') : t(processLabels[process.kind]);
   return (
     <span className="flex items-center gap-1.5">
-      {signs[condition] ?? <span className="size-2 rounded-full bg-ok" aria-hidden />}
-      {word}
+      {icons[condition] ?? <span className="size-2 rounded-full bg-ok" aria-hidden />}
+      {label}
       <span className="font-mono text-xs text-ink-3">
         {'pid' in process && process.pid}
         {process.kind === 'crashed' && (process.signal ?? t('process.exit', { code: process.exitCode ?? 0 }))}

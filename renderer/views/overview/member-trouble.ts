@@ -4,38 +4,41 @@ import type { HealthReason } from '../../../cluster/api/health.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 
 /** Excludes findings that the process state already shows. */
-const troubleLabels = {
-  crashLoop: 'trouble.crashLoop',
-  directoryRefused: 'trouble.directory',
-  starved: 'trouble.starved',
-  memberLagging: 'trouble.lagging',
-  applyStalled: 'trouble.applyStalled',
-  diskTrouble: 'trouble.diskFailing',
-  slowDisk: 'trouble.slowDisk',
-  diverged: 'trouble.diverged',
-  memberRepairing: 'trouble.repairing',
-  memberFenced: 'trouble.fenced',
-  memberLost: 'trouble.lost',
-  clockOff: 'trouble.clockOff',
-  overload: 'trouble.overload',
-  removedKnocks: 'trouble.knocks',
-  restartPending: 'trouble.restartPending',
+const problemLabels = {
+  crashLoop: 'problem.crashLoop',
+  directoryRefused: 'problem.directory',
+  starved: 'problem.starved',
+  memberLagging: 'problem.lagging',
+  applyStalled: 'problem.applyStalled',
+  diskTrouble: 'problem.diskFailing',
+  slowDisk: 'problem.slowDisk',
+  diverged: 'problem.diverged',
+  memberRepairing: 'problem.repairing',
+  memberFenced: 'problem.fenced',
+  memberLost: 'problem.lost',
+  clockOff: 'problem.clockOff',
+  overload: 'problem.overload',
+  removedKnocks: 'problem.removedStillRunning',
+  restartPending: 'problem.restartPending',
 } as const satisfies Partial<Record<HealthReason['kind'], LabelKey>>;
-export type TroubleKind = keyof typeof troubleLabels;
+export type MemberProblemKind = keyof typeof problemLabels;
 
-export interface Trouble {
-  readonly kind: TroubleKind;
+export interface MemberProblem {
+  readonly kind: MemberProblemKind;
   readonly label: LabelKey;
 }
 
-function isTrouble(kind: string): kind is TroubleKind {
-  return Object.hasOwn(troubleLabels, kind);
+function isProblemKind(kind: string): kind is MemberProblemKind {
+  return Object.hasOwn(problemLabels, kind);
 }
 
-export function troublesOf({ health }: Pick<EnsembleView, 'health'>, member: number): readonly Trouble[] {
+export function memberProblems(
+  { health }: Pick<EnsembleView, 'health'>,
+  member: number,
+): readonly MemberProblem[] {
   return health.reasons.flatMap((reason) => {
-    if (!('member' in reason) || reason.member !== member || !isTrouble(reason.kind)) return [];
+    if (!('member' in reason) || reason.member !== member || !isProblemKind(reason.kind)) return [];
     const isFull = reason.kind === 'diskTrouble' && reason.disk === 'full';
-    return [{ kind: reason.kind, label: isFull ? 'trouble.diskFull' : troubleLabels[reason.kind] }];
+    return [{ kind: reason.kind, label: isFull ? 'problem.diskFull' : problemLabels[reason.kind] }];
   });
 }

@@ -14,18 +14,18 @@ import { useToldSteps } from '../replay/use-told-steps.ts';
 import { Glance } from './glance.tsx';
 
 /** Allowed error in the console's estimate of the server clock. */
-const clockMs = 2_000;
+const clockToleranceMs = 2_000;
 
 /** Keyed by instance, so that a server restart discards the replay state. */
 export function OverviewScreen() {
   const instance = useSelect((state) => instanceOf(state.connection));
-  return <EnsembleInTime key={instance} />;
+  return <ReplayableOverview key={instance} />;
 }
 
-function EnsembleInTime() {
+function ReplayableOverview() {
   const t = useTranslate();
   const { go, replace } = useOperations();
-  const isKnown = useSelect((state) => selectEnsemble(state) !== null);
+  const isLoaded = useSelect((state) => selectEnsemble(state) !== null);
   const route = useSelect(selectRoute);
   const [addressMs, member] = route.screen === 'overview' ? [route.at ?? null, route.member] : [null, null];
   const replay = useReplay(null, {
@@ -35,11 +35,11 @@ function EnsembleInTime() {
   });
   const steps = useToldSteps(replay);
   const nowMs = useSelect(selectNow);
-  const isToCome = replay.atMs !== null && replay.atMs > nowMs + clockMs;
+  const isFuture = replay.atMs !== null && replay.atMs > nowMs + clockToleranceMs;
   useEffect(() => {
-    if (isToCome) replay.seek(null);
-  }, [isToCome, replay.seek]);
-  if (!isKnown) return <Message kind="waiting" title={t('app.loading')} />;
+    if (isFuture) replay.seek(null);
+  }, [isFuture, replay.seek]);
+  if (!isLoaded) return <Message kind="waiting" title={t('app.loading')} />;
   const { atMs, shownAtMs, seek } = replay;
   return (
     <div className="flex min-h-full flex-col">

@@ -7,37 +7,37 @@ import { conditionOf } from '../member-state.ts';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 import type { Vote } from './links.ts';
-import type { Stage } from './ring-geometry.ts';
+import type { RingLayout } from './ring-geometry.ts';
 
-export function PictureMiddle(props: {
-  readonly stage: Stage;
+export function TermStatus(props: {
+  readonly layout: RingLayout;
   readonly ensemble: EnsembleView;
   readonly votes: readonly Vote[];
-  readonly judgedAt: number | null;
+  readonly evaluatedAtMs: number | null;
   /** Time of the last leader change, or null if it is not recent. */
   readonly changedAtMs: number | null;
 }) {
   const t = useTranslate();
   const { count } = useFormats();
   const ageOf = useAge();
-  const { stage, ensemble, changedAtMs } = props;
-  const trouble = troubleOf(t, ensemble, props);
-  const news = changedAtMs === null ? null : t('overview.justElected', { age: ageOf(changedAtMs) });
-  const status = trouble?.text ?? news;
-  const color = trouble?.color ?? 'text-accent';
-  if (stage.middle === 'corner') {
+  const { layout, ensemble, changedAtMs } = props;
+  const leaderless = leaderlessStatus(t, ensemble, props);
+  const electedText = changedAtMs === null ? null : t('overview.justElected', { age: ageOf(changedAtMs) });
+  const status = leaderless?.text ?? electedText;
+  const color = leaderless?.color ?? 'text-accent';
+  if (layout.termPosition === 'corner') {
     return (
       <p className="pointer-events-none absolute top-0 left-1 flex items-baseline gap-2 text-sm">
         <span className="text-ink-3">{t('overview.term')}</span>
         <span className="text-lg font-semibold">{count(ensemble.term)}</span>
-        {stage.labels !== 'tag' && <span className={classNames('font-medium', color)}>{status}</span>}
+        {layout.labels !== 'tag' && <span className={classNames('font-medium', color)}>{status}</span>}
       </p>
     );
   }
   return (
     <div
       className="pointer-events-none absolute flex w-32 -translate-x-1/2 -translate-y-1/2 flex-col items-center text-center"
-      style={{ left: stage.centre.x, top: stage.centre.y }}
+      style={{ left: layout.centre.x, top: layout.centre.y }}
     >
       <span className="text-xs text-ink-3">{t('overview.term')}</span>
       <span className="text-[1.75rem] leading-8 font-semibold">{count(ensemble.term)}</span>
@@ -46,17 +46,17 @@ export function PictureMiddle(props: {
   );
 }
 
-function troubleOf(
+function leaderlessStatus(
   t: Translate,
   { leader, health, members }: EnsembleView,
-  { judgedAt, votes }: { readonly judgedAt: number | null; readonly votes: readonly Vote[] },
+  { evaluatedAtMs, votes }: { readonly evaluatedAtMs: number | null; readonly votes: readonly Vote[] },
 ) {
   if (leader !== null) return null;
   if (health.level === 'stopped') return { text: t('overview.stopped'), color: 'text-bad' };
-  const conditions = members.map((member) => conditionOf(member, judgedAt));
+  const conditions = members.map((member) => conditionOf(member, evaluatedAtMs));
   if (!conditions.includes('candidate') && !conditions.includes('preCandidate'))
     return { text: t('overview.noLeader'), color: 'text-bad' };
   const needed = Math.floor(health.total / 2) + 1;
-  const most = Math.max(0, ...members.map(({ id }) => votes.filter(({ to }) => to === id).length));
-  return { text: t('overview.electing', { votes: most, needed }), color: 'text-warn' };
+  const maxVotes = Math.max(0, ...members.map(({ id }) => votes.filter(({ to }) => to === id).length));
+  return { text: t('overview.electing', { votes: maxVotes, needed }), color: 'text-warn' };
 }

@@ -25,6 +25,6 @@ const codes: Readonly<Partial<Record<ApiError['code'], LabelKey>>> = {
   wrongState: 'refusal.notRunning',
 };
 
-export function refusalWords(t: Translate, { code, facts }: Pick<ApiError, 'code' | 'facts'>): string {
+export function formatRejection(t: Translate, { code, facts }: Pick<ApiError, 'code' | 'facts'>): string {
   return t(reasons[String(facts['reason'])] ?? codes[code] ?? 'refusal.other');
 }

@@ -6,9 +6,9 @@ export interface Point {
 }
 
 /** `tag` is a single line beside the disc. */
-export type Labels = 'beside' | 'below' | 'tag';
+export type LabelPlacement = 'beside' | 'below' | 'tag';
 
-export interface Stage {
+export interface RingLayout {
   readonly width: number;
   readonly height: number;
   /** Pixels per rem. */
@@ -18,17 +18,17 @@ export interface Stage {
   readonly centre: Point;
   /** Horizontal and vertical radii of the ring. */
   readonly ring: Point;
-  readonly labels: Labels;
+  readonly labels: LabelPlacement;
   /** The term is centred unless a link or label would overlap it. */
-  readonly middle: 'centre' | 'corner';
+  readonly termPosition: 'centre' | 'corner';
 }
 
-export interface Places {
-  readonly stage: Stage;
+export interface MemberPositions {
+  readonly layout: RingLayout;
   at(member: number): Point;
 }
 
-export interface Room {
+export interface LayoutOptions {
   readonly width: number;
   readonly height: number;
   readonly rem: number;
@@ -42,92 +42,93 @@ export const labelSize = {
   tag: { width: 4.5, height: 1.5 },
 } as const;
 /** Half the width and height of the centred term label, in rem. */
-export const middleBox = { width: 4, height: 2.1 } as const;
+export const termBox = { width: 4, height: 2.1 } as const;
 /** Minimum container width for full labels beside the discs, in rem. */
-const besideFrom = { few: 39, many: 46 } as const;
+const minWidthForSideLabels = { few: 39, many: 46 } as const;
 const fewMembers = 5;
 /** Space for the leader's crown above the top disc, in rem. */
-const crownRoom = 1.6;
+const crownHeight = 1.6;
 const margin = 0.5;
 /** A flatter ring would look like a row. */
-const flatness = 2.1;
-const discRadius = { least: 1.3, most: 2.6 } as const;
+const maxAspectRatio = 2.1;
+const discRadius = { min: 1.3, max: 2.6 } as const;
 
-export function stageFor({ width, height, rem, members }: Room): Stage {
+export function computeRingLayout({ width, height, rem, members }: LayoutOptions): RingLayout {
   const labels = labelsFor({ width, height, rem, members });
-  const crowd = members > fewMembers ? 0.085 : members > 3 ? 0.1 : 0.125;
+  const radiusRatio = members > fewMembers ? 0.085 : members > 3 ? 0.1 : 0.125;
   const radius = Math.min(
-    discRadius.most * rem,
-    Math.max(discRadius.least * rem, Math.min(height * crowd, width * 0.075)),
+    discRadius.max * rem,
+    Math.max(discRadius.min * rem, Math.min(height * radiusRatio, width * 0.075)),
   );
   const side = labels === 'below' ? 1.2 : labelSize[labels].width + 1;
-  const foot = labels === 'below' ? labelSize.below.height + margin : margin;
+  const bottomMargin = labels === 'below' ? labelSize.below.height + margin : margin;
   const { lowest, widest } = extent(members);
-  const usable = Math.max(rem, height - (crownRoom + foot) * rem - 2 * radius);
+  const usable = Math.max(rem, height - (crownHeight + bottomMargin) * rem - 2 * radius);
   const vertical = usable / (1 + lowest);
   const horizontal = Math.max(rem, (width / 2 - radius - side * rem) / widest);
   const ring = {
-    x: Math.min(horizontal, vertical * flatness),
+    x: Math.min(horizontal, vertical * maxAspectRatio),
     y: Math.min(vertical, horizontal * 0.95),
   };
-  const top = crownRoom * rem + radius + (usable - ring.y * (1 + lowest)) / 2;
+  const top = crownHeight * rem + radius + (usable - ring.y * (1 + lowest)) / 2;
   const centre = { x: width / 2, y: top + ring.y };
-  const middle = fitsMiddle({ ring, rem, radius, labels }, members) ? 'centre' : 'corner';
-  return { width, height, rem, radius, centre, ring, labels, middle };
+  const termPosition = termFitsInCentre({ ring, rem, radius, labels }, members) ? 'centre' : 'corner';
+  return { width, height, rem, radius, centre, ring, labels, termPosition };
 }
 
-function labelsFor({ width, height, rem, members }: Room): Labels {
-  const isCrowd = members > fewMembers;
-  if (width >= (isCrowd ? besideFrom.many : besideFrom.few) * rem) return 'beside';
+function labelsFor({ width, height, rem, members }: LayoutOptions): LabelPlacement {
+  const hasManyMembers = members > fewMembers;
+  if (width >= (hasManyMembers ? minWidthForSideLabels.many : minWidthForSideLabels.few) * rem)
+    return 'beside';
   const isLow = members > 3 && height < 18 * rem;
-  return isCrowd || isLow ? 'tag' : 'below';
+  return hasManyMembers || isLow ? 'tag' : 'below';
 }
 
 /** Maximum y and x of the members on a unit circle. */
 function extent(members: number): { readonly lowest: number; readonly widest: number } {
   if (members < 3) return { lowest: 0, widest: 1 };
-  const places = Array.from({ length: members }, (_, at) => angleOf(at, members));
+  const angles = Array.from({ length: members }, (_, index) => angleOf(index, members));
   return {
-    lowest: Math.max(...places.map(Math.sin)),
-    widest: Math.max(...places.map(Math.cos)),
+    lowest: Math.max(...angles.map(Math.sin)),
+    widest: Math.max(...angles.map(Math.cos)),
   };
 }
 
 /** Members go clockwise from the top. Two members are placed side by side. */
-function angleOf(at: number, members: number): number {
-  return (members === 2 ? Math.PI : -Math.PI / 2) + (2 * Math.PI * at) / members;
+function angleOf(index: number, members: number): number {
+  return (members === 2 ? Math.PI : -Math.PI / 2) + (2 * Math.PI * index) / members;
 }
 
 /** Tests whether the term fits in the inner ellipse that no link crosses. Even-sized rings have none. */
-function fitsMiddle(
-  { ring, rem, radius, labels }: Pick<Stage, 'ring' | 'rem' | 'radius' | 'labels'>,
+function termFitsInCentre(
+  { ring, rem, radius, labels }: Pick<RingLayout, 'ring' | 'rem' | 'radius' | 'labels'>,
   members: number,
 ): boolean {
   const free = members % 2 === 0 || members < 3 ? 0 : Math.cos((Math.PI * (members - 1)) / 2 / members);
   // The top member's label extends toward the centre.
-  const hanging = labels === 'below' ? labelSize.below.height * rem : 0;
-  if (free === 0 || ring.y - radius - hanging < middleBox.height * rem) return false;
-  const across = (middleBox.width * rem) / (free * ring.x);
-  const down = (middleBox.height * rem) / (free * ring.y);
+  const labelOverhang = labels === 'below' ? labelSize.below.height * rem : 0;
+  if (free === 0 || ring.y - radius - labelOverhang < termBox.height * rem) return false;
+  const across = (termBox.width * rem) / (free * ring.x);
+  const down = (termBox.height * rem) / (free * ring.y);
   return across ** 2 + down ** 2 < 1;
 }
 
-export function ringPosition(stage: Stage, at: number, members: number): Point {
-  const { centre, ring } = stage;
+export function ringPosition(layout: RingLayout, index: number, members: number): Point {
+  const { centre, ring } = layout;
   if (members === 1) return centre;
-  const angle = angleOf(at, members);
+  const angle = angleOf(index, members);
   return { x: centre.x + ring.x * Math.cos(angle), y: centre.y + ring.y * Math.sin(angle) };
 }
 
-export interface LabelPlace extends Point {
+export interface LabelOffset extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
 }
 
 /** Position of the label's first baseline, relative to the disc. */
-export function labelPlace(stage: Stage, position: Point): LabelPlace {
-  const { rem, radius } = stage;
-  if (stage.labels === 'below') return { x: 0, y: radius + 1.45 * rem, anchor: 'middle' };
-  const left = position.x < stage.centre.x - rem;
+export function labelOffset(layout: RingLayout, position: Point): LabelOffset {
+  const { rem, radius } = layout;
+  if (layout.labels === 'below') return { x: 0, y: radius + 1.45 * rem, anchor: 'middle' };
+  const left = position.x < layout.centre.x - rem;
   return { x: (radius + 0.9 * rem) * (left ? -1 : 1), y: -0.75 * rem, anchor: left ? 'end' : 'start' };
 }
 
@@ -137,14 +138,14 @@ export interface Line {
 }
 
 /** The segment between two discs, offset sideways by `shift` pixels. */
-export function between(stage: Stage, ends: Line, shift: number): Line {
+export function segmentBetween(layout: RingLayout, ends: Line, shift: number): Line {
   const { from, to } = ends;
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
   const unit = { x: dx / length, y: dy / length };
   const side = { x: -unit.y * shift, y: unit.x * shift };
-  const gap = stage.radius + 0.55 * stage.rem;
+  const gap = layout.radius + 0.55 * layout.rem;
   return {
     from: { x: from.x + unit.x * gap + side.x, y: from.y + unit.y * gap + side.y },
     to: { x: to.x - unit.x * gap + side.x, y: to.y - unit.y * gap + side.y },
@@ -155,8 +156,8 @@ export function lengthOf({ from, to }: Line): number {
   return Math.hypot(to.x - from.x, to.y - from.y);
 }
 
-export function along({ from, to }: Line, part: number): Point {
-  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
+export function pointAlong({ from, to }: Line, fraction: number): Point {
+  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
 }
 
 export function degreesOf({ from, to }: Line): number {

@@ -20,12 +20,12 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
   const { count, duration, clock } = useFormats();
   const seconds = useMemo(() => view.seconds.slice(-shownSeconds), [view.seconds]);
   const times = useMemo(() => seconds.map(({ atMs }) => atMs), [seconds]);
-  const bands = useMemo(() => badSpans(seconds, t('workload.gapBand')), [seconds, t]);
+  const bands = useMemo(() => outageBands(seconds, t('workload.gapBand')), [seconds, t]);
   // A fixed-length window keeps the axis scale constant from the first sample.
   const toMs = times.at(-1) ?? 0;
   const range = useMemo(() => ({ fromMs: toMs - shownSeconds * 1_000, toMs }), [toMs]);
   if (times.length === 0) return <Message kind="waiting" title={t('workload.firstSecond')} />;
-  const short = (atMs: number) => clock(atMs).slice(0, 8);
+  const formatTime = (atMs: number) => clock(atMs).slice(0, 8);
   return (
     <>
       <Figures seconds={seconds} />
@@ -37,19 +37,19 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
         range={range}
         syncKey="workload"
         format={(value) => `${count(value)} %`}
-        clock={short}
+        clock={formatTime}
         nothing={t('metrics.nothing')}
         lines={[
           {
             label: t('workload.writes'),
             token: '--accent',
-            values: seconds.map(({ writes }) => successOf(writes)),
+            values: seconds.map(({ writes }) => successPercent(writes)),
             filled: true,
           },
           {
             label: t('workload.reads'),
             token: '--term-2',
-            values: seconds.map(({ reads }) => successOf(reads)),
+            values: seconds.map(({ reads }) => successPercent(reads)),
           },
         ]}
       />
@@ -61,7 +61,7 @@ export function WorkloadCharts({ view }: { readonly view: WorkloadView }) {
         range={range}
         syncKey="workload"
         format={duration}
-        clock={short}
+        clock={formatTime}
         nothing={t('metrics.nothing')}
         lines={[
           {
@@ -95,9 +95,13 @@ function Figures({ seconds }: { readonly seconds: readonly WorkloadSecond[] }) {
   const t = useTranslate();
   const { count, duration } = useFormats();
   const recent = seconds.slice(-recentSeconds);
-  const answered = recent.reduce((sum, { writes, reads }) => sum + writes.ok + reads.ok, 0);
-  const missed = recent.reduce((sum, { writes, reads }) => sum + missedOf(writes) + missedOf(reads), 0);
-  const success = answered + missed === 0 ? null : Math.floor((answered * 1_000) / (answered + missed)) / 10;
+  const succeeded = recent.reduce((sum, { writes, reads }) => sum + writes.ok + reads.ok, 0);
+  const unsuccessful = recent.reduce(
+    (sum, { writes, reads }) => sum + countUnsuccessful(writes) + countUnsuccessful(reads),
+    0,
+  );
+  const success =
+    succeeded + unsuccessful === 0 ? null : Math.floor((succeeded * 1_000) / (succeeded + unsuccessful)) / 10;
   const gap = Math.max(0, ...seconds.map(({ gap: { fromMs, toMs } }) => toMs - fromMs));
   return (
     <dl className="grid grid-cols-3 gap-2">
@@ -106,7 +110,7 @@ function Figures({ seconds }: { readonly seconds: readonly WorkloadSecond[] }) {
         value={success === null ? t('common.unknown') : `${success} %`}
         isBad={success !== null && success < 99}
       />
-      <Figure label={t('workload.perSecond')} value={count(answered / Math.max(1, recent.length))} />
+      <Figure label={t('workload.perSecond')} value={count(succeeded / Math.max(1, recent.length))} />
       <Figure label={t('workload.gap')} value={duration(gap)} isBad={gap > gapMs} />
     </dl>
   );
@@ -125,18 +129,18 @@ function Figure(props: { readonly label: string; readonly value: string; readonl
 
 type Tally = WorkloadSecond['writes'];
 
-function missedOf({ failed, unknown }: Tally): number {
+function countUnsuccessful({ failed, unknown }: Tally): number {
   return failed + unknown;
 }
 
 /** Returns null if no operation completed in that second. */
-function successOf(tally: Tally): number | null {
-  const all = tally.ok + missedOf(tally);
+function successPercent(tally: Tally): number | null {
+  const all = tally.ok + countUnsuccessful(tally);
   return all === 0 ? null : (100 * tally.ok) / all;
 }
 
 /** Merges consecutive seconds in which the availability probe failed. */
-function badSpans(seconds: readonly WorkloadSecond[], label: string): readonly ChartBand[] {
+function outageBands(seconds: readonly WorkloadSecond[], label: string): readonly ChartBand[] {
   const spans: ChartBand[] = [];
   for (const { atMs, probe } of seconds) {
     if (probe === 'good') continue;

@@ -15,7 +15,7 @@ const profiles = {
   finance: { label: 'workload.profile.finance', help: 'workload.profile.finance.help' },
 } as const satisfies Record<WorkloadProfile, unknown>;
 
-const bounds = { clients: 500, perSecond: 20_000 } as const;
+const limits = { clients: 500, perSecond: 20_000 } as const;
 
 export function WorkloadForm() {
   const t = useTranslate();
@@ -28,7 +28,7 @@ export function WorkloadForm() {
     clients: Number(clients),
     operationsPerSecond: Number(rate),
   });
-  const wrong = request.success ? [] : request.error.issues.map(({ path }) => path[0]);
+  const invalidFields = request.success ? [] : request.error.issues.map(({ path }) => path[0]);
   return (
     <form
       className="flex flex-col gap-2.5"
@@ -59,15 +59,15 @@ export function WorkloadForm() {
         <NumberField
           label={t('workload.clients')}
           value={clients}
-          max={bounds.clients}
-          isWrong={wrong.includes('clients')}
+          max={limits.clients}
+          isInvalid={invalidFields.includes('clients')}
           onChange={setClients}
         />
         <NumberField
           label={t('workload.rate')}
           value={rate}
-          max={bounds.perSecond}
-          isWrong={wrong.includes('operationsPerSecond')}
+          max={limits.perSecond}
+          isInvalid={invalidFields.includes('operationsPerSecond')}
           onChange={setRate}
         />
       </div>
@@ -95,14 +95,14 @@ function NumberField(props: {
   readonly label: string;
   readonly value: string;
   readonly max: number;
-  readonly isWrong: boolean;
+  readonly isInvalid: boolean;
   readonly onChange: (value: string) => void;
 }) {
   const t = useTranslate();
   return (
     <Field
       label={props.label}
-      complaint={props.isWrong ? t('workload.range', { max: props.max }) : null}
+      complaint={props.isInvalid ? t('workload.range', { max: props.max }) : null}
       help={t('workload.range', { max: props.max })}
       control={(ids) => (
         <TextInput
@@ -111,7 +111,7 @@ function NumberField(props: {
           min={1}
           max={props.max}
           value={props.value}
-          aria-invalid={props.isWrong}
+          aria-invalid={props.isInvalid}
           onChange={({ target }) => props.onChange(target.value)}
           className="w-full"
         />

@@ -23,8 +23,8 @@ const stopInput = { cuts: [] };
 export function WorkloadPanel() {
   const t = useTranslate();
   const view = useSelect((state) => state.workload.view);
-  const judged = useSelect((state) => readingOf(state.readings, 'workload.stop', stopInput));
-  const isStopping = judged.kind === 'waiting' && view?.state === 'stopping';
+  const stopResult = useSelect((state) => readingOf(state.readings, 'workload.stop', stopInput));
+  const isStopping = stopResult.kind === 'waiting' && view?.state === 'stopping';
   const isRunning = view?.state === 'running';
   const isPast = useIsPast();
   return (
@@ -37,7 +37,7 @@ export function WorkloadPanel() {
         {view === null ? (
           <Message kind="waiting" title={t('app.loading')} />
         ) : isPast ? (
-          <ContentThen view={view} />
+          <ReplayContent view={view} />
         ) : (
           <Content view={view} />
         )}
@@ -46,7 +46,7 @@ export function WorkloadPanel() {
   );
 }
 
-function ContentThen({ view }: { readonly view: WorkloadView }) {
+function ReplayContent({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
   return view.state !== 'running' ? (
     <p className="text-ink-3">{t('replay.noClients')}</p>
@@ -73,19 +73,19 @@ function StopButton() {
 
 function Content({ view }: { readonly view: WorkloadView }) {
   const t = useTranslate();
-  const judged = useSelect((state) => readingOf(state.readings, 'workload.stop', stopInput));
+  const stopResult = useSelect((state) => readingOf(state.readings, 'workload.stop', stopInput));
   switch (view.state) {
     case 'running':
       return <WorkloadCharts view={view} />;
     case 'starting':
       return <Busy label={t('workload.starting')} />;
     case 'stopping':
-      return <Busy label={t('workload.judging')} />;
+      return <Busy label={t('workload.verifying')} />;
     case 'off':
     case 'failed': {
-      const beganMs = view.seconds[0]?.atMs ?? 0;
+      const startedAtMs = view.seconds[0]?.atMs ?? 0;
       // Ignore a result left over from an earlier workload.
-      const isOfThis = judged.last !== null && judged.last.atMs > beganMs;
+      const isCurrentResult = stopResult.last !== null && stopResult.last.atMs > startedAtMs;
       return (
         <>
           {view.state === 'failed' && (
@@ -96,13 +96,13 @@ function Content({ view }: { readonly view: WorkloadView }) {
               </p>
             </div>
           )}
-          {judged.kind === 'failed' && (
+          {stopResult.kind === 'failed' && (
             <div role="alert" className="rounded-md bg-bad-soft px-3 py-2 text-bad">
-              <FailureText failure={judged.failure} />
+              <FailureText failure={stopResult.failure} />
             </div>
           )}
-          {isOfThis && judged.last !== null && (
-            <VerdictSummary verdict={judged.last.value} atMs={judged.last.atMs} />
+          {isCurrentResult && stopResult.last !== null && (
+            <VerdictSummary verdict={stopResult.last.value} atMs={stopResult.last.atMs} />
           )}
           <WorkloadForm />
         </>

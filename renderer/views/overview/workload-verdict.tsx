@@ -10,18 +10,18 @@ import { ScrollRegion } from '../../ui/scroll-region.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 
-const listedMax = 100;
+const maxListedLostWrites = 100;
 
-const looks = {
-  kept: { icon: CircleCheck, colors: 'bg-ok-soft text-ok', label: 'verdict.kept' },
-  broken: { icon: OctagonX, colors: 'bg-bad-soft text-bad', label: 'verdict.broken' },
+const styles = {
+  kept: { icon: CircleCheck, colors: 'bg-ok-soft text-ok', label: 'verdict.passed' },
+  broken: { icon: OctagonX, colors: 'bg-bad-soft text-bad', label: 'verdict.violated' },
   unknown: { icon: CircleHelp, colors: 'bg-warn-soft text-warn', label: 'verdict.unknown' },
 } as const;
 
-function outcomeOf(verdict: WorkloadVerdict): keyof typeof looks {
+function outcomeOf(verdict: WorkloadVerdict): keyof typeof styles {
   const { lostCount, lostByCut, phantom, duplicate, broken, linearizability, unjudged } = verdict;
-  const isBroken = lostCount > lostByCut || phantom > 0 || duplicate > 0 || broken.length > 0;
-  if (isBroken || linearizability.verdict === 'illegal') return 'broken';
+  const hasViolation = lostCount > lostByCut || phantom > 0 || duplicate > 0 || broken.length > 0;
+  if (hasViolation || linearizability.verdict === 'illegal') return 'broken';
   return linearizability.verdict === 'unknown' || unjudged > 0 ? 'unknown' : 'kept';
 }
 
@@ -31,7 +31,7 @@ export function VerdictSummary(props: { readonly verdict: WorkloadVerdict; reado
   const button = useRef<HTMLButtonElement>(null);
   const [open, setOpen] = useState(false);
   const { verdict, atMs } = props;
-  const { icon: Icon, colors, label } = looks[outcomeOf(verdict)];
+  const { icon: Icon, colors, label } = styles[outcomeOf(verdict)];
   return (
     <section aria-label={t('verdict.title')} className={`rounded-md px-3 py-2 ${colors}`}>
       <p role="status" className="flex items-start gap-2 font-medium">
@@ -86,7 +86,7 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
     { name: t('verdict.fact.failed'), value: count(verdict.failed ?? 0) },
     { name: t('verdict.fact.phantom'), value: count(verdict.phantom) },
     { name: t('verdict.fact.duplicate'), value: count(verdict.duplicate) },
-    { name: t('verdict.fact.unjudged'), value: count(verdict.unjudged) },
+    { name: t('verdict.fact.unverified'), value: count(verdict.unjudged) },
     { name: t('verdict.fact.read'), value: count(verdict.read) },
     { name: t('verdict.fact.linearizable'), value: t(linearizable[linearizability.verdict]) },
   ];
@@ -96,12 +96,12 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
       <p className="text-xs text-ink-2">
         <ServerText text={linearizability.summary} />
       </p>
-      {linearizability.counterExample !== null && <Drawing svg={linearizability.counterExample} />}
+      {linearizability.counterExample !== null && <Counterexample svg={linearizability.counterExample} />}
       {broken.length + unread.length > 0 && (
         <ul className="list-disc pl-4">
-          {[...broken, ...unread].map((sentence) => (
-            <li key={String(sentence)}>
-              <ServerText text={sentence} />
+          {[...broken, ...unread].map((message) => (
+            <li key={String(message)}>
+              <ServerText text={message} />
             </li>
           ))}
         </ul>
@@ -112,16 +112,16 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
 }
 
 /** Embedded as an image, so that the styles in the checker's SVG cannot affect the page. */
-function Drawing({ svg }: { readonly svg: string }) {
+function Counterexample({ svg }: { readonly svg: string }) {
   const t = useTranslate();
   return (
     <ScrollRegion
-      label={t('verdict.drawing')}
+      label={t('verdict.counterexample')}
       className="overflow-x-auto rounded-md border border-line bg-[white] p-2"
     >
       <img
         src={`data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`}
-        alt={t('verdict.drawing')}
+        alt={t('verdict.counterexample')}
         className="max-w-none"
       />
     </ScrollRegion>
@@ -131,7 +131,7 @@ function Drawing({ svg }: { readonly svg: string }) {
 function LostWrites({ verdict }: { readonly verdict: WorkloadVerdict }) {
   const t = useTranslate();
   const { clock } = useFormats();
-  const shown = verdict.lost.slice(0, listedMax);
+  const shown = verdict.lost.slice(0, maxListedLostWrites);
   return (
     <ScrollRegion label={t('verdict.lostWrites')} className="max-h-60 overflow-y-auto">
       <table className="w-full text-left text-xs">

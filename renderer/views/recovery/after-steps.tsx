@@ -5,50 +5,50 @@ import { useBlocked } from '../../ui/blocked.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
-import { isSound } from './soundness.ts';
-import { SoundnessList } from './soundness-list.tsx';
-import type { PlainStep } from './step.ts';
-import { useSoundness } from './use-soundness.ts';
-import { useWords } from './use-words.ts';
+import { allChecksPassed } from './soundness.ts';
+import { RecoveryCheckList } from './soundness-list.tsx';
+import type { MethodStep } from './step.ts';
+import { useRecoveryChecks } from './use-soundness.ts';
+import { useConfirmations } from './use-words.ts';
 
 /** `recoveryId` scopes the operator's confirmation to this recovery. */
-export function useAfterSteps(
+export function usePostRecoverySteps(
   ensemble: EnsembleView,
-  { isBack, about }: { readonly isBack: boolean; readonly about: string },
-): readonly PlainStep[] {
-  const soundness = useSoundness(ensemble);
-  const words = useWords();
+  { isRecovered, recoveryId }: { readonly isRecovered: boolean; readonly recoveryId: string },
+): readonly MethodStep[] {
+  const checks = useRecoveryChecks(ensemble);
+  const confirmations = useConfirmations();
   const missing = ensemble.members.filter(({ standing }) => standing !== 'voter');
-  const isWhole = missing.length === 0;
-  const proven = isBack && isWhole && isSound(soundness);
-  const word = `clients ${about}`;
+  const allVoters = missing.length === 0;
+  const isVerified = isRecovered && allVoters && allChecksPassed(checks);
+  const confirmationKey = `clients ${recoveryId}`;
   return [
     {
       title: 'recovery.after.members',
       why: 'recovery.after.membersWhy',
-      state: isBack ? (isWhole ? 'done' : 'now') : 'later',
+      state: isRecovered ? (allVoters ? 'done' : 'now') : 'later',
       by: 'measured',
-      content: <Missing ensemble={ensemble} missing={missing} />,
+      content: <MissingMembers ensemble={ensemble} missing={missing} />,
     },
     {
       title: 'recovery.after.verify',
       why: 'recovery.after.verifyWhy',
-      state: proven ? 'done' : isBack ? 'now' : 'later',
+      state: isVerified ? 'done' : isRecovered ? 'now' : 'later',
       by: 'measured',
-      open: isBack,
-      content: <SoundnessList soundness={soundness} />,
+      open: isRecovered,
+      content: <RecoveryCheckList checks={checks} />,
     },
     {
       title: 'recovery.after.clients',
       why: 'recovery.after.clientsWhy',
-      state: words.has(word) ? 'done' : isBack ? 'now' : 'later',
+      state: confirmations.has(confirmationKey) ? 'done' : isRecovered ? 'now' : 'later',
       by: 'word',
-      open: isBack && isWhole,
+      open: isRecovered && allVoters,
       content: (
-        <ClientsBack
+        <ClientCheck
           ensemble={ensemble}
-          isGiven={words.has(word)}
-          onChange={(given) => words.give(word, given)}
+          isConfirmed={confirmations.has(confirmationKey)}
+          onChange={(checked) => confirmations.set(confirmationKey, checked)}
         />
       ),
     },
@@ -56,7 +56,7 @@ export function useAfterSteps(
 }
 
 /** The buttons are disabled during a membership change, because only one can run at a time. */
-function Missing(props: { readonly ensemble: EnsembleView; readonly missing: readonly MemberView[] }) {
+function MissingMembers(props: { readonly ensemble: EnsembleView; readonly missing: readonly MemberView[] }) {
   const t = useTranslate();
   const { ensemble, missing } = props;
   const { change } = ensemble;
@@ -64,7 +64,7 @@ function Missing(props: { readonly ensemble: EnsembleView; readonly missing: rea
   const waiting = missing.filter(({ id }) => !isBusy || change.member !== id);
   return (
     <div className="flex flex-col gap-3">
-      {missing.length === 0 && <p>{t('recovery.after.allThere')}</p>}
+      {missing.length === 0 && <p>{t('recovery.after.allVoters')}</p>}
       {isBusy && <ChangeSteps change={change} />}
       {waiting.map(({ id }) => (
         <CommandButton
@@ -74,17 +74,17 @@ function Missing(props: { readonly ensemble: EnsembleView; readonly missing: rea
           tone={isBusy ? 'plain' : 'primary'}
           disabled={isBusy}
         >
-          {t('recovery.after.takeIn', { member: id })}
+          {t('recovery.after.replace', { member: id })}
         </CommandButton>
       ))}
     </div>
   );
 }
 
-function ClientsBack(props: {
+function ClientCheck(props: {
   readonly ensemble: EnsembleView;
-  readonly isGiven: boolean;
-  readonly onChange: (given: boolean) => void;
+  readonly isConfirmed: boolean;
+  readonly onChange: (checked: boolean) => void;
 }) {
   const t = useTranslate();
   const blocked = useBlocked() !== null;
@@ -96,14 +96,14 @@ function ClientsBack(props: {
       <p>{t('recovery.after.connected', { count: connections, sessions })}</p>
       <ul className="flex max-w-prose list-disc flex-col gap-1 pl-4 text-ink-2">
         <li>{t('recovery.after.sessionsGone')}</li>
-        <li>{t('recovery.after.higherZxids')}</li>
+        <li>{t('recovery.after.staleCaches')}</li>
       </ul>
       <div className="flex flex-wrap items-center gap-3">
         <Checkbox
           disabled={blocked}
-          checked={props.isGiven}
+          checked={props.isConfirmed}
           onChange={props.onChange}
-          label={t('recovery.after.clientsWord')}
+          label={t('recovery.after.clientsChecked')}
         />
       </div>
     </div>

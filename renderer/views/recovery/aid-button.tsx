@@ -4,7 +4,7 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import type { LabelKey } from '../../i18n/translate.ts';
 import { routeHash } from '../../store/route.ts';
 import { CommandButton } from '../command-button.tsx';
-import type { AidAct } from './aid.ts';
+import type { RecoveryAction } from './aid.ts';
 
 const repairs = {
   links: 'recovery.repair.links',
@@ -14,64 +14,64 @@ const repairs = {
   configuration: 'recovery.repair.configuration',
   load: 'recovery.repair.load',
   strays: 'recovery.repair.strays',
-} as const satisfies Record<Extract<AidAct, { kind: 'repair' }>['what'], LabelKey>;
+} as const satisfies Record<Extract<RecoveryAction, { kind: 'repair' }>['what'], LabelKey>;
 
-const onMember = {
-  start: { name: 'member.start', label: 'recovery.act.start' },
-  resume: { name: 'member.resume', label: 'recovery.act.resume' },
-  restart: { name: 'member.restart', label: 'recovery.act.restart' },
+const memberCommands = {
+  start: { name: 'member.start', label: 'recovery.action.start' },
+  resume: { name: 'member.resume', label: 'recovery.action.resume' },
+  restart: { name: 'member.restart', label: 'recovery.action.restart' },
 } as const;
 
-export function AidButton({ act }: { readonly act: AidAct }) {
+export function RecoveryActionButton({ action }: { readonly action: RecoveryAction }) {
   const t = useTranslate();
-  switch (act.kind) {
+  switch (action.kind) {
     case 'start':
     case 'resume':
     case 'restart': {
-      const { name, label } = onMember[act.kind];
+      const { name, label } = memberCommands[action.kind];
       return (
-        <CommandButton name={name} input={{ member: act.member }}>
-          {t(label, { member: act.member })}
+        <CommandButton name={name} input={{ member: action.member }}>
+          {t(label, { member: action.member })}
         </CommandButton>
       );
     }
     case 'campaign':
       return (
-        <CommandButton name="action.run" input={{ action: { kind: 'campaign', member: act.member } }}>
-          {t('recovery.act.campaign', { member: act.member })}
+        <CommandButton name="action.run" input={{ action: { kind: 'campaign', member: action.member } }}>
+          {t('recovery.action.campaign', { member: action.member })}
         </CommandButton>
       );
     case 'transfer':
       return (
         <CommandButton name="action.run" input={{ action: { kind: 'transfer', to: null } }}>
-          {t('recovery.act.transfer')}
+          {t('recovery.action.transfer')}
         </CommandButton>
       );
-    case 'tellClients':
+    case 'refreshClients':
       return (
         <CommandButton name="workload.refresh" input={{}}>
-          {t('recovery.act.tellClients')}
+          {t('recovery.action.refreshClients')}
         </CommandButton>
       );
     case 'promote':
       return (
-        <CommandButton name="change.begin" input={{ change: { kind: 'promote', member: act.member } }}>
-          {t('recovery.act.promote', { member: act.member })}
+        <CommandButton name="change.begin" input={{ change: { kind: 'promote', member: action.member } }}>
+          {t('recovery.action.promote', { member: action.member })}
         </CommandButton>
       );
     case 'repair':
       return (
-        <CommandButton name="site.repair" input={{ what: act.what, member: act.member }}>
-          {t(repairs[act.what])}
+        <CommandButton name="site.repair" input={{ what: action.what, member: action.member }}>
+          {t(repairs[action.what])}
         </CommandButton>
       );
     case 'go':
       return (
         <a
-          href={routeHash(act.route)}
+          href={routeHash(action.route)}
           className="inline-flex h-7 items-center gap-1 rounded-md border border-line bg-surface px-2.5 text-sm font-medium hover:border-line-strong hover:bg-hover"
         >
-          {t(act.label)}
+          {t(action.label)}
           <ArrowRight size="0.875rem" aria-hidden />
         </a>
       );

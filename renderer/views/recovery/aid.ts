@@ -6,38 +6,38 @@ import { unreachable } from '../../../cluster/base/assert.ts';
 import type { LabelKey } from '../../i18n/translate.ts';
 import type { Route } from '../../store/route.ts';
 
-export type AidAct =
+export type RecoveryAction =
   | { readonly kind: 'start' | 'resume' | 'restart'; readonly member: number }
   | { readonly kind: 'campaign'; readonly member: number }
   | { readonly kind: 'transfer' }
   | { readonly kind: 'repair'; readonly what: SiteRepair['what']; readonly member: number | null }
   | { readonly kind: 'promote'; readonly member: number }
   /** Sends the current member addresses to the workload's clients. */
-  | { readonly kind: 'tellClients' }
+  | { readonly kind: 'refreshClients' }
   /** Navigates to another screen. */
   | { readonly kind: 'go'; readonly route: Route; readonly label: LabelKey };
 
-const membersWay = (member: number): AidAct => ({
+const openReplacement = (member: number): RecoveryAction => ({
   kind: 'go',
   route: { screen: 'recovery', way: 'members', member },
-  label: 'recovery.act.replace',
+  label: 'recovery.action.replace',
 });
-const repair = (what: SiteRepair['what'], member: number | null = null): AidAct => ({
+const repair = (what: SiteRepair['what'], member: number | null = null): RecoveryAction => ({
   kind: 'repair',
   what,
   member,
 });
-const goBack: AidAct = {
+const openRestore: RecoveryAction = {
   kind: 'go',
   route: { screen: 'backups', backup: null, restoring: { path: '/', before: null } },
-  label: 'recovery.act.goBack',
+  label: 'recovery.action.viewDeletions',
 };
 
-export function serves({ health }: Pick<EnsembleView, 'health'>): boolean {
+export function isEnsembleServing({ health }: Pick<EnsembleView, 'health'>): boolean {
   return health.level === 'healthy' || health.level === 'degraded';
 }
 
-export function aidFor(reason: HealthReason, ensemble: EnsembleView): readonly AidAct[] {
+export function recoveryActionsFor(reason: HealthReason, ensemble: EnsembleView): readonly RecoveryAction[] {
   const { settings, members } = ensemble;
   switch (reason.kind) {
     case 'noQuorum':
@@ -50,7 +50,7 @@ export function aidFor(reason: HealthReason, ensemble: EnsembleView): readonly A
         .filter(({ process }) => process.kind === 'up')
         .map(({ id }) => ({ kind: 'campaign', member: id }));
     case 'linkCut':
-      return cutLink(reason, ensemble);
+      return cutLinkActions(reason, ensemble);
     case 'electionStorm':
     case 'partitioned':
     case 'linkDead':
@@ -58,34 +58,34 @@ export function aidFor(reason: HealthReason, ensemble: EnsembleView): readonly A
     case 'linkSlow':
       return [repair('links')];
     case 'voterUnknown':
-      return [membersWay(reason.member)];
+      return [openReplacement(reason.member)];
     case 'removedKnocks':
-      return [repair('strays'), { kind: 'tellClients' }];
+      return [repair('strays'), { kind: 'refreshClients' }];
     case 'overload':
       return [repair('load')];
     case 'sessionsExpiring':
       return [repair('clientLinks')];
     case 'znodesGone':
-      return [goBack];
+      return [openRestore];
     case 'memberDown':
     case 'directoryRefused':
     case 'memberFenced':
     case 'memberLost':
     case 'diverged':
       // Without a quorum, the start order matters and members cannot be replaced.
-      return serves(ensemble) || (reason.kind === 'directoryRefused' && isMixedUp(reason))
-        ? aidForMember(reason)
+      return isEnsembleServing(ensemble) || (reason.kind === 'directoryRefused' && isMixedUp(reason))
+        ? memberActions(reason)
         : [];
     default:
-      return aidForMember(reason);
+      return memberActions(reason);
   }
 }
 
 /** Several cut links on one member suggest a wrong listen address or wrong peer addresses. */
-function cutLink(
+function cutLinkActions(
   { from, to }: Extract<HealthReason, { kind: 'linkCut' }>,
   { health }: EnsembleView,
-): readonly AidAct[] {
+): readonly RecoveryAction[] {
   const cuts = health.reasons.filter((reason) => reason.kind === 'linkCut');
   const suspect = [to, from].find(
     (member) => cuts.filter((cut) => cut.to === member || cut.from === member).length > 1,
@@ -98,7 +98,7 @@ type MemberReason = Exclude<
   { kind: 'voterUnknown' | 'removedKnocks' | 'overload' | 'changeUnfinished' }
 >;
 
-function aidForMember(reason: MemberReason): readonly AidAct[] {
+function memberActions(reason: MemberReason): readonly RecoveryAction[] {
   const { member } = reason;
   switch (reason.kind) {
     case 'memberDown':
@@ -106,7 +106,7 @@ function aidForMember(reason: MemberReason): readonly AidAct[] {
     case 'crashLoop':
       return [{ kind: 'start', member }];
     case 'directoryRefused':
-      return [isMixedUp(reason) ? repair('configuration', member) : membersWay(member)];
+      return [isMixedUp(reason) ? repair('configuration', member) : openReplacement(member)];
     case 'memberPaused':
       return [{ kind: 'resume', member }];
     case 'memberSilent':
@@ -119,10 +119,10 @@ function aidForMember(reason: MemberReason): readonly AidAct[] {
     case 'memberRepairing':
       return [];
     case 'diverged':
-      return reason.majority.length === 0 ? [] : [membersWay(member)];
+      return reason.majority.length === 0 ? [] : [openReplacement(member)];
     case 'memberFenced':
     case 'memberLost':
-      return [membersWay(member)];
+      return [openReplacement(member)];
     case 'diskTrouble':
       return [repair('disk', member)];
     case 'slowDisk':

@@ -8,35 +8,35 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';
 import { conditionLabels, conditionOf } from '../member-state.ts';
-import { type AidAct, aidFor, serves } from './aid.ts';
-import { AidButton } from './aid-button.tsx';
+import { isEnsembleServing, type RecoveryAction, recoveryActionsFor } from './aid.ts';
+import { RecoveryActionButton } from './aid-button.tsx';
 import { DirectoriesTable, SurveyNote } from './directories-table.tsx';
-import { isSound } from './soundness.ts';
-import { SoundnessList } from './soundness-list.tsx';
-import type { PlainStep } from './step.ts';
-import { useSoundness } from './use-soundness.ts';
-import type { Verdict } from './verdict.ts';
-import { WayLink } from './way-link.tsx';
-import { WayPanel } from './way-panel.tsx';
+import { allChecksPassed } from './soundness.ts';
+import { RecoveryCheckList } from './soundness-list.tsx';
+import type { MethodStep } from './step.ts';
+import { useRecoveryChecks } from './use-soundness.ts';
+import type { Assessment } from './verdict.ts';
+import { MethodLink } from './way-link.tsx';
+import { MethodPanel } from './way-panel.tsx';
 
-export function AssembleWay(props: {
+export function BringBackMethod(props: {
   readonly ensemble: EnsembleView;
   readonly survey: RecoverySurvey | null;
-  readonly verdict: Verdict;
+  readonly assessment: Assessment;
 }) {
   const t = useTranslate();
-  const { ensemble, survey, verdict } = props;
-  const soundness = useSoundness(ensemble);
-  const isServing = serves(ensemble);
-  if (!isServing && survey === null) return <Message kind="waiting" title={t('recovery.looking')} />;
-  const links = ensemble.health.reasons.some(isAboutLinks);
-  const isHopeless = !isServing && survey?.majority === null;
-  const sitting = ensemble.members.filter((member) => !isAtWork(member) && mayStart(member, survey));
-  const steps: readonly PlainStep[] = [
+  const { ensemble, survey, assessment } = props;
+  const checks = useRecoveryChecks(ensemble);
+  const isServing = isEnsembleServing(ensemble);
+  if (!isServing && survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
+  const hasLinkProblem = ensemble.health.reasons.some(isLinkFinding);
+  const cannotFormQuorum = !isServing && survey?.majority === null;
+  const startable = ensemble.members.filter((member) => !isUp(member) && mayStart(member, survey));
+  const steps: readonly MethodStep[] = [
     {
-      title: 'recovery.assemble.look',
-      why: 'recovery.assemble.lookWhy',
-      state: isHopeless ? 'failed' : 'done',
+      title: 'recovery.assemble.inspect',
+      why: 'recovery.assemble.inspectWhy',
+      state: cannotFormQuorum ? 'failed' : 'done',
       by: 'measured',
       open: true,
       ...(survey === null
@@ -46,7 +46,9 @@ export function AssembleWay(props: {
               <>
                 <DirectoriesTable survey={survey} />
                 <SurveyNote survey={survey} />
-                {isHopeless && <WayLink way={verdict.kind === 'refound' ? 'refound' : 'force'} />}
+                {cannotFormQuorum && (
+                  <MethodLink method={assessment.kind === 'refound' ? 'refound' : 'force'} />
+                )}
               </>
             ),
           }),
@@ -54,14 +56,14 @@ export function AssembleWay(props: {
     {
       title: 'recovery.assemble.start',
       why: 'recovery.assemble.startWhy',
-      state: sitting.length === 0 ? 'done' : 'now',
+      state: startable.length === 0 ? 'done' : 'now',
       by: 'measured',
-      content: <Starters ensemble={ensemble} survey={survey} />,
+      content: <StartMembers ensemble={ensemble} survey={survey} />,
     },
     {
       title: 'recovery.assemble.links',
       why: 'recovery.assemble.linksWhy',
-      state: links ? 'now' : 'done',
+      state: hasLinkProblem ? 'now' : 'done',
       by: 'measured',
       content: <LinkRepairs ensemble={ensemble} />,
     },
@@ -75,14 +77,14 @@ export function AssembleWay(props: {
     {
       title: 'recovery.after.verify',
       why: 'recovery.after.verifyWhy',
-      state: isSound(soundness) ? 'done' : 'now',
+      state: allChecksPassed(checks) ? 'done' : 'now',
       by: 'measured',
-      content: <SoundnessList soundness={soundness} />,
+      content: <RecoveryCheckList checks={checks} />,
     },
   ];
   return (
-    <WayPanel
-      title={t('recovery.way.assemble')}
+    <MethodPanel
+      title={t('recovery.method.assemble')}
       purpose={t('recovery.assemble.purpose')}
       // Skip the directory inspection while the ensemble is serving.
       steps={isServing ? steps.slice(1) : steps}
@@ -90,24 +92,26 @@ export function AssembleWay(props: {
   );
 }
 
-function isAboutLinks({ kind }: EnsembleView['health']['reasons'][number]): boolean {
+function isLinkFinding({ kind }: EnsembleView['health']['reasons'][number]): boolean {
   return kind === 'linkCut' || kind === 'linkDead' || kind === 'partitioned';
 }
 
 /** Deduplicates actions that several link findings share. */
 function LinkRepairs({ ensemble }: { readonly ensemble: EnsembleView }) {
-  const acts = ensemble.health.reasons.filter(isAboutLinks).flatMap((reason) => aidFor(reason, ensemble));
-  const each = new Map(acts.map((act) => [JSON.stringify(act), act]));
+  const actions = ensemble.health.reasons
+    .filter(isLinkFinding)
+    .flatMap((reason) => recoveryActionsFor(reason, ensemble));
+  const unique = new Map(actions.map((action) => [JSON.stringify(action), action]));
   return (
     <div className="flex flex-wrap gap-2">
-      {[...each].map(([key, act]) => (
-        <AidButton key={key} act={act} />
+      {[...unique].map(([key, action]) => (
+        <RecoveryActionButton key={key} action={action} />
       ))}
     </div>
   );
 }
 
-function isAtWork({ process }: MemberView): boolean {
+function isUp({ process }: MemberView): boolean {
   return process.kind === 'up';
 }
 
@@ -119,22 +123,22 @@ function mayStart({ id, standing }: MemberView, survey: RecoverySurvey | null): 
 }
 
 /** Lists the most up-to-date member first. */
-function Starters(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey | null }) {
+function StartMembers(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey | null }) {
   const t = useTranslate();
   const { ensemble, survey } = props;
-  const inOrder = ensemble.members.toSorted(
-    (one, other) => Number(other.id === survey?.recommended) - Number(one.id === survey?.recommended),
+  const sorted = ensemble.members.toSorted(
+    (a, b) => Number(b.id === survey?.recommended) - Number(a.id === survey?.recommended),
   );
   return (
     <ul className="flex flex-col gap-1.5">
-      {inOrder.map((member) => (
+      {sorted.map((member) => (
         <li key={member.id} className="flex flex-wrap items-center gap-2">
           <span className="w-24 font-medium">{t('common.member', { id: member.id })}</span>
-          <Tag tone={isAtWork(member) ? 'ok' : 'idle'}>{t(conditionLabels[conditionOf(member, null)])}</Tag>
+          <Tag tone={isUp(member) ? 'ok' : 'idle'}>{t(conditionLabels[conditionOf(member, null)])}</Tag>
           {!mayStart(member, survey) ? (
-            <span className="text-xs text-warn">{t('recovery.assemble.notThisOne')}</span>
+            <span className="text-xs text-warn">{t('recovery.assemble.doNotStart')}</span>
           ) : (
-            startOf(member).map((act) => <AidButton key={act.kind} act={act} />)
+            startActions(member).map((action) => <RecoveryActionButton key={action.kind} action={action} />)
           )}
         </li>
       ))}
@@ -142,7 +146,7 @@ function Starters(props: { readonly ensemble: EnsembleView; readonly survey: Rec
   );
 }
 
-function startOf({ id, process }: MemberView): readonly AidAct[] {
+function startActions({ id, process }: MemberView): readonly RecoveryAction[] {
   if (process.kind === 'paused') return [{ kind: 'resume', member: id }];
   return process.kind === 'stopped' || process.kind === 'crashed' ? [{ kind: 'start', member: id }] : [];
 }
@@ -150,12 +154,12 @@ function startOf({ id, process }: MemberView): readonly AidAct[] {
 function Campaign({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   if (ensemble.leader !== null) return <p>{t('overview.leaderIs', { member: ensemble.leader })}</p>;
-  if (ensemble.settings.elections !== 'manual') return <p>{t('recovery.aid.noLeader')}</p>;
+  if (ensemble.settings.elections !== 'manual') return <p>{t('recovery.advice.noLeader')}</p>;
   return (
     <div className="flex flex-col items-start gap-2">
-      <p>{t('recovery.aid.campaign')}</p>
-      {ensemble.members.filter(isAtWork).map(({ id }) => (
-        <AidButton key={id} act={{ kind: 'campaign', member: id }} />
+      <p>{t('recovery.advice.campaign')}</p>
+      {ensemble.members.filter(isUp).map(({ id }) => (
+        <RecoveryActionButton key={id} action={{ kind: 'campaign', member: id }} />
       ))}
     </div>
   );

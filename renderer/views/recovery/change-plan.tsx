@@ -4,9 +4,10 @@ import type { ChangeRequest } from '../../../cluster/api/changes.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { FailureText } from '../failure-text.tsx';
+import { changeTitles } from '../overview/change-words.ts';
 import { useReading } from '../use-reading.ts';
-import { changeTitles, stepLabels } from './change-steps.tsx';
-import { RefusalNote } from './refusal-note.tsx';
+import { stepLabels } from './change-steps.tsx';
+import { RejectionNote } from './refusal-note.tsx';
 
 export function ChangePlanView({ request }: { readonly request: ChangeRequest | null }) {
   const t = useTranslate();
@@ -34,7 +35,7 @@ export function ChangePlanView({ request }: { readonly request: ChangeRequest | 
         ))}
       </ol>
       {plan.refusals.map((refusal) => (
-        <RefusalNote
+        <RejectionNote
           key={String(refusal.what)}
           code={refusal.facts['reason'] ?? refusal.code}
           what={refusal.what}

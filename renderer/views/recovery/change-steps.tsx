@@ -6,35 +6,24 @@ import { Banner } from '../../ui/banner.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { CommandButton } from '../command-button.tsx';
+import { changeTitles, stepLabels as shortStepLabels } from '../overview/change-words.ts';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 
-const leaving = ['handOver', 'removeSeat', 'stopProcess', 'archive'] as const;
-const entering = ['makeDirectory', 'introduce', 'addLearner', 'catchUp', 'promote'] as const;
+const removalSteps = ['handOver', 'removeSeat', 'stopProcess', 'archive'] as const;
+const joinSteps = ['makeDirectory', 'introduce', 'addLearner', 'catchUp', 'promote'] as const;
 const stepsOf: Readonly<Record<ChangeKind, readonly ChangeStep[]>> = {
-  add: entering,
+  add: joinSteps,
   promote: ['catchUp', 'promote'],
-  remove: leaving,
-  replace: [...leaving, ...entering],
+  remove: removalSteps,
+  replace: [...removalSteps, ...joinSteps],
 };
 
-export const changeTitles = {
-  add: 'recovery.change.add',
-  promote: 'recovery.change.promote',
-  remove: 'recovery.change.remove',
-  replace: 'recovery.change.replace',
-} as const satisfies Record<ChangeKind, string>;
-
 export const stepLabels = {
-  handOver: 'recovery.step.handOver',
-  removeSeat: 'recovery.step.removeSeat',
-  stopProcess: 'recovery.step.stopProcess',
-  archive: 'recovery.step.archive',
+  ...shortStepLabels,
+  handOver: 'recovery.step.transferLeadership',
+  removeSeat: 'recovery.step.removeMember',
   makeDirectory: 'recovery.step.makeDirectory',
-  introduce: 'recovery.step.introduce',
-  addLearner: 'recovery.step.addLearner',
-  catchUp: 'recovery.step.catchUp',
-  promote: 'recovery.step.promote',
 } as const satisfies Record<ChangeStep, string>;
 
 export function isUnfinished(change: EnsembleChange | null): change is EnsembleChange {
@@ -44,18 +33,18 @@ export function isUnfinished(change: EnsembleChange | null): change is EnsembleC
 export function ChangeSteps({ change }: { readonly change: EnsembleChange }) {
   const t = useTranslate();
   const steps = stepsOf[change.kind];
-  const reached = change.state === 'done' ? steps.length : steps.indexOf(change.step);
+  const currentIndex = change.state === 'done' ? steps.length : steps.indexOf(change.step);
   return (
     <div className="flex flex-col gap-2">
       <p className="font-medium">{t(changeTitles[change.kind], { member: change.member })}</p>
       <ol className="flex flex-col gap-0.5 text-sm">
-        {steps.map((step, at) => (
+        {steps.map((step, index) => (
           <li
             key={step}
-            {...(at === reached ? { 'aria-current': 'step' as const } : {})}
-            className={classNames('flex items-center gap-2', at > reached && 'text-ink-3')}
+            {...(index === currentIndex ? { 'aria-current': 'step' as const } : {})}
+            className={classNames('flex items-center gap-2', index > currentIndex && 'text-ink-3')}
           >
-            <StepMark state={at < reached ? 'done' : at > reached ? 'later' : change.state} />
+            <StepMark state={index < currentIndex ? 'done' : index > currentIndex ? 'later' : change.state} />
             {t(stepLabels[step])}
           </li>
         ))}
@@ -92,7 +81,7 @@ function CatchingUp({ change }: { readonly change: EnsembleChange }) {
       {progress !== null && (
         <div className="flex max-w-sm items-center gap-3 text-xs text-ink-2">
           <ProgressBar
-            label={t('recovery.step.catchUp')}
+            label={t('step.catchUp')}
             done={progress.total === 0 ? 0 : progress.done / progress.total}
           />
           <span className="whitespace-nowrap">

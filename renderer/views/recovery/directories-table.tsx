@@ -15,7 +15,7 @@ import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
 
 const cell = 'h-8 px-2 text-left whitespace-nowrap first:pl-0';
-const misleading = `${cell} text-ink-3`;
+const dimmedCell = `${cell} text-ink-3`;
 
 const states = {
   absent: { tone: 'bad', label: 'recovery.directory.absent' },
@@ -107,7 +107,7 @@ function DirectoryCells({ member, best }: { readonly member: SurveyedMember; rea
       <td className={cell}>
         <span className="flex items-center gap-1.5">
           <Tag tone={tone}>{t(label)}</Tag>
-          {member.standing === 'lost' && <Tag tone="idle">{t('standing.lost')}</Tag>}
+          {member.standing === 'lost' && <Tag tone="idle">{t('membershipStatus.lost')}</Tag>}
           {member.runs && <Tag tone="idle">{t('process.up')}</Tag>}
         </span>
       </td>
@@ -117,7 +117,7 @@ function DirectoryCells({ member, best }: { readonly member: SurveyedMember; rea
         ) : (
           <span className={classNames('inline-flex items-center gap-1', best && 'font-semibold text-ok')}>
             {t('recovery.point', { term: content.last.term, index: content.last.index })}
-            {best && <Star size="0.75rem" aria-label={t('recovery.furthest')} />}
+            {best && <Star size="0.75rem" aria-label={t('recovery.mostUpToDate')} />}
           </span>
         )}
       </td>
@@ -126,8 +126,8 @@ function DirectoryCells({ member, best }: { readonly member: SurveyedMember; rea
       </td>
       <td className={classNames(cell, 'font-mono text-xs')}>{state === null ? none : hexId(state.zxid)}</td>
       <td className={cell}>{content === null ? none : count(content.snapshots.length)}</td>
-      <td className={misleading}>{files === null ? none : bytes(files.sizeBytes)}</td>
-      <td className={misleading}>{files === null ? none : ageOf(files.changedAtMs)}</td>
+      <td className={dimmedCell}>{files === null ? none : bytes(files.sizeBytes)}</td>
+      <td className={dimmedCell}>{files === null ? none : ageOf(files.changedAtMs)}</td>
     </>
   );
 }

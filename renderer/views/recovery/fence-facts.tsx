@@ -8,10 +8,10 @@ export function FenceFacts(props: { readonly running: readonly number[]; readonl
     <ul className="flex list-disc flex-col gap-1 pl-4">
       <li>
         {running.length === 0
-          ? t('recovery.fence.nobodyRuns')
+          ? t('recovery.fence.noneRunning')
           : t('recovery.fence.stopped', { members: running.join(', ') })}
       </li>
-      <li>{t('recovery.fence.byName')}</li>
+      <li>{t('recovery.fence.rejected')}</li>
       {stray !== null && <li className="text-bad">{t('recovery.fence.stray', { member: stray })}</li>}
     </ul>
   );

@@ -11,7 +11,7 @@ import { useCommand } from '../use-command.ts';
 export function ForceApply(props: {
   readonly plan: RecoveryPlan;
   /** The operator has confirmed that the unreadable directories are permanently lost. */
-  readonly isVouched: boolean;
+  readonly isLossConfirmed: boolean;
   /** Called after a failure, because the plan may be stale. */
   readonly onChanged: () => void;
 }) {
@@ -19,18 +19,18 @@ export function ForceApply(props: {
   const live = useSelect(selectIsLive);
   const { replace } = useOperations();
   const { state, give } = useCommand('recovery.run');
-  const { plan, isVouched } = props;
+  const { plan, isLossConfirmed } = props;
   const phrase = `survivor ${plan.survivor}`;
   return (
     <div className="flex max-w-md flex-col gap-2">
-      <p>{t('recovery.apply.does', { member: plan.survivor, others: plan.givenUp.join(', ') })}</p>
-      {!isVouched && <p className="text-warn">{t('recovery.apply.wordMissing')}</p>}
+      <p>{t('recovery.apply.effect', { member: plan.survivor, others: plan.givenUp.join(', ') })}</p>
+      {!isLossConfirmed && <p className="text-warn">{t('recovery.apply.confirmationMissing')}</p>}
       <ConfirmPhrase
         key={plan.id}
         phrase={phrase}
         request={t('recovery.apply.type', { phrase })}
-        action={t('recovery.apply.go', { member: plan.survivor })}
-        disabled={!live || !isVouched || state.kind === 'running'}
+        action={t('recovery.apply.submit', { member: plan.survivor })}
+        disabled={!live || !isLossConfirmed || state.kind === 'running'}
         onConfirm={async () => {
           // Pin the method in the URL, so that its steps stay visible after the recovery.
           replace({ screen: 'recovery', way: 'force', member: null });

@@ -11,40 +11,44 @@ import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useAnswer } from '../use-answer.ts';
-import { useAfterSteps } from './after-steps.tsx';
+import { usePostRecoverySteps } from './after-steps.tsx';
 import { DirectoriesTable } from './directories-table.tsx';
 import { ForceApply } from './force-apply.tsx';
-import { unseenMembers } from './permanence.tsx';
-import { fenceStep, permanenceStep } from './permanence-step.tsx';
+import { unreadableMembers } from './permanence.tsx';
+import { confirmLossStep, fenceStep } from './permanence-step.tsx';
 import { PlanFacts } from './plan-facts.tsx';
-import { isUnderWay, lastRecovery } from './recovery-run.ts';
-import { RefusalNote } from './refusal-note.tsx';
+import { isInProgress, lastRecovery } from './recovery-run.ts';
+import { RejectionNote } from './refusal-note.tsx';
 import { RunProgress } from './run-progress.tsx';
 import { useBackupStep } from './saving-step.tsx';
-import type { PlainStep } from './step.ts';
-import { useWords } from './use-words.ts';
-import type { Verdict } from './verdict.ts';
-import { WayLink } from './way-link.tsx';
-import { WayPanel } from './way-panel.tsx';
+import type { MethodStep } from './step.ts';
+import { useConfirmations } from './use-words.ts';
+import type { Assessment } from './verdict.ts';
+import { MethodLink } from './way-link.tsx';
+import { MethodPanel } from './way-panel.tsx';
 
 interface ForceProps {
   readonly ensemble: EnsembleView;
   readonly survey: RecoverySurvey | null;
-  readonly verdict: Verdict;
+  readonly assessment: Assessment;
 }
 
-export function ForceWay({ ensemble, survey, verdict }: ForceProps) {
+export function ForceRecoveryMethod({ ensemble, survey, assessment }: ForceProps) {
   const t = useTranslate();
   const run = lastRecovery(useSelect((state) => state.timeline.events));
-  if (isUnderWay(run) || verdict.kind === 'rebuild' || (run.state === 'finished' && verdict.kind !== 'force'))
+  if (
+    isInProgress(run) ||
+    assessment.kind === 'replaceLost' ||
+    (run.state === 'finished' && assessment.kind !== 'force')
+  )
     return <AfterForce ensemble={ensemble} />;
-  if (survey === null) return <Message kind="waiting" title={t('recovery.looking')} />;
-  if (verdict.kind !== 'force') return <ForceRefused survey={survey} verdict={verdict} />;
+  if (survey === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
+  if (assessment.kind !== 'force') return <ForceRefused survey={survey} assessment={assessment} />;
   return <BeforeForce ensemble={ensemble} survey={survey} />;
 }
 
 const titles = [
-  ['recovery.force.permanence', 'recovery.force.permanenceWhy', 'word'],
+  ['recovery.force.confirmLoss', 'recovery.force.confirmLossWhy', 'word'],
   ['recovery.force.fence', 'recovery.force.fenceWhy', 'measured'],
   ['recovery.force.backup', 'recovery.force.backupWhy', 'measured'],
   ['recovery.force.survivor', 'recovery.force.survivorWhy', 'measured'],
@@ -52,43 +56,49 @@ const titles = [
   ['recovery.force.apply', 'recovery.force.applyWhy', 'word'],
 ] as const;
 
-function ForceRefused({ survey, verdict }: { readonly survey: RecoverySurvey; readonly verdict: Verdict }) {
+function ForceRefused({
+  survey,
+  assessment,
+}: {
+  readonly survey: RecoverySurvey;
+  readonly assessment: Assessment;
+}) {
   const t = useTranslate();
   const { majority } = survey;
   return (
-    <WayPanel
-      title={t('recovery.way.force')}
+    <MethodPanel
+      title={t('recovery.method.force')}
       purpose={t('recovery.force.purpose')}
       steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
     >
-      {verdict.kind === 'refound' ? (
-        <RefusalNote code="nothingThere" about={t('recovery.noDirectory')}>
-          <WayLink way="refound" />
-        </RefusalNote>
+      {assessment.kind === 'refound' ? (
+        <RejectionNote code="nothingThere" detail={t('recovery.noDirectory')}>
+          <MethodLink method="refound" />
+        </RejectionNote>
       ) : (
-        <RefusalNote
+        <RejectionNote
           code="majorityStarts"
-          about={t('recovery.majorityStarts', { members: majority?.join(', ') ?? '' })}
+          detail={t('recovery.majorityStarts', { members: majority?.join(', ') ?? '' })}
         >
-          <WayLink way="assemble" />
-        </RefusalNote>
+          <MethodLink method="assemble" />
+        </RejectionNote>
       )}
-    </WayPanel>
+    </MethodPanel>
   );
 }
 
 function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey }) {
   const t = useTranslate();
   const { ensemble, survey } = props;
-  const words = useWords();
+  const confirmations = useConfirmations();
   const [chosen, choose] = useState<number | null>(null);
   const survivor = chosen ?? survey.recommended;
   const { answer: preview, reading, again } = useAnswer('recovery.plan', { survivor });
-  const permanence = permanenceStep(unseenMembers(survey.members), words);
+  const lossStep = confirmLossStep(unreadableMembers(survey.members), confirmations);
   const backup = useBackupStep(ensemble);
   const plan = preview?.plan ?? null;
-  const steps: readonly PlainStep[] = [
-    permanence,
+  const steps: readonly MethodStep[] = [
+    lossStep,
     fenceStep(ensemble, survey),
     backup,
     survivorStep({
@@ -111,13 +121,17 @@ function BeforeForce(props: { readonly ensemble: EnsembleView; readonly survey: 
       why: 'recovery.force.applyWhy',
       state: plan === null ? 'later' : 'now',
       by: 'word',
-      open: permanence.state === 'done',
+      open: lossStep.state === 'done',
       ...(plan === null
         ? {}
-        : { content: <ForceApply plan={plan} isVouched={permanence.state === 'done'} onChanged={again} /> }),
+        : {
+            content: <ForceApply plan={plan} isLossConfirmed={lossStep.state === 'done'} onChanged={again} />,
+          }),
     },
   ];
-  return <WayPanel title={t('recovery.way.force')} purpose={t('recovery.force.purpose')} steps={steps} />;
+  return (
+    <MethodPanel title={t('recovery.method.force')} purpose={t('recovery.force.purpose')} steps={steps} />
+  );
 }
 
 function survivorStep(props: {
@@ -126,7 +140,7 @@ function survivorStep(props: {
   readonly failure: Failure | null;
   readonly chosen: number | null;
   readonly choose: (member: number) => void;
-}): PlainStep {
+}): MethodStep {
   const { survey, preview, failure, chosen, choose } = props;
   const [refusal] = preview?.refusals ?? [];
   return {
@@ -138,7 +152,7 @@ function survivorStep(props: {
     content: (
       <div className="flex flex-col gap-2">
         <DirectoriesTable survey={survey} choice={{ chosen, onChoose: choose }} />
-        {refusal !== undefined && <RefusalNote code={refusal.code} what={refusal.what} />}
+        {refusal !== undefined && <RejectionNote code={refusal.code} what={refusal.what} />}
         {failure !== null && (
           <div role="alert" className="text-bad">
             <FailureText failure={failure} />
@@ -152,10 +166,10 @@ function survivorStep(props: {
 function AfterForce({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const run = lastRecovery(useSelect((state) => state.timeline.events));
-  const applied = !isUnderWay(run);
-  const after = useAfterSteps(ensemble, { isBack: applied, about: `force ${run.atMs}` });
-  const steps: readonly PlainStep[] = [
-    ...titles.slice(0, -1).map(([title, why, by]): PlainStep => ({ title, why, by, state: 'done' })),
+  const applied = !isInProgress(run);
+  const after = usePostRecoverySteps(ensemble, { isRecovered: applied, recoveryId: `force ${run.atMs}` });
+  const steps: readonly MethodStep[] = [
+    ...titles.slice(0, -1).map(([title, why, by]): MethodStep => ({ title, why, by, state: 'done' })),
     {
       title: 'recovery.force.apply',
       why: 'recovery.force.applyWhy',
@@ -165,5 +179,7 @@ function AfterForce({ ensemble }: { readonly ensemble: EnsembleView }) {
     },
     ...after,
   ];
-  return <WayPanel title={t('recovery.way.force')} purpose={t('recovery.force.purpose')} steps={steps} />;
+  return (
+    <MethodPanel title={t('recovery.method.force')} purpose={t('recovery.force.purpose')} steps={steps} />
+  );
 }

@@ -4,42 +4,44 @@ import type { ChangeRequest } from '../../../cluster/api/changes.ts';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
-import { serves } from './aid.ts';
+import { isEnsembleServing } from './aid.ts';
 import { ChangePlanView } from './change-plan.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
-import { RefusalNote } from './refusal-note.tsx';
-import { isSound } from './soundness.ts';
-import { SoundnessList } from './soundness-list.tsx';
-import type { PlainStep } from './step.ts';
-import { useSoundness } from './use-soundness.ts';
-import type { Verdict } from './verdict.ts';
-import { WayLink } from './way-link.tsx';
-import { WayPanel } from './way-panel.tsx';
+import { RejectionNote } from './refusal-note.tsx';
+import { allChecksPassed } from './soundness.ts';
+import { RecoveryCheckList } from './soundness-list.tsx';
+import type { MethodStep } from './step.ts';
+import { useRecoveryChecks } from './use-soundness.ts';
+import type { Assessment } from './verdict.ts';
+import { MethodLink } from './way-link.tsx';
+import { MethodPanel } from './way-panel.tsx';
 
-type Wish = 'replace' | 'promote' | 'remove' | 'add';
+type MembershipAction = 'replace' | 'promote' | 'remove' | 'add';
 
-export function MembersWay(props: {
+export function MembershipMethod(props: {
   readonly ensemble: EnsembleView;
-  readonly verdict: Verdict;
+  readonly assessment: Assessment;
   /** Member preselected in the URL. */
   readonly member: number | null;
 }) {
   const t = useTranslate();
-  const { ensemble, verdict } = props;
-  const advised = verdict.kind === 'members' ? (verdict.members[0] ?? null) : null;
-  const [wish, setWish] = useState<Wish>('replace');
+  const { ensemble, assessment } = props;
+  const recommended = assessment.kind === 'members' ? (assessment.members[0] ?? null) : null;
+  const [changeKind, setChangeKind] = useState<MembershipAction>('replace');
   const [chosen, choose] = useState<number | null>(null);
-  const member = chosen ?? props.member ?? advised ?? ensemble.members[0]?.id ?? null;
-  const soundness = useSoundness(ensemble);
+  const member = chosen ?? props.member ?? recommended ?? ensemble.members[0]?.id ?? null;
+  const checks = useRecoveryChecks(ensemble);
   const { change } = ensemble;
   const isBusy = change !== null && (change.state === 'running' || isUnfinished(change));
-  const steps: readonly PlainStep[] = [
+  const steps: readonly MethodStep[] = [
     {
       title: 'recovery.members.choose',
       why: 'recovery.members.chooseWhy',
       state: isBusy ? 'done' : 'now',
       by: 'word',
-      content: <Choice {...{ ensemble, wish, member }} onWish={setWish} onMember={choose} />,
+      content: (
+        <ChangePicker {...{ ensemble, changeKind, member }} onKindChange={setChangeKind} onMember={choose} />
+      ),
     },
     {
       title: 'recovery.members.plan',
@@ -47,11 +49,11 @@ export function MembersWay(props: {
       state: isBusy ? 'done' : 'later',
       by: 'measured',
       open: !isBusy,
-      content: <ChangePlanView request={requestOf(wish, member)} />,
+      content: <ChangePlanView request={requestOf(changeKind, member)} />,
     },
     {
-      title: 'recovery.members.carryOut',
-      why: 'recovery.members.carryOutWhy',
+      title: 'recovery.members.apply',
+      why: 'recovery.members.applyWhy',
       state: change === null ? 'later' : change.state === 'running' ? 'running' : isBusy ? 'failed' : 'done',
       by: 'measured',
       ...(change === null ? {} : { content: <ChangeSteps change={change} /> }),
@@ -59,44 +61,44 @@ export function MembersWay(props: {
     {
       title: 'recovery.after.verify',
       why: 'recovery.after.verifyWhy',
-      state: isSound(soundness) ? 'done' : 'later',
+      state: allChecksPassed(checks) ? 'done' : 'later',
       by: 'measured',
-      content: <SoundnessList soundness={soundness} />,
+      content: <RecoveryCheckList checks={checks} />,
     },
   ];
   return (
-    <WayPanel title={t('recovery.way.members')} purpose={t('recovery.members.purpose')} steps={steps}>
-      {!serves(ensemble) && (
-        <RefusalNote code="changing" about={t('recovery.members.noMajority')}>
-          {(verdict.kind === 'assemble' || verdict.kind === 'force' || verdict.kind === 'refound') && (
-            <WayLink way={verdict.kind} />
-          )}
-        </RefusalNote>
+    <MethodPanel title={t('recovery.method.members')} purpose={t('recovery.members.purpose')} steps={steps}>
+      {!isEnsembleServing(ensemble) && (
+        <RejectionNote code="changing" detail={t('recovery.members.noMajority')}>
+          {(assessment.kind === 'assemble' ||
+            assessment.kind === 'force' ||
+            assessment.kind === 'refound') && <MethodLink method={assessment.kind} />}
+        </RejectionNote>
       )}
-    </WayPanel>
+    </MethodPanel>
   );
 }
 
-function requestOf(wish: Wish, member: number | null): ChangeRequest | null {
-  if (wish === 'add') return { kind: 'add', promote: true };
-  return member === null ? null : { kind: wish, member };
+function requestOf(changeKind: MembershipAction, member: number | null): ChangeRequest | null {
+  if (changeKind === 'add') return { kind: 'add', promote: true };
+  return member === null ? null : { kind: changeKind, member };
 }
 
-function Choice(props: {
+function ChangePicker(props: {
   readonly ensemble: EnsembleView;
-  readonly wish: Wish;
+  readonly changeKind: MembershipAction;
   readonly member: number | null;
-  readonly onWish: (wish: Wish) => void;
+  readonly onKindChange: (changeKind: MembershipAction) => void;
   readonly onMember: (member: number) => void;
 }) {
   const t = useTranslate();
-  const { ensemble, wish, member } = props;
+  const { ensemble, changeKind, member } = props;
   return (
     <div className="flex flex-wrap items-center gap-3">
-      <Segmented<Wish>
+      <Segmented<MembershipAction>
         label={t('recovery.members.choose')}
-        value={wish}
-        onChoose={props.onWish}
+        value={changeKind}
+        onChoose={props.onKindChange}
         choices={[
           { value: 'replace', label: t('recovery.members.replace') },
           { value: 'promote', label: t('recovery.members.promote') },
@@ -104,7 +106,7 @@ function Choice(props: {
           { value: 'add', label: t('recovery.members.add') },
         ]}
       />
-      {wish !== 'add' && (
+      {changeKind !== 'add' && (
         <Segmented<string>
           label={t('table.member')}
           value={String(member)}

@@ -19,18 +19,20 @@ export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly survey:
       value: t('recovery.plan.keptUpTo', { index: count(kept.last.index), term: kept.last.term }),
     },
     {
-      name: t('recovery.plan.certain'),
+      name: t('recovery.plan.knownCommitted'),
       value:
         kept.committedAtLeast === 0
           ? t('recovery.plan.notKnown')
           : t('recovery.plan.upTo', { index: count(kept.committedAtLeast) }),
     },
     {
-      name: t('recovery.plan.unseen'),
+      name: t('recovery.plan.unknownLosses'),
       value:
-        unseen.length === 0 ? t('common.none') : t('recovery.plan.unseenOf', { members: unseen.join(', ') }),
+        unseen.length === 0
+          ? t('common.none')
+          : t('recovery.plan.unknownLossesDetail', { members: unseen.join(', ') }),
     },
-    { name: t('recovery.plan.givenUp'), value: plan.givenUp.join(', ') || t('common.none') },
+    { name: t('recovery.plan.removed'), value: plan.givenUp.join(', ') || t('common.none') },
   ];
   return (
     <div className="flex flex-col gap-3">
@@ -49,7 +51,7 @@ export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly survey:
         />
       )}
       {lost.length === 0 ? (
-        <p className="text-ink-2">{t('recovery.plan.nothingSeenLost')}</p>
+        <p className="text-ink-2">{t('recovery.plan.noKnownLoss')}</p>
       ) : (
         lost.map((range) => (
           <Entries

@@ -13,7 +13,7 @@ export interface RecoveryRun {
 
 const noRun: RecoveryRun = { state: 'none', atMs: 0, member: null, facts: {} };
 
-export function isUnderWay({ state }: RecoveryRun): boolean {
+export function isInProgress({ state }: RecoveryRun): boolean {
   return state === 'stopping' || state === 'writing' || state === 'leading';
 }
 
@@ -31,7 +31,7 @@ function forcedState({ kind, facts }: TimelineEvent): RunState {
   return 'stopping';
 }
 
-export function lastFounding(events: readonly TimelineEvent[]): RecoveryRun {
+export function lastRebuild(events: readonly TimelineEvent[]): RecoveryRun {
   const event = events.findLast(({ kind }) => kind.startsWith('refounding'));
   if (event === undefined) return noRun;
   const states = { refoundingFinished: 'finished', refoundingFailed: 'failed' } as const;

@@ -8,19 +8,19 @@ import { classNames } from '../../ui/class-names.ts';
 import { Message } from '../../ui/message.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { WorkUnderWay } from '../work-under-way.tsx';
-import { serves } from './aid.ts';
-import { AssembleWay } from './assemble-way.tsx';
+import { isEnsembleServing } from './aid.ts';
+import { BringBackMethod } from './assemble-way.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
-import { ForceWay } from './force-way.tsx';
-import { MembersWay } from './members-way.tsx';
-import { RefoundWay } from './refound-way.tsx';
-import { ShellPanel } from './shell-panel.tsx';
+import { ForceRecoveryMethod } from './force-way.tsx';
+import { MembershipMethod } from './members-way.tsx';
+import { RebuildMethod } from './refound-way.tsx';
+import { FileOperationsPanel } from './shell-panel.tsx';
 import { SurveyPanel } from './survey-panel.tsx';
-import { TroublesPanel } from './troubles-panel.tsx';
-import { type Surveyed, useSurvey } from './use-survey.ts';
-import { type Verdict, verdictOf, wayOf } from './verdict.ts';
-import { VerdictPanel } from './verdict-panel.tsx';
-import { WaysPanel } from './ways-panel.tsx';
+import { ProblemsPanel } from './troubles-panel.tsx';
+import { type SurveyState, useSurvey } from './use-survey.ts';
+import { type Assessment, assessRecovery, recommendedMethod } from './verdict.ts';
+import { AssessmentPanel } from './verdict-panel.tsx';
+import { MethodsPanel } from './ways-panel.tsx';
 
 /** A shorter outage is probably an election and does not justify reading every data directory. */
 const electionMs = 2_000;
@@ -36,24 +36,27 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
   const live = useSelect(selectIsLive);
   const route = useSelect(selectRoute);
   const nowMs = useSelect(selectNow);
-  const isServing = serves(ensemble);
+  const isServing = isEnsembleServing(ensemble);
   const survey = useSurvey(!isServing && nowMs - ensemble.health.sinceMs >= electionMs);
-  const verdict = verdictOf(ensemble, isServing ? null : survey.found);
-  const asked = route.screen === 'recovery' ? route : null;
-  const way = asked?.way ?? wayOf(verdict);
+  const assessment = assessRecovery(ensemble, isServing ? null : survey.found);
+  const recoveryRoute = route.screen === 'recovery' ? route : null;
+  const method = recoveryRoute?.way ?? recommendedMethod(assessment);
   return (
     <div className={classNames('@container flex min-h-full flex-col gap-2.5 p-2.5', !live && 'grayscale')}>
-      <VerdictPanel verdict={verdict} shown={way} />
+      <AssessmentPanel assessment={assessment} shown={method} />
       <WorkUnderWay except="planRecovery" />
       <div className="grid items-start gap-2.5 @3xl:grid-cols-[minmax(0,20rem)_minmax(0,1fr)] @6xl:grid-cols-[minmax(0,24rem)_minmax(0,1fr)]">
         <div className="flex flex-col gap-2.5">
-          <TroublesPanel ensemble={ensemble} />
-          <WaysPanel verdict={verdict} survey={survey.found} serves={isServing} shown={way} />
-          <ShellPanel ensemble={ensemble} />
+          <ProblemsPanel ensemble={ensemble} />
+          <MethodsPanel assessment={assessment} survey={survey.found} serves={isServing} shown={method} />
+          <FileOperationsPanel ensemble={ensemble} />
         </div>
         <div className="flex min-w-0 flex-col gap-2.5">
-          <UnfinishedChange ensemble={ensemble} way={way} />
-          <WayBack {...{ ensemble, survey, verdict, way }} member={asked?.member ?? null} />
+          <UnfinishedChange ensemble={ensemble} method={method} />
+          <SelectedMethod
+            {...{ ensemble, survey, assessment, method }}
+            member={recoveryRoute?.member ?? null}
+          />
         </div>
       </div>
     </div>
@@ -63,14 +66,14 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
 /** An incomplete change blocks other membership changes. The `members` method already shows it as a step. */
 function UnfinishedChange({
   ensemble,
-  way,
+  method,
 }: {
   readonly ensemble: EnsembleView;
-  readonly way: RecoveryWay | null;
+  readonly method: RecoveryWay | null;
 }) {
   const t = useTranslate();
   const { change } = ensemble;
-  if (!isUnfinished(change) || way === 'members') return null;
+  if (!isUnfinished(change) || method === 'members') return null;
   return (
     <Panel title={t('recovery.change.title')}>
       <div className="px-3 pb-3">
@@ -80,28 +83,28 @@ function UnfinishedChange({
   );
 }
 
-function WayBack(props: {
+function SelectedMethod(props: {
   readonly ensemble: EnsembleView;
-  readonly survey: Surveyed;
-  readonly verdict: Verdict;
-  readonly way: RecoveryWay | null;
+  readonly survey: SurveyState;
+  readonly assessment: Assessment;
+  readonly method: RecoveryWay | null;
   readonly member: number | null;
 }) {
   const t = useTranslate();
-  const { ensemble, survey, verdict, way } = props;
+  const { ensemble, survey, assessment, method } = props;
   const { found } = survey;
-  switch (way) {
+  switch (method) {
     case 'assemble':
-      return <AssembleWay ensemble={ensemble} survey={found} verdict={verdict} />;
+      return <BringBackMethod ensemble={ensemble} survey={found} assessment={assessment} />;
     case 'members':
-      return <MembersWay ensemble={ensemble} verdict={verdict} member={props.member} />;
+      return <MembershipMethod ensemble={ensemble} assessment={assessment} member={props.member} />;
     case 'force':
-      return <ForceWay ensemble={ensemble} survey={found} verdict={verdict} />;
+      return <ForceRecoveryMethod ensemble={ensemble} survey={found} assessment={assessment} />;
     case 'refound':
-      return <RefoundWay ensemble={ensemble} survey={found} verdict={verdict} />;
+      return <RebuildMethod ensemble={ensemble} survey={found} assessment={assessment} />;
     case null:
-      return verdict.kind === 'looking' && survey.reading.kind !== 'failed' ? (
-        <Message kind="waiting" title={t('recovery.looking')} />
+      return assessment.kind === 'inspecting' && survey.reading.kind !== 'failed' ? (
+        <Message kind="waiting" title={t('recovery.inspecting')} />
       ) : (
         <SurveyPanel survey={survey} />
       );

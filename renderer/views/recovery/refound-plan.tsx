@@ -13,11 +13,11 @@ import { useFormats } from '../use-formats.ts';
 
 const phrase = 'rebuild';
 
-export function RefoundPlan(props: { readonly backup: string; readonly isVouched: boolean }) {
+export function RebuildConfirmation(props: { readonly backup: string; readonly isLossConfirmed: boolean }) {
   const t = useTranslate();
   const { count } = useFormats();
   const live = useSelect(selectIsLive);
-  const { backup, isVouched } = props;
+  const { backup, isLossConfirmed } = props;
   const { answer: plan, reading, again } = useAnswer('recovery.planRefounding', { backup, epoch: 'new' });
   const { replace } = useOperations();
   const { state, give } = useCommand('recovery.refound');
@@ -27,22 +27,25 @@ export function RefoundPlan(props: { readonly backup: string; readonly isVouched
     <div className="flex max-w-md flex-col gap-3">
       <FactList
         facts={[
-          { name: t('recovery.refound.back'), value: t('recovery.refound.znodes', { count: plan.znodes }) },
-          { name: t('recovery.refound.upTo'), value: hexId(plan.zxid), mono: true },
           {
-            name: t('recovery.refound.epoch'),
-            value: t('recovery.refound.above', { term: count(plan.term) }),
+            name: t('recovery.rebuild.restores'),
+            value: t('recovery.rebuild.znodes', { count: plan.znodes }),
           },
-          { name: t('recovery.refound.archived'), value: plan.archived.join(', ') || t('common.none') },
+          { name: t('recovery.rebuild.upTo'), value: hexId(plan.zxid), mono: true },
+          {
+            name: t('recovery.rebuild.epoch'),
+            value: t('recovery.rebuild.above', { term: count(plan.term) }),
+          },
+          { name: t('recovery.rebuild.archived'), value: plan.archived.join(', ') || t('common.none') },
         ]}
       />
-      {!isVouched && <p className="text-warn">{t('recovery.apply.wordMissing')}</p>}
+      {!isLossConfirmed && <p className="text-warn">{t('recovery.apply.confirmationMissing')}</p>}
       <ConfirmPhrase
         key={plan.plan}
         phrase={phrase}
         request={t('recovery.apply.type', { phrase })}
-        action={t('recovery.refound.go')}
-        disabled={!live || !isVouched || state.kind === 'running'}
+        action={t('recovery.rebuild.submit')}
+        disabled={!live || !isLossConfirmed || state.kind === 'running'}
         onConfirm={async () => {
           // Pin the method in the URL, so that its steps stay visible after the rebuild.
           replace({ screen: 'recovery', way: 'refound', member: null });

@@ -6,7 +6,7 @@ import { Field, Select } from '../../ui/field.tsx';
 import { CommandButton } from '../command-button.tsx';
 import { useAge } from '../use-age.ts';
 
-export function RefoundSource(props: {
+export function RebuildSource(props: {
   readonly backups: readonly BackupView[];
   readonly chosen: BackupView | null;
   readonly onChoose: (name: string) => void;
@@ -14,16 +14,16 @@ export function RefoundSource(props: {
   const t = useTranslate();
   const ageOf = useAge();
   const { backups, chosen } = props;
-  if (chosen === null) return <p className="text-bad">{t('recovery.refound.noBackup')}</p>;
+  if (chosen === null) return <p className="text-bad">{t('recovery.rebuild.noBackup')}</p>;
   return (
     <div className="flex flex-col items-start gap-2">
       <Field
-        label={t('recovery.refound.backup')}
+        label={t('recovery.rebuild.backup')}
         control={(ids) => (
           <Select {...ids} value={chosen.name} onChange={({ target }) => props.onChoose(target.value)}>
             {backups.toReversed().map((backup) => (
               <option key={backup.name} value={backup.name}>
-                {t('recovery.refound.backupOf', {
+                {t('recovery.rebuild.backupOf', {
                   age: ageOf(backup.takenAtMs),
                   zxid: hexId(backup.zxid),
                   count: backup.znodes,
@@ -33,10 +33,10 @@ export function RefoundSource(props: {
           </Select>
         )}
       />
-      <p>{t('recovery.refound.lostSince', { age: ageOf(chosen.takenAtMs) })}</p>
-      {chosen.verified?.problem != null && <p className="text-bad">{t('recovery.refound.damaged')}</p>}
+      <p>{t('recovery.rebuild.lostSince', { age: ageOf(chosen.takenAtMs) })}</p>
+      {chosen.verified?.problem != null && <p className="text-bad">{t('recovery.rebuild.damaged')}</p>}
       <CommandButton name="backup.verify" input={{ backup: chosen.name }}>
-        {t('recovery.refound.verify')}
+        {t('recovery.rebuild.verify')}
       </CommandButton>
     </div>
   );

@@ -7,121 +7,130 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { useSelect } from '../../store/store-context.tsx';
 import { Message } from '../../ui/message.tsx';
 import { useReading } from '../use-reading.ts';
-import { useAfterSteps } from './after-steps.tsx';
-import { unseenMembers } from './permanence.tsx';
-import { fenceStep, permanenceStep } from './permanence-step.tsx';
-import { isUnderWay, lastFounding } from './recovery-run.ts';
-import { RefoundPlan } from './refound-plan.tsx';
-import { RefoundSource } from './refound-source.tsx';
-import { RefusalNote } from './refusal-note.tsx';
-import type { PlainStep } from './step.ts';
-import { useWords } from './use-words.ts';
-import type { Verdict } from './verdict.ts';
-import { WayLink } from './way-link.tsx';
-import { WayPanel } from './way-panel.tsx';
+import { usePostRecoverySteps } from './after-steps.tsx';
+import { unreadableMembers } from './permanence.tsx';
+import { confirmLossStep, fenceStep } from './permanence-step.tsx';
+import { isInProgress, lastRebuild } from './recovery-run.ts';
+import { RebuildConfirmation } from './refound-plan.tsx';
+import { RebuildSource } from './refound-source.tsx';
+import { RejectionNote } from './refusal-note.tsx';
+import type { MethodStep } from './step.ts';
+import { useConfirmations } from './use-words.ts';
+import type { Assessment } from './verdict.ts';
+import { MethodLink } from './way-link.tsx';
+import { MethodPanel } from './way-panel.tsx';
 
-interface RefoundProps {
+interface RebuildProps {
   readonly ensemble: EnsembleView;
   readonly survey: RecoverySurvey | null;
-  readonly verdict: Verdict;
+  readonly assessment: Assessment;
 }
 
 const titles = [
-  ['recovery.force.permanence', 'recovery.force.permanenceWhy', 'word'],
-  ['recovery.force.fence', 'recovery.refound.fenceWhy', 'measured'],
-  ['recovery.refound.source', 'recovery.refound.sourceWhy', 'measured'],
-  ['recovery.refound.apply', 'recovery.refound.applyWhy', 'word'],
+  ['recovery.force.confirmLoss', 'recovery.force.confirmLossWhy', 'word'],
+  ['recovery.force.fence', 'recovery.rebuild.fenceWhy', 'measured'],
+  ['recovery.rebuild.source', 'recovery.rebuild.sourceWhy', 'measured'],
+  ['recovery.rebuild.apply', 'recovery.rebuild.applyWhy', 'word'],
 ] as const;
 
-export function RefoundWay({ ensemble, survey, verdict }: RefoundProps) {
+export function RebuildMethod({ ensemble, survey, assessment }: RebuildProps) {
   const t = useTranslate();
-  const run = lastFounding(useSelect((state) => state.timeline.events));
-  if (isUnderWay(run) || (run.state === 'finished' && verdict.kind !== 'refound'))
-    return <AfterRefounding ensemble={ensemble} />;
-  if (verdict.kind === 'looking') return <Message kind="waiting" title={t('recovery.looking')} />;
-  if (verdict.kind === 'refound' && survey !== null)
-    return <BeforeRefounding ensemble={ensemble} survey={survey} />;
-  const isMajority = verdict.kind !== 'force';
+  const run = lastRebuild(useSelect((state) => state.timeline.events));
+  if (isInProgress(run) || (run.state === 'finished' && assessment.kind !== 'refound'))
+    return <AfterRebuild ensemble={ensemble} />;
+  if (assessment.kind === 'inspecting') return <Message kind="waiting" title={t('recovery.inspecting')} />;
+  if (assessment.kind === 'refound' && survey !== null)
+    return <BeforeRebuild ensemble={ensemble} survey={survey} />;
+  const isMajority = assessment.kind !== 'force';
   return (
-    <WayPanel
-      title={t('recovery.way.refound')}
-      purpose={t('recovery.refound.purpose')}
+    <MethodPanel
+      title={t('recovery.method.refound')}
+      purpose={t('recovery.rebuild.purpose')}
       steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
     >
-      <RefusalNote
+      <RejectionNote
         code={isMajority ? 'majorityStarts' : 'survivorLeft'}
-        about={
+        detail={
           isMajority
-            ? t('recovery.majorityIsThere')
+            ? t('recovery.majorityIntact')
             : t('recovery.directoryLeft', { member: survey?.recommended ?? 0 })
         }
       >
-        <WayLink way={isMajority ? 'assemble' : 'force'} />
-      </RefusalNote>
-    </WayPanel>
+        <MethodLink method={isMajority ? 'assemble' : 'force'} />
+      </RejectionNote>
+    </MethodPanel>
   );
 }
 
-function BeforeRefounding(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey }) {
+function BeforeRebuild(props: { readonly ensemble: EnsembleView; readonly survey: RecoverySurvey }) {
   const t = useTranslate();
   const { ensemble, survey } = props;
-  const words = useWords();
+  const confirmations = useConfirmations();
   const { reading } = useReading('backup.list', {}, { everyMs: 5_000 });
   const backups = reading.last?.value.backups ?? [];
   const [chosen, choose] = useState<string | null>(null);
   const source =
-    backups.find(({ name }) => name === chosen) ?? newestSound(backups, reading.last?.value.cluster ?? null);
-  const permanence = permanenceStep(unseenMembers(survey.members), words);
-  const steps: readonly PlainStep[] = [
-    permanence,
-    { ...fenceStep(ensemble, survey), why: 'recovery.refound.fenceWhy' },
+    backups.find(({ name }) => name === chosen) ??
+    latestIntactBackup(backups, reading.last?.value.cluster ?? null);
+  const lossStep = confirmLossStep(unreadableMembers(survey.members), confirmations);
+  const steps: readonly MethodStep[] = [
+    lossStep,
+    { ...fenceStep(ensemble, survey), why: 'recovery.rebuild.fenceWhy' },
     {
-      title: 'recovery.refound.source',
-      why: 'recovery.refound.sourceWhy',
+      title: 'recovery.rebuild.source',
+      why: 'recovery.rebuild.sourceWhy',
       state: source === null ? 'now' : 'done',
       by: 'measured',
       open: true,
-      content: <RefoundSource backups={backups} chosen={source} onChoose={choose} />,
+      content: <RebuildSource backups={backups} chosen={source} onChoose={choose} />,
     },
     {
-      title: 'recovery.refound.apply',
-      why: 'recovery.refound.applyWhy',
+      title: 'recovery.rebuild.apply',
+      why: 'recovery.rebuild.applyWhy',
       state: source === null ? 'later' : 'now',
       by: 'word',
-      open: permanence.state === 'done',
+      open: lossStep.state === 'done',
       ...(source === null
         ? {}
         : {
             content: (
-              <RefoundPlan key={source.name} backup={source.name} isVouched={permanence.state === 'done'} />
+              <RebuildConfirmation
+                key={source.name}
+                backup={source.name}
+                isLossConfirmed={lossStep.state === 'done'}
+              />
             ),
           }),
     },
   ];
-  return <WayPanel title={t('recovery.way.refound')} purpose={t('recovery.refound.purpose')} steps={steps} />;
+  return (
+    <MethodPanel title={t('recovery.method.refound')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
+  );
 }
 
 /** Skips damaged backups and prefers those of this ensemble to imported ones. */
-function newestSound(backups: readonly BackupView[], own: string | null): BackupView | null {
-  const sound = backups.filter(({ verified }) => verified?.problem == null);
-  return sound.findLast(({ cluster }) => cluster === own) ?? sound.at(-1) ?? null;
+function latestIntactBackup(backups: readonly BackupView[], ownCluster: string | null): BackupView | null {
+  const intact = backups.filter(({ verified }) => verified?.problem == null);
+  return intact.findLast(({ cluster }) => cluster === ownCluster) ?? intact.at(-1) ?? null;
 }
 
-function AfterRefounding({ ensemble }: { readonly ensemble: EnsembleView }) {
+function AfterRebuild({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
-  const run = lastFounding(useSelect((state) => state.timeline.events));
-  const isBack = !isUnderWay(run);
-  const after = useAfterSteps(ensemble, { isBack, about: `refound ${run.atMs}` });
-  const steps: readonly PlainStep[] = [
-    ...titles.slice(0, -1).map(([title, why, by]): PlainStep => ({ title, why, by, state: 'done' })),
+  const run = lastRebuild(useSelect((state) => state.timeline.events));
+  const isRecovered = !isInProgress(run);
+  const after = usePostRecoverySteps(ensemble, { isRecovered, recoveryId: `refound ${run.atMs}` });
+  const steps: readonly MethodStep[] = [
+    ...titles.slice(0, -1).map(([title, why, by]): MethodStep => ({ title, why, by, state: 'done' })),
     {
-      title: 'recovery.refound.apply',
-      why: 'recovery.refound.applyWhy',
-      state: isBack ? 'done' : 'running',
+      title: 'recovery.rebuild.apply',
+      why: 'recovery.rebuild.applyWhy',
+      state: isRecovered ? 'done' : 'running',
       by: 'measured',
-      content: <p>{t(isBack ? 'recovery.refound.done' : 'recovery.refound.running')}</p>,
+      content: <p>{t(isRecovered ? 'recovery.rebuild.done' : 'recovery.rebuild.running')}</p>,
     },
     ...after,
   ];
-  return <WayPanel title={t('recovery.way.refound')} purpose={t('recovery.refound.purpose')} steps={steps} />;
+  return (
+    <MethodPanel title={t('recovery.method.refound')} purpose={t('recovery.rebuild.purpose')} steps={steps} />
+  );
 }

@@ -4,14 +4,14 @@ import type { ReactNode } from 'react';
 import type { DisplayText } from '../../../cluster/base/i18n/message.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
-import { refusalWords } from './refusal-words.ts';
+import { rejectionKey } from './refusal-words.ts';
 
-export function RefusalNote(props: {
+export function RejectionNote(props: {
   readonly code: unknown;
   /** Details from the server. */
   readonly what?: DisplayText;
   /** Details from the console, already localized. */
-  readonly about?: string;
+  readonly detail?: string;
   /** Link to an alternative. */
   readonly children?: ReactNode;
 }) {
@@ -23,8 +23,8 @@ export function RefusalNote(props: {
     >
       <ShieldAlert size="1rem" className="mt-0.5 shrink-0" aria-hidden />
       <div className="flex min-w-0 flex-col items-start gap-1.5">
-        <p>{t(refusalWords(props.code))}</p>
-        {props.about !== undefined && <p className="text-xs">{props.about}</p>}
+        <p>{t(rejectionKey(props.code))}</p>
+        {props.detail !== undefined && <p className="text-xs">{props.detail}</p>}
         {props.what !== undefined && (
           <p className="text-xs break-words">
             <ServerText text={props.what} />

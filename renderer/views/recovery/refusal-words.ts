@@ -1,7 +1,7 @@
 /** Maps the server's rejection codes for recovery actions to messages. */
 import type { LabelKey } from '../../i18n/translate.ts';
 
-const words = new Map<unknown, LabelKey>([
+const messageKeys = new Map<unknown, LabelKey>([
   ['majorityStarts', 'recovery.refusal.majorityStarts'],
   ['notFurthest', 'recovery.refusal.notFurthest'],
   ['survivorLeft', 'recovery.refusal.survivorLeft'],
@@ -20,6 +20,6 @@ const words = new Map<unknown, LabelKey>([
   ['notLearner', 'recovery.refusal.notLearner'],
 ]);
 
-export function refusalWords(code: unknown): LabelKey {
-  return words.get(code) ?? 'error.refused';
+export function rejectionKey(code: unknown): LabelKey {
+  return messageKeys.get(code) ?? 'error.refused';
 }

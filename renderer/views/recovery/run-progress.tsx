@@ -14,16 +14,16 @@ export function RunProgress({ run }: { readonly run: RecoveryRun }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   if (run.state === 'none') return <p className="text-ink-2">{t('recovery.run.before')}</p>;
-  const reached = stages.findIndex(([state]) => state === run.state);
+  const currentIndex = stages.findIndex(([state]) => state === run.state);
   const archive = run.facts['archive'];
   return (
     <div className="flex flex-col gap-1.5">
       <ol className="flex flex-col gap-0.5">
-        {stages.map(([state, label], at) => (
+        {stages.map(([state, label], index) => (
           <li key={state} className="flex items-center gap-2">
-            {reached === -1 || at < reached ? (
+            {currentIndex === -1 || index < currentIndex ? (
               <Check size="0.875rem" className="text-ok" aria-hidden />
-            ) : at === reached ? (
+            ) : index === currentIndex ? (
               <LoaderCircle
                 size="0.875rem"
                 className="animate-[turn_1s_linear_infinite] text-accent"

@@ -5,9 +5,9 @@ import { routeHash } from '../../store/route.ts';
 import { CommandButton } from '../command-button.tsx';
 import { useAge } from '../use-age.ts';
 import { useReading } from '../use-reading.ts';
-import type { PlainStep } from './step.ts';
+import type { MethodStep } from './step.ts';
 
-export function useBackupStep({ health }: EnsembleView): PlainStep {
+export function useBackupStep({ health }: EnsembleView): MethodStep {
   const { reading, again } = useReading('backup.list', {}, { everyMs: 5_000 });
   const list = reading.last?.value;
   // Imported backups do not contain this ensemble's data.

@@ -9,21 +9,21 @@ import { Field, Select } from '../../ui/field.tsx';
 import { Panel } from '../../ui/panel.tsx';
 import { CommandButton } from '../command-button.tsx';
 
-type Act = DirectoryAct['act'];
+type Action = DirectoryAct['act'];
 
-const acts = {
+const actionLabels = {
   archive: 'recovery.shell.archive',
   copyFrom: 'recovery.shell.copyFrom',
   truncateLog: 'recovery.shell.truncateLog',
   deleteNewestLog: 'recovery.shell.deleteNewestLog',
   deleteSnapshots: 'recovery.shell.deleteSnapshots',
   delete: 'recovery.shell.delete',
-} as const satisfies Record<Act, LabelKey>;
+} as const satisfies Record<Action, LabelKey>;
 
-export function ShellPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
+export function FileOperationsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const isDrill = useSelect((state) => state.run.facts?.purpose === 'drill');
-  const [act, setAct] = useState<Act>('archive');
+  const [action, setAction] = useState<Action>('archive');
   const [member, setMember] = useState<number | null>(null);
   const [from, setFrom] = useState<number | null>(null);
   if (!isDrill) return null;
@@ -38,20 +38,24 @@ export function ShellPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
       <div className="flex flex-col gap-3 px-3 pb-3">
         <p className="text-xs text-ink-2">{t('recovery.shell.help')}</p>
         {chosen === undefined ? (
-          <p className="text-ink-3">{t('recovery.shell.allRun')}</p>
+          <p className="text-ink-3">{t('recovery.shell.allRunning')}</p>
         ) : (
           <>
             <div className="flex flex-wrap gap-3">
               <MemberChoice
-                label={t('recovery.shell.of')}
+                label={t('recovery.shell.target')}
                 {...{ members: down.map(({ id }) => id), chosen: chosen.id }}
                 onChoose={setMember}
               />
               <Field
-                label={t('recovery.shell.act')}
+                label={t('recovery.shell.action')}
                 control={(ids) => (
-                  <Select {...ids} value={act} onChange={({ target }) => setAct(target.value as Act)}>
-                    {Object.entries(acts).map(([name, label]) => (
+                  <Select
+                    {...ids}
+                    value={action}
+                    onChange={({ target }) => setAction(target.value as Action)}
+                  >
+                    {Object.entries(actionLabels).map(([name, label]) => (
                       <option key={name} value={name}>
                         {t(label)}
                       </option>
@@ -59,7 +63,7 @@ export function ShellPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
                   </Select>
                 )}
               />
-              {act === 'copyFrom' && source !== undefined && (
+              {action === 'copyFrom' && source !== undefined && (
                 <MemberChoice
                   label={t('recovery.shell.from')}
                   {...{ members: sources.map(({ id }) => id), chosen: source.id }}
@@ -69,10 +73,14 @@ export function ShellPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
             </div>
             <CommandButton
               name="directory.act"
-              input={{ member: chosen.id, act, from: act === 'copyFrom' ? (source?.id ?? null) : null }}
+              input={{
+                member: chosen.id,
+                act: action,
+                from: action === 'copyFrom' ? (source?.id ?? null) : null,
+              }}
               tone="danger"
             >
-              {t(acts[act])}
+              {t(actionLabels[action])}
             </CommandButton>
           </>
         )}

@@ -8,26 +8,26 @@ import { Button } from '../../ui/button.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { useFormats } from '../use-formats.ts';
-import type { Finding, Soundness } from './soundness.ts';
+import type { CheckStatus, RecoveryChecks } from './soundness.ts';
 
-export function SoundnessList({ soundness }: { readonly soundness: Soundness }) {
+export function RecoveryCheckList({ checks }: { readonly checks: RecoveryChecks }) {
   const t = useTranslate();
-  const { voters, digests, writes } = soundness;
+  const { voters, digests, writes } = checks;
   return (
     <div className="flex flex-col gap-2">
       <ul className="flex flex-col gap-1">
-        <Found finding={voters.finding}>
-          {t('recovery.sound.voters', { voting: voters.voting, total: voters.total })}
-        </Found>
-        <Found finding={digests.finding}>
-          {digests.finding === 'holds' && t('recovery.sound.digests', { index: digests.index ?? 0 })}
-          {digests.finding === 'waiting' && t('recovery.sound.digestsWaiting')}
-          {digests.finding === 'broken' && t('recovery.sound.digestsBroken', { index: digests.index ?? 0 })}
-        </Found>
+        <CheckItem status={voters.status}>
+          {t('recovery.check.voters', { voting: voters.voting, total: voters.total })}
+        </CheckItem>
+        <CheckItem status={digests.status}>
+          {digests.status === 'passed' && t('recovery.check.digests', { index: digests.index ?? 0 })}
+          {digests.status === 'waiting' && t('recovery.check.digestsWaiting')}
+          {digests.status === 'broken' && t('recovery.check.digestsBroken', { index: digests.index ?? 0 })}
+        </CheckItem>
         {writes !== null && (
-          <Found finding={writes}>
-            {t(writes === 'holds' ? 'recovery.sound.writes' : 'recovery.sound.writesWaiting')}
-          </Found>
+          <CheckItem status={writes}>
+            {t(writes === 'passed' ? 'recovery.check.writes' : 'recovery.check.writesWaiting')}
+          </CheckItem>
         )}
       </ul>
       <WriteProbe />
@@ -35,9 +35,9 @@ export function SoundnessList({ soundness }: { readonly soundness: Soundness }) 
   );
 }
 
-function Found(props: { readonly finding: Finding; readonly children: ReactNode }) {
+function CheckItem(props: { readonly status: CheckStatus; readonly children: ReactNode }) {
   const icons = {
-    holds: <Check size="0.875rem" className="text-ok" aria-hidden />,
+    passed: <Check size="0.875rem" className="text-ok" aria-hidden />,
     waiting: (
       <LoaderCircle size="0.875rem" className="animate-[turn_1s_linear_infinite] text-ink-3" aria-hidden />
     ),
@@ -45,7 +45,7 @@ function Found(props: { readonly finding: Finding; readonly children: ReactNode 
   };
   return (
     <li className="flex items-center gap-2">
-      {icons[props.finding]}
+      {icons[props.status]}
       <span>{props.children}</span>
     </li>
   );
@@ -60,16 +60,18 @@ function WriteProbe() {
 
   async function write(): Promise<void> {
     setProbe('running');
-    const begunMs = performance.now();
-    const made = await ask('znode.create', {
+    const startMs = performance.now();
+    const created = await ask('znode.create', {
       path: '/muster-probe-',
       data: { base64: '', length: 0 },
       mode: 'ephemeralSequential',
       acl: null,
     });
-    const tookMs = performance.now() - begunMs;
-    const gone = made.ok ? await ask('znode.delete', { path: made.value.path, version: -1 }) : made;
-    setProbe(gone.ok ? ok(tookMs) : fail(gone.error));
+    const tookMs = performance.now() - startMs;
+    const deleted = created.ok
+      ? await ask('znode.delete', { path: created.value.path, version: -1 })
+      : created;
+    setProbe(deleted.ok ? ok(tookMs) : fail(deleted.error));
   }
 
   return (

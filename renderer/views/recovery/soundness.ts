@@ -3,46 +3,48 @@ import type { EnsembleView, MemberView } from '../../../cluster/api/ensemble.ts'
 import type { WorkloadView } from '../../../cluster/api/workload.ts';
 
 /** `waiting` means not yet passed, or unknown. */
-export type Finding = 'holds' | 'waiting' | 'broken';
+export type CheckStatus = 'passed' | 'waiting' | 'broken';
 
-export interface Soundness {
+export interface RecoveryChecks {
   /** All members are available voters. */
-  readonly voters: { readonly finding: Finding; readonly voting: number; readonly total: number };
+  readonly voters: { readonly status: CheckStatus; readonly voting: number; readonly total: number };
   /** All voters have the same digest at the same index. */
-  readonly digests: { readonly finding: Finding; readonly index: number | null };
+  readonly digests: { readonly status: CheckStatus; readonly index: number | null };
   /** Workload writes succeed. Null if no workload is running. */
-  readonly writes: Finding | null;
+  readonly writes: CheckStatus | null;
 }
 
-export function soundnessOf(ensemble: EnsembleView, workload: WorkloadView | null): Soundness {
+export function runRecoveryChecks(ensemble: EnsembleView, workload: WorkloadView | null): RecoveryChecks {
   const { members, health, leader } = ensemble;
   const voting = members.filter(({ standing }) => standing === 'voter');
-  const isWhole = leader !== null && voting.length === members.length && health.working === voting.length;
+  const allVoting = leader !== null && voting.length === members.length && health.working === voting.length;
   return {
-    voters: { finding: isWhole ? 'holds' : 'waiting', voting: voting.length, total: members.length },
-    digests: sameDigests(ensemble, voting),
-    writes: writesPass(workload),
+    voters: { status: allVoting ? 'passed' : 'waiting', voting: voting.length, total: members.length },
+    digests: checkDigests(ensemble, voting),
+    writes: checkWrites(workload),
   };
 }
 
-export function isSound({ voters, digests, writes }: Soundness): boolean {
-  return voters.finding === 'holds' && digests.finding === 'holds' && (writes === null || writes === 'holds');
+export function allChecksPassed({ voters, digests, writes }: RecoveryChecks): boolean {
+  return (
+    voters.status === 'passed' && digests.status === 'passed' && (writes === null || writes === 'passed')
+  );
 }
 
-function sameDigests({ health }: EnsembleView, voting: readonly MemberView[]): Soundness['digests'] {
+function checkDigests({ health }: EnsembleView, voting: readonly MemberView[]): RecoveryChecks['digests'] {
   const diverged = health.reasons.find((reason) => reason.kind === 'diverged');
-  if (diverged !== undefined) return { finding: 'broken', index: diverged.index };
+  if (diverged !== undefined) return { status: 'broken', index: diverged.index };
   const points = voting.map(({ report }) =>
     report === null ? null : (report.checkpoint ?? { index: report.applied, digest: report.digest }),
   );
   const [first] = points;
-  if (first === null || first === undefined) return { finding: 'waiting', index: null };
+  if (first === null || first === undefined) return { status: 'waiting', index: null };
   const isSame = points.every((point) => point?.index === first.index && point.digest === first.digest);
-  return { finding: isSame ? 'holds' : 'waiting', index: isSame ? first.index : null };
+  return { status: isSame ? 'passed' : 'waiting', index: isSame ? first.index : null };
 }
 
-function writesPass(workload: WorkloadView | null): Finding | null {
+function checkWrites(workload: WorkloadView | null): CheckStatus | null {
   if (workload === null || workload.state !== 'running') return null;
   const last = workload.seconds.at(-1);
-  return last?.probe === 'good' ? 'holds' : 'waiting';
+  return last?.probe === 'good' ? 'passed' : 'waiting';
 }

@@ -8,13 +8,13 @@ const states = {
   now: 'recovery.state.now',
   running: 'recovery.state.running',
   failed: 'recovery.state.failed',
-  itself: 'recovery.state.itself',
+  itself: 'recovery.state.automatic',
   later: 'recovery.state.later',
 } as const satisfies Record<StepState, LabelKey>;
 
-const evidences = { measured: 'recovery.measured', word: 'recovery.yourWord' } as const;
+const checkLabels = { measured: 'recovery.automaticCheck', word: 'recovery.manualCheck' } as const;
 
-export interface PlainStep {
+export interface MethodStep {
   readonly title: LabelKey;
   readonly why: LabelKey;
   readonly state: StepState;
@@ -24,21 +24,23 @@ export interface PlainStep {
   readonly open?: boolean;
 }
 
-export function checklistOf(t: Translate, steps: readonly PlainStep[]): readonly ChecklistStep[] {
+export function toChecklist(t: Translate, steps: readonly MethodStep[]): readonly ChecklistStep[] {
   return steps.map(({ title, why, state, by, content, open = false }) => ({
     key: title,
     title: t(title),
     why: t(why),
     state,
     stateLabel: t(states[state]),
-    evidence: { kind: by, label: t(evidences[by]) },
+    evidence: { kind: by, label: t(checkLabels[by]) },
     open,
     ...(content === undefined ? {} : { content }),
   }));
 }
 
 /** Only the first incomplete step can be current; later ones become pending. */
-export function inTurn(steps: readonly PlainStep[]): readonly PlainStep[] {
+export function markLaterSteps(steps: readonly MethodStep[]): readonly MethodStep[] {
   const first = steps.findIndex(({ state }) => state !== 'done' && state !== 'itself');
-  return steps.map((step, at) => (at > first && step.state === 'now' ? { ...step, state: 'later' } : step));
+  return steps.map((step, index) =>
+    index > first && step.state === 'now' ? { ...step, state: 'later' } : step,
+  );
 }

@@ -5,12 +5,12 @@ import { Panel } from '../../ui/panel.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { useAge } from '../use-age.ts';
 import { DirectoriesTable, SurveyNote } from './directories-table.tsx';
-import type { Surveyed } from './use-survey.ts';
+import type { SurveyState } from './use-survey.ts';
 
-export function SurveyPanel({ survey }: { readonly survey: Surveyed }) {
+export function SurveyPanel({ survey }: { readonly survey: SurveyState }) {
   const t = useTranslate();
   const ageOf = useAge();
-  const { reading, found, again } = survey;
+  const { reading, found, refresh } = survey;
   const { last } = reading;
   return (
     <Panel
@@ -18,13 +18,13 @@ export function SurveyPanel({ survey }: { readonly survey: Surveyed }) {
       aside={
         <span className="flex items-center gap-2 text-xs text-ink-3">
           {found !== null && last !== null && ageOf(last.atMs)}
-          <Button onClick={again}>{t('recovery.look')}</Button>
+          <Button onClick={refresh}>{t('recovery.inspect')}</Button>
         </span>
       }
     >
       <div className="px-3 pb-3">
         {found === null ? (
-          <p className="max-w-prose text-ink-2">{t('recovery.lookHelp')}</p>
+          <p className="max-w-prose text-ink-2">{t('recovery.inspectHelp')}</p>
         ) : (
           <>
             <DirectoriesTable survey={found} />

@@ -9,23 +9,23 @@ import { useTranslate } from '../../i18n/language-context.tsx';
 import { selectNow } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { firstAidFor } from '../frame/first-aid.ts';
-import { reasonSentence } from '../frame/health-words.ts';
+import { recommendActionFor } from '../frame/first-aid.ts';
+import { formatHealthReason } from '../frame/health-words.ts';
 import { useOperations } from '../operations-context.tsx';
-import { aidFor, serves } from './aid.ts';
-import { AidButton } from './aid-button.tsx';
+import { isEnsembleServing, recoveryActionsFor } from './aid.ts';
+import { RecoveryActionButton } from './aid-button.tsx';
 
-export function TroublesPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
+export function ProblemsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const { reasons } = ensemble.health;
   return (
-    <Panel title={t('recovery.troubles')}>
+    <Panel title={t('recovery.problems')}>
       {reasons.length === 0 ? (
-        <p className="px-3 pb-3 text-ink-2">{t('recovery.noTroubles')}</p>
+        <p className="px-3 pb-3 text-ink-2">{t('recovery.noProblems')}</p>
       ) : (
         <ul className="flex flex-col">
           {reasons.map((reason) => (
-            <Trouble key={reasonKey(reason)} reason={reason} ensemble={ensemble} />
+            <Problem key={reasonKey(reason)} reason={reason} ensemble={ensemble} />
           ))}
         </ul>
       )}
@@ -33,21 +33,23 @@ export function TroublesPanel({ ensemble }: { readonly ensemble: EnsembleView })
   );
 }
 
-function Trouble({ reason, ensemble }: { readonly reason: Finding; readonly ensemble: EnsembleView }) {
+function Problem({ reason, ensemble }: { readonly reason: Finding; readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const nowMs = useSelect(selectNow);
   const { tell } = useOperations();
-  const acts = aidFor(reason, ensemble);
-  const isLater = reason.kind === 'memberDown' && !serves(ensemble);
-  const words = isLater ? 'recovery.aid.startInOrder' : firstAidFor(reason, ensemble.health).advice;
+  const actions = recoveryActionsFor(reason, ensemble);
+  const startOrderMatters = reason.kind === 'memberDown' && !isEnsembleServing(ensemble);
+  const advice = startOrderMatters
+    ? 'recovery.advice.startInOrder'
+    : recommendActionFor(reason, ensemble.health).advice;
   return (
     <li className="border-t border-line px-3 py-2">
-      <p className="font-medium">{reasonSentence(t, reason)}</p>
+      <p className="font-medium">{formatHealthReason(t, reason)}</p>
       <p className="text-xs text-ink-3">{t('health.since', { span: stopwatch(nowMs - reason.sinceMs) })}</p>
-      <p className="mt-1 text-xs text-ink-2">{t(words)}</p>
+      <p className="mt-1 text-xs text-ink-2">{t(advice)}</p>
       <div className="mt-1.5 flex flex-wrap items-center gap-2">
-        {acts.map((act) => (
-          <AidButton key={JSON.stringify(act)} act={act} />
+        {actions.map((action) => (
+          <RecoveryActionButton key={JSON.stringify(action)} action={action} />
         ))}
         <button
           type="button"

@@ -2,15 +2,19 @@
 import { useRef } from 'react';
 import type { EnsembleView } from '../../../cluster/api/ensemble.ts';
 import { useSelect } from '../../store/store-context.tsx';
-import { type Soundness, soundnessOf } from './soundness.ts';
+import { type RecoveryChecks, runRecoveryChecks } from './soundness.ts';
 
-export function useSoundness(ensemble: EnsembleView): Soundness {
+export function useRecoveryChecks(ensemble: EnsembleView): RecoveryChecks {
   const workload = useSelect((state) => state.workload.view);
-  const agreed = useRef<{ readonly members: string; readonly digests: Soundness['digests'] } | null>(null);
-  const now = soundnessOf(ensemble, workload);
+  const lastResult = useRef<{ readonly members: string; readonly digests: RecoveryChecks['digests'] } | null>(
+    null,
+  );
+  const current = runRecoveryChecks(ensemble, workload);
   // A new incarnation invalidates the retained result.
   const members = ensemble.members.map(({ id, report }) => `${id} ${report?.incarnation}`).join();
-  if (now.digests.finding !== 'waiting') agreed.current = { members, digests: now.digests };
-  const known = agreed.current;
-  return known !== null && known.members === members ? { ...now, digests: known.digests } : now;
+  if (current.digests.status !== 'waiting') lastResult.current = { members, digests: current.digests };
+  const retained = lastResult.current;
+  return retained !== null && retained.members === members
+    ? { ...current, digests: retained.digests }
+    : current;
 }

@@ -10,58 +10,58 @@ import type { AppState } from '../../store/state.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { useOperations } from '../operations-context.tsx';
 
-export interface Surveyed {
+export interface SurveyState {
   readonly reading: Reading<RecoverySurvey>;
   /** Null if a member's state has changed since the last inspection. */
   readonly found: RecoverySurvey | null;
-  readonly again: () => void;
+  readonly refresh: () => void;
 }
 
 /** Polled because restoring or deleting a directory emits no event. */
-const againMs = 20_000;
+const pollIntervalMs = 20_000;
 
 /** Returns a key that changes whenever the last inspection may have become stale. */
-function selectSituation(state: AppState): string {
+function selectStateKey(state: AppState): string {
   const members = selectMembers(state).map(
     ({ id, process, standing }) => `${id} ${process.kind} ${standing}`,
   );
   const reasons = state.ensemble.view?.health.reasons ?? [];
-  const refused = reasons.flatMap((one) =>
-    one.kind === 'directoryRefused' ? [`${one.member} ${one.problem}`] : [],
+  const refused = reasons.flatMap((reason) =>
+    reason.kind === 'directoryRefused' ? [`${reason.member} ${reason.problem}`] : [],
   );
   return [...members, ...refused].join();
 }
 
 /** Inspects automatically only while `enabled`. */
-export function useSurvey(wanted: boolean): Surveyed {
+export function useSurvey(enabled: boolean): SurveyState {
   const { read } = useOperations();
   const live = useSelect(selectIsLive);
-  const situation = useSelect(selectSituation);
+  const stateKey = useSelect(selectStateKey);
   const reading = useSelect((state) => readingOf(state.readings, 'recovery.survey', {}));
-  const [answered, setAnswered] = useState<string | null>(null);
+  const [inspectedKey, setInspectedKey] = useState<string | null>(null);
   const busy = useRef(false);
-  const latest = useRef(situation);
-  latest.current = situation;
+  const latest = useRef(stateKey);
+  latest.current = stateKey;
 
-  const again = useCallback(async () => {
+  const refresh = useCallback(async () => {
     if (busy.current) return;
     busy.current = true;
     // Repeat if the state changed during the inspection.
-    for (let seen: string | null = null; seen !== latest.current; ) {
-      seen = latest.current;
+    for (let key: string | null = null; key !== latest.current; ) {
+      key = latest.current;
       await read('recovery.survey', {});
-      setAnswered(seen);
+      setInspectedKey(key);
     }
     busy.current = false;
   }, [read]);
 
   useEffect(() => {
-    if (!live || !wanted) return;
-    if (answered !== situation) void again();
-    const timer = setInterval(() => void again(), againMs);
+    if (!live || !enabled) return;
+    if (inspectedKey !== stateKey) void refresh();
+    const timer = setInterval(() => void refresh(), pollIntervalMs);
     return () => clearInterval(timer);
-  }, [live, wanted, situation, answered, again]);
+  }, [live, enabled, stateKey, inspectedKey, refresh]);
 
-  const found = answered === situation ? (reading.last?.value ?? null) : null;
-  return { reading, found, again: () => void again() };
+  const found = inspectedKey === stateKey ? (reading.last?.value ?? null) : null;
+  return { reading, found, refresh: () => void refresh() };
 }

@@ -3,28 +3,28 @@ import type { GivenWord } from '../../../cluster/api/recovery.ts';
 import { useOperations } from '../operations-context.tsx';
 import { useReading } from '../use-reading.ts';
 
-export interface Words {
-  readonly given: readonly GivenWord[];
-  readonly has: (about: string) => boolean;
-  readonly give: (about: string, given: boolean) => void;
+export interface Confirmations {
+  readonly entries: readonly GivenWord[];
+  readonly has: (key: string) => boolean;
+  readonly set: (key: string, isConfirmed: boolean) => void;
 }
 
-export function useWords(): Words {
+export function useConfirmations(): Confirmations {
   const { ask } = useOperations();
   const { reading, again } = useReading('recovery.read', {}, { everyMs: 3_000 });
-  const given = reading.last?.value ?? [];
+  const entries = reading.last?.value ?? [];
   return {
-    given,
-    has: (about) => given.some((word) => word.about === about),
-    give: async (about, isGiven) => {
-      await ask('recovery.vouch', { about, given: isGiven });
+    entries,
+    has: (key) => entries.some((entry) => entry.about === key),
+    set: async (key, isConfirmed) => {
+      await ask('recovery.vouch', { about: key, given: isConfirmed });
       again();
     },
   };
 }
 
 /** Includes the incarnation, so that the confirmation does not carry over to a replacement directory. */
-export function goneForGood({
+export function permanentLossKey({
   member,
   recordedIncarnation,
 }: {

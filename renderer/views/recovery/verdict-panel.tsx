@@ -3,84 +3,90 @@ import { CircleCheck, LifeBuoy, LoaderCircle, type LucideIcon, OctagonX, Wrench 
 import { useTranslate } from '../../i18n/language-context.tsx';
 import type { Translate } from '../../i18n/translate.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { type Verdict, wayOf } from './verdict.ts';
-import { WayLink } from './way-link.tsx';
+import { type Assessment, recommendedMethod } from './verdict.ts';
+import { MethodLink } from './way-link.tsx';
 
-const looks: Readonly<Record<Verdict['kind'], { readonly icon: LucideIcon; readonly colors: string }>> = {
-  looking: { icon: LoaderCircle, colors: 'bg-sunken text-ink-2' },
+const styles: Readonly<Record<Assessment['kind'], { readonly icon: LucideIcon; readonly colors: string }>> = {
+  inspecting: { icon: LoaderCircle, colors: 'bg-sunken text-ink-2' },
   nothing: { icon: CircleCheck, colors: 'bg-ok-soft text-ok' },
-  mend: { icon: Wrench, colors: 'bg-warn-soft text-warn' },
+  repair: { icon: Wrench, colors: 'bg-warn-soft text-warn' },
   assemble: { icon: LifeBuoy, colors: 'bg-warn-soft text-warn' },
   members: { icon: LifeBuoy, colors: 'bg-warn-soft text-warn' },
-  rebuild: { icon: LifeBuoy, colors: 'bg-warn-soft text-warn' },
+  replaceLost: { icon: LifeBuoy, colors: 'bg-warn-soft text-warn' },
   force: { icon: OctagonX, colors: 'bg-bad-soft text-bad' },
   refound: { icon: OctagonX, colors: 'bg-bad-soft text-bad' },
 };
 
-export function VerdictPanel({
-  verdict,
+export function AssessmentPanel({
+  assessment,
   shown,
 }: {
-  readonly verdict: Verdict;
+  readonly assessment: Assessment;
   readonly shown: string | null;
 }) {
   const t = useTranslate();
-  const { icon: Icon, colors } = looks[verdict.kind];
-  const [title, why] = verdictWords(t, verdict);
-  const way = wayOf(verdict);
+  const { icon: Icon, colors } = styles[assessment.kind];
+  const [title, explanation] = describeAssessment(t, assessment);
+  const method = recommendedMethod(assessment);
   return (
     <section
-      aria-label={t('recovery.verdict')}
+      aria-label={t('recovery.assessment')}
       className="flex items-center gap-3 rounded-lg border border-line bg-surface p-3"
     >
       <span className={classNames('flex size-9 shrink-0 items-center justify-center rounded-full', colors)}>
         <Icon
           size="1.25rem"
           aria-hidden
-          className={verdict.kind === 'looking' ? 'animate-[turn_1s_linear_infinite]' : ''}
+          className={assessment.kind === 'inspecting' ? 'animate-[turn_1s_linear_infinite]' : ''}
         />
       </span>
       <div className="min-w-0 grow" aria-live="polite">
         <h2 className="text-lg leading-snug font-semibold">{title}</h2>
-        <p className="max-w-prose text-ink-2">{why}</p>
+        <p className="max-w-prose text-ink-2">{explanation}</p>
       </div>
-      {way !== null && way !== shown && <WayLink way={way} />}
+      {method !== null && method !== shown && <MethodLink method={method} />}
     </section>
   );
 }
 
-function verdictWords(t: Translate, verdict: Verdict): readonly [string, string] {
-  switch (verdict.kind) {
-    case 'looking':
-      return [t('recovery.verdict.looking'), t('recovery.verdict.lookingWhy')];
+function describeAssessment(t: Translate, assessment: Assessment): readonly [string, string] {
+  switch (assessment.kind) {
+    case 'inspecting':
+      return [t('recovery.assessment.inspecting'), t('recovery.assessment.inspectingWhy')];
     case 'nothing':
-      return [t('recovery.verdict.nothing'), t('recovery.verdict.nothingWhy')];
-    case 'mend':
-      return [t('recovery.verdict.mend'), t('recovery.verdict.mendWhy')];
+      return [t('recovery.assessment.nothing'), t('recovery.assessment.nothingWhy')];
+    case 'repair':
+      return [t('recovery.assessment.repair'), t('recovery.assessment.repairWhy')];
     case 'assemble':
       return [
-        t('recovery.verdict.assemble', {
-          count: verdict.members.length,
-          members: verdict.members.join(', '),
+        t('recovery.assessment.assemble', {
+          count: assessment.members.length,
+          members: assessment.members.join(', '),
         }),
-        t('recovery.verdict.assembleWhy'),
+        t('recovery.assessment.assembleWhy'),
       ];
     case 'members':
       return [
-        t('recovery.verdict.members', { count: verdict.members.length, members: verdict.members.join(', ') }),
-        t('recovery.verdict.membersWhy'),
+        t('recovery.assessment.members', {
+          count: assessment.members.length,
+          members: assessment.members.join(', '),
+        }),
+        t('recovery.assessment.membersWhy'),
       ];
-    case 'rebuild':
+    case 'replaceLost':
       return [
-        t('recovery.verdict.rebuild', { count: verdict.members.length, members: verdict.members.join(', ') }),
-        t('recovery.verdict.rebuildWhy'),
+        t('recovery.assessment.replaceLost', {
+          count: assessment.members.length,
+          members: assessment.members.join(', '),
+        }),
+        t('recovery.assessment.replaceLostWhy'),
       ];
     case 'force':
       return [
-        t('recovery.verdict.force', { left: verdict.left, total: verdict.total }),
-        t('recovery.verdict.forceWhy'),
+        t('recovery.assessment.force', { left: assessment.left, total: assessment.total }),
+        t('recovery.assessment.forceWhy'),
       ];
     case 'refound':
-      return [t('recovery.verdict.refound'), t('recovery.verdict.refoundWhy')];
+      return [t('recovery.assessment.refound'), t('recovery.assessment.refoundWhy')];
   }
 }

@@ -3,17 +3,17 @@ import type { ReactNode } from 'react';
 import { useTranslate } from '../../i18n/language-context.tsx';
 import { Checklist } from '../../ui/checklist.tsx';
 import { Panel } from '../../ui/panel.tsx';
-import { checklistOf, inTurn, type PlainStep } from './step.ts';
+import { type MethodStep, markLaterSteps, toChecklist } from './step.ts';
 
-export function WayPanel(props: {
+export function MethodPanel(props: {
   readonly title: string;
   readonly purpose: string;
-  readonly steps: readonly PlainStep[];
+  readonly steps: readonly MethodStep[];
   /** Rendered above the steps. */
   readonly children?: ReactNode;
 }) {
   const t = useTranslate();
-  const steps = inTurn(props.steps);
+  const steps = markLaterSteps(props.steps);
   const done = steps.filter(({ state }) => state === 'done' || state === 'itself').length;
   return (
     <Panel
@@ -26,7 +26,7 @@ export function WayPanel(props: {
     >
       <p className="max-w-prose px-3 pb-3 text-ink-2">{props.purpose}</p>
       {props.children !== undefined && <div className="px-3 pb-3">{props.children}</div>}
-      <Checklist label={props.title} steps={checklistOf(t, steps)} />
+      <Checklist label={props.title} steps={toChecklist(t, steps)} />
     </Panel>
   );
 }

@@ -6,52 +6,56 @@ import { type RecoveryWay, recoveryWays, routeHash } from '../../store/route.ts'
 import { classNames } from '../../ui/class-names.ts';
 import { Panel } from '../../ui/panel.tsx';
 import { Tag, type Tone } from '../../ui/tag.tsx';
-import { type Verdict, wayOf } from './verdict.ts';
-import { wayLabels } from './way-link.tsx';
+import { type Assessment, recommendedMethod } from './verdict.ts';
+import { methodLabels } from './way-link.tsx';
 
-type Fit = 'fits' | 'unneeded' | 'refused' | 'possible';
+type Availability = 'recommended' | 'unneeded' | 'refused' | 'possible';
 
-const fits: Readonly<Record<Fit, { readonly tone: Tone; readonly label: LabelKey }>> = {
-  fits: { tone: 'accent', label: 'recovery.fit.fits' },
-  possible: { tone: 'ok', label: 'recovery.fit.possible' },
-  unneeded: { tone: 'idle', label: 'recovery.fit.unneeded' },
-  refused: { tone: 'bad', label: 'recovery.fit.refused' },
+const availabilityTags: Readonly<Record<Availability, { readonly tone: Tone; readonly label: LabelKey }>> = {
+  recommended: { tone: 'accent', label: 'recovery.availability.recommended' },
+  possible: { tone: 'ok', label: 'recovery.availability.possible' },
+  unneeded: { tone: 'idle', label: 'recovery.availability.unneeded' },
+  refused: { tone: 'bad', label: 'recovery.availability.refused' },
 };
 
-const uses = {
+const useCases = {
   assemble: 'recovery.use.assemble',
   members: 'recovery.use.members',
   force: 'recovery.use.force',
   refound: 'recovery.use.refound',
 } as const satisfies Record<RecoveryWay, LabelKey>;
 
-export function WaysPanel(props: {
-  readonly verdict: Verdict;
+export function MethodsPanel(props: {
+  readonly assessment: Assessment;
   readonly survey: RecoverySurvey | null;
   readonly serves: boolean;
   readonly shown: RecoveryWay | null;
 }) {
   const t = useTranslate();
   return (
-    <Panel title={t('recovery.ways')}>
+    <Panel title={t('recovery.methods')}>
       <ul>
-        {recoveryWays.map((way) => {
-          const fit = fitOf(way, props);
+        {recoveryWays.map((method) => {
+          const availability = availabilityOf(method, props);
           return (
-            <li key={way} className="border-t border-line">
+            <li key={method} className="border-t border-line">
               <a
-                href={routeHash({ screen: 'recovery', way, member: null })}
-                {...(way === props.shown ? { 'aria-current': 'true' as const } : {})}
+                href={routeHash({ screen: 'recovery', way: method, member: null })}
+                {...(method === props.shown ? { 'aria-current': 'true' as const } : {})}
                 className={classNames(
                   'block px-3 py-2',
-                  way === props.shown ? 'bg-accent-soft' : 'hover:bg-hover',
+                  method === props.shown ? 'bg-accent-soft' : 'hover:bg-hover',
                 )}
               >
                 <span className="flex items-center justify-between gap-2">
-                  <span className="font-medium">{t(wayLabels[way])}</span>
-                  {fit !== null && <Tag tone={fits[fit].tone}>{t(fits[fit].label)}</Tag>}
+                  <span className="font-medium">{t(methodLabels[method])}</span>
+                  {availability !== null && (
+                    <Tag tone={availabilityTags[availability].tone}>
+                      {t(availabilityTags[availability].label)}
+                    </Tag>
+                  )}
                 </span>
-                <span className="block text-xs text-ink-2">{t(uses[way])}</span>
+                <span className="block text-xs text-ink-2">{t(useCases[method])}</span>
               </a>
             </li>
           );
@@ -62,13 +66,17 @@ export function WaysPanel(props: {
 }
 
 /** Returns null while the assessment is pending. */
-function fitOf(
-  way: RecoveryWay,
-  { verdict, survey, serves }: Pick<Parameters<typeof WaysPanel>[0], 'verdict' | 'survey' | 'serves'>,
-): Fit | null {
-  if (verdict.kind === 'looking') return null;
-  if (wayOf(verdict) === way) return 'fits';
-  if (way === 'members') return serves ? 'possible' : 'refused';
-  if (way === 'assemble') return serves || survey?.majority !== null ? 'unneeded' : 'refused';
+function availabilityOf(
+  method: RecoveryWay,
+  {
+    assessment,
+    survey,
+    serves,
+  }: Pick<Parameters<typeof MethodsPanel>[0], 'assessment' | 'survey' | 'serves'>,
+): Availability | null {
+  if (assessment.kind === 'inspecting') return null;
+  if (recommendedMethod(assessment) === method) return 'recommended';
+  if (method === 'members') return serves ? 'possible' : 'refused';
+  if (method === 'assemble') return serves || survey?.majority !== null ? 'unneeded' : 'refused';
   return serves ? 'unneeded' : 'refused';
 }

@@ -1,9 +1,9 @@
 /** Localized descriptions of autopilot actions. */
 import type { MessageKey, Translate } from '../../i18n/translate.ts';
 
-type ActKey = Extract<MessageKey, `event.autopilot.${string}`>;
+type ActionKey = Extract<MessageKey, `event.autopilot.${string}`>;
 
-const sentences = new Map<unknown, ActKey>([
+const messageKeys = new Map<unknown, ActionKey>([
   ['start', 'event.autopilot.start'],
   ['resume', 'event.autopilot.resume'],
   ['restart', 'event.autopilot.restart'],
@@ -18,6 +18,6 @@ const sentences = new Map<unknown, ActKey>([
   ['verifyBackup', 'event.autopilot.verifyBackup'],
 ]);
 
-export function actSentence(t: Translate, act: unknown, member: number | null): string {
-  return t(sentences.get(act) ?? 'event.autopilotActed', { member: member ?? 0 });
+export function actSentence(t: Translate, action: unknown, member: number | null): string {
+  return t(messageKeys.get(action) ?? 'event.autopilotActed', { member: member ?? 0 });
 }

@@ -6,7 +6,7 @@ import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { routeHash } from '../../store/route.ts';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { eventParticulars } from './event-particulars.ts';
+import { formatEventDetails } from './event-particulars.ts';
 import { eventRoute } from './event-route.ts';
 import { eventSentence } from './event-words.ts';
 
@@ -23,7 +23,7 @@ export function EventLine(props: { readonly event: TimelineEvent; readonly aside
   const { event, aside } = props;
   const formats = useFormats();
   const { icon: Icon, color, label } = levels[event.level];
-  const particulars = eventParticulars({ t, formats }, event);
+  const details = formatEventDetails({ t, formats }, event);
   return (
     <div className="flex h-6 min-w-0 items-center gap-2.5 whitespace-nowrap">
       <a
@@ -43,12 +43,12 @@ export function EventLine(props: { readonly event: TimelineEvent; readonly aside
       {aside}
       <span
         className="min-w-0 truncate text-xs text-ink-3"
-        title={particulars.map(({ text }) => localize(text)).join(' · ')}
+        title={details.map(({ text }) => localize(text)).join(' · ')}
       >
-        {particulars.map(({ text, original }, at) => (
+        {details.map(({ text, isServerText }, index) => (
           <Fragment key={String(text)}>
-            {at > 0 && ' · '}
-            {original ? <ServerText text={text} /> : localize(text)}
+            {index > 0 && ' · '}
+            {isServerText ? <ServerText text={text} /> : localize(text)}
           </Fragment>
         ))}
       </span>

@@ -12,16 +12,16 @@ import { useRowHeight } from '../../ui/use-row-height.ts';
 import { EventLine } from './event-line.tsx';
 import { timelineLineRem } from './line-height.ts';
 
-const endPixels = 8;
+const endTolerancePx = 8;
 
-export function EventList({ rows: folded }: { readonly rows: readonly TimelineRow[] }) {
+export function EventList({ rows: groupedRows }: { readonly rows: readonly TimelineRow[] }) {
   const t = useTranslate();
   const scroller = useRef<HTMLDivElement>(null);
   const rowHeight = useRowHeight(timelineLineRem);
   const [atEnd, setAtEnd] = useState(true);
   // Groups are keyed by their first event's sequence number, which is stable as repeats arrive.
-  const [unfolded, setUnfolded] = useState<ReadonlySet<number>>(new Set());
-  const lines = folded.flatMap((row) => linesOf(row, unfolded));
+  const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set());
+  const lines = groupedRows.flatMap((row) => linesOf(row, expanded));
   const rows = useVirtualizer({
     count: lines.length,
     getScrollElement: () => scroller.current,
@@ -41,9 +41,9 @@ export function EventList({ rows: folded }: { readonly rows: readonly TimelineRo
     if (atEnd) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
   }, [atEnd, newest]);
   const toggle = (first: number) => {
-    const next = new Set(unfolded);
+    const next = new Set(expanded);
     if (!next.delete(first)) next.add(first);
-    setUnfolded(next);
+    setExpanded(next);
   };
 
   return (
@@ -57,7 +57,7 @@ export function EventList({ rows: folded }: { readonly rows: readonly TimelineRo
         aria-label={t('timeline.title')}
         className="h-full overflow-x-hidden overflow-y-auto px-3 pb-1 -outline-offset-2"
         onScroll={({ currentTarget: list }) =>
-          setAtEnd(list.scrollHeight - list.scrollTop - list.clientHeight < endPixels)
+          setAtEnd(list.scrollHeight - list.scrollTop - list.clientHeight < endTolerancePx)
         }
       >
         <div className="relative" style={{ height: rows.getTotalSize() }}>
@@ -93,30 +93,30 @@ function isBefore(row: TimelineRow, atMs: number): boolean {
   return row.kind === 'event' && row.event.atMs <= atMs;
 }
 
-interface ShownLine {
+interface ListLine {
   readonly key: string;
   readonly row: TimelineRow;
   /** Set on the row that represents a group of repeated events. */
   readonly run: { readonly first: number; readonly count: number; readonly open: boolean } | null;
 }
 
-function linesOf(row: TimelineRow, unfolded: ReadonlySet<number>): readonly ShownLine[] {
+function linesOf(row: TimelineRow, expanded: ReadonlySet<number>): readonly ListLine[] {
   if (row.kind === 'gap') return [{ key: `gap ${row.before}`, row, run: null }];
   const [first] = row.same;
-  const own = String(row.event.sequence);
-  if (first === undefined) return [{ key: own, row, run: null }];
-  const run = { first: first.sequence, count: row.same.length + 1, open: unfolded.has(first.sequence) };
-  const each = row.same.map(
-    (event): ShownLine => ({
+  const key = String(row.event.sequence);
+  if (first === undefined) return [{ key: key, row, run: null }];
+  const run = { first: first.sequence, count: row.same.length + 1, open: expanded.has(first.sequence) };
+  const repeats = row.same.map(
+    (event): ListLine => ({
       key: String(event.sequence),
       row: { kind: 'event', event, same: [] },
       run: null,
     }),
   );
-  return [...(run.open ? each : []), { key: own, row, run }];
+  return [...(run.open ? repeats : []), { key: key, row, run }];
 }
 
-function Line({ line, onToggle }: { readonly line: ShownLine; readonly onToggle: (first: number) => void }) {
+function Line({ line, onToggle }: { readonly line: ListLine; readonly onToggle: (first: number) => void }) {
   const t = useTranslate();
   const { row, run } = line;
   if (row.kind === 'gap') {
@@ -136,11 +136,11 @@ function Line({ line, onToggle }: { readonly line: ShownLine; readonly onToggle:
         <button
           type="button"
           aria-expanded={run.open}
-          aria-label={run.open ? t('timeline.fold') : t('timeline.unfold', { count: run.count })}
+          aria-label={run.open ? t('timeline.collapse') : t('timeline.expand', { count: run.count })}
           onClick={() => onToggle(run.first)}
           className="flex h-5 shrink-0 items-center gap-1 rounded bg-sunken px-1.5 text-xs font-medium text-ink-2 hover:bg-hover"
         >
-          {t('timeline.same', { count: run.count })}
+          {t('timeline.repeatCount', { count: run.count })}
           <Icon size="0.75rem" aria-hidden />
         </button>
       }

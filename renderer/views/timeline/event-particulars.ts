@@ -8,10 +8,10 @@ import type { LabelKey, Translate } from '../../i18n/translate.ts';
 type Facts = TimelineEvent['facts'];
 type Fact = NonNullable<Facts[string]>;
 
-export interface Particular {
+export interface EventDetail {
   readonly text: DisplayText;
   /** The text comes from the server and is not localized yet. */
-  readonly original: boolean;
+  readonly isServerText: boolean;
 }
 
 interface Context {
@@ -20,11 +20,11 @@ interface Context {
   readonly facts: Facts;
 }
 
-type Say = (fact: Fact, context: Context) => string;
+type Formatter = (fact: Fact, context: Context) => string;
 
 const steps = {
-  handOver: 'fact.step.handOver',
-  removeSeat: 'fact.step.removeSeat',
+  handOver: 'fact.step.transferLeadership',
+  removeSeat: 'fact.step.removeMember',
   stopProcess: 'fact.step.stopProcess',
   archive: 'fact.step.archive',
   makeDirectory: 'fact.step.makeDirectory',
@@ -34,12 +34,12 @@ const steps = {
   promote: 'fact.step.promote',
 } as const satisfies Readonly<Record<string, LabelKey>>;
 
-const reasons = { asked: 'fact.why.asked', scheduled: 'fact.why.scheduled' } as const;
+const reasons = { asked: 'fact.trigger.manual', scheduled: 'fact.trigger.scheduled' } as const;
 
-const members = (fact: Fact) => String(fact).split(',').join(', ');
+const formatMembers = (fact: Fact) => String(fact).split(',').join(', ');
 
 /** In display order. */
-const words: Readonly<Record<string, Say>> = {
+const formatters: Readonly<Record<string, Formatter>> = {
   term: (fact, { t }) => t('fact.term', { term: Number(fact) }),
   withoutLeaderMs: (fact, { t, formats }) =>
     t('fact.withoutLeader', { span: formats.duration(Number(fact)) }),
@@ -47,13 +47,13 @@ const words: Readonly<Record<string, Say>> = {
     t('fact.working', { working: Number(facts['working']), total: Number(fact) }),
   faults: (fact, { t }) => t('fact.faults', { count: Number(fact) }),
   members: (fact, { t }) => t('fact.members', { count: Number(fact) }),
-  voters: (fact, { t }) => t('fact.voters', { members: members(fact) }),
-  learners: (fact, { t }) => t('fact.learners', { members: members(fact) }),
+  voters: (fact, { t }) => t('fact.voters', { members: formatMembers(fact) }),
+  learners: (fact, { t }) => t('fact.learners', { members: formatMembers(fact) }),
   removed: (fact, { t }) =>
     typeof fact === 'number'
       ? t('fact.removed', { count: fact })
-      : t('fact.removedMembers', { members: members(fact) }),
-  founded: (_, { t }) => t('fact.founded'),
+      : t('fact.removedMembers', { members: formatMembers(fact) }),
+  founded: (_, { t }) => t('fact.bootstrapped'),
   forced: (_, { t }) => t('fact.forced'),
   exitCode: (fact, { t }) => t('fact.exitCode', { code: Number(fact) }),
   signal: String,
@@ -74,7 +74,7 @@ const words: Readonly<Record<string, Say>> = {
   added: (fact, { t }) => t('fact.added', { count: Number(fact) }),
   changed: (fact, { t }) => t('fact.changed', { count: Number(fact) }),
   written: (fact, { t }) => t('fact.written', { count: Number(fact) }),
-  givenUp: (fact, { t }) => t('fact.givenUp', { members: members(fact) }),
+  givenUp: (fact, { t }) => t('fact.fencedMembers', { members: formatMembers(fact) }),
   zxid: (fact) => `zxid ${/^\d+$/.test(String(fact)) ? hexId(String(fact)) : String(fact)}`,
   why: (fact, { t }) => t(reasons[fact === 'asked' ? 'asked' : 'scheduled']),
   step: (fact, { t }) => {
@@ -88,31 +88,31 @@ const words: Readonly<Record<string, Say>> = {
   archive: String,
 };
 
-const originals = new Set(['reason', 'problem', 'what', 'done']);
+const serverTextFacts = new Set(['reason', 'problem', 'what', 'done']);
 
 /** Facts that repeat the event's summary or add nothing to it. */
-const toldBySentence: Partial<Record<TimelineEvent['kind'], readonly string[]>> = {
+const omittedFacts: Partial<Record<TimelineEvent['kind'], readonly string[]>> = {
   treeRestored: ['path'],
   changeBegun: ['step'],
   changeFinished: ['step'],
   recoveryStep: ['step'],
 };
 
-export function eventParticulars(
+export function formatEventDetails(
   { t, formats }: Omit<Context, 'facts'>,
   { kind, facts, finding }: TimelineEvent,
-): readonly Particular[] {
-  const told = new Set(toldBySentence[kind]);
-  const known = Object.entries(words).flatMap(([name, say]): readonly Particular[] => {
+): readonly EventDetail[] {
+  const omitted = new Set(omittedFacts[kind]);
+  const formatted = Object.entries(formatters).flatMap(([name, format]): readonly EventDetail[] => {
     const fact = facts[name];
-    if (fact === undefined || fact === null || fact === '' || fact === false || told.has(name)) return [];
-    const text = say(fact, { t, formats, facts });
-    return text === '' ? [] : [{ text, original: false }];
+    if (fact === undefined || fact === null || fact === '' || fact === false || omitted.has(name)) return [];
+    const text = format(fact, { t, formats, facts });
+    return text === '' ? [] : [{ text, isServerText: false }];
   });
-  const asTheyCame = Object.entries(facts).flatMap(([name, fact]): readonly Particular[] =>
-    originals.has(name) && isDisplayText(fact) && fact !== '' && finding === undefined
-      ? [{ text: fact, original: true }]
+  const serverTexts = Object.entries(facts).flatMap(([name, fact]): readonly EventDetail[] =>
+    serverTextFacts.has(name) && isDisplayText(fact) && fact !== '' && finding === undefined
+      ? [{ text: fact, isServerText: true }]
       : [],
   );
-  return [...known, ...asTheyCame];
+  return [...formatted, ...serverTexts];
 }

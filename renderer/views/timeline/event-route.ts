@@ -26,10 +26,10 @@ const screens: Partial<Record<TimelineEvent['kind'], Route>> = {
   refoundingFailed: entryRoutes.recovery,
 };
 
-const lately: Route = { screen: 'backups', backup: null, restoring: { path: '/', before: null } };
+const restoreRoute: Route = { screen: 'backups', backup: null, restoring: { path: '/', before: null } };
 
 /** Events whose `index` fact refers to a log entry. */
-const inLog: ReadonlySet<TimelineEvent['kind']> = new Set([
+const logEvents: ReadonlySet<TimelineEvent['kind']> = new Set([
   'snapshotTaken',
   'snapshotInstalled',
   'membershipChanged',
@@ -40,9 +40,9 @@ const inLog: ReadonlySet<TimelineEvent['kind']> = new Set([
 export function eventRoute({ kind, member, facts, finding }: TimelineEvent): Route {
   const { path, index } = facts;
   // Deleted znodes cannot be opened, so link to the restore view.
-  if (kind === 'treeDeleted' || finding?.kind === 'znodesGone') return lately;
+  if (kind === 'treeDeleted' || finding?.kind === 'znodesGone') return restoreRoute;
   if (typeof path === 'string' && path.startsWith('/')) return { screen: 'znodes', path };
-  if (inLog.has(kind) && typeof index === 'number' && index > 0) return { screen: 'log', index, member };
+  if (logEvents.has(kind) && typeof index === 'number' && index > 0) return { screen: 'log', index, member };
   if (kind === 'compacted' || kind === 'tailCut') return { screen: 'log', index: null, member };
   if (kind === 'autopilotActed' && member === null)
     return { screen: 'settings', section: 'recovery', find: null };

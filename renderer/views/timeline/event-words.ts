@@ -1,13 +1,13 @@
 /** Localized one-line summaries of timeline events. */
 import type { TimelineEvent } from '../../../cluster/api/timeline.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
-import { reasonSentence } from '../frame/health-words.ts';
+import { formatHealthReason } from '../frame/health-words.ts';
 import { settingNames } from '../settings/setting-names.ts';
 import { actSentence } from './act-words.ts';
-import { faultWords } from './fault-words.ts';
+import { faultEventParams } from './fault-words.ts';
 
 /** Messages without parameters. */
-const plainSentences = {
+const plainKeys = {
   ensembleStarted: 'event.ensembleStarted',
   ensembleStopped: 'event.ensembleStopped',
   faultsCleared: 'event.faultsCleared',
@@ -23,12 +23,22 @@ const plainSentences = {
   defectFound: 'event.defectFound',
 } as const satisfies Partial<Record<TimelineEvent['kind'], LabelKey>>;
 
-function isPlain(kind: TimelineEvent['kind']): kind is keyof typeof plainSentences {
-  return Object.hasOwn(plainSentences, kind);
+function isPlain(kind: TimelineEvent['kind']): kind is keyof typeof plainKeys {
+  return Object.hasOwn(plainKeys, kind);
 }
 
 /** Messages with no parameter other than the member. */
-const memberSentences = {
+const memberKeys = {
+  memberStarted: 'event.memberStarted',
+  memberStopped: 'event.memberStopped',
+  memberKilled: 'event.memberKilled',
+  memberPaused: 'event.memberPaused',
+  memberResumed: 'event.memberResumed',
+  memberBecameLeader: 'event.memberBecameLeader',
+  memberSteppedDown: 'event.memberSteppedDown',
+  electionStarted: 'event.electionStarted',
+  leaderElected: 'event.leaderElected',
+  tailCut: 'event.tailCut',
   membershipChanged: 'event.membershipChanged',
   changeBegun: 'event.changeBegun',
   changeFinished: 'event.changeFinished',
@@ -57,42 +67,25 @@ const memberSentences = {
   fenced: 'event.fenced',
 } as const satisfies Partial<Record<TimelineEvent['kind'], string>>;
 
-export function eventSentence(t: Translate, { kind, member: about, facts, finding }: TimelineEvent): string {
-  if (isPlain(kind)) return t(plainSentences[kind]);
-  const member = about ?? 0;
+export function eventSentence(
+  t: Translate,
+  { kind, member: subject, facts, finding }: TimelineEvent,
+): string {
+  if (isPlain(kind)) return t(plainKeys[kind]);
+  const member = subject ?? 0;
   switch (kind) {
-    case 'memberStarted':
-      return t('event.memberStarted', { member });
-    case 'memberStopped':
-      return t('event.memberStopped', { member });
-    case 'memberKilled':
-      return t('event.memberKilled', { member });
     case 'memberCrashed':
       return t(facts['pid'] === null ? 'event.memberNotStarted' : 'event.memberCrashed', { member });
-    case 'memberPaused':
-      return t('event.memberPaused', { member });
-    case 'memberResumed':
-      return t('event.memberResumed', { member });
-    case 'memberBecameLeader':
-      return t('event.memberBecameLeader', { member });
-    case 'memberSteppedDown':
-      return t('event.memberSteppedDown', { member });
-    case 'electionStarted':
-      return t('event.electionStarted', { member });
     case 'leaderLost':
-      return about === null ? t('event.leaderLost') : t('event.leaderLostMember', { member });
-    case 'leaderElected':
-      return t('event.leaderElected', { member });
+      return subject === null ? t('event.leaderLost') : t('event.leaderLostMember', { member });
     case 'faultInjected':
-      return t('event.faultInjected', faultWords(t, facts));
+      return t('event.faultInjected', faultEventParams(t, facts));
     case 'faultHealed':
-      return t('event.faultHealed', faultWords(t, facts));
+      return t('event.faultHealed', faultEventParams(t, facts));
     case 'faultStuck':
-      return t('event.faultStuck', faultWords(t, facts));
+      return t('event.faultStuck', faultEventParams(t, facts));
     case 'healthChanged':
       return healthChange(t, facts);
-    case 'tailCut':
-      return t('event.tailCut', { member });
     case 'recoveryStep':
       return recoveryStep(t, { member, step: facts['step'] });
     case 'settingsChanged':
@@ -106,15 +99,15 @@ export function eventSentence(t: Translate, { kind, member: about, facts, findin
     case 'treeRestored':
       return t('event.treeRestored', { path: String(facts['path'] ?? '/') });
     case 'troubleFound':
-      return finding === undefined ? t('event.troubleFound') : reasonSentence(t, finding);
+      return finding === undefined ? t('event.troubleFound') : formatHealthReason(t, finding);
     case 'autopilotNeedsPerson':
       return finding === undefined
-        ? t('event.autopilotNeedsPerson')
-        : t('event.autopilotNeedsPersonFor', { reason: reasonSentence(t, finding) });
+        ? t('event.needsOperator')
+        : t('event.needsOperatorFor', { reason: formatHealthReason(t, finding) });
     case 'autopilotActed':
-      return actSentence(t, facts['act'], about);
+      return actSentence(t, facts['act'], subject);
     default:
-      return t(memberSentences[kind], { member });
+      return t(memberKeys[kind], { member });
   }
 }
 

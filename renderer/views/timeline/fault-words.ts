@@ -36,7 +36,7 @@ export function faultLabel(t: Translate, kind: FaultKind): string {
 }
 
 /** The `struck` fact lists the affected members. */
-export function faultWords(
+export function faultEventParams(
   t: Translate,
   { fault, struck }: TimelineEvent['facts'],
 ): { readonly fault: string; readonly members: string } {

@@ -58,13 +58,13 @@ export function Timeline() {
         </IconButton>
       </header>
       {timelineOpen && (
-        <div className="flex flex-col" style={{ height: wholeLines(timelineHeight, lineHeight) }}>
+        <div className="flex flex-col" style={{ height: listHeight(timelineHeight, lineHeight) }}>
           {rows.length > 0 ? (
             <Suspense fallback={null}>
               <EventList rows={rows} />
             </Suspense>
           ) : (
-            <NothingShown isEmpty={events.length === 0} />
+            <EmptyState isEmpty={events.length === 0} />
           )}
         </div>
       )}
@@ -76,13 +76,13 @@ export function Timeline() {
  * Rounds the height down to whole rows plus bottom padding, so that the top row is not clipped. In a short or
  * zoomed window, the timeline shrinks to leave space for the main screen.
  */
-function wholeLines(height: number, lineHeight: number): string {
+function listHeight(height: number, lineHeight: number): string {
   const lines = Math.max(1, Math.floor(height / lineHeight));
-  const left = `max(${3 * lineHeight}px, round(down, 100dvh - 40rem, ${lineHeight}px))`;
-  return `calc(min(${lines * lineHeight}px, ${left}) + ${lineHeight / 6}px)`;
+  const available = `max(${3 * lineHeight}px, round(down, 100dvh - 40rem, ${lineHeight}px))`;
+  return `calc(min(${lines * lineHeight}px, ${available}) + ${lineHeight / 6}px)`;
 }
 
-function NothingShown({ isEmpty }: { readonly isEmpty: boolean }) {
+function EmptyState({ isEmpty }: { readonly isEmpty: boolean }) {
   const t = useTranslate();
   const { tell } = useOperations();
   if (isEmpty) return <p className="px-3 py-2 text-ink-3">{t('timeline.empty')}</p>;

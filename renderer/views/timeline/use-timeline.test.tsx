@@ -1,0 +1,35 @@
+import { cleanup, renderHook } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { errorText } from '../../../cluster/base/i18n/error.ts';
+import { loadCatalogue } from '../../i18n/catalogues.ts';
+import { LanguageProvider } from '../../i18n/language-context.tsx';
+import { initialPreferences } from '../../store/preferences.ts';
+import { initialState } from '../../store/state.ts';
+import { createStore } from '../../store/store.ts';
+import { StoreProvider } from '../../store/store-context.tsx';
+import { noon, sampleEvent } from '../../store/testing/samples.ts';
+import { useTimelineRows } from './use-timeline.ts';
+
+await Promise.all([loadCatalogue('en'), loadCatalogue('zh')]);
+afterEach(cleanup);
+
+const reason = errorText(Object.assign(new Error('no space left'), { code: 'ENOSPC', syscall: 'write' }));
+const events = [sampleEvent(1, { kind: 'backupFailed', facts: { reason } })];
+
+it.each([
+  ['en', 'no space', 1],
+  ['en', '空间不足', 0],
+  ['zh', '空间不足', 1],
+] as const)('searches server messages in the display language (%s, "%s")', (language, text, matches) => {
+  const state = initialState(initialPreferences(language, 'light'), noon);
+  const filter = { ...state.timeline.filter, text };
+  const store = createStore({ ...state, timeline: { ...state.timeline, events, filter } });
+  const { result } = renderHook(useTimelineRows, {
+    wrapper: ({ children }) => (
+      <StoreProvider store={store}>
+        <LanguageProvider language={language}>{children}</LanguageProvider>
+      </StoreProvider>
+    ),
+  });
+  expect(result.current.shown).toBe(matches);
+});
