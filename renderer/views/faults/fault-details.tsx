@@ -1,14 +1,14 @@
 /** A fault's description, seed, and log of injection and healing actions. */
 import type { FaultRecord } from '../../../cluster/api/faults.ts';
 import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
-import { useLanguage, useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
 import { describeFaultEffect } from './fault-sentence.ts';
 
 export function FaultDetails({ record }: { readonly record: FaultRecord }) {
   const t = useTranslate();
-  const language = useLanguage();
+  const localize = useLocalize();
   const formats = useFormats();
   const { request, members, done } = record;
   return (
@@ -19,7 +19,7 @@ export function FaultDetails({ record }: { readonly record: FaultRecord }) {
           : describeFaultEffect({ t, formats }, request.fault, members)}
       </p>
       {record.state !== 'healed' && (
-        <p>{t('faults.undo', { what: faultCatalogue[request.fault.kind].undo[language] })}</p>
+        <p>{t('faults.undo', { what: localize(faultCatalogue[request.fault.kind].undo) })}</p>
       )}
       <p>
         {t('faults.seed')} <span className="font-mono">{request.seed}</span>

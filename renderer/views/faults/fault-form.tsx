@@ -3,7 +3,7 @@ import { CalendarPlus, Dices, Zap } from 'lucide-react';
 import { faultFields } from '../../../cluster/api/fault-fields.ts';
 import type { FaultRequest } from '../../../cluster/api/faults.ts';
 import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
-import { useLanguage, useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { selectIsLive } from '../../store/selectors.ts';
 import { useSelect } from '../../store/store-context.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
@@ -28,7 +28,7 @@ export function FaultForm(props: {
   readonly onSchedule: (request: FaultRequest) => void;
 }) {
   const t = useTranslate();
-  const language = useLanguage();
+  const localize = useLocalize();
   const live = useSelect(selectIsLive);
   const injecting = useCommand('fault.inject');
   const { draft, onChange } = props;
@@ -52,7 +52,7 @@ export function FaultForm(props: {
       <div className="min-h-0 grow overflow-y-auto px-4 py-3">
         <h2 className="text-lg font-semibold">{t(faultNames[draft.kind])}</h2>
         <p className="text-ink-2">
-          {capitalize(faultCatalogue[draft.kind].what[language])}
+          {capitalize(localize(faultCatalogue[draft.kind].what))}
           <span className="text-ink-3"> ({faultCatalogue[draft.kind].anchor})</span>
         </p>
         <div className="mt-3 flex flex-col gap-1">

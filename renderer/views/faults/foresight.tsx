@@ -2,7 +2,7 @@
 import { CircleAlert, Target } from 'lucide-react';
 import type { FaultRequest } from '../../../cluster/api/faults.ts';
 import { faultCatalogue } from '../../../cluster/fault/catalogue.ts';
-import { useLanguage, useTranslate } from '../../i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '../../i18n/language-context.tsx';
 import { FailureText } from '../failure-text.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
@@ -25,7 +25,7 @@ export function FaultPreview({ request }: { readonly request: FaultRequest | nul
 
 function Plan({ request }: { readonly request: FaultRequest }) {
   const t = useTranslate();
-  const language = useLanguage();
+  const localize = useLocalize();
   const formats = useFormats();
   const { reading } = useReading('fault.plan', request, { everyMs });
   const plan = reading.last?.value ?? null;
@@ -61,7 +61,7 @@ function Plan({ request }: { readonly request: FaultRequest }) {
         <p className="text-ink-2">
           {t('common.sentences', {
             first: describeFaultDuration(context, request),
-            second: t('faults.undo', { what: faultCatalogue[request.fault.kind].undo[language] }),
+            second: t('faults.undo', { what: localize(faultCatalogue[request.fault.kind].undo) }),
           })}
         </p>
         {links.length > 0 && (
