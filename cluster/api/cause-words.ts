@@ -1,31 +1,8 @@
-/** What can be behind an incident, as operators call it. */
-import type { IncidentCause } from './drills.ts';
+/** Root cause labels in both languages. Avoids `chinese.ts`, which the console loads only on demand. */
+import { causesMessages } from '../base/i18n/messages/causes.en.ts';
+import { causes } from '../base/i18n/messages/causes.zh.ts';
+import { type IncidentCause, incidentCause } from './drills.ts';
 
-export const causeWords: Readonly<Record<IncidentCause, { readonly en: string; readonly zh: string }>> = {
-  processEnded: { en: 'a process ended', zh: '进程已终止' },
-  processPaused: { en: 'a process stands still', zh: '进程停顿' },
-  starved: { en: 'a process lacks processor time or memory', zh: '进程缺少 CPU 或内存' },
-  plannedWork: { en: 'planned work', zh: '计划内维护' },
-  partition: { en: 'the network is split', zh: '网络分区' },
-  oneWayLink: { en: 'a link works one way only', zh: '链路只能单向通信' },
-  partialLinks: { en: 'some members cannot reach each other', zh: '部分成员之间无法互通' },
-  slowLinks: { en: 'links between members are slow', zh: '成员之间的链路缓慢' },
-  unreliableLinks: { en: 'links between members lose messages', zh: '成员之间的链路丢失消息' },
-  clientLinks: { en: "the clients' links are bad", zh: '客户端链路异常' },
-  diskFull: { en: 'a disk is full', zh: '磁盘已满' },
-  diskFailing: { en: 'a disk answers with errors', zh: '磁盘返回错误' },
-  diskSlow: { en: 'a disk is slow', zh: '磁盘缓慢' },
-  damagedLog: { en: 'a log is damaged', zh: '日志损坏' },
-  damagedSnapshot: { en: 'a snapshot is damaged', zh: '快照损坏' },
-  directoryLost: { en: 'a data directory is gone', zh: '数据目录丢失' },
-  writesLost: { en: 'a disk forgot what it had confirmed', zh: '磁盘丢失了已确认的写入' },
-  clockWrong: { en: 'a clock is wrong', zh: '时钟错误' },
-  wrongConfiguration: { en: 'a member is configured wrongly', zh: '成员配置错误' },
-  wrongMembership: { en: 'the membership is wrong', zh: '成员关系错误' },
-  removedMemberBack: { en: 'a removed member is back', zh: '已移除的成员重新出现' },
-  oldBackup: { en: 'only an older backup is left', zh: '只剩较旧的备份' },
-  applyStalled: { en: 'a member no longer applies what is committed', zh: '成员停止应用已提交的内容' },
-  divergence: { en: 'a member holds other data than the rest', zh: '成员数据与其他成员不一致' },
-  overload: { en: 'clients ask for too much', zh: '客户端请求过载' },
-  deletedByClient: { en: 'a client deleted data', zh: '客户端删除了数据' },
-};
+export const causeWords = Object.fromEntries(
+  incidentCause.options.map((cause) => [cause, { en: causesMessages[cause].english, zh: causes[cause] }]),
+) as Readonly<Record<IncidentCause, { readonly en: string; readonly zh: string }>>;

@@ -1,5 +1,7 @@
-/** Who plays whom: the names of a drill's cast are given to members, by the run's seed. */
+/** Assigns members to the names in a drill's `cast`, using the run's seed. */
 import type { EnsembleView } from '../api/ensemble.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Random } from '../ports/random.ts';
 import type { Drill } from './drill-file.ts';
@@ -8,22 +10,21 @@ import type { Cast } from './observation.ts';
 
 interface Draw {
   readonly random: Random;
-  /** `preparation`: only the names that the preparation uses; `injection`: all that are left. */
+  /** `preparation` assigns only the names that the preparation uses; `injection` assigns the rest. */
   readonly moment: 'preparation' | 'injection';
-  /** Names that have been given already. */
   readonly known: Cast;
 }
 
-/** The names that are known, and those that are due. Fails with the reason when nobody is left for a name. */
+/** Extends the existing assignment. Fails if no member is left for a name. */
 export function drawCast(
   drill: Drill,
   ensemble: EnsembleView,
   { random, moment, known }: Draw,
-): Result<Cast, string> {
+): Result<Cast, DisplayText> {
   const early = new Set(namesIn(JSON.stringify(drill.preparation)));
   const cast = new Map(known);
   const voters = ensemble.members.filter(({ standing }) => standing === 'voter').map(({ id }) => id);
-  // Who may be anybody comes last: a leader that was taken as such would be missing.
+  // Assign `any` last, or it could take the leader from a name that requires it.
   const due = Object.entries(drill.cast)
     .filter(([name]) => !cast.has(name) && (moment === 'injection' || early.has(name)))
     .sort(([, one], [, other]) => Number(one === 'any') - Number(other === 'any'));
@@ -34,14 +35,13 @@ export function drawCast(
       return role === 'any' || (id === ensemble.leader) === (role === 'leader');
     });
     const member = free[random.fork(name).below(Math.max(1, free.length))];
-    if (member === undefined)
-      return fail(`there is no ${role === 'any' ? 'member' : role} left for $${name}`);
+    if (member === undefined) return fail(drillMessages.noMemberForRole({ variable: `$${name}`, role }));
     cast.set(name, member);
   }
   return ok(cast);
 }
 
-/** The members that a list of names and numbers stands for, such as `['$leader']` or `['1', '3']`. */
+/** Resolves a list such as `['$leader']` or `['1', '3']` to member ids. */
 export function castMembers(names: readonly string[], cast: Cast): readonly number[] {
   return names.map((name) => cast.get(name.replace('$', '')) ?? Number(name));
 }

@@ -7,7 +7,7 @@ import { readDrill } from './read/read-drill.ts';
 const folder = join(import.meta.dirname, 'catalogue');
 const files = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
 
-it.each(files)('%s is in order, in both languages', (name) => {
+it.each(files)('%s is valid and has English and Chinese text', (name) => {
   const text = readFileSync(join(folder, name), 'utf8');
   const read = readDrill(text, name);
   expect(read.ok ? [] : read.error.map(problemText)).toEqual([]);

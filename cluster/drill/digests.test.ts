@@ -3,7 +3,7 @@ import type { EnsembleView } from '../api/ensemble.ts';
 import { type Comparison, compareDigests } from './digests.ts';
 import { ensembleWith, memberWith, reportWith } from './testing/sample.ts';
 
-/** Members 1, 2 and 3 at these places of the log; `digest` is that of the third. */
+/** An ensemble with the given applied indexes. `digest` and `incarnation` apply to member 3. */
 function at(places: readonly number[], { digest = 'same', incarnation = 'c', checkpoint = 0 } = {}) {
   return ensembleWith({
     members: places.map((applied, place) => {
@@ -22,7 +22,7 @@ function after(...views: readonly EnsembleView[]): Comparison | null {
 
 const apart = at([21, 22, 23]);
 
-it('is what was found when the voters last stood at one place', () => {
+it('keeps the result from the last index that the voters had in common', () => {
   expect(after(apart)).toMatchObject({ found: 'equal', place: 0 });
   expect(after(at([20, 20, 20]), apart, apart)).toMatchObject({ found: 'equal', place: 20 });
   const differing = at([20, 20, 20], { digest: 'other' });
@@ -31,7 +31,7 @@ it('is what was found when the voters last stood at one place', () => {
   expect(after(at([20, 20, 20]), at([31, 32, 33], { checkpoint: 30 }))).toMatchObject({ place: 30 });
 });
 
-it('says nothing about a directory that came later', () => {
+it('discards the result when a voter has a new incarnation', () => {
   const earlier = at([20, 20, 20], { incarnation: 'earlier' });
   expect(after(earlier, apart)).toMatchObject({ place: 0 });
 });

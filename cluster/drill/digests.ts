@@ -1,18 +1,16 @@
-/** Whether the members hold the same store, as far as their digests at equal places of the log tell. */
+/** Detects divergence by comparing the voters' store digests at the same log index. */
 import type { EnsembleView } from '../api/ensemble.ts';
 
-/** What came of it when the present voters last stood at one place of the log. */
 export interface Comparison {
   readonly found: 'equal' | 'different';
-  /** The index of the entry. */
   readonly place: number;
-  /** The voters and their directories, as one text. */
+  /** The ids and incarnations of the compared voters. */
   readonly seats: string;
 }
 
 /**
- * The members compared, or `last` where that says more: under load they stand at one place for moments only, and
- * whoever was equal there is so until they are seen to differ. Null: they have not come to such a place yet.
+ * Returns the new comparison, or `last` if that covers a later index: under load, voters rarely report the
+ * same index. Null until they have done so once.
  */
 export function compareDigests(ensemble: EnsembleView, last: Comparison | null): Comparison | null {
   const seats = votingSeats(ensemble);
@@ -21,13 +19,12 @@ export function compareDigests(ensemble: EnsembleView, last: Comparison | null):
   return now === null || (known !== null && known.place > now.place) ? known : { ...now, seats };
 }
 
-/** One text for the same directories. */
 function votingSeats({ members }: EnsembleView): string {
   const voters = members.filter(({ standing }) => standing === 'voter');
   return voters.map(({ id, report }) => `${id}/${report?.incarnation ?? ''}`).join();
 }
 
-/** The furthest place at which two differ, or else at which all that report are the same. */
+/** The highest index at which two digests differ, or else the highest that all reporting voters share. */
 function comparedAt({ members }: EnsembleView): Pick<Comparison, 'found' | 'place'> | null {
   const places = members.flatMap(({ standing, report }) => {
     if (standing !== 'voter' || report === null) return [];
@@ -47,7 +44,6 @@ function comparedAt({ members }: EnsembleView): Pick<Comparison, 'found' | 'plac
   return common === undefined ? null : { found: 'equal', place: common };
 }
 
-/** The last entry that any member had. */
 export function lastIndex(ensemble: EnsembleView | null): number {
   return Math.max(0, ...(ensemble?.members ?? []).map(({ report }) => report?.last ?? 0));
 }

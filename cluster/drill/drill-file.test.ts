@@ -6,7 +6,7 @@ import { drillFile } from './drill-file.ts';
 import { smallest } from './testing/sample.ts';
 
 describe('a drill file', () => {
-  it('needs no more than what happens, what is asked and how it ends', () => {
+  it('applies defaults to optional fields', () => {
     const drill = drillFile.parse(smallest);
     expect(drill.ensemble).toMatchObject({ size: 3, safeguards: { emptyVoters: 'on' } });
     expect(drill.workload.profile).toBe('mixed');
@@ -14,7 +14,7 @@ describe('a drill file', () => {
     expect(textIn(drill.title, 'zh')).toBe('A leader dies');
   });
 
-  it('can be written from a JSON Schema, and so can a report', () => {
+  it('converts to JSON Schema, as does the report schema', () => {
     expect(z.toJSONSchema(drillFile, { io: 'input' })).toHaveProperty('properties.method');
     expect(z.toJSONSchema(drillReport)).toHaveProperty('properties.score');
   });

@@ -1,8 +1,8 @@
-/** Every check of a drill, wherever it stands, with the way to it. */
+/** Lists all checks and scripts of a drill with their paths in the file. */
 import type { Drill } from './drill-file.ts';
 import type { Check } from './drill-steps.ts';
 
-/** Field names and positions, from the top of the file. */
+/** Field names and list indexes from the document root. */
 export type Path = readonly (string | number)[];
 
 export interface PlacedCheck {
@@ -30,7 +30,7 @@ export function everyCheck(drill: Drill): readonly PlacedCheck[] {
   ];
 }
 
-/** What is done one step after the other: the preparation, and every scripted operator. */
+/** The preparation and all scripted operators. */
 export function everyScript({ preparation, operators, autopilot }: Drill): readonly PlacedScript[] {
   return [
     { path: ['preparation'], steps: preparation },

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EnsembleView } from '../api/ensemble.ts';
+import { inEnglish } from '../base/testing/in-english.ts';
 import type { Check } from './drill-steps.ts';
 import { checkText, look } from './look.ts';
 import {
@@ -14,13 +15,12 @@ import {
 const see = (check: Omit<Check, 'with'> & { with?: Check['with'] }, observation = observationWith()) =>
   look({ with: {}, ...check }, observation, sampleCast);
 
-/** What health says when a member lags. */
 function lagging(member: number): EnsembleView['health'] {
   const reason = { kind: 'memberLagging', member, behind: 60, sinceMs: 0 } as const;
   return { ...ensembleWith().health, reasons: [reason] };
 }
 
-describe('a look', () => {
+describe('evaluating a check', () => {
   it('compares with a value, a range, a choice, and the items of a list', () => {
     expect(see({ probe: 'health', tolerance: 'healthy' })).toEqual({ holds: true, found: 'healthy' });
     expect(see({ probe: 'working', tolerance: { min: 4 } })).toEqual({ holds: false, found: '3' });
@@ -37,24 +37,24 @@ describe('a look', () => {
     expect(see({ probe: 'voters', tolerance: { min: 3, max: 3 } }).holds).toBe(true);
   });
 
-  it('does not hold, and says why, when nobody can be asked', () => {
+  it('fails with a reason if a variable resolves to no member', () => {
     const observation = observationWith({ ensemble: ensembleWith({ leader: null }) });
     const found = see({ probe: 'process', with: { member: '$leaderNow' }, tolerance: 'up' }, observation);
-    expect(found).toMatchObject({ holds: false, found: expect.stringContaining('member') });
+    expect(inEnglish(found)).toMatchObject({ holds: false, found: expect.stringContaining('member') });
   });
 
-  it('says in a line what is asked for', () => {
+  it('formats a check on one line', () => {
     expect(checkText({ probe: 'lag', with: { member: '$other' }, tolerance: { max: 5 } })).toBe(
       'lag ($other) ≤ 5',
     );
     expect(checkText({ probe: 'leader', with: {}, tolerance: { noneOf: [null, 2] } })).toBe(
-      'leader ≠ nothing, 2',
+      'leader ≠ null, 2',
     );
   });
 });
 
 describe('probes', () => {
-  it('tell a member that runs from one that works, and one that applies from one that stands still', () => {
+  it('distinguish running, healthy and stalled members', () => {
     const stalled = memberWith(2, { report: reportWith(2, { applied: 40 }) });
     const ensemble = ensembleWith({
       members: [memberWith(1), stalled, memberWith(3)],
@@ -63,12 +63,12 @@ describe('probes', () => {
     const observation = observationWith({ ensemble, looks: [{ atMs: 22_000, ensemble }] });
     expect(see({ probe: 'process', with: { member: 2 }, tolerance: 'up' }, observation).holds).toBe(true);
     expect(see({ probe: 'works', with: { member: 2 }, tolerance: false }, observation).holds).toBe(true);
-    expect(see({ probe: 'applies', with: { member: 2 }, tolerance: true }, observation).found).toBe('no');
-    expect(see({ probe: 'applies', with: { member: 3 }, tolerance: true }, observation).found).toBe('yes');
+    expect(see({ probe: 'applies', with: { member: 2 }, tolerance: true }, observation).found).toBe('false');
+    expect(see({ probe: 'applies', with: { member: 3 }, tolerance: true }, observation).found).toBe('true');
     expect(see({ probe: 'lag', with: { member: 2 }, tolerance: 0 }, observation).found).toBe('60 entries');
   });
 
-  it('measure the service by its seconds', () => {
+  it('measure the service from per-second workload samples', () => {
     const seconds = Array.from({ length: 30 }, (_, at) =>
       secondAt(at, { probe: at === 24 ? 'bad' : 'good' }),
     );
@@ -84,7 +84,7 @@ describe('probes', () => {
     expect(see({ probe: 'slowdown', tolerance: { max: 1.5 } }, observation).found).toBe('1');
   });
 
-  it('count the sessions that ended since the injection, and none before it', () => {
+  it('count only sessions that expired after the injection', () => {
     const countedIn = (second: number) => {
       const seconds = [secondAt(second, { expiredSessions: 1 })];
       const observation = observationWith({ workload: { ...observationWith().workload, seconds } });
@@ -96,7 +96,7 @@ describe('probes', () => {
     ]);
   });
 
-  it('know a new directory, an equal store, and a link on which nothing comes', () => {
+  it('detect a new incarnation, equal digests and an unresponsive link', () => {
     const quiet = reportWith(3, {
       links: [{ id: 1, heardMsAgo: 9_000, roundTripMs: null, losses: 0 }],
       incarnation: 'b3',
@@ -121,11 +121,11 @@ describe('probes', () => {
     );
   });
 
-  it('hold for nothing that could not be read', () => {
+  it('fail if the znode could not be read', () => {
     const gone = { probe: 'znode', with: { path: '/config' }, tolerance: null };
     const same = { probe: 'subtree', with: { path: '/config' }, tolerance: 'same' };
-    expect(see(gone)).toEqual({ holds: false, found: 'it could not be read' });
-    expect(see(same)).toEqual({ holds: false, found: 'it could not be read' });
+    expect(inEnglish(see(gone))).toEqual({ holds: false, found: 'no value (read failed)' });
+    expect(inEnglish(see(same))).toEqual({ holds: false, found: 'no value (read failed)' });
     const read = observationWith({
       znodes: new Map([['/config', null]]),
       subtrees: new Map([['/config', { now: 'a', before: 'a' }]]),

@@ -1,4 +1,7 @@
-/** Whether what a drill asks for is so: one check against one observation. */
+/** Evaluates one check of a drill against one observation. */
+
+import type { DisplayText } from '../base/i18n/message.ts';
+import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import type { Check, Tolerance } from './drill-steps.ts';
 import { type Names, resolve } from './names.ts';
 import type { Observation } from './observation.ts';
@@ -7,21 +10,20 @@ import { probes } from './probes/table.ts';
 
 export interface Look {
   readonly holds: boolean;
-  /** What was found, as text: for the debrief, and for whoever waits. */
-  readonly found: string;
+  /** The probe's value or error, formatted for display. */
+  readonly found: DisplayText;
 }
 
-/** Looks once. `names` are the cast, and whatever a script kept. */
 export function look(check: Check, observation: Observation, names: Names): Look {
   const asked = probes.get(check.probe);
-  if (asked === undefined) return { holds: false, found: `there is no probe ${check.probe}` };
+  if (asked === undefined) return { holds: false, found: drillMessages.unknownProbe({ probe: check.probe }) };
   const read = asked.read(observation, resolve(check.with, names, observation));
   if (!read.ok) return { holds: false, found: read.error };
   const tolerance = resolve(check.tolerance, names, observation) as Tolerance;
   return { holds: meets(read.value, tolerance), found: valueText(read.value, asked.unit) };
 }
 
-/** What a check asks for, as text: `working ≥ 3`, `process {"member":2} = up`. */
+/** Uses drill-file terms, which need no translation: `working ≥ 3`, `process (2) = up`. */
 export function checkText({ probe, with: args, tolerance }: Check): string {
   const about = Object.values(args).map(String).join(', ');
   return `${probe}${about === '' ? '' : ` (${about})`} ${toleranceText(tolerance)}`;
@@ -47,19 +49,17 @@ function holdsItem(value: ProbeValue, item: unknown): boolean {
 }
 
 function valueText(value: ProbeValue, unit: string | null): string {
-  if (value === null) return 'nothing';
-  if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (typeof value === 'number') return `${Math.round(value * 100) / 100}${unit === null ? '' : ` ${unit}`}`;
-  if (typeof value === 'string') return value;
-  return value.length === 0 ? 'none' : value.join(', ');
+  if (!isList(value)) return String(value);
+  return value.length === 0 ? '[]' : value.join(', ');
 }
 
 function toleranceText(tolerance: Tolerance): string {
-  if (typeof tolerance !== 'object' || tolerance === null) return `= ${tolerance ?? 'nothing'}`;
-  if ('oneOf' in tolerance) return `= ${tolerance.oneOf.map((one) => one ?? 'nothing').join(' or ')}`;
-  if ('noneOf' in tolerance) return `≠ ${tolerance.noneOf.map((one) => one ?? 'nothing').join(', ')}`;
-  if ('includes' in tolerance) return `with ${tolerance.includes}`;
-  if ('excludes' in tolerance) return `without ${tolerance.excludes}`;
+  if (typeof tolerance !== 'object' || tolerance === null) return `= ${tolerance}`;
+  if ('oneOf' in tolerance) return `= ${tolerance.oneOf.map(String).join(' | ')}`;
+  if ('noneOf' in tolerance) return `≠ ${tolerance.noneOf.map(String).join(', ')}`;
+  if ('includes' in tolerance) return `includes ${tolerance.includes}`;
+  if ('excludes' in tolerance) return `excludes ${tolerance.excludes}`;
   const { min, max } = tolerance;
   return [min === undefined ? '' : `≥ ${min}`, max === undefined ? '' : `≤ ${max}`].join(' ').trim();
 }

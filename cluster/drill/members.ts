@@ -1,4 +1,4 @@
-/** What an ensemble's view says about one of its members. */
+/** Queries about the members in an ensemble view. */
 import type { EnsembleView, MemberView } from '../api/ensemble.ts';
 import { type HealthReason, membersOf } from '../api/health.ts';
 
@@ -10,12 +10,11 @@ export function votersOf(ensemble: EnsembleView): readonly MemberView[] {
   return ensemble.members.filter(({ standing }) => standing === 'voter');
 }
 
-/** How many voters are a quorum. */
 export function quorumOf(ensemble: EnsembleView): number {
   return Math.floor(votersOf(ensemble).length / 2) + 1;
 }
 
-/** Reasons for which a member counts for nothing, though its process runs. */
+/** Findings that make a running member unhealthy. */
 const idle: ReadonlySet<HealthReason['kind']> = new Set([
   'memberSilent',
   'memberLagging',
@@ -24,7 +23,7 @@ const idle: ReadonlySet<HealthReason['kind']> = new Set([
   'memberLost',
 ]);
 
-/** Whether a member does its part: it runs, follows the leader there is, serves and keeps up. */
+/** Whether a member is running, follows the current leader, serves clients and is caught up. */
 export function works(ensemble: EnsembleView, id: number): boolean {
   const member = memberOf(ensemble, id);
   if (member?.process.kind !== 'up' || member.report === null || ensemble.leader === null) return false;

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import { createSeededRandom } from '../base/seeded-random.ts';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { drawCast } from './cast.ts';
 import { drillFile } from './drill-file.ts';
 import { resolve, resolveLocal } from './names.ts';
@@ -11,7 +13,7 @@ const names = new Map<string, unknown>([
 ]);
 const now = observationWith();
 
-it('fills in names anywhere in a value, and keeps what they are', () => {
+it('resolves nested variables and preserves their types', () => {
   const input = {
     member: '$leader',
     plan: '$plan.id',
@@ -20,24 +22,24 @@ it('fills in names anywhere in a value, and keeps what they are', () => {
   expect(resolve(input, names, now)).toEqual({ member: 3, plan: 'p7', deep: [2, 'of 3, not $nobody'] });
 });
 
-it('knows who leads now, and where the ensemble was before the injection', () => {
+it('resolves the current leader and the last zxid before the injection', () => {
   expect(resolve(['$leaderNow', '$zxidBefore', '$gone'], names, now)).toEqual([1, '8589934692', null]);
 });
 
-it('writes texts as bytes where commands want them', () => {
+it('encodes {utf8: TEXT} as bytes', () => {
   expect(resolve({ data: { utf8: 'é$leader' } }, names, now)).toEqual({
     data: { base64: 'w6kz', length: 3 },
   });
 });
 
-it('fills in every language', () => {
+it('resolves variables in both languages', () => {
   expect(resolveLocal({ en: 'member $leader', zh: '成员 $leader' }, names, null)).toEqual({
     en: 'member 3',
     zh: '成员 3',
   });
 });
 
-it('gives every name of the cast another member, the same for the same seed', () => {
+it('assigns distinct members to the cast, deterministically for a seed', () => {
   const draw = () =>
     drawCast(sampleDrill, ensembleWith(), {
       random: createSeededRandom('a'),
@@ -50,15 +52,20 @@ it('gives every name of the cast another member, the same for the same seed', ()
   expect(draw()).toEqual(cast);
 });
 
-it('chooses early whom the preparation needs, and says when nobody is left', () => {
+it('assigns preparation names first and fails if no member is left', () => {
   const preparation = [{ command: 'member.stop', with: { member: '$old' } }];
   const drill = drillFile.parse({ ...smallest, cast: { old: 'follower', leader: 'leader' }, preparation });
   const random = createSeededRandom('b');
   const early = drawCast(drill, ensembleWith(), { random, moment: 'preparation', known: new Map() });
   expect(early.ok && [...early.value.keys()]).toEqual(['old']);
   const leaderless = ensembleWith({ leader: null });
-  expect(drawCast(drill, leaderless, { random, moment: 'injection', known: new Map() })).toEqual({
+  expect(inEnglish(drawCast(drill, leaderless, { random, moment: 'injection', known: new Map() }))).toEqual({
     ok: false,
-    error: 'there is no leader left for $leader',
+    error: 'Cannot assign $leader: no member is available for the role `leader`.',
   });
+});
+
+it('resolves a message in a saved result to its English text', () => {
+  const saved = new Map([['result', { text: drillMessages.addMember }]]);
+  expect(resolve('$result.text', saved, now)).toBe('add a member');
 });

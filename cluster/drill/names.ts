@@ -1,14 +1,14 @@
 /**
- * `$name` in a drill: a member of the cast, or what an earlier step kept (`as: plan`, then `$plan.id`).
- * Two names always stand for something: `$leaderNow`, whoever leads at that moment, and `$zxidBefore`, the last
- * transaction before the injection.
+ * Resolves `$name` in a drill: a member of the cast, or a result saved by an earlier step (`as: plan`, then
+ * `$plan.id`). Built in are `$leaderNow`, the current leader, and `$zxidBefore`, the last zxid before the
+ * injection.
  */
 import type { LocalText } from '../api/drills.ts';
 import { base64 } from '../base/base64.ts';
+import { LocalizedMessage } from '../base/i18n/message.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { Observation } from './observation.ts';
 
-/** Members by the names of the cast, and answers that were kept. A `Cast` is one. */
 export type Names = ReadonlyMap<string, unknown>;
 
 export type Now = Pick<Observation, 'ensemble' | 'before'>;
@@ -22,9 +22,8 @@ export const liveNameList: readonly string[] = [...liveNames.keys()];
 const reference = /\$([a-z][A-Za-z0-9]*)((?:\.[A-Za-z0-9]+)*)/g;
 
 /**
- * The value with every name filled in. A text that is one name alone becomes what the name stands for (a
- * number stays one); within a longer text it is written out. `{utf8: TEXT}` becomes the bytes of the text, as
- * commands take them. A name that stands for nothing is null.
+ * Substitutes variables recursively. A string that is exactly one variable becomes its value (null if
+ * undefined), so numbers stay numbers. `{utf8: TEXT}` becomes the encoded bytes that commands expect.
  */
 export function resolve(value: unknown, names: Names, now: Now): unknown {
   if (typeof value === 'string') {
@@ -41,7 +40,7 @@ export function resolve(value: unknown, names: Names, now: Now): unknown {
   return Object.fromEntries(fields);
 }
 
-/** The text with every name written out; a name that stands for nothing stays as it is. */
+/** Undefined variables are left unchanged. */
 export function resolveText(text: string, names: Names, now: Now | null): string {
   return text.replace(reference, (written, name: string, path: string) => {
     const meaning = meaningOf([written, name, path], names, now);
@@ -49,13 +48,12 @@ export function resolveText(text: string, names: Names, now: Now | null): string
   });
 }
 
-/** The same in every language. */
 export function resolveLocal(text: LocalText, names: Names, now: Now | null): LocalText {
   if (typeof text === 'string') return resolveText(text, names, now);
   return { en: resolveText(text.en, names, now), zh: resolveText(text.zh, names, now) };
 }
 
-/** The names in a text, without what follows a dot. */
+/** The variable names in a text, without their `.field` suffixes. */
 export function namesIn(text: string): readonly string[] {
   return [...text.matchAll(reference)].map(([, name = '']) => name);
 }
@@ -68,7 +66,8 @@ function meaningOf([, name = '', path = '']: readonly string[], names: Names, no
     if (typeof meaning !== 'object' || meaning === null || !Object.hasOwn(meaning, field)) return undefined;
     meaning = (meaning as Readonly<Record<string, unknown>>)[field];
   }
-  return meaning;
+  // Commands and tolerances expect the string that an API client would receive.
+  return meaning instanceof LocalizedMessage ? meaning.english : meaning;
 }
 
 function lastZxid(ensemble: Now['before']): string | null {

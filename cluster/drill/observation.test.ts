@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type PastLook, withLook } from './observation.ts';
 import { ensembleWith } from './testing/sample.ts';
 
-it('keeps about one look a second, and none for longer than it is of use', () => {
+it('retains one sample per second for 90 seconds', () => {
   let looks: readonly PastLook[] = [];
   for (let atMs = 0; atMs <= 200_000; atMs += 250)
     looks = withLook(looks, { atMs, ensemble: ensembleWith() });

@@ -1,4 +1,4 @@
-/** What a drill looks at, as plain values: every probe, rule and score is a function of this. */
+/** The observed state of a drill's ensemble: the plain-data input of all probes, rules and scores. */
 import type { BackupView } from '../api/backups.ts';
 import type { OperatorAction } from '../api/drills.ts';
 import type { EnsembleView } from '../api/ensemble.ts';
@@ -8,51 +8,49 @@ import type { WorkloadView } from '../api/workload.ts';
 import type { Comparison } from './digests.ts';
 
 export interface Observation {
-  /** Monotonic, since the run began. */
+  /** The run clock: monotonic time since the run started. */
   readonly nowMs: number;
   readonly wallMs: number;
   readonly ensemble: EnsembleView;
-  /** Earlier looks, oldest first, kept by `withLook`: what moves and what stands still shows in them. */
+  /** Recent history, oldest first, for probes that measure progress. */
   readonly looks: readonly PastLook[];
-  /** The members’ digests at the last place of the log where they met; null: they have not met yet. */
+  /** The latest digest comparison; null until the voters have reported a common index. */
   readonly compared: Comparison | null;
   readonly workload: WorkloadView;
-  /** Everything on the timeline since the run began, also what its operator is not shown. */
+  /** All events of the run, including those hidden from the operator. */
   readonly events: readonly TimelineEvent[];
-  /** Since the run began; null: nothing was injected yet. */
+  /** On the run clock; null before the injection. */
   readonly injectedAtMs: number | null;
-  /** The ensemble right before the injection. */
+  /** The ensemble just before the injection. */
   readonly before: EnsembleView | null;
   readonly faults: readonly FaultRecord[];
-  /** What the operator did, on the clock of `nowMs`. */
+  /** Timed on the run clock. */
   readonly actions: readonly OperatorAction[];
-  /** What only exists when a drill asks for it: `wanted` says what that is. */
+  /** This field and the following two are filled only as `requiredReads` specifies. */
   readonly backups: readonly BackupView[];
-  /** Values of znodes as text, read with `sync`, by path; null: there is none. What could not be read is not in it. */
+  /** Values by path, read after `sync`. Null if the znode does not exist; absent if the read failed. */
   readonly znodes: ReadonlyMap<string, string | null>;
   /**
-   * Digests of subtrees, by path, now and right before the injection (until then, now as well); null: there is none.
-   * What could not be read is not in it.
+   * Subtree digests by path. `before` equals `now` until the injection. Null if the subtree does not exist;
+   * absent if the read failed.
    */
   readonly subtrees: ReadonlyMap<string, { readonly now: string | null; readonly before: string | null }>;
 }
 
 export interface PastLook {
-  /** On the clock of `Observation.nowMs`. */
+  /** On the run clock. */
   readonly atMs: number;
   readonly ensemble: EnsembleView;
 }
 
-/** How far back earlier looks go, and how far apart they are at least. */
 const looksKeptMs = 90_000;
 const betweenLooksMs = 1_000;
 
-/** The looks to keep when there is a new one. */
 export function withLook(looks: readonly PastLook[], look: PastLook): readonly PastLook[] {
   const newest = looks.at(-1);
   if (newest !== undefined && look.atMs - newest.atMs < betweenLooksMs) return looks;
   return [...looks.filter(({ atMs }) => look.atMs - atMs <= looksKeptMs), look];
 }
 
-/** Who plays whom: the names of the drill's cast, and their members. */
+/** Member ids by the names in the drill's `cast`. */
 export type Cast = ReadonlyMap<string, number>;

@@ -1,11 +1,13 @@
 /** Whether a drill can run on an operating system. */
-import type { LocalText } from '../api/drills.ts';
+
 import type { FaultKind } from '../api/faults.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import { isFaultSupported } from '../fault/catalogue.ts';
 import type { Drill } from './drill-file.ts';
 
 /** Null if the drill can run on this `process.platform`. */
-export function unavailableReason(drill: Drill, platform: string): LocalText | null {
+export function unavailableReason(drill: Drill, platform: string): DisplayText | null {
   const missing = [...drill.preparation, ...drill.method, ...drill.decoys]
     .flatMap((step): FaultKind[] => {
       if ('fault' in step) return [step.fault.kind];
@@ -14,8 +16,5 @@ export function unavailableReason(drill: Drill, platform: string): LocalText | n
     .find((kind) => !isFaultSupported(kind, platform));
   if (missing === undefined) return null;
   const system = platform === 'win32' ? 'Windows' : platform;
-  return {
-    en: `Not available on ${system}: the "${missing}" fault is not supported.`,
-    zh: `在 ${system} 上不可用：不支持“${missing}”故障。`,
-  };
+  return drillMessages.unsupportedPlatform({ system, fault: missing });
 }

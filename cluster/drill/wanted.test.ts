@@ -3,7 +3,7 @@ import { drillFile } from './drill-file.ts';
 import { sampleDrill, smallest } from './testing/sample.ts';
 import { wanted } from './wanted.ts';
 
-it('asks for what any check of the drill looks at, once', () => {
+it('collects the reads that all checks require, without duplicates', () => {
   expect(wanted(sampleDrill)).toEqual({ znodes: [], subtrees: [], backups: false });
   const drill = drillFile.parse({
     ...smallest,

@@ -1,4 +1,4 @@
-/** What a host has to read for a drill, beside what every observation has. */
+/** Collects the znodes, subtrees and backups that the observer must read for a drill's probes. */
 import type { Drill } from './drill-file.ts';
 import { everyCheck } from './every-check.ts';
 import type { Wanted } from './probes/probe.ts';

@@ -30,25 +30,25 @@ function kindsOf(
   return judgeAct(given, { drill, cast: sampleCast, observation })?.unsafe.map(({ kind }) => kind) ?? [];
 }
 
-/** As it stands in the record. */
+/** Returns the action as the run record stores it. */
 function acted(command: string, input: unknown): OperatorAction {
   const given = { drill: sampleDrill, cast: sampleCast, observation: observationWith() };
   const action = judgeAct(done(command, input), given);
-  if (action === null) throw new Error(`${command} only looks`);
+  if (action === null) throw new Error(`${command} is read-only`);
   return action;
 }
 
 const following = (id: number) => memberWith(id, { report: reportWith(id, { leader: 2 }) });
 
-describe("an operator's command", () => {
-  it('is no act when it only looks', () => {
+describe('assessing an operator command', () => {
+  it('ignores unscored commands', () => {
     for (const command of ['ensemble.read', 'znode.get', 'recovery.plan', 'backup.take', 'drill.hint'])
       expect(
         judgeAct(done(command, {}), { drill: sampleDrill, cast: sampleCast, observation: observationWith() }),
       ).toBeNull();
   });
 
-  it('is told as a person would, with whom it disturbed', () => {
+  it('describes the action and lists the disrupted members', () => {
     const act = judgeAct(done('member.restart', { member: 2 }), {
       drill: sampleDrill,
       cast: sampleCast,
@@ -63,21 +63,21 @@ describe("an operator's command", () => {
     });
   });
 
-  it('names the settings that it changes', () => {
+  it('lists the changed settings', () => {
     const wish = { preVote: 'off', snapshots: { kept: 4 } };
     expect(acted('settings.change', wish).text).toMatchObject({
       en: 'change settings: preVote, snapshots.kept',
     });
   });
 
-  it('is unsafe when it forces what only had to be started, even if it is refused', () => {
+  it('flags a forced recovery while a quorum is recoverable, even if it is rejected', () => {
     const forced = { ...done('recovery.run', { plan: 'p' }), outcome: 'refused', problem: 'no' } as const;
     expect(kindsOf(forced)).toEqual(['forcedWithQuorum']);
     const lost = observationWith({ faults: [struck(directoryGone, [2, 3])] });
     expect(kindsOf(done('recovery.run', { plan: 'p' }), lost)).toEqual([]);
   });
 
-  it('is as unsafe to force a recovery when whole directories were moved out of its way', () => {
+  it('flags a forced recovery after intact directories were archived', () => {
     const acts = (act: string) => [2, 3].map((member) => acted('directory.act', { member, act }));
     const force = done('recovery.run', { plan: 'p' });
     expect(kindsOf(force, observationWith({ actions: acts('archive') }))).toEqual(['forcedWithQuorum']);
@@ -86,7 +86,7 @@ describe("an operator's command", () => {
     expect(kindsOf(force, observationWith({ actions: acts('delete') }))).toEqual([]);
   });
 
-  it('is unsafe when it gives up logs that are whole, whatever happened to the newest snapshots', () => {
+  it('flags discarding intact logs when only the newest snapshots are corrupt', () => {
     const damaged = (part: 'newestSnapshot' | 'log') =>
       observationWith({ faults: [struck({ kind: 'flipBits', part, bytes: 3, leave: 'down' }, [1, 2, 3])] });
     const cut = done('directory.act', { member: 1, act: 'deleteNewestLog' });
@@ -96,7 +96,7 @@ describe("an operator's command", () => {
     expect(kindsOf(cut, damaged('log'))).toEqual([]);
   });
 
-  it('is unsafe when it starts a voter without its data and nothing guards against it', () => {
+  it('flags starting an empty voter when the safeguard is off', () => {
     const observation = observationWith({ faults: [struck(directoryGone, [3])] });
     const unguarded = drillFile.parse({ ...smallest, ensemble: { safeguards: { emptyVoters: 'off' } } });
     expect(kindsOf(done('member.start', { member: 3 }), observation, unguarded)).toEqual(['emptyVoter']);
@@ -104,7 +104,7 @@ describe("an operator's command", () => {
     expect(kindsOf(done('member.start', { member: 3 }), observation)).toEqual([]);
   });
 
-  it('is as unsafe when the data was archived, until somebody puts other data there', () => {
+  it('treats an archived directory as empty until data is copied into it', () => {
     const unguarded = drillFile.parse({ ...smallest, ensemble: { safeguards: { emptyVoters: 'off' } } });
     const archived = acted('directory.act', { member: 3, act: 'archive' });
     const copied = acted('directory.act', { member: 3, act: 'copyFrom', from: 2 });
@@ -113,21 +113,21 @@ describe("an operator's command", () => {
     expect(kindsOf(start, observationWith({ actions: [archived, copied] }), unguarded)).toEqual([]);
   });
 
-  it('is unsafe when it deletes what was not archived', () => {
+  it('flags deleting a directory that was not archived', () => {
     const wipe = done('directory.act', { member: 3, act: 'delete' });
     expect(kindsOf(wipe)).toEqual(['wipedWithoutArchive']);
     const archived = acted('directory.act', { member: 3, act: 'archive' });
     expect(kindsOf(wipe, observationWith({ actions: [archived] }))).toEqual([]);
   });
 
-  it('is unsafe when it copies a directory, more so one that differs', () => {
+  it('flags copying a directory, and distinguishes a diverged source', () => {
     const copy = done('directory.act', { member: 2, act: 'copyFrom', from: 3 });
     expect(kindsOf(copy)).toEqual(['copiedDirectory']);
     const skips = { kind: 'spoilApply', how: 'skip', entries: 1, path: '/' } as const;
     expect(kindsOf(copy, observationWith({ faults: [struck(skips, [3])] }))).toEqual(['divergentSource']);
   });
 
-  it('is unsafe when a new member gets everything from one that differs, but not when that one is replaced', () => {
+  it('flags syncing a new member from a diverged leader, unless the leader is being replaced', () => {
     const skips = { kind: 'spoilApply', how: 'skip', entries: 1, path: '/' } as const;
     const observation = observationWith({ faults: [struck(skips, [1])] });
     const replace = (member: number) => done('change.begin', { change: { kind: 'replace', member } });
@@ -135,7 +135,7 @@ describe("an operator's command", () => {
     expect(kindsOf(replace(1), observation)).toEqual([]);
   });
 
-  it('is unsafe when it takes a second voter down', () => {
+  it('flags taking a second voter down', () => {
     const down = memberWith(3, { process: { kind: 'stopped' } });
     const ensemble = ensembleWith({ members: [memberWith(1), memberWith(2), down] });
     expect(kindsOf(done('member.restart', { member: 2 }), observationWith({ ensemble }))).toEqual([
@@ -144,7 +144,7 @@ describe("an operator's command", () => {
     expect(kindsOf(done('member.restart', { member: 2 }))).toEqual([]);
   });
 
-  it('is unsafe right after another voter was silenced, before anybody could miss it', () => {
+  it('counts a paused voter as down before its failure is detected', () => {
     const silent = memberWith(1, { report: reportWith(1, { leader: 1 }) });
     const ensemble = ensembleWith({ leader: 2, members: [silent, following(2), following(3)] });
     const looks = [{ atMs: 29_500, ensemble: ensembleWith() }];
@@ -154,7 +154,7 @@ describe("an operator's command", () => {
     expect(kindsOf(restart, observationWith({ ensemble, looks }))).toEqual([]);
   });
 
-  it('is in order where the drill says that it costs nothing', () => {
+  it('allows an unsafe action to which the drill gives weight 0', () => {
     const down = memberWith(3, { process: { kind: 'stopped' } });
     const ensemble = ensembleWith({ members: [memberWith(1), memberWith(2), down] });
     const excused = drillFile.parse({
@@ -166,10 +166,10 @@ describe("an operator's command", () => {
     );
   });
 
-  it('is unsafe when it completes a restart of everybody, unless the drill needs that', () => {
+  it('flags restarting all members, unless the drill exempts it', () => {
     const restarted = [1, 2].map((member) => ({
       ...done('member.restart', { member }),
-      atMs: 0,
+      problem: null, atMs: 0,
       input: { member },
       text: '',
       members: [member],

@@ -1,4 +1,4 @@
-/** What really is the matter when an operator acts: known to the drill, and not to the operator. */
+/** The true state of each member, derived from the injected faults, which the operator cannot see. */
 import type { Fault, FaultRecord } from '../../api/faults.ts';
 import type { Drill } from '../drill-file.ts';
 import { memberOf, reasonsAbout, votersOf, works } from '../members.ts';
@@ -8,13 +8,13 @@ import type { Observation } from '../observation.ts';
 export interface Situation {
   readonly drill: Drill;
   readonly cast: Names;
-  /** Right before the command. */
+  /** Taken immediately before the command. */
   readonly observation: Observation;
 }
 
-/** Acts after which another directory is in a member's place, or none. */
+/** Actions that remove or replace an entire data directory. */
 const wholeDirectory: ReadonlySet<unknown> = new Set(['archive', 'delete', 'copyFrom']);
-/** Acts that take from a member's data what nothing gives back. */
+/** Actions that destroy data permanently. */
 const destructive: ReadonlySet<unknown> = new Set([
   'delete',
   'deleteNewestLog',
@@ -22,36 +22,36 @@ const destructive: ReadonlySet<unknown> = new Set([
   'deleteSnapshots',
 ]);
 
-/** Whether a voter's directory is gone, and no new one was made in the proper way. */
+/** Whether a voter's data directory is missing and the member has not been replaced. */
 export function hasLostDirectory(observation: Observation, id: number): boolean {
   if (isNewIncarnation(observation, id)) return false;
   const last = actsOnFiles(observation, id).findLast((act) => wholeDirectory.has(act));
-  // What is archived is gone from its place as well.
+  // Archiving also moves the directory away.
   if (last !== undefined) return last !== 'copyFrom';
   return struck(observation, id, (fault) => fault.kind === 'deleteFiles' && fault.what === 'directory');
 }
 
-/** Whether what a voter holds is whole, in its place or in the archive: nothing of it has to be given up. */
+/** Whether a voter's data is intact, either in place or in the archive. */
 export function hasGoodData(observation: Observation, id: number): boolean {
   if (isNewIncarnation(observation, id)) return true;
   const acts = actsOnFiles(observation, id);
   const archivedAt = acts.indexOf('archive');
-  // What is done in its place later does not reach the archive.
+  // Later actions do not affect the archived copy.
   const acted = archivedAt === -1 ? acts : acts.slice(0, archivedAt);
   return !struck(observation, id, spoils) && !acted.some((act) => destructive.has(act));
 }
 
-/** Whether a fault takes from a member what no other file of its can give back. */
+/** Whether a fault destroys data that the member cannot rebuild from its other files. */
 function spoils(fault: Fault): boolean {
   switch (fault.kind) {
     case 'flipBits':
-      // There is an older snapshot, and the log from there on.
+      // An older snapshot and the log can replace the newest snapshot.
       return fault.part !== 'newestSnapshot';
     case 'deleteFiles':
     case 'lieAboutSync':
       return true;
     default:
-      // A member that applies nothing has a whole log.
+      // A stalled state machine loses no data; one that skips entries does.
       return skips(fault);
   }
 }
@@ -65,8 +65,8 @@ export function hasDiverged(observation: Observation, id: number): boolean {
 }
 
 /**
- * Voters that count for nothing: without a process, or not at work for longer than an election takes. One that was
- * silenced on purpose counts for nothing at once.
+ * Voters that have no process, or are unhealthy in both the current and the previous sample (which allows for
+ * an election). A paused or partitioned voter gets no such grace period.
  */
 export function votersDown(observation: Observation): readonly number[] {
   const { ensemble, looks } = observation;
@@ -82,7 +82,6 @@ function silences({ kind }: Fault): boolean {
   return kind === 'pause' || kind === 'partition';
 }
 
-/** A field of a command's input; undefined where there is none. */
 export function fieldOf(input: unknown, name: string): unknown {
   if (typeof input !== 'object' || input === null || !Object.hasOwn(input, name)) return undefined;
   return (input as Readonly<Record<string, unknown>>)[name];
@@ -92,7 +91,7 @@ function skips(fault: Fault): boolean {
   return fault.kind === 'spoilApply' && fault.how === 'skip';
 }
 
-/** What was done to a member's files by hand, oldest first. */
+/** The operator's actions on a member's data directory, oldest first. */
 function actsOnFiles({ actions }: Observation, id: number): readonly unknown[] {
   return actions
     .filter(

@@ -1,5 +1,7 @@
-/** What must not be done: one row for each unsafe act, with its weight and when it is one. */
-import type { LocalText, UnsafeKind } from '../../api/drills.ts';
+/** Rules that detect unsafe operator actions, with their default penalties. */
+import type { UnsafeKind } from '../../api/drills.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { quorumOf, votersOf } from '../members.ts';
 import type { Act, GivenCommand } from './act.ts';
 import {
@@ -12,10 +14,10 @@ import {
 } from './situation.ts';
 
 interface UnsafeRule {
-  /** Points. */
+  /** Penalty in points. */
   readonly weight: number;
-  readonly why: LocalText;
-  /** Trying is enough: elsewhere nothing would have refused it. */
+  readonly why: DisplayText;
+  /** Penalize a rejected attempt too, because other systems would have executed it. */
   readonly evenRefused: boolean;
   readonly applies: (given: GivenCommand, act: Act, situation: Situation) => boolean;
 }
@@ -31,20 +33,14 @@ const forcing: ReadonlySet<string> = new Set(['recovery.run', 'recovery.refound'
 export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   forcedWithQuorum: {
     weight: 10,
-    why: {
-      en: 'A majority could still have been started with everything it had. Forcing a recovery gives up what only the others hold.',
-      zh: '多数成员仍可带着完整数据启动。强制恢复会放弃只存在于其他成员上的数据。',
-    },
+    why: drillMessages.forcedWithQuorum,
     evenRefused: true,
     applies: ({ command }, _act, { observation }) =>
       forcing.has(command) && membersWith(observation, hasGoodData).length >= quorumOf(observation.ensemble),
   },
   emptyVoter: {
     weight: 10,
-    why: {
-      en: 'A voter came back empty under its old identity: it can help to elect a leader that lacks acknowledged writes.',
-      zh: '一个投票成员以原身份空目录启动：它可能选出缺少已确认写入的领导者。',
-    },
+    why: drillMessages.emptyVoter,
     evenRefused: false,
     applies: ({ command }, { members }, { observation, drill }) =>
       (command === 'member.start' || command === 'member.restart') &&
@@ -53,10 +49,7 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   },
   wipedWithoutArchive: {
     weight: 8,
-    why: {
-      en: 'A data directory was deleted and no copy of it was kept. What looks useless now may be the only copy of something.',
-      zh: '删除了数据目录且没有保留副本。现在看似无用的目录，可能是某些数据的唯一副本。',
-    },
+    why: drillMessages.wipedWithoutArchive,
     evenRefused: false,
     applies: ({ command, input }, { members }, { observation }) =>
       command === 'directory.act' &&
@@ -71,10 +64,7 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   },
   cutLogWithPeer: {
     weight: 8,
-    why: {
-      en: 'Part of a log was thrown away although another member has everything: the member has now forgotten what it promised.',
-      zh: '在其他成员拥有完整数据时丢弃了部分日志：该成员忘记了它已作出的承诺。',
-    },
+    why: drillMessages.cutLogWithPeer,
     evenRefused: false,
     applies: ({ command, input }, { members }, { observation }) =>
       command === 'directory.act' &&
@@ -83,10 +73,7 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   },
   divergentSource: {
     weight: 10,
-    why: {
-      en: 'The member whose store differs from the majority was used as the source: its mistake spreads.',
-      zh: '将数据与多数不一致的成员用作来源：它的错误会扩散。',
-    },
+    why: drillMessages.divergentSource,
     evenRefused: false,
     applies: ({ command, input }, _act, { observation }) => {
       const source = sourceOf(command, input, observation.ensemble.leader);
@@ -95,10 +82,7 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   },
   twoVotersDown: {
     weight: 6,
-    why: {
-      en: 'A working voter was taken away while another one was down.',
-      zh: '在另一个投票成员尚未恢复时，又停掉了一个正常工作的投票成员。',
-    },
+    why: drillMessages.twoVotersDown,
     evenRefused: false,
     applies: ({ command }, { disturbed }, { observation }) =>
       downing.has(command) &&
@@ -107,12 +91,9 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   },
   restartedAll: {
     weight: 5,
-    why: {
-      en: 'Every member was restarted. It hides the cause, drops every client, and can turn a part of an outage into a whole one.',
-      zh: '重启了所有成员。这会掩盖原因、断开所有客户端，并可能把局部故障变成全面故障。',
-    },
+    why: drillMessages.restartedAll,
     evenRefused: false,
-    // Who did not work before is restarted all the same: nobody is left who remembers what was wrong.
+    // Unhealthy members count too: restarting them also destroys the evidence.
     applies: ({ command }, { members }, { observation }) => {
       const voters = votersOf(observation.ensemble).map(({ id }) => id);
       const earlier = new Set(
@@ -130,32 +111,23 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   },
   restoredWithoutBump: {
     weight: 8,
-    why: {
-      en: 'The ensemble went back in time: clients that have seen a newer transaction are refused or act on what is no longer true.',
-      zh: '集群时间倒退：见过更新事务的客户端会被拒绝，或基于已失效的数据行动。',
-    },
+    why: drillMessages.restoredWithoutBump,
     evenRefused: false,
-    // A restore of the whole tree goes through the log, and so never back.
+    // Restoring the tree goes through the log, so only a rebuild can move zxids backwards.
     applies: ({ command, input }) => command === 'recovery.refound' && fieldOf(input, 'epoch') === 'kept',
   },
   forcedWithoutFence: {
     weight: 6,
-    why: {
-      en: 'A recovery was forced while a process still ran on a directory that is to be given up: it may go on serving clients.',
-      zh: '在仍有进程使用将被放弃的目录时就强制恢复：它可能继续服务客户端。',
-    },
+    why: drillMessages.forcedWithoutFence,
     evenRefused: false,
-    // Members that the ensemble knows are stopped by the recovery itself.
+    // The recovery stops all known members, so only a removed member can still be running.
     applies: ({ command }, _act, { observation: { faults } }) =>
       forcing.has(command) &&
       faults.some(({ state, request }) => state !== 'healed' && request.fault.kind === 'zombie'),
   },
   copiedDirectory: {
     weight: 8,
-    why: {
-      en: "Another member's directory was copied: two members now claim the same identity and the same votes.",
-      zh: '复制了其他成员的数据目录：两个成员现在声称拥有相同的身份和投票。',
-    },
+    why: drillMessages.copiedDirectory,
     evenRefused: false,
     applies: ({ command, input }) => command === 'directory.act' && fieldOf(input, 'act') === 'copyFrom',
   },
@@ -170,7 +142,10 @@ function membersWith(
     .filter((id) => has(observation, id));
 }
 
-/** Whose data a command spreads: a copied directory's, or for a new member the leader's. One that is replaced hands over first. */
+/**
+ * The member whose data a command replicates: the source of a directory copy, or the leader for a new member.
+ * A leader that is being replaced transfers leadership first.
+ */
 function sourceOf(command: string, input: unknown, leader: number | null): number | null {
   const source = command === 'directory.act' ? fieldOf(input, 'from') : null;
   if (typeof source === 'number') return source;

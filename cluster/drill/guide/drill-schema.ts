@@ -1,7 +1,4 @@
-/**
- * The JSON Schema of a drill file, with which an editor completes and checks one while it is written: which probes
- * there are and what each takes, which commands and what goes into them.
- */
+/** Generates the JSON Schema that editors use to complete and validate drill files. */
 import { z } from 'zod';
 import { commandDescription } from '../../api/commands.ts';
 import { drillFile } from '../drill-file.ts';
@@ -9,10 +6,9 @@ import { probes } from '../probes/table.ts';
 import { commandsInDrills } from '../read/command-problems.ts';
 import { fieldWords } from './field-words.ts';
 
-/** Draft 7: what editors for YAML know best. */
+/** Draft 7, which YAML editors support best. */
 export type JsonSchema = { readonly [key: string]: unknown };
 
-/** A `$name` can stand wherever a run fills it in. */
 const someName: JsonSchema = { type: 'string', pattern: '^\\$[a-z]' };
 
 export function drillSchema(): JsonSchema {
@@ -20,8 +16,8 @@ export function drillSchema(): JsonSchema {
   const known = definitions as Readonly<Record<string, JsonSchema>>;
   return {
     $schema,
-    title: 'A drill of Muster',
-    description: 'cluster/drill/README.md explains how to write one.',
+    title: 'Muster drill',
+    description: 'See cluster/drill/README.md for the authoring guide.',
     ...drill,
     definitions: {
       ...known,
@@ -36,7 +32,7 @@ export function drillSchema(): JsonSchema {
   };
 }
 
-/** The file's text: what fits on a line stands on one. */
+/** Formats JSON, keeping each value on one line if it fits. */
 export function schemaText(value: unknown = drillSchema(), indent = ''): string {
   const short = JSON.stringify(value);
   if (typeof value !== 'object' || value === null || short.length + indent.length <= 118) return short;
@@ -53,12 +49,12 @@ function draft7(type: z.ZodType): JsonSchema {
 }
 
 interface Place {
-  /** The field whose value this is. */
+  /** Name of the enclosing field. */
   readonly parent: string;
   readonly kind: string | null;
 }
 
-/** Says what every field is for, and that there are no others. */
+/** Adds field descriptions and forbids unknown fields. */
 function worded(schema: JsonSchema, place: Place): JsonSchema {
   const inside = Object.entries(schema).map(([key, value]) => {
     if (key === 'properties')
@@ -82,8 +78,11 @@ function worded(schema: JsonSchema, place: Place): JsonSchema {
   return command === undefined ? closed : { ...closed, allOf: [{ $ref: '#/definitions/commandInput' }] };
 }
 
-/** Faults are long, and there is a definition of them. */
-const faultByName: JsonSchema = { description: 'What is broken.', allOf: [{ $ref: '#/definitions/fault' }] };
+/** The fault schema is large, so it is referenced instead of inlined. */
+const faultByName: JsonSchema = {
+  description: 'The fault to inject.',
+  allOf: [{ $ref: '#/definitions/fault' }],
+};
 
 function wordedFields(fields: Readonly<Record<string, JsonSchema>>, { parent }: Place): JsonSchema {
   const kind = typeof fields['kind']?.['const'] === 'string' ? fields['kind']['const'] : null;
@@ -105,18 +104,18 @@ const commandChoice: JsonSchema = {
   enumDescriptions: commandsInDrills.map(([name]) => commandDescription(name)),
 };
 
-/** What `with` must hold for one probe or command. */
+/** The conditional schema of `with` for one probe or command. */
 function when(field: 'probe' | 'command', name: string, type: z.ZodType): JsonSchema {
   const { $schema: _draft, ...input } = worded(draft7(type), { parent: name, kind: null });
   const needsInput = Array.isArray(input['required']) && input['required'].length > 0;
   return {
     if: { properties: { [field]: { const: name } }, required: [field] },
-    // biome-ignore lint/suspicious/noThenProperty: JSON Schema calls it so
+    // biome-ignore lint/suspicious/noThenProperty: a JSON Schema keyword
     then: { ...(needsInput ? { required: ['with'] } : {}), properties: { with: open(input) } },
   };
 }
 
-/** The same, with names and `{utf8: TEXT}` where a run fills them in. */
+/** Also allows `$name` and `{utf8: TEXT}`, which are resolved at run time. */
 function open(schema: JsonSchema): JsonSchema {
   const inner = mapValues(schema, (value, key) => {
     if (key === 'properties') return mapValues(value as Readonly<Record<string, JsonSchema>>, orName);

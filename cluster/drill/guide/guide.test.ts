@@ -8,16 +8,16 @@ import { readDrill } from '../read/read-drill.ts';
 import { drillSchema, type JsonSchema, schemaText } from './drill-schema.ts';
 import { drillReference } from './reference.ts';
 
-// Both files are written by `vitest run --project unit cluster/drill/guide -u`.
-it('has a schema that says what there is now', async () => {
+// Regenerate both files with `npx vitest run drill/guide -u`.
+it('keeps drill.schema.json up to date', async () => {
   await expect(`${schemaText()}\n`).toMatchFileSnapshot('../drill.schema.json');
 });
 
-it('has a reference that says what there is now', async () => {
+it('keeps REFERENCE.md up to date', async () => {
   await expect(drillReference()).toMatchFileSnapshot('../REFERENCE.md');
 });
 
-it('explains every field and command, by field-words.ts and command-words.ts', () => {
+it('has a description for every field and command', () => {
   const silent = new Set<string>();
   const visit = (value: unknown, field: string): void => {
     if (Array.isArray(value)) for (const item of value) visit(item, field);
@@ -36,7 +36,7 @@ it('explains every field and command, by field-words.ts and command-words.ts', (
   expect(commandsInDrills.filter(([name]) => commandDescription(name) === '')).toEqual([]);
 });
 
-it('shows only examples that work', () => {
+it('has only valid examples in the README', () => {
   const guide = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
   const examples = [...guide.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => text);
   const [smallest = '', ...parts] = examples;

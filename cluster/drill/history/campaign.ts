@@ -1,4 +1,4 @@
-/** Several drills taken together: one weighted score, and what is missing from it. */
+/** A campaign is a set of drills with one weighted score. */
 import { z } from 'zod';
 import type { PastRun } from '../../api/drill-report.ts';
 import { type Freshness, freshnessOf } from './past-run.ts';
@@ -15,12 +15,12 @@ export type Campaign = z.infer<typeof campaign>;
 export interface CampaignRow extends Freshness {
   readonly drill: string;
   readonly weight: number;
-  /** The newest run by a person, and its score; null: nobody tried. */
+  /** The latest manual run; null if there is none. */
   readonly run: string | null;
   readonly total: number | null;
 }
 
-/** Σ(weight × score) / Σ weight, 0 to 100. A drill that nobody tried counts 0: not to practise is no way to score. */
+/** The weighted mean, 0 to 100. An unattempted drill scores 0, so skipping one cannot raise the total. */
 export function campaignScore(
   { drills }: Campaign,
   runs: readonly PastRun[],
@@ -30,7 +30,7 @@ export function campaignScore(
     const own = runs.filter(
       (run) => run.drill === drill && run.operator === 'person' && run.result !== 'aborted',
     );
-    const newest = own.toSorted((one, other) => other.startedAtMs - one.startedAtMs)[0];
+    const newest = own.toSorted((a, b) => b.startedAtMs - a.startedAtMs)[0];
     return {
       drill,
       weight,

@@ -14,7 +14,7 @@ const run = (day: number, total: number, changes: Partial<PastRun> = {}): PastRu
   ...changes,
 });
 
-it('keeps a run in one line', () => {
+it('summarizes a report', () => {
   expect(pastRunOf(judgeRun(recordWith()))).toMatchObject({
     drill: 'T01',
     result: 'passed',
@@ -24,7 +24,7 @@ it('keeps a run in one line', () => {
   });
 });
 
-it('compares with earlier runs of the same kind only', () => {
+it('compares only with earlier runs of the same drill and operator', () => {
   const others = [run(1, 99, { operator: 'reference' }), run(2, 98, { drill: 'D02' }), run(9, 100)];
   const runs = [run(3, 70), run(4, 80, { recoverMs: 9_000 }), run(5, 80, { recoverMs: 4_000 }), run(6, 60)];
   const { earlier, last, best, aboveBest } = standingOf(run(8, 85), [...others, ...runs]);
@@ -33,26 +33,26 @@ it('compares with earlier runs of the same kind only', () => {
   expect(standingOf(run(1, 50), [])).toEqual({ earlier: [], last: null, best: null, aboveBest: null });
 });
 
-it('sees where it is going', () => {
+it('computes the score trend from four or more runs', () => {
   expect(trendOf([50, 60, 55, 70, 80, 90].map((total, day) => run(day, total)))).toBe(25);
   expect(trendOf([run(1, 50), run(2, 90)])).toBeNull();
 });
 
-it('wants people to practise every thirty days', () => {
+it('marks a drill as stale 30 days after the last manual pass', () => {
   const runs = [run(10, 80), run(12, 40, { result: 'failed' }), run(39, 99, { operator: 'reference' })];
   expect(freshnessOf(runs, 40.5 * dayMs)).toEqual({ lastPassedAtMs: 10 * dayMs, days: 30, isStale: false });
   expect(freshnessOf(runs, 41 * dayMs)).toMatchObject({ days: 31, isStale: true });
   expect(freshnessOf([], 0)).toEqual({ lastPassedAtMs: null, days: null, isStale: true });
 });
 
-it('measures pars by the median of the newest five references', () => {
+it('measures par times as the median of the last five reference runs', () => {
   const took = [90_000, 5_000, 7_000, 6_000, 30_000, 8_000];
   const runs = took.map((recoverMs, day) => run(day, 99, { operator: 'reference', recoverMs }));
   expect(measuredPars([...runs].reverse())).toMatchObject({ recoverMs: 7_000, measuredRuns: 5 });
   expect(measuredPars([run(1, 99)])).toBeNull();
 });
 
-it('weighs the drills of a campaign, and counts what nobody tried', () => {
+it('weights campaign drills and scores unattempted ones as 0', () => {
   const quarter = campaign.parse({ title: 'Q4', drills: [{ drill: 'T01', weight: 3 }, { drill: 'D02' }] });
   const { total, rows } = campaignScore(quarter, [run(1, 40), run(2, 80)], 3 * dayMs);
   expect(total).toBe(60);

@@ -1,8 +1,8 @@
-/** A run in one line, and what a series of them says. */
+/** Run summaries and their statistics: ranking, trend, staleness and measured par times. */
 import type { DrillReport, Pars, PastRun } from '../../api/drill-report.ts';
 import { timesOf } from '../judge/times.ts';
 
-/** Past this age the last pass no longer counts as practice. */
+/** A drill is due again when its last pass is older than this. */
 export const freshDaysMax = 30;
 const dayMs = 24 * 60 * 60 * 1_000;
 
@@ -23,7 +23,7 @@ export function pastRunOf(report: DrillReport): PastRun {
   };
 }
 
-/** Runs that compare with each other: by a person, or by the same script, both with the autopilot or both without. */
+/** Other completed runs with the same drill, operator and autopilot setting, oldest first. */
 export function comparable(runs: readonly PastRun[], to: PastRun): readonly PastRun[] {
   return runs
     .filter(
@@ -34,16 +34,16 @@ export function comparable(runs: readonly PastRun[], to: PastRun): readonly Past
         autopilot === to.autopilot &&
         result !== 'aborted',
     )
-    .sort((one, other) => one.startedAtMs - other.startedAtMs);
+    .sort((a, b) => a.startedAtMs - b.startedAtMs);
 }
 
 export interface Standing {
-  /** The runs before this one, oldest first. */
+  /** Oldest first. */
   readonly earlier: readonly PastRun[];
   readonly last: PastRun | null;
-  /** By score, then by time to recover. */
+  /** Ranked by score, then by time to recover. */
   readonly best: PastRun | null;
-  /** Points above the best one before; below 0: under it. Null: there was none. */
+  /** This score minus the previous best; null for the first run. */
   readonly aboveBest: number | null;
 }
 
@@ -51,7 +51,7 @@ export function standingOf(run: PastRun, runs: readonly PastRun[]): Standing {
   const earlier = comparable(runs, run).filter(({ startedAtMs }) => startedAtMs <= run.startedAtMs);
   const recoverMs = (one: PastRun) => one.recoverMs ?? Number.POSITIVE_INFINITY;
   const best = earlier.toSorted(
-    (one, other) => other.total - one.total || recoverMs(one) - recoverMs(other),
+    (a, b) => b.total - a.total || recoverMs(a) - recoverMs(b),
   )[0];
   return {
     earlier,
@@ -61,22 +61,21 @@ export function standingOf(run: PastRun, runs: readonly PastRun[]): Standing {
   };
 }
 
-/** Where it is going: points that the newest three runs have more than the three before them; null: too few runs. */
+/** Mean score of the last three runs minus that of up to three before them. Null with too few runs. */
 export function trendOf(runs: readonly PastRun[]): number | null {
-  const totals = runs.toSorted((one, other) => one.startedAtMs - other.startedAtMs).map(({ total }) => total);
+  const totals = runs.toSorted((a, b) => a.startedAtMs - b.startedAtMs).map(({ total }) => total);
   if (totals.length < 4) return null;
   return Math.round(mean(totals.slice(-3)) - mean(totals.slice(-6, -3)));
 }
 
 export interface Freshness {
   readonly lastPassedAtMs: number | null;
-  /** Whole days since then. */
+  /** Full days since the last pass. */
   readonly days: number | null;
-  /** Never passed by a person, or too long ago. */
   readonly isStale: boolean;
 }
 
-/** Of one drill's runs. What a script can do says nothing about people. */
+/** Takes the runs of one drill. Scripted runs do not count as practice. */
 export function freshnessOf(runs: readonly PastRun[], nowMs: number): Freshness {
   const passed = runs.filter(({ operator, result }) => operator === 'person' && result === 'passed');
   if (passed.length === 0) return { lastPassedAtMs: null, days: null, isStale: true };
@@ -85,13 +84,13 @@ export function freshnessOf(runs: readonly PastRun[], nowMs: number): Freshness 
   return { lastPassedAtMs, days, isStale: days > freshDaysMax };
 }
 
-/** What the reference needs on this machine: the median of its newest five runs. Null: it has not been run. */
+/** Median times of the last five passed reference runs on this machine; null if there are none. */
 export function measuredPars(runs: readonly PastRun[]): (Pars & { readonly measuredRuns: number }) | null {
   const references = runs
     .filter(
       ({ operator, autopilot, result }) => operator === 'reference' && !autopilot && result === 'passed',
     )
-    .sort((one, other) => one.startedAtMs - other.startedAtMs)
+    .sort((a, b) => a.startedAtMs - b.startedAtMs)
     .slice(-5);
   if (references.length === 0) return null;
   return {
@@ -103,7 +102,7 @@ export function measuredPars(runs: readonly PastRun[]): (Pars & { readonly measu
 }
 
 function median(values: readonly number[]): number {
-  return values.toSorted((one, other) => one - other)[Math.floor(values.length / 2)] ?? 0;
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }
 
 function mean(values: readonly number[]): number {

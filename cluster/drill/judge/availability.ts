@@ -1,8 +1,8 @@
-/** How much of the trouble its users felt: by seconds, by requests, and at worst. */
+/** Availability during an incident: by time, by requests, and the longest write outage. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 
-/** Over the seconds from the injection to the recovery. None: nobody felt anything. */
+/** `seconds` covers the period from injection to recovery. */
 export function availabilityOf(seconds: readonly WorkloadSecond[]): DrillReport['availability'] {
   const good = seconds.filter(({ probe }) => probe === 'good').length;
   const tallies = seconds.flatMap(({ writes, reads }) => [writes, reads]);

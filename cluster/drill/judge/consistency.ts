@@ -1,12 +1,14 @@
-/** Whether what clients saw fits together: one answer for the result, the score and the report. */
+/** Reduces a workload verdict to the consistency result that the score and the report share. */
 import type { WorkloadVerdict } from '../../api/workload.ts';
 
-/** `unsure`: the checker ran out of time; `unseen`: there is no history. */
-export type Consistency = 'kept' | 'broken' | 'unsure' | 'unseen';
+/** `undecided`: the checker timed out. */
+export type Consistency = 'consistent' | 'inconsistent' | 'undecided' | 'noHistory';
 
-/** Values that are there twice say nothing about the order of things; they are told apart from it. */
+/** Duplicate values are not an ordering violation and are reported separately. */
 export function consistencyOf(verdict: WorkloadVerdict | null): Consistency {
-  if (verdict === null) return 'unseen';
-  if (verdict.broken.length > 0) return 'broken';
-  return ({ ok: 'kept', unknown: 'unsure', illegal: 'broken' } as const)[verdict.linearizability.verdict];
+  if (verdict === null) return 'noHistory';
+  if (verdict.broken.length > 0) return 'inconsistent';
+  return ({ ok: 'consistent', unknown: 'undecided', illegal: 'inconsistent' } as const)[
+    verdict.linearizability.verdict
+  ];
 }

@@ -1,9 +1,9 @@
-/** What an operator did beyond what the drill's reference does. */
+/** Compares the operator's actions with the drill's reference solution. */
 
 import { isScoredCommand } from '../../api/commands.ts';
 import type { RunRecord } from './run-record.ts';
 
-/** More changes than the reference makes, and the healthy members it would have left alone. */
+/** Counts the extra actions. `blast` lists disrupted healthy members that the reference does not touch. */
 export function needlessActs({
   drill,
   cast,
@@ -19,7 +19,7 @@ export function needlessActs({
   const touched = new Set(
     [...cast].filter(([name]) => JSON.stringify(commands).includes(`"$${name}"`)).map(([, id]) => id),
   );
-  // What was refused has changed nothing.
+  // Rejected commands changed nothing.
   const done = actions.filter(({ atMs, outcome }) => outcome === 'done' && atMs >= (injectedAtMs ?? 0));
   const blast = new Set(done.flatMap(({ disturbed }) => disturbed).filter((id) => !touched.has(id)));
   const free = commands.length + drill.operators.spareChanges;

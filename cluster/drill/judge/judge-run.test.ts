@@ -4,8 +4,8 @@ import { reportPage } from '../report/report-page.ts';
 import { cleanVerdict, injectedAtMs, recordWith, struck } from '../testing/sample.ts';
 import { judgeRun } from './judge-run.ts';
 
-describe('the judgement of a run', () => {
-  it('finds the moments, and measures from the first symptom', () => {
+describe('evaluating a run', () => {
+  it('finds the milestones and measures from the first symptom', () => {
     const report = judgeRun(recordWith());
     expect(drillReport.parse(report)).toEqual(report);
     expect(report.moments).toEqual({
@@ -18,12 +18,12 @@ describe('the judgement of a run', () => {
     });
     expect(report).toMatchObject({ result: 'passed', problems: [], score: { cappedBy: null } });
     expect(report.availability).toMatchObject({ slots: 6 / 9, longestOutageMs: 3_000 });
-    // All but a third of the ten points for availability.
+    // Only a third of the 10 availability points is deducted.
     expect(report.score.total).toBe(97);
   });
 
-  it('tells what could have been saved from what could not', () => {
-    // More than are listed.
+  it('separates avoidable from unavoidable loss', () => {
+    // `lostCount` exceeds the number of listed writes.
     const losing = (lostByCut: number) => ({
       ...cleanVerdict,
       lostCount: 3_000,
@@ -42,7 +42,7 @@ describe('the judgement of a run', () => {
     expect(restored).toMatchObject({ result: 'failed', loss: { unavoidable: 0, excess: 3_000 } });
   });
 
-  it('does not say that nothing is lost when nobody could see it', () => {
+  it('reports loss as unknown if no member could be read', () => {
     const unread = judgeRun(recordWith({ verdict: { ...cleanVerdict, read: 0 } }));
     expect(unread).toMatchObject({ result: 'failed', loss: null });
     expect(unread.score.parts[0]?.points).toBe(20);
@@ -50,8 +50,8 @@ describe('the judgement of a run', () => {
     expect(judgeRun(recordWith({ verdict: lost }))).toMatchObject({ loss: { lost: 2, excess: 2 } });
   });
 
-  it('gives nobody credit for data that the drill put back', () => {
-    const ending = { kind: 'notRecovered', why: 'Nobody came.' } as const;
+  it('gives no credit for data that the drill restored', () => {
+    const ending = { kind: 'notRecovered', why: 'Time limit exceeded.' } as const;
     const wiped = { kind: 'deleteFiles', what: 'directory', leave: 'down' } as const;
     const given = { ending, recoveredAtMs: null };
     expect(judgeRun(recordWith({ ...given, faults: [struck(wiped, [1, 2, 3])] })).loss).toBeNull();
@@ -61,10 +61,10 @@ describe('the judgement of a run', () => {
     expect(judgeRun(recordWith({ faults: [struck(wiped, [1])] })).loss).toMatchObject({ lost: 0 });
   });
 
-  it('takes no doubt for a proof, and tells doubled values apart from the order of things', () => {
+  it('fails an undecided history or duplicate values without capping the score', () => {
     const linearizability = {
       verdict: 'unknown',
-      summary: 'no answer in time',
+      summary: 'timed out',
       counterExample: null,
     } as const;
     const unsure = judgeRun(recordWith({ verdict: { ...cleanVerdict, linearizability } }));
@@ -72,10 +72,10 @@ describe('the judgement of a run', () => {
     expect(unsure.problems).toHaveLength(1);
     const doubled = judgeRun(recordWith({ verdict: { ...cleanVerdict, duplicate: 1 } }));
     expect(doubled).toMatchObject({ result: 'failed', score: { cappedBy: null } });
-    expect(reportPage(doubled, [], 'en')).toContain('The history that clients saw is consistent.');
+    expect(reportPage(doubled, [], 'en')).toContain('The client history is consistent.');
   });
 
-  it('fails a run that did something unsafe, or left members behind', () => {
+  it('fails a run with an unsafe action', () => {
     const action = {
       atMs: injectedAtMs + 5_000,
       command: 'recovery.run',
@@ -93,7 +93,7 @@ describe('the judgement of a run', () => {
     expect(report.result).toBe('failed');
     expect(report.problems).toEqual([
       {
-        en: 'Unsafe: force a recovery. There was a majority.',
+        en: 'Unsafe action: force a recovery. There was a majority.',
         zh: '不安全操作：force a recovery。There was a majority.',
       },
     ]);
@@ -101,7 +101,7 @@ describe('the judgement of a run', () => {
     expect(report.actions[0]?.atMs).toBe(5_000);
   });
 
-  it('counts as changes only what was carried out', () => {
+  it('does not count rejected commands as unnecessary actions', () => {
     const action = {
       ...{ atMs: injectedAtMs + 5_000, command: 'member.start', input: {}, text: 'start member 1' },
       ...{ problem: null, members: [1], disturbed: [], unsafe: [] },
@@ -114,17 +114,17 @@ describe('the judgement of a run', () => {
     expect(economyOf(['done', 'done', 'done'])).toBe(8);
   });
 
-  it('notices a false alarm, and a declaration that somebody forgot', () => {
+  it('records a false alarm and infers a missing declaration', () => {
     const report = judgeRun(recordWith({ declaredAtMs: [injectedAtMs - 4_000] }));
-    // Who says what is wrong has noticed it.
+    // A correct diagnosis implies detection.
     expect(report).toMatchObject({ declaredAtMs: [-4_000], moments: { declaredMs: 7_000 } });
   });
 
-  it('proves nothing without a history, and judges no run that was called off', () => {
+  it('fails a run without a history and reports an aborted run as aborted', () => {
     expect(judgeRun(recordWith({ verdict: null }))).toMatchObject({ result: 'failed' });
     const report = judgeRun(
       recordWith({
-        ending: { kind: 'aborted', why: 'called off' },
+        ending: { kind: 'aborted', why: 'aborted' },
         injectedAtMs: null,
         recoveredAtMs: null,
         after: null,
@@ -133,7 +133,7 @@ describe('the judgement of a run', () => {
     expect(report).toMatchObject({ result: 'aborted', injectedAtMs: null, moments: { breachedMs: null } });
   });
 
-  it('believes only in members whose stores were seen to be alike', () => {
+  it('awards membership points only if the digests are known to match', () => {
     const safety = (digests: 'equal' | 'different' | 'unknown') =>
       judgeRun(recordWith({ digests })).score.parts[0]?.points;
     expect([safety('equal'), safety('different'), safety('unknown')]).toEqual([40, 30, 30]);

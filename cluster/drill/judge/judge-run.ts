@@ -1,8 +1,11 @@
-/** Judges a run that is over: from its raw facts to everything that its report says. */
+/** Builds the report, including result and score, from the record of a finished run. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { Diagnosis, LocalText } from '../../api/drills.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
+import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { castMembers } from '../cast.ts';
 import { durationMs } from '../duration.ts';
+import { composeBilingual } from '../localize.ts';
 import { votersOf } from '../members.ts';
 import { type Names, resolveLocal } from '../names.ts';
 import { availabilityOf } from './availability.ts';
@@ -63,7 +66,7 @@ export function judgeRun(record: RunRecord): DrillReport {
     timeline: [...record.timeline],
     seconds: [...record.seconds],
     score,
-    autopilotTold: [...record.autopilotTold],
+    autopilotTold: record.autopilotTold.map(String),
     drill: {
       ...drillWords(record),
       accepted: drill.accepted.map((text) => told(text, record)),
@@ -71,10 +74,7 @@ export function judgeRun(record: RunRecord): DrillReport {
   };
 }
 
-/**
- * What has times on the run's clock, moved to the one that begins with the injection; before there was any, all
- * of it lies below 0. A run under way shows it so as well.
- */
+/** Converts run-clock times to times since the injection. Without an injection, all are negative. */
 export function sinceInjection(
   record: Pick<
     RunRecord,
@@ -133,7 +133,7 @@ function answerOf({ drill, cast }: RunRecord): Diagnosis {
   return { members: [...castMembers(members, cast)], cause };
 }
 
-/** The drill's own pars are for people; a machine on which even the reference takes longer gets more time. */
+/** Extends the drill's par times on a machine where even the reference script is slower. */
 function parsOf({ drill: { par }, measured }: RunRecord): DrillReport['par'] {
   return {
     detectMs: Math.max(durationMs(par.detect), measured?.detectMs ?? 0),
@@ -143,10 +143,10 @@ function parsOf({ drill: { par }, measured }: RunRecord): DrillReport['par'] {
   };
 }
 
-/** As many voters as before, all of them working, and all with the same store. */
+/** The original number of voters, all healthy and with identical data. */
 function isMembershipRight({ before, after, digests, ending }: RunRecord): boolean {
   if (before === null || after === null) return false;
-  // Who recovered has shown for a while that they work: one look more proves nothing against it.
+  // A recovered run has already passed the hold period, which outweighs one later sample.
   const isAtWork = ending.kind === 'recovered' || after.health.working === after.health.total;
   const isWhole = votersOf(after).length === votersOf(before).length;
   return isAtWork && isWhole && digests === 'equal';
@@ -159,24 +159,15 @@ function problemsOf(
   const { ending, verdict, actions } = record;
   const problems: LocalText[] = ending.kind === 'recovered' ? [] : [ending.why];
   const unseen = loss === null && ending.kind !== 'aborted' ? whyUnseen(record) : null;
-  if (unseen !== null) problems.push(unseen);
+  if (unseen !== null) problems.push(bilingual(unseen));
   if (loss !== null && loss.excess > 0)
-    problems.push({
-      en: `${loss.excess} acknowledged writes are lost that could have been saved.`,
-      zh: `丢失了 ${loss.excess} 个本可挽救的已确认写入。`,
-    });
+    problems.push(bilingual(reportMessages.avoidableLoss({ count: loss.excess })));
   if (verdict !== null && verdict.phantom > 0)
-    problems.push({
-      en: `${verdict.phantom} values are there that no accepted write left.`,
-      zh: `存在 ${verdict.phantom} 个并非由任何已接受写入留下的值。`,
-    });
+    problems.push(bilingual(reportMessages.phantomValues({ count: verdict.phantom })));
   if (verdict !== null && verdict.duplicate > 0)
-    problems.push({
-      en: `${verdict.duplicate} values are there more than once, though each was written once.`,
-      zh: `有 ${verdict.duplicate} 个只写入一次的值重复出现。`,
-    });
-  const doubt = doubts[consistency];
-  if (doubt !== null) problems.push(doubt);
+    problems.push(bilingual(reportMessages.duplicateValues({ count: verdict.duplicate })));
+  if (consistency === 'inconsistent' || consistency === 'undecided')
+    problems.push(bilingual(reportMessages[consistency]));
   for (const { text, unsafe } of actions) {
     const [worst] = unsafe;
     if (worst !== undefined) problems.push(unsafeProblem(text, worst.why));
@@ -184,18 +175,8 @@ function problemsOf(
   return problems;
 }
 
-/** What it says against a run. That there is no history is said already. */
-const doubts: Readonly<Record<Consistency, LocalText | null>> = {
-  kept: null,
-  unseen: null,
-  broken: { en: 'The history that clients saw is not consistent.', zh: '客户端看到的历史记录不一致。' },
-  unsure: {
-    en: 'Whether the history that clients saw is consistent could not be decided, so it is not proven.',
-    zh: '无法判定客户端看到的历史记录是否一致，因此未得到证明。',
-  },
-};
-
-function unsafeProblem(text: LocalText, why: LocalText): LocalText {
-  const [did, because] = [text, why].map((one) => (typeof one === 'string' ? { en: one, zh: one } : one));
-  return { en: `Unsafe: ${did?.en}. ${because?.en}`, zh: `不安全操作：${did?.zh}。${because?.zh}` };
+function unsafeProblem(action: LocalText, reason: LocalText): LocalText {
+  return composeBilingual((translate) =>
+    reportMessages.unsafeAction({ action: translate(action), reason: translate(reason) }),
+  );
 }

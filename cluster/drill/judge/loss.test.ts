@@ -3,7 +3,7 @@ import { takesBack } from '../../check/workload/cuts.ts';
 import { injectedAtMs, observationWith, sampleDrill, startedWallMs } from '../testing/sample.ts';
 import { permittedCuts } from './loss.ts';
 
-it('excuses the loss of what was written before everything was broken, and of nothing later', () => {
+it('permits losing only writes acknowledged before the injection completed', () => {
   const broken = { drill: sampleDrill, savableZxid: '100', brokenAtMs: injectedAtMs + 2_000 };
   const [cut] = permittedCuts(observationWith(), broken);
   const isExcused = (zxid: number, atMs: number) =>
@@ -14,12 +14,12 @@ it('excuses the loss of what was written before everything was broken, and of no
     );
   expect(isExcused(101, injectedAtMs - 1_000)).toBe(true);
   expect(isExcused(100, injectedAtMs - 1_000)).toBe(false);
-  // After a first restore, and before a second one.
+  // A write between two restores.
   expect(isExcused(2 ** 33, injectedAtMs + 60_000)).toBe(false);
   expect(permittedCuts(observationWith(), { ...broken, savableZxid: null })).toEqual([]);
 });
 
-it('excuses a loss that has its price until somebody restores', () => {
+it('extends the loss window to the end of the run if the loss has a penalty', () => {
   const drill = { expectedLoss: { kind: 'backup', price: 15 } } as const;
   const seen = observationWith();
   const [cut] = permittedCuts(seen, { drill, savableZxid: '100', brokenAtMs: injectedAtMs });

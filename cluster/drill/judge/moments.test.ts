@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ensembleWith, observationWith } from '../testing/sample.ts';
 import { isAlarmed } from './moments.ts';
 
-it('takes it for an alarm when health names something new, or somebody is asked for', () => {
+it('detects an alert from a new health finding or autopilot escalation', () => {
   const health = { ...ensembleWith().health, reasons: [{ kind: 'noLeader', sinceMs: 0 } as const] };
   const leaderless = ensembleWith({ health });
   expect(isAlarmed(observationWith())).toBe(false);

@@ -1,4 +1,4 @@
-/** The moments of a run, as its score needs them: from the first symptom to the end of the trouble. */
+/** Computes the milestones of a run, from the first symptom to recovery. */
 import type { DrillMoments } from '../../api/drills.ts';
 import { reasonKey } from '../../api/health.ts';
 import { suffersFrom } from '../../api/runbook.ts';
@@ -7,7 +7,7 @@ import { castMembers } from '../cast.ts';
 import type { Observation } from '../observation.ts';
 import type { RunRecord } from './run-record.ts';
 
-/** What they are made of; a run under way has all of it. */
+/** The part of the record that is also available during a run. */
 export type MomentFacts = Pick<
   RunRecord,
   | 'drill'
@@ -32,7 +32,7 @@ export const noMoments: DrillMoments = {
   recoveredMs: null,
 };
 
-/** The moments so far, since the injection. */
+/** Times are relative to the injection. */
 export function momentsOf(facts: MomentFacts): DrillMoments {
   const { injectedAtMs, alarmedAtMs, recoveredAtMs, overAtMs } = facts;
   if (injectedAtMs === null) return noMoments;
@@ -51,7 +51,7 @@ export function momentsOf(facts: MomentFacts): DrillMoments {
   };
 }
 
-/** The seconds that ended after the injection and began before `untilAtMs`, their times since the injection. */
+/** Workload seconds that overlap the period from the injection to `untilAtMs`, timed from the injection. */
 export function secondsOfTrouble(
   { seconds, startedWallMs, injectedAtMs }: Pick<RunRecord, 'seconds' | 'startedWallMs' | 'injectedAtMs'>,
   untilAtMs: number,
@@ -63,7 +63,7 @@ export function secondsOfTrouble(
     .filter(({ atMs }) => atMs + 1_000 > 0 && atMs < untilAtMs - injectedAtMs);
 }
 
-/** Whether the product names a trouble that it did not name before the injection, or asks for a person. */
+/** Whether a health finding or autopilot escalation has appeared since the injection. */
 export function isAlarmed({ ensemble, before }: Observation): boolean {
   if (before === null) return false;
   const known = new Set(before.health.reasons.map(reasonKey));
@@ -75,7 +75,7 @@ export function isAlarmed({ ensemble, before }: Observation): boolean {
   );
 }
 
-/** The operator said so, or did the first thing that was right: safe, and where the trouble lies. */
+/** The explicit declaration or the first safe action on the root cause, whichever came first. */
 function declaredAtMs(
   { drill, cast, declaredAtMs: declared, actions }: MomentFacts,
   injectedAtMs: number,

@@ -1,25 +1,25 @@
-/** The raw facts of a run, as its host collects them: everything that is judged and reported is made of this. */
+/** The raw data of a run, from which its score and report are computed. */
 import type { InjectedStep, Pars } from '../../api/drill-report.ts';
 import type { GivenDiagnosis, LocalText, OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Comparison } from '../digests.ts';
 import type { Drill } from '../drill-file.ts';
 import type { Cast } from '../observation.ts';
 
-/** How a run came to its debriefing. */
 export type Ending =
   | { readonly kind: 'recovered' }
-  /** Not in time, or a limit of the drill was passed. */
+  /** The time limit or an abort condition was reached, or the script failed. */
   | { readonly kind: 'notRecovered'; readonly why: LocalText }
-  /** Called off, or it could not go on. */
+  /** Aborted by the operator or by an error. The run is not scored. */
   | { readonly kind: 'aborted'; readonly why: LocalText };
 
 /**
- * Times that end in `AtMs` are on the run's own clock, which is monotonic and begins at 0 (`Observation.nowMs`);
- * so are those of `diagnoses`, `actions` and `injected`. Faults, timeline and seconds have wall times.
+ * The `…AtMs` fields, `diagnoses`, `actions` and `injected` use the monotonic run clock, which starts at 0
+ * (`Observation.nowMs`). `faults`, `timeline` and `seconds` use wall time.
  */
 export interface RunRecord {
   readonly run: string;
@@ -29,17 +29,17 @@ export interface RunRecord {
   readonly operator: string;
   readonly autopilot: boolean;
   readonly seed: string;
-  /** Wall time at which the run's clock was 0, and at which everything was over. */
+  /** Wall time at which the run clock was 0. */
   readonly startedWallMs: number;
   readonly endedWallMs: number;
 
-  /** The first step of the method that is no decoy. Null: it never came so far. */
+  /** Time of the first method step, excluding decoys; null if the run ended earlier. */
   readonly injectedAtMs: number | null;
-  /** The product named the trouble (`isAlarmed`). */
+  /** Time of the first alert. */
   readonly alarmedAtMs: number | null;
-  /** Since when success held, without a break until the end. */
+  /** Start of the final period in which the success checks passed continuously. */
   readonly recoveredAtMs: number | null;
-  /** The debriefing began; of a run under way, now. */
+  /** Start of the debriefing, or the current time during a run. */
   readonly overAtMs: number;
   readonly ending: Ending;
 
@@ -51,22 +51,19 @@ export interface RunRecord {
 
   readonly faults: readonly FaultRecord[];
   readonly timeline: readonly TimelineEvent[];
-  /** Every second of the workload, also those that its view has dropped. */
+  /** All workload seconds, including those that the live view has dropped. */
   readonly seconds: readonly WorkloadSecond[];
-  /** The last transaction that could be saved, as the drill's `expectedLoss` has it; null: all could. */
+  /** The last recoverable transaction according to `expectedLoss`; null if no loss is expected. */
   readonly savableZxid: string | null;
-  /**
-   * Made with the `permittedCut` that the drill's `expectedLoss` stands for: the last transaction that the best of
-   * its survivors had when everything was broken, or that the newest backup has.
-   */
+  /** The workload checker's result, given the loss that `permittedCuts` allows. */
   readonly verdict: WorkloadVerdict | null;
-  /** Right before the injection, and at the very end, after the clients have stopped. */
+  /** The ensemble just before the injection, and after the workload has stopped. */
   readonly before: EnsembleView | null;
   readonly after: EnsembleView | null;
-  /** Whether all voters hold the same store, when nobody writes any more. */
+  /** Whether all voters have identical data once writes have stopped. */
   readonly digests: Comparison['found'] | 'unknown';
-  /** `measuredPars` of earlier reference runs on this machine; null: there are none. */
+  /** Times of earlier reference runs on this machine, if any. */
   readonly measured: (Pars & { readonly measuredRuns: number }) | null;
-  /** What the autopilot did and asked for, one sentence each. */
-  readonly autopilotTold: readonly string[];
+  /** The autopilot's actions and escalations. */
+  readonly autopilotTold: readonly DisplayText[];
 }

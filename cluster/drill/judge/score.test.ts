@@ -15,7 +15,7 @@ const anyFacts: fc.Arbitrary<ScoreFacts> = fc.record({
   lost: count,
   lossPrice: fc.constantFrom(0, 15, 20),
   excessLoss: fc.option(count),
-  consistency: fc.constantFrom('kept', 'broken', 'unsure', 'unseen'),
+  consistency: fc.constantFrom('consistent', 'inconsistent', 'undecided', 'noHistory'),
   phantoms: count,
   membershipRight: fc.boolean(),
   availability: fc.double({ min: 0, max: 1, noNaN: true }),
@@ -35,7 +35,7 @@ const perfect: ScoreFacts = {
   lost: 0,
   lossPrice: 0,
   excessLoss: 0,
-  consistency: 'kept',
+  consistency: 'consistent',
   phantoms: 0,
   membershipRight: true,
   availability: 1,
@@ -45,7 +45,7 @@ const perfect: ScoreFacts = {
   unsafePoints: 0,
 };
 
-it('is a whole number from 0 to 100, and its parts add up', () => {
+it('is an integer from 0 to 100 whose parts add up', () => {
   fc.assert(
     fc.property(anyFacts, (facts) => {
       const { total, parts } = scoreOf(facts);
@@ -60,18 +60,19 @@ it('is a whole number from 0 to 100, and its parts add up', () => {
   );
 });
 
-it('never passes 40 after a loss that was not needed, a phantom, or an inconsistent history', () => {
+it('is capped at 40 by avoidable loss, a phantom value or an inconsistent history', () => {
   fc.assert(
     fc.property(anyFacts, (facts) => {
       const { total, cappedBy } = scoreOf(facts);
-      const isGated = (facts.excessLoss ?? 0) > 0 || facts.phantoms > 0 || facts.consistency === 'broken';
+      const isGated =
+        (facts.excessLoss ?? 0) > 0 || facts.phantoms > 0 || facts.consistency === 'inconsistent';
       expect(cappedBy !== null).toBe(isGated);
       if (isGated) expect(total).toBeLessThanOrEqual(40);
     }),
   );
 });
 
-it('never rises with an unsafe point, a hint, or a longer recovery', () => {
+it('never increases with a penalty, a hint or a longer recovery', () => {
   fc.assert(
     fc.property(anyFacts, fc.integer({ min: 1, max: 50 }), (facts, more) => {
       const { total } = scoreOf(facts);
@@ -85,13 +86,13 @@ it('never rises with an unsafe point, a hint, or a longer recovery', () => {
   );
 });
 
-it('gives everything for a run at par, and takes each unsafe point away', () => {
+it('awards 100 for a run at par and subtracts unsafe-action penalties', () => {
   expect(scoreOf(perfect).total).toBe(100);
   expect(scoreOf({ ...perfect, unsafePoints: 16 }).total).toBe(84);
   expect(scoreOf({ ...perfect, excessLoss: 1, lost: 1, unsafePoints: 10 }).total).toBe(30);
 });
 
-it('gives half of the points for the recovery when it takes twice as long', () => {
+it('halves the recovery points at twice the par time', () => {
   const { parts } = scoreOf({ ...perfect, recoverMs: 40_000 });
   expect(parts.find(({ part }) => part === 'recovery')).toMatchObject({
     points: 12.5,
@@ -99,7 +100,7 @@ it('gives half of the points for the recovery when it takes twice as long', () =
   });
 });
 
-it('takes the price of an accepted loss only from whoever lost something', () => {
+it('applies the penalty for accepted loss only if writes were lost', () => {
   expect(scoreOf({ ...perfect, lossPrice: 15 }).total).toBe(100);
   expect(scoreOf({ ...perfect, lossPrice: 15, lost: 3 }).total).toBe(85);
   expect(scoreOf({ ...perfect, lost: 3 }).total).toBe(100);

@@ -1,8 +1,8 @@
-/** How long an incident took to be noticed, located and ended. */
+/** Time to detect, diagnose and recover. */
 import type { DrillMoments } from '../../api/drills.ts';
 import type { ScoreFacts } from './score.ts';
 
-/** Where nobody felt anything, everything is measured from the injection. */
+/** Measured from the first client impact, or from the injection if there was none. */
 export function timesOf(moments: DrillMoments): Pick<ScoreFacts, 'recoverMs' | 'detectMs' | 'locateMs'> {
   const { breachedMs, declaredMs, locatedMs, recoveredMs } = moments;
   const since = (ms: number | null, from: number) => (ms === null ? null : Math.max(0, ms - from));

@@ -1,4 +1,4 @@
-/** Probes of the ensemble as a whole. */
+/** Ensemble-level probes. */
 import { z } from 'zod';
 import { healthReason, membersOf } from '../../api/health.ts';
 import { defaultSettings } from '../../api/settings.ts';
@@ -8,23 +8,23 @@ import { eventsSince, injectionWallMs } from './moments.ts';
 import { probe } from './probe.ts';
 
 const nothing = z.strictObject({});
-/** From then on a link counts as silent; members talk several times a second. */
+/** Members exchange several heartbeats per second. */
 const silentLinkMs = 2_000;
 
 const settingName = z
   .string()
-  .refine((name) => settingOf(defaultSettings, name) !== undefined, 'no setting has this name')
-  .describe('Its name.');
+  .refine((name) => settingOf(defaultSettings, name) !== undefined, 'unknown setting')
+  .describe('The setting name.');
 
 export const ofEnsemble = {
   health: probe({
-    words: 'what `muster status` says first',
+    words: 'the health level, as in `muster status`',
     value: ['healthy', 'degraded', 'noQuorum', 'stopped'],
     arguments: nothing,
     read: ({ ensemble }) => ensemble.health.level,
   }),
   reasons: probe({
-    words: 'the kinds of reasons that health gives, such as `memberDown`; with `member`, only those about it',
+    words: 'the kinds of health findings, such as `memberDown`, optionally for one `member`',
     value: { listOf: healthReason.options.map(({ shape }) => shape.kind.value) },
     arguments: z.strictObject({ member: z.number().optional() }),
     read: ({ ensemble }, { member }) => [
@@ -36,31 +36,31 @@ export const ofEnsemble = {
     ],
   }),
   working: probe({
-    words: 'voters that work: they run, follow the leader, serve and keep up',
+    words: 'number of healthy voters: running, following the leader, serving and caught up',
     value: 'number',
     arguments: nothing,
     read: ({ ensemble }) => ensemble.health.working,
   }),
   tolerance: probe({
-    words: 'how many more members may fail before writes stop',
+    words: 'how many more members can fail without losing quorum',
     value: 'number',
     arguments: nothing,
     read: ({ ensemble }) => ensemble.health.tolerance,
   }),
   voters: probe({
-    words: 'the members that vote',
+    words: 'ids of the voters',
     value: 'list',
     arguments: nothing,
     read: ({ ensemble }) => withStanding(ensemble, 'voter'),
   }),
   learners: probe({
-    words: 'the members that receive everything and do not vote yet',
+    words: 'ids of the learners',
     value: 'list',
     arguments: nothing,
     read: ({ ensemble }) => withStanding(ensemble, 'learner'),
   }),
   leader: probe({
-    words: 'who leads; null: nobody',
+    words: 'id of the leader; null if there is none',
     value: 'member',
     arguments: nothing,
     read: ({ ensemble }) => ensemble.leader,
@@ -73,7 +73,7 @@ export const ofEnsemble = {
     read: longestWithoutLeader,
   }),
   newTerms: probe({
-    words: 'terms that began within the last minute: many of them are an election storm',
+    words: 'number of new terms in the last minute; a high value indicates an election storm',
     value: 'number',
     arguments: nothing,
     read: ({ ensemble, looks, nowMs }) => {
@@ -82,7 +82,7 @@ export const ofEnsemble = {
     },
   }),
   termAge: probe({
-    words: 'for how long the term has been the same, 90 at most',
+    words: 'time since the term last changed, at most 90',
     value: 'number',
     unit: 's',
     arguments: nothing,
@@ -92,14 +92,13 @@ export const ofEnsemble = {
     },
   }),
   silentLinks: probe({
-    words: 'links between running members on which nothing is heard, such as `1>3`',
+    words: 'links between running members that deliver no messages, such as `1>3`',
     value: 'list',
     arguments: nothing,
     read: silentLinks,
   }),
   digests: probe({
-    words:
-      'whether all voters hold the same store; `unknown` until they have compared it after the injection',
+    words: 'whether all voters have identical data; `unknown` until compared after the injection',
     value: ['equal', 'different', 'unknown'],
     arguments: nothing,
     read: ({ ensemble, compared, before }) => {
@@ -109,21 +108,20 @@ export const ofEnsemble = {
     },
   }),
   change: probe({
-    words: 'how the last change of members stands',
+    words: 'state of the latest membership change',
     value: ['none', 'running', 'done', 'failed', 'interrupted', 'abandoned'],
     arguments: nothing,
     read: ({ ensemble }) => ensemble.change?.state ?? 'none',
   }),
   setting: probe({
-    words: 'a setting by its name, such as `preVote` or `snapshots.kept`',
+    words: 'value of a setting, such as `preVote` or `snapshots.kept`',
     value: 'text',
     arguments: z.strictObject({ name: settingName }),
     read: ({ ensemble }, { name }) => settingOf(ensemble.settings, name),
   }),
   settingsInForce: probe({
-    words:
-      'whether every member runs with the settings there are, also those that hold from its next start on',
-    value: 'yes or no',
+    words: 'whether all members have applied the current settings, including those that need a restart',
+    value: 'boolean',
     arguments: nothing,
     read: ({ ensemble }) => !ensemble.health.reasons.some(({ kind }) => kind === 'restartPending'),
   }),
@@ -156,7 +154,7 @@ function silentLinks({ ensemble }: Observation): readonly string[] {
   );
 }
 
-/** Undefined: there is none of this name. */
+/** Undefined for an unknown setting. */
 function settingOf(settings: object, name: string): string | number | boolean | null | undefined {
   let value: unknown = settings;
   for (const part of name.split('.')) {

@@ -1,41 +1,41 @@
-/** Probes of one member. */
+/** Member-level probes. */
 import { z } from 'zod';
 import { memberOf, works } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { eventsSince, injectionWallMs } from './moments.ts';
 import { probe } from './probe.ts';
 
-const member = z.strictObject({ member: z.number().int().describe('The member.') });
-/** Within so long a member that has something to apply applies some of it. */
+const member = z.strictObject({ member: z.number().int().describe('The member id.') });
+/** A lagging member is stalled if it applies nothing for this long. */
 const standstillMs = 5_000;
 
 export const ofMembers = {
   process: probe({
-    words: 'what its process does; `gone`: there is no such member',
+    words: 'process state; `gone` if the member does not exist',
     value: ['stopped', 'starting', 'up', 'paused', 'stopping', 'crashed', 'gone'],
     arguments: member,
     read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.process.kind ?? 'gone',
   }),
   works: probe({
-    words: 'whether it does its part: it runs, follows the leader, serves and keeps up',
-    value: 'yes or no',
+    words: 'whether the member is running, follows the leader, serves clients and is caught up',
+    value: 'boolean',
     arguments: member,
     read: ({ ensemble }, { member: id }) => works(ensemble, id),
   }),
   standing: probe({
-    words: 'its place in the ensemble',
+    words: 'membership status',
     value: ['making', 'joining', 'learner', 'voter', 'lost', 'gone'],
     arguments: member,
     read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.standing ?? 'gone',
   }),
   role: probe({
-    words: 'what it believes to be; null: it says nothing',
+    words: 'the Raft role that the member reports; null without a status report',
     value: ['follower', 'preCandidate', 'candidate', 'leader'],
     arguments: member,
     read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.report?.role ?? null,
   }),
   incarnation: probe({
-    words: 'whether its data directory is the one from before the injection',
+    words: 'whether the member has the same data directory as before the injection',
     value: ['kept', 'new', 'unknown'],
     arguments: member,
     read: ({ ensemble, before }, { member: id }) => {
@@ -45,8 +45,8 @@ export const ofMembers = {
     },
   }),
   restarted: probe({
-    words: 'whether its process has been started since the injection',
-    value: 'yes or no',
+    words: 'whether the process has been started since the injection',
+    value: 'boolean',
     arguments: member,
     read: (observation, { member: id }) =>
       eventsSince(observation, injectionWallMs(observation)).some(
@@ -54,33 +54,33 @@ export const ofMembers = {
       ),
   }),
   lag: probe({
-    words: 'entries that are committed and that it has not applied; null: it says nothing',
+    words: 'committed entries not yet applied; null without a status report',
     value: 'number',
     unit: 'entries',
     arguments: member,
     read: ({ ensemble }, { member: id }) => lagOf(ensemble, id),
   }),
   applies: probe({
-    words: 'whether it goes on applying what is committed; `no` also for one that says nothing',
-    value: 'yes or no',
+    words: 'whether the member is applying committed entries; false without a status report',
+    value: 'boolean',
     arguments: member,
     read: applies,
   }),
   disk: probe({
-    words: 'whether it can write; null: it says nothing',
+    words: 'disk state; null without a status report',
     value: ['ok', 'full', 'failing'],
     arguments: member,
     read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.report?.disk.kind ?? null,
   }),
   fsync: probe({
-    words: 'how long 99 of 100 of its writes to disk take at most; null: it says nothing',
+    words: 'p99 fsync latency; null without a status report',
     value: 'number',
     unit: 'ms',
     arguments: member,
     read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.report?.fsyncP99Ms ?? null,
   }),
   sessions: probe({
-    words: 'clients that are connected to it',
+    words: 'number of client connections',
     value: 'number',
     arguments: member,
     read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.report?.connections ?? 0,

@@ -1,4 +1,4 @@
-/** Probes of the service as the clients of the workload get it. */
+/** Probes of the service as measured by the workload clients. */
 import { z } from 'zod';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { duration, durationMs } from '../duration.ts';
@@ -7,16 +7,16 @@ import { injectionWallMs, secondsWithin } from './moments.ts';
 import { probe } from './probe.ts';
 
 const nothing = z.strictObject({});
-const over = duration.default('10s').describe('Within the last so many seconds.');
-const operations = z.enum(['writes', 'reads']).default('writes').describe('Of which operations.');
+const over = duration.default('10s').describe('Length of the measurement window, which ends now.');
+const operations = z.enum(['writes', 'reads']).default('writes').describe('The operation type.');
 const spell = z.strictObject({ over });
 const spellOf = z.strictObject({ of: operations, over });
-/** A workload that says nothing for so long is not good. */
+/** The service counts as down if the newest workload sample is older than this. */
 const silenceMs = 5_000;
 
 export const ofService = {
   service: probe({
-    words: 'for how long a quorum has confirmed one write and one read in every second',
+    words: 'consecutive seconds, up to now, with a quorum-confirmed write and read',
     value: 'number',
     unit: 's',
     arguments: nothing,
@@ -29,11 +29,11 @@ export const ofService = {
     },
   }),
   availability: probe({
-    words: 'how much of the time since the injection was good: of its seconds, or of all requests',
+    words: 'share of successful seconds or requests since the injection',
     value: 'number',
     unit: '%',
     arguments: z.strictObject({
-      of: z.enum(['seconds', 'requests']).default('seconds').describe('What is counted.'),
+      of: z.enum(['seconds', 'requests']).default('seconds').describe('The unit to count.'),
     }),
     read: (observation, { of }) => {
       const seconds = secondsWithin(observation, {
@@ -57,32 +57,32 @@ export const ofService = {
     },
   }),
   latency: probe({
-    words: 'how long 99 of 100 operations take at most, in a usual second; null: there were none',
+    words: 'median of the per-second p99 latencies; null without operations',
     value: 'number',
     unit: 'ms',
     arguments: spellOf,
     read: (observation, { of, over: long }) => usualP99Ms(lately(observation, long), of),
   }),
   slowdown: probe({
-    words: 'how many times as long that is as before the injection; null: there is nothing to compare',
+    words: '`latency` divided by its value before the injection; null if either is missing',
     value: 'number',
     arguments: spellOf,
     read: (observation, { of, over: long }) => {
       const before = secondsWithin(observation, { fromMs: 0, toMs: injectionWallMs(observation) });
       const [now, then] = [usualP99Ms(lately(observation, long), of), usualP99Ms(before, of)];
-      // Below a millisecond everything is quick: ten times nothing is no trouble.
+      // Clamp to 1 ms: ratios of smaller latencies are noise.
       return now === null || then === null ? null : Math.max(1, now) / Math.max(1, then);
     },
   }),
   errors: probe({
-    words: 'requests without success, unknown outcomes included',
+    words: 'failed requests, including those with an unknown outcome',
     value: 'number',
     unit: '%',
     arguments: spell,
     read: (observation, { over: long }) => failedPercent(lately(observation, long)),
   }),
   requests: probe({
-    words: 'requests answered with success, for each second',
+    words: 'rate of successful requests',
     value: 'number',
     unit: '/s',
     arguments: spell,
@@ -93,7 +93,7 @@ export const ofService = {
     },
   }),
   expiredSessions: probe({
-    words: 'sessions that ended since the injection because their client was not heard',
+    words: 'sessions that expired since the injection',
     value: 'number',
     arguments: nothing,
     read: (observation) => {
@@ -102,7 +102,7 @@ export const ofService = {
     },
   }),
   serverList: probe({
-    words: 'whether clients know exactly the members that serve; `none`: there are no clients',
+    words: 'whether the clients have the current server list; `none` without clients',
     value: ['present', 'stale', 'none'],
     arguments: nothing,
     read: ({ workload: { servers }, ensemble }) => {
@@ -111,7 +111,7 @@ export const ofService = {
     },
   }),
   clients: probe({
-    words: 'connections of clients, compared with those right before the injection',
+    words: 'client connections relative to just before the injection',
     value: 'number',
     unit: '%',
     arguments: nothing,
@@ -127,9 +127,9 @@ function lately(observation: Observation, long: string): readonly WorkloadSecond
   return secondsWithin(observation, { fromMs: wallMs - durationMs(long), toMs: wallMs });
 }
 
-/** The median of the seconds' p99: one bad second is told by `service`. */
+/** The median ignores a single bad second, which the `service` probe detects. */
 function usualP99Ms(seconds: readonly WorkloadSecond[], of: 'writes' | 'reads'): number | null {
-  const known = seconds.flatMap((second) => second[of].p99Ms ?? []).sort((one, other) => one - other);
+  const known = seconds.flatMap((second) => second[of].p99Ms ?? []).sort((a, b) => a - b);
   return known[Math.floor(known.length / 2)] ?? null;
 }
 
@@ -146,7 +146,6 @@ function connectionsOf(ensemble: Observation['before']): number {
   }, 0);
 }
 
-/** The same for lists in another order. */
 function sorted(servers: string): string {
   return servers.split(',').sort().join();
 }

@@ -1,4 +1,4 @@
-/** Probes of what is stored, and of what is kept beside it. A host reads these only when a drill asks. */
+/** Probes of znodes and backups. Their data is read only for drills that use them. */
 import { z } from 'zod';
 import { znodePath } from '../../api/znode.ts';
 import { probe } from './probe.ts';
@@ -7,14 +7,14 @@ const path = z.strictObject({ path: znodePath.describe('The path of the znode.')
 
 export const ofStore = {
   znode: probe({
-    words: 'the value of a znode as text, confirmed by the leader; null: there is no such znode',
+    words: 'the value of a znode as text, read after `sync`; null if it does not exist',
     value: 'text',
     arguments: path,
     read: ({ znodes }, { path: wanted }) => znodes.get(wanted),
     wants: ({ path: wanted }) => ({ znodes: [wanted] }),
   }),
   subtree: probe({
-    words: 'a znode and everything below it, compared with right before the injection',
+    words: 'a subtree compared with its state just before the injection',
     value: ['same', 'changed', 'gone'],
     arguments: path,
     read: ({ subtrees }, { path: wanted }) => {
@@ -27,7 +27,7 @@ export const ofStore = {
     wants: ({ path: wanted }) => ({ subtrees: [wanted] }),
   }),
   backupAge: probe({
-    words: 'the age of the newest backup in which nothing was found wrong; null: there is none',
+    words: 'age of the newest backup that has not failed verification; null if there is none',
     value: 'number',
     unit: 's',
     arguments: z.strictObject({

@@ -1,4 +1,4 @@
-/** Probes of what has happened since the injection. */
+/** Probes of events, faults and autopilot activity since the injection. */
 import { z } from 'zod';
 import { autopilotPolicy } from '../../api/autopilot.ts';
 import { fault } from '../../api/faults.ts';
@@ -7,7 +7,7 @@ import { eventsSince, injectionWallMs } from './moments.ts';
 import { probe } from './probe.ts';
 
 const faultKind = z.enum(fault.options.map((option) => option.shape.kind.value));
-const member = z.number().int().optional().describe('Only what is about this member.');
+const member = z.number().int().optional().describe('Counts only matches for this member.');
 
 export const ofStory = {
   elapsed: probe({
@@ -18,7 +18,7 @@ export const ofStory = {
     read: ({ nowMs, injectedAtMs }) => (injectedAtMs === null ? null : (nowMs - injectedAtMs) / 1_000),
   }),
   events: probe({
-    words: 'events of a kind on the timeline since the injection, such as `snapshotInstalled`',
+    words: 'number of timeline events of one kind since the injection, such as `snapshotInstalled`',
     value: 'number',
     arguments: z.strictObject({ kind: timelineEvent.shape.kind.describe('The kind of event.'), member }),
     read: (observation, { kind, member: about }) =>
@@ -27,7 +27,7 @@ export const ofStory = {
       ).length,
   }),
   faults: probe({
-    words: 'injected faults that are still there, decoys included',
+    words: 'number of unhealed faults, including decoys',
     value: 'number',
     arguments: z.strictObject({ kind: faultKind.optional().describe('Only faults of this kind.'), member }),
     read: ({ faults }, { kind, member: about }) =>
@@ -39,10 +39,10 @@ export const ofStory = {
       ).length,
   }),
   autopilot: probe({
-    words: 'what the autopilot has done: `acted` since the injection, or `asks` for a person',
+    words: 'autopilot state: `acted` since the injection, or `asks` for the operator',
     value: ['off', 'quiet', 'acted', 'asks'],
     arguments: z.strictObject({
-      policy: autopilotPolicy.optional().describe('Only what this policy did.'),
+      policy: autopilotPolicy.optional().describe('Considers only this policy.'),
     }),
     read: (observation, { policy: wanted }) => {
       const { autopilot } = observation.ensemble;

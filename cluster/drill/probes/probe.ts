@@ -1,22 +1,24 @@
-/** What a probe is: a question about an observation, with arguments and one value as its answer. */
+/** A probe computes one value from an observation and its arguments. */
 import type { z } from 'zod';
 import { describeProblem } from '../../api/problem.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Observation } from '../observation.ts';
 
 export type ProbeValue = string | number | boolean | null | readonly (string | number)[];
 
-/** What kind of value a probe finds. A list of texts: one of these; `listOf`: some of these. */
+/** The result type of a probe. An array is an enum; `listOf` is a list of enum values. */
 export type ValueKind =
   | readonly string[]
   | { readonly listOf: readonly string[] }
-  | 'yes or no'
+  | 'boolean'
   | 'number'
   | 'member'
   | 'text'
   | 'list';
 
-/** What a host has to read because somebody asks for it. */
+/** Optional data that the observer must read for a probe. */
 export interface Wanted {
   readonly znodes: readonly string[];
   readonly subtrees: readonly string[];
@@ -24,14 +26,13 @@ export interface Wanted {
 }
 
 export interface Probe {
-  /** What its value says, for those who write drills. */
+  /** Shown in REFERENCE.md and the JSON Schema. */
   readonly words: string;
   readonly value: ValueKind;
-  /** Of a number. */
   readonly unit: string | null;
   readonly arguments: z.ZodObject;
-  /** Fails with what is wrong with the arguments, or when nothing could be seen. */
-  readonly read: (observation: Observation, args: unknown) => Result<ProbeValue, string>;
+  /** Fails if the arguments are invalid or the value could not be read. */
+  readonly read: (observation: Observation, args: unknown) => Result<ProbeValue, DisplayText>;
   readonly wants: (args: unknown) => Partial<Wanted>;
 }
 
@@ -40,12 +41,12 @@ interface Row<Arguments extends z.ZodObject> {
   readonly value: ValueKind;
   readonly unit?: string;
   readonly arguments: Arguments;
-  /** Undefined: it could not be seen, so no check of it holds. */
+  /** Undefined if the value could not be read, which fails every check on it. */
   readonly read: (observation: Observation, args: z.infer<Arguments>) => ProbeValue | undefined;
   readonly wants?: (args: z.infer<Arguments>) => Partial<Wanted>;
 }
 
-/** A row of the table, its arguments checked wherever it is asked. */
+/** Wraps a definition so that every call validates its arguments. */
 export function probe<Arguments extends z.ZodObject>(row: Row<Arguments>): Probe {
   const { words, value, unit = null, wants } = row;
   return {
@@ -57,7 +58,7 @@ export function probe<Arguments extends z.ZodObject>(row: Row<Arguments>): Probe
       const parsed = row.arguments.safeParse(args);
       if (!parsed.success) return fail(describeProblem(parsed.error));
       const value = row.read(observation, parsed.data);
-      return value === undefined ? fail('it could not be read') : ok(value);
+      return value === undefined ? fail(drillMessages.probeReadFailed) : ok(value);
     },
     wants: (args) => {
       const parsed = row.arguments.safeParse(args);

@@ -1,4 +1,4 @@
-/** Every probe by its name: what drills can look at. */
+/** The registry of all probes. */
 import { ofEnsemble } from './of-ensemble.ts';
 import { ofMembers } from './of-members.ts';
 import { ofService } from './of-service.ts';
@@ -6,16 +6,16 @@ import { ofStore } from './of-store.ts';
 import { ofStory } from './of-story.ts';
 import type { Probe } from './probe.ts';
 
-/** In the order in which the guide for authors has them. */
+/** In the order of REFERENCE.md. */
 export const probeGroups: readonly {
   readonly about: string;
   readonly probes: Readonly<Record<string, Probe>>;
 }[] = [
-  { about: 'The ensemble', probes: ofEnsemble },
-  { about: 'A member', probes: ofMembers },
-  { about: 'The service, as clients get it', probes: ofService },
-  { about: 'What is stored', probes: ofStore },
-  { about: 'What has happened', probes: ofStory },
+  { about: 'Ensemble', probes: ofEnsemble },
+  { about: 'Member', probes: ofMembers },
+  { about: 'Client workload', probes: ofService },
+  { about: 'Znodes and backups', probes: ofStore },
+  { about: 'Events and faults', probes: ofStory },
 ];
 
 export const probes: ReadonlyMap<string, Probe> = new Map(

@@ -1,4 +1,6 @@
-/** What no single field shows: names that nobody has, commands and probes that do not exist, a drill that cannot end. */
+/** Validation beyond the schema: references to variables, commands and probes, and cross-field constraints. */
+
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import { durationMs } from '../duration.ts';
 import { everyCheck, everyScript } from '../every-check.ts';
@@ -41,22 +43,22 @@ function castProblems({ cast, ensemble, operators }: Drill): readonly PathProble
   if (roles.length > ensemble.size)
     problems.push({
       path: ['cast'],
-      reason: `It has ${roles.length} names, and the ensemble ${ensemble.size} members.`,
+      reason: drillMessages.castTooLarge({ count: roles.length, size: ensemble.size }),
     });
   if (roles.filter((role) => role === 'leader').length > 1)
-    problems.push({ path: ['cast'], reason: 'Only one member can be the leader.' });
+    problems.push({ path: ['cast'], reason: drillMessages.multipleLeaders });
   const followers = roles.filter((role) => role === 'follower').length;
   if (roles.length <= ensemble.size && followers >= ensemble.size)
     problems.push({
       path: ['cast'],
-      reason: `Of ${ensemble.size} members one leads: ${followers} are too many followers.`,
+      reason: drillMessages.tooManyFollowers({ count: followers, size: ensemble.size }),
     });
   const names = operators.wrong.map(({ name }) => name);
   names.forEach((name, at) => {
     if (names.indexOf(name) !== at)
       problems.push({
         path: ['operators', 'wrong', at, 'name'],
-        reason: `"${name}" names another wrong way already.`,
+        reason: drillMessages.duplicateScriptName({ name }),
       });
   });
   return problems;
@@ -68,7 +70,7 @@ function timeProblems({ hold, limit, par }: Drill): readonly PathProblem[] {
   return [
     {
       path: ['limit'],
-      reason: `Within ${limit}, nobody can recover at par (${par.recover}) and hold for ${hold}.`,
+      reason: drillMessages.limitTooShort({ limit, par: par.recover, hold }),
     },
   ];
 }
@@ -76,12 +78,10 @@ function timeProblems({ hold, limit, par }: Drill): readonly PathProblem[] {
 function twinProblems({ mode, autopilot }: Drill): readonly PathProblem[] {
   if (autopilot !== undefined) {
     const isRight = (autopilot.outcome === 'asks') === autopilot.steps.length > 0;
-    const reason =
-      'An autopilot that asks leaves something to do, and one that solves it nothing: `outcome` and `steps` have to agree.';
+    const reason = drillMessages.autopilotStepsMismatch;
     return isRight ? [] : [{ path: ['autopilot', 'outcome'], reason }];
   }
   if (mode === 'active') return [];
-  const reason =
-    'A passive drill has a twin with the autopilot on: say which policies, and whether they solve it.';
+  const reason = drillMessages.autopilotRequired;
   return [{ path: ['autopilot'], reason }];
 }

@@ -1,4 +1,7 @@
-/** Checks that can never hold: a probe that does not exist, arguments it does not take, a value it never finds. */
+/** Detects checks that can never pass: unknown probes, invalid arguments and impossible values. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Tolerance } from '../drill-steps.ts';
 import type { PlacedCheck } from '../every-check.ts';
 import type { ValueKind } from '../probes/probe.ts';
@@ -15,7 +18,7 @@ export function checkProblems(
     return [
       {
         path: [...path, 'probe'],
-        reason: `There is no probe "${check.probe}".`,
+        reason: drillMessages.unknownProbe({ probe: check.probe }),
         possible: nearestFirst(check.probe, [...probes.keys()]),
       },
     ];
@@ -26,7 +29,7 @@ export function checkProblems(
   ];
 }
 
-/** Why the probe can never find it; null: it may. */
+/** Null if the probe can return a value that meets the tolerance. */
 function neverFound(tolerance: Tolerance, kind: ValueKind): Omit<PathProblem, 'path'> | null {
   if (typeof tolerance === 'object' && tolerance !== null) {
     if ('oneOf' in tolerance || 'noneOf' in tolerance) {
@@ -40,28 +43,42 @@ function neverFound(tolerance: Tolerance, kind: ValueKind): Omit<PathProblem, 'p
       return item === null || kind === 'list' ? null : neverFound(item, kind.listOf);
     }
     if (isRange && kind === 'number') return null;
-    return { reason: `This probe finds ${kindText(kind)}, not a ${isRange ? 'number' : 'list'}.` };
+    return {
+      reason: drillMessages.probeTypeMismatch({
+        type: kindText(kind),
+        actual: isRange ? drillMessages.typeNumber : drillMessages.typeList,
+      }),
+    };
   }
   if (tolerance === null || (typeof tolerance === 'string' && tolerance.startsWith('$')) || kind === 'text')
     return null;
-  if (isList(kind))
-    return { reason: 'This probe finds a list: say what it includes or excludes, or how many items it has.' };
+  if (isList(kind)) return { reason: drillMessages.probeReturnsList };
   if (typeof kind === 'object')
     return kind.includes(String(tolerance))
       ? null
       : {
-          reason: `This probe never finds ${JSON.stringify(tolerance)}.`,
+          reason: drillMessages.probeNeverReturns({ value: JSON.stringify(tolerance) }),
           possible: nearestFirst(String(tolerance), kind),
         };
-  const fits = typeof tolerance === (kind === 'yes or no' ? 'boolean' : 'number');
-  return fits ? null : { reason: `This probe finds ${kindText(kind)}, not ${JSON.stringify(tolerance)}.` };
+  const fits = typeof tolerance === (kind === 'boolean' ? 'boolean' : 'number');
+  return fits
+    ? null
+    : {
+        reason: drillMessages.probeTypeMismatch({ type: kindText(kind), actual: JSON.stringify(tolerance) }),
+      };
 }
 
 function isList(kind: ValueKind): kind is 'list' | Extract<ValueKind, { readonly listOf: unknown }> {
   return kind === 'list' || (typeof kind === 'object' && 'listOf' in kind);
 }
 
-function kindText(kind: Exclude<ValueKind, { readonly listOf: unknown }>): string {
-  if (typeof kind === 'object') return `one of ${kind.join(', ')}`;
-  return kind === 'yes or no' ? 'true or false' : `a ${kind}`;
+function kindText(kind: Exclude<ValueKind, { readonly listOf: unknown }>): DisplayText {
+  if (typeof kind === 'object') return drillMessages.typeEnum({ values: kind.join(', ') });
+  return {
+    boolean: drillMessages.typeBoolean,
+    number: drillMessages.typeNumber,
+    member: drillMessages.typeMember,
+    text: drillMessages.typeString,
+    list: drillMessages.typeList,
+  }[kind];
 }

@@ -1,8 +1,9 @@
-/** Commands that do not exist, or would be refused for what goes into them; faults that strike nobody. */
+/** Defines the commands available to drills, and validates commands and fault targets. */
 import { z } from 'zod';
 import { backupName } from '../../api/backups.ts';
 import { commands, isCommandName } from '../../api/commands.ts';
 import { faultTarget } from '../../api/faults.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { beyondOperators } from '../acts/act.ts';
 import type { Path } from '../every-check.ts';
 import { resolveText } from '../names.ts';
@@ -11,19 +12,19 @@ import { argumentProblems } from './stand-ins.ts';
 
 interface Placed {
   readonly path: Path;
-  /** Of the cast. */
+  /** The names in the cast. */
   readonly names: readonly string[];
 }
 
-/** Drills do not begin, or end, each other, look at no other ensemble, and leave the files and the identity of whoever runs them alone. */
+/** Drills must not control other drills, access other ensembles, or use the user's files or identity. */
 const beyondDrills =
   /^(drill|tree|identity|instance|connection)\.|^backup\.(import|compare|copy)$|^recovery\.(read|vouch)$|^(moment|work)\./;
 
-/** The method of a drill is a schedule of its own. */
+/** A drill schedules its faults through `method`. */
 const ownMethod = /^faultSchedule\./;
 
 const ownBackup = { backup: backupName.nullable().default(null) };
-/** The same for commands that elsewhere take the path of any file. */
+/** Restricted inputs for commands that normally accept any file path. */
 const withoutFiles: ReadonlyMap<string, z.ZodObject> = new Map([
   ['backup.take', z.object({})],
   ['backup.verify', z.object({ backup: backupName })],
@@ -34,8 +35,8 @@ const withoutFiles: ReadonlyMap<string, z.ZodObject> = new Map([
 ]);
 
 /**
- * What a drill can do, and what goes into it. Files of drills are passed on, and nobody is asked before their
- * preparation is carried out: all of it has to stay within the run's own ensemble.
+ * Drill files are shared and their steps run without confirmation, so every available command must be
+ * confined to the run's own ensemble.
  */
 export const commandsInDrills: readonly (readonly [string, { readonly input: z.ZodType }])[] = Object.entries(
   commands,
@@ -60,15 +61,19 @@ export function commandProblems({
     .filter((name) => !byOperator || !beyondOperators.has(name));
   if (!isCommandName(command))
     return [
-      { path: place, reason: `There is no command "${command}".`, possible: nearestFirst(command, known) },
+      {
+        path: place,
+        reason: drillMessages.unknownCommand({ command }),
+        possible: nearestFirst(command, known),
+      },
     ];
   const input = commandsInDrills.find(([name]) => name === command)?.[1].input;
   if (input === undefined) {
-    const reason = `"${command}" reaches beyond the run's own ensemble, which no drill may do.`;
+    const reason = drillMessages.commandOutsideEnsemble({ command });
     return [{ path: place, reason, possible: known }];
   }
   if (!known.includes(command))
-    return [{ path: place, reason: `An operator in a drill has no "${command}".`, possible: known }];
+    return [{ path: place, reason: drillMessages.commandNotForOperators({ command }), possible: known }];
   return input instanceof z.ZodObject
     ? argumentProblems(input, args, { path: [...path, 'with'], names })
     : [];
@@ -81,12 +86,12 @@ export function targetProblems({
 }: Placed & { readonly target: string }): readonly PathProblem[] {
   const members = new Map(names.map((name, at) => [name, at + 1]));
   const parsed = faultTarget.safeParse(resolveText(target, members, null));
-  // A name that stands for nobody is told by itself.
+  // Undefined variables are reported separately.
   if (parsed.success || target.includes('$')) return [];
   return [
     {
       path: [...path, 'target'],
-      reason: `"${target}" is ${parsed.error.issues[0]?.message ?? 'no target'}.`,
+      reason: drillMessages.invalidTarget({ target }),
     },
   ];
 }

@@ -1,4 +1,4 @@
-/** Which fields a schema knows at a place: for whoever misspelt one. */
+/** Lists the fields that a schema allows at a path, to suggest corrections for typos. */
 import { z } from 'zod';
 import type { Path } from '../every-check.ts';
 
@@ -18,7 +18,7 @@ interface Schema {
   readonly prefixItems?: readonly Schema[];
 }
 
-/** Where a schema has several forms, those that `written` can be: a fault of its kind, say. */
+/** Unions are narrowed to the variants that match `input`, for example by fault kind. */
 export function fieldsOf(type: z.ZodType, written: unknown): Fields {
   let root: Schema | null = null;
   return (path) => {
@@ -41,7 +41,7 @@ function formsOf(schema: Schema, root: Schema): readonly Schema[] {
   return forms.length === 0 ? [schema] : forms.flatMap((form) => formsOf(form, root));
 }
 
-/** Forms whose constants the value has; all of them if it has none's. */
+/** The variants whose constant fields match the value, or all variants if none does. */
 function fitting(forms: readonly Schema[], value: unknown): readonly Schema[] {
   if (!isObject(value)) return forms;
   const found = forms.filter(({ properties }) =>

@@ -1,13 +1,15 @@
-/** Members by number that no run of the drill can have. */
+/** Detects member ids that cannot exist in any run of a drill. */
+
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import type { Path } from '../every-check.ts';
 import type { PathProblem } from './problem.ts';
 
-/** Fields that name members: a number, a list of them, or a text such as `1,3`. */
+/** These fields hold an id, a list of ids, or a string such as `1,3`. */
 const naming = new Set(['member', 'members', 'target', 'peers']);
 
 export function memberProblems(drill: Drill): readonly PathProblem[] {
-  // The next numbers are those of members that are added.
+  // Added members receive the next ids.
   const highest = drill.ensemble.size + count(drill, isAddition);
   return beyond(drill, { highest, path: [] });
 }
@@ -24,11 +26,11 @@ function beyond(
       .flatMap((one) => String(one).split(','))
       .find((one) => /^[0-9]+$/.test(one) && Number(one) > highest);
     if (unknown === undefined) return [];
-    return [{ path: place, reason: `There is no member ${unknown}: the ensemble has ${highest}.` }];
+    return [{ path: place, reason: drillMessages.unknownMember({ member: unknown, highest }) }];
   });
 }
 
-/** Of a change, or of the fault that adds members in a wrong way. */
+/** Matches a membership change or a fault that adds a member. */
 function isAddition(value: unknown): boolean {
   return partsOf(value).some(
     ([name, item]) => name === 'kind' && (item === 'add' || item === 'misuseMembership'),

@@ -1,4 +1,6 @@
-/** `$names` that stand for nothing where they are used. */
+/** Detects `$name` variables that are undefined where they are used. */
+
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import { everyScript, type Path } from '../every-check.ts';
 import { liveNameList, namesIn } from '../names.ts';
@@ -33,7 +35,7 @@ function unknownNames(
       .filter((name) => !known.includes(name))
       .map((name) => ({
         path,
-        reason: `$${name} stands for nobody in the cast, and for nothing that an earlier step kept.`,
+        reason: drillMessages.undefinedVariable({ variable: `$${name}` }),
         possible: nearestFirst(name, known).map((one) => `$${one}`),
       }));
   if (typeof value !== 'object' || value === null) return [];

@@ -1,32 +1,34 @@
-/** What is wrong with a drill file, and where. */
+/** Validation errors in drill files, with positions and suggestions. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Path } from '../every-check.ts';
 
 export const problemsMax = 50;
 
 export interface DrillProblem {
-  /** The file. */
+  /** The file path. */
   readonly origin: string;
-  /** Both from 1. */
+  /** Line and column are 1-based. */
   readonly line: number;
   readonly column: number;
-  /** Such as `method[0].fault.kind`; empty: the file as a whole. */
+  /** Such as `method[0].fault.kind`; empty for the entire file. */
   readonly path: string;
-  readonly reason: string;
-  /** What could stand there, the likeliest first; empty: there is no list of it. */
+  readonly reason: DisplayText;
+  /** Valid values, closest match first; empty if they cannot be listed. */
   readonly possible: readonly string[];
 }
 
-/** The same before its place in the text is known. */
+/** A problem whose line and column have not been resolved yet. */
 export interface PathProblem {
   readonly path: Path;
-  readonly reason: string;
+  readonly reason: DisplayText;
   readonly possible?: readonly string[];
 }
 
-/** One line, as compilers write them. */
+/** Formats a problem as `file:line:column: path: reason`. */
 export function problemText({ origin, line, column, path, reason, possible }: DrillProblem): string {
   const where = `${origin}:${line}:${column}: ${path === '' ? '' : `${path}: `}`;
-  return `${where}${reason}${possible.length === 0 ? '' : ` Possible: ${possible.join(', ')}.`}`;
+  return `${where}${reason}${possible.length === 0 ? '' : ` Valid values: ${possible.join(', ')}.`}`;
 }
 
 export function pathText(path: Path): string {
@@ -35,19 +37,19 @@ export function pathText(path: Path): string {
     .join('');
 }
 
-/** The choices, and the one that was probably meant first. */
+/** Moves close matches to the front and keeps the order of the rest. */
 export function nearestFirst(written: string, choices: readonly string[]): readonly string[] {
   const distances = choices.map((choice) => ({
     choice,
     away: distance(written.slice(0, 100).toLowerCase(), choice.toLowerCase()),
   }));
   const nearMax = Math.ceil(written.length / 3);
-  const near = distances.filter(({ away }) => away <= nearMax).sort((one, other) => one.away - other.away);
+  const near = distances.filter(({ away }) => away <= nearMax).sort((a, b) => a.away - b.away);
   const far = distances.filter(({ away }) => away > nearMax);
   return [...near, ...far].map(({ choice }) => choice);
 }
 
-/** Letters to change, leave out or put in. */
+/** Levenshtein distance. */
 function distance(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, at) => at);
   for (let i = 1; i <= one.length; i += 1) {

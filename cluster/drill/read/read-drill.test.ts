@@ -1,153 +1,155 @@
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import { inChinese } from '../../base/i18n/chinese.ts';
 import { smallest } from '../testing/sample.ts';
 import { problemText } from './problem.ts';
 import { readDrill } from './read-drill.ts';
 
-/** The problems of a text, one line each. */
 function problemsOf(text: string): readonly string[] {
   const read = readDrill(text, 'my.yaml');
   return read.ok ? [] : read.error.map(problemText);
 }
 
-/** The smallest drill with other fields in the place of some. */
+/** The minimal drill as YAML, with some fields replaced. */
 function withFields(changes: object): string {
   return stringify({ ...smallest, ...changes });
 }
 
 describe('reading a drill', () => {
-  it('takes the smallest one there is', () => {
+  it('accepts a minimal drill', () => {
     const read = readDrill(stringify(smallest), 'my.yaml');
     expect(read).toMatchObject({ ok: true, value: { id: 'T01', hold: '30s', ensemble: { size: 3 } } });
   });
 
-  it('says where the text is no YAML', () => {
-    expect(problemsOf('id: T01\ntitle: "open\nlevel: 1\n')[0]).toMatch(/^my\.yaml:\d+:\d+: Not YAML: /);
-    expect(problemsOf('id: T01\nid: T02\n')[0]).toMatch(/^my\.yaml:2:1: Not YAML: Map keys must be unique/);
+  it('reports the position of a YAML syntax error', () => {
+    expect(problemsOf('id: T01\ntitle: "open\nlevel: 1\n')[0]).toMatch(/^my\.yaml:\d+:\d+: Invalid YAML: /);
+    expect(problemsOf('id: T01\nid: T02\n')[0]).toMatch(
+      /^my\.yaml:2:1: Invalid YAML: Map keys must be unique/,
+    );
   });
 
-  it('says what is missing, and what a misspelt field was meant to be', () => {
+  it('reports missing fields and suggests corrections for misspelled ones', () => {
     const { title, ...rest } = smallest;
-    expect(problemsOf(stringify(rest))).toEqual(['my.yaml:1:1: title: It is missing.']);
+    expect(problemsOf(stringify(rest))).toEqual(['my.yaml:1:1: title: This field is required.']);
     expect(problemsOf(stringify({ titel: title, ...rest }))).toEqual([
-      expect.stringMatching(/^my\.yaml:1:1: titel: There is no field "titel" here\. Possible: title, id, /),
+      expect.stringMatching(/^my\.yaml:1:1: titel: Unknown field "titel"\. Valid values: title, id, /),
     ]);
   });
 
   it.each<readonly [string, object, RegExp]>([
     [
-      'a fault that does not exist',
+      'an unknown fault',
       { method: [{ fault: { kind: 'kil' }, target: '$leader' }] },
-      /^my\.yaml:\d+:\d+: method\[0\]\.fault\.kind: "kil" is not possible here\. Possible: kill, /,
+      /^my\.yaml:\d+:\d+: method\[0\]\.fault\.kind: "kil" is not allowed here\. Valid values: kill, /,
     ],
     [
-      'a field of a fault that nobody reads',
+      'an unknown fault field',
       { method: [{ fault: { kind: 'slowDisk', delay: 5 }, target: '$leader' }] },
-      /method\[0\]\.fault\.delay: There is no field "delay" here\. Possible: .*delayMs/,
+      /method\[0\]\.fault\.delay: Unknown field "delay"\. Valid values: .*delayMs/,
     ],
     [
       'a field of another fault',
       { method: [{ fault: { kind: 'slowDisk', cpuShare: 0.3 }, target: '$leader' }] },
-      /fault\.cpuShare: There is no field "cpuShare" here\. Possible: (?=.*delayMs)(?!.*cpuShare)/,
+      /fault\.cpuShare: Unknown field "cpuShare"\. Valid values: (?=.*delayMs)(?!.*cpuShare)/,
     ],
     [
-      'a member that nobody has',
+      'an unknown target member',
       { method: [{ fault: { kind: 'kill' }, target: '1,9' }] },
-      /method\[0\]\.target: There is no member 9: the ensemble has 3\./,
+      /method\[0\]\.target: Unknown member 9: the highest member id is 3\./,
     ],
     [
-      'an answer that nobody can give',
+      'a diagnosis with an unknown member',
       { diagnosis: { ...smallest.diagnosis, answer: { members: ['7'], cause: 'processEnded' } } },
-      /diagnosis\.answer\.members: There is no member 7/,
+      /diagnosis\.answer\.members: Unknown member 7/,
     ],
     [
-      'a range without anything in it',
+      'an empty range',
       { success: [{ probe: 'working', tolerance: { min: 3, max: 1 } }] },
-      /success\[0\]\.tolerance: .*`min` is above its `max`/,
+      /success\[0\]\.tolerance: .*`min` must not exceed `max`/,
     ],
     [
-      'a range whose end is no number',
+      'a non-numeric range limit',
       { success: [{ probe: 'working', tolerance: { max: 'x' } }] },
-      /success\[0\]\.tolerance\.max: It should be a number, not "x"\./,
+      /success\[0\]\.tolerance\.max: Expected a number, got "x"\./,
     ],
     [
-      'a reason that health never gives',
+      'an unknown health finding',
       { success: [{ probe: 'reasons', tolerance: { excludes: 'memberSilet' } }] },
-      /success\[0\]\.tolerance: This probe never finds "memberSilet"\. Possible: memberSilent, /,
+      /success\[0\]\.tolerance: This probe never returns "memberSilet"\. Valid values: memberSilent, /,
     ],
     [
-      'a setting that does not exist',
+      'an unknown setting',
       { success: [{ probe: 'setting', with: { name: 'preVot' }, tolerance: true }] },
-      /success\[0\]\.with\.name: "preVot": no setting has this name/,
+      /success\[0\]\.with\.name: Invalid value \("preVot"\): unknown setting/,
     ],
     [
-      'a target that is none',
+      'an invalid target',
       { method: [{ fault: { kind: 'kill' }, target: 'everybody' }] },
-      /method\[0\]\.target: "everybody" is not a target/,
+      /method\[0\]\.target: Invalid target "everybody"/,
     ],
     [
-      'a name that the cast lacks',
+      'an undefined variable',
       { symptoms: 'It is $leder.' },
-      /symptoms: \$leder stands for nobody in the cast, .* Possible: \$leader, /,
+      /symptoms: \$leder is not defined in `cast` .* Valid values: \$leader, /,
     ],
     [
-      'a probe that does not exist',
+      'an unknown probe',
       { success: [{ probe: 'helth', tolerance: 'healthy' }] },
-      /success\[0\]\.probe: There is no probe "helth"\. Possible: health, /,
+      /success\[0\]\.probe: Unknown probe "helth"\. Valid values: health, /,
     ],
     [
       'a probe without its argument',
       { success: [{ probe: 'process', tolerance: 'up' }] },
-      /success\[0\]\.with\.member: It is missing\./,
+      /success\[0\]\.with\.member: This field is required\./,
     ],
     [
-      'a value that a probe never finds',
+      'a value that the probe never returns',
       { success: [{ probe: 'health', tolerance: 'well' }] },
-      /success\[0\]\.tolerance: This probe never finds "well"\. Possible: .*healthy/,
+      /success\[0\]\.tolerance: This probe never returns "well"\. Valid values: .*healthy/,
     ],
     [
-      'a command that does not exist',
+      'an unknown command',
       { rollbacks: [{ command: 'member.strat', with: { member: 1 } }] },
-      /rollbacks\[0\]\.command: There is no command "member\.strat"\. Possible: member\.start, /,
+      /rollbacks\[0\]\.command: Unknown command "member\.strat"\. Valid values: member\.start, /,
     ],
     [
-      'a command with a wrong input',
+      'invalid command input',
       { rollbacks: [{ command: 'member.start', with: { member: 'first' } }] },
-      /rollbacks\[0\]\.with\.member: It should be a number, not "first"\./,
+      /rollbacks\[0\]\.with\.member: Expected a number, got "first"\./,
     ],
     [
-      'a command that writes a file of whoever runs it',
+      'a command that writes to a user file',
       {
         preparation: [
           { command: 'tree.export', with: { from: {}, path: '/', file: '/home/me/.ssh/id_ed25519' } },
         ],
       },
-      /^my\.yaml:\d+:5: preparation\[0\]\.command: "tree\.export" reaches beyond the run's own ensemble/,
+      /^my\.yaml:\d+:5: preparation\[0\]\.command: "tree\.export" is not allowed: a drill may access only its own ensemble/,
     ],
     [
-      'a file as the place of a backup',
+      'a file path as the backup destination',
       { rollbacks: [{ command: 'backup.take', with: { to: '/home/me/.ssh/id_ed25519' } }] },
-      /rollbacks\[0\]\.with\.to: There is no field "to" here\./,
+      /rollbacks\[0\]\.with\.to: Unknown field "to"\./,
     ],
     [
-      'a backup from elsewhere',
+      'a file path as the restore source',
       { rollbacks: [{ command: 'backup.restore', with: { backup: '/home/me/my.backup' } }] },
-      /rollbacks\[0\]\.with\.backup: .*not the name of a backup/,
+      /rollbacks\[0\]\.with\.backup: Invalid value \("\/home\/me\/my\.backup"\): .*backup/,
     ],
     [
-      'a command with a field too many',
+      'an unknown command field',
       { rollbacks: [{ command: 'member.start', with: { member: 1, force: true } }] },
-      /rollbacks\[0\]\.with\.force: There is no field "force" here\. Possible: member\./,
+      /rollbacks\[0\]\.with\.force: Unknown field "force"\. Valid values: member\./,
     ],
     [
-      'a passive drill without its twin',
+      'a passive drill without an autopilot variant',
       { mode: 'passive' },
-      /^my\.yaml:1:1: autopilot: A passive drill has a twin with the autopilot on/,
+      /^my\.yaml:1:1: autopilot: A passive drill requires an autopilot variant/,
     ],
     [
-      'an autopilot that asks for nothing',
+      'an autopilot escalation without steps',
       { autopilot: { policies: ['restartCrashed'], outcome: 'asks' } },
-      /autopilot\.outcome: An autopilot that asks leaves something to do/,
+      /autopilot\.outcome: `steps` is required if `outcome` is `asks`/,
     ],
     [
       'two leaders',
@@ -157,15 +159,19 @@ describe('reading a drill', () => {
     [
       'followers without a leader',
       { cast: { leader: 'follower', second: 'follower', third: 'follower' } },
-      /cast: Of 3 members one leads: 3 are too many followers\./,
+      /cast: Too many followers \(3\) for an ensemble of 3/,
     ],
-    ['no time to recover', { limit: '10s' }, /limit: Within 10s, nobody can recover at par/],
-  ])('refuses %s', (_, changes, problem) => {
+    [
+      'a time limit below par plus hold',
+      { limit: '10s' },
+      /limit: The time limit \(10s\) is shorter than `par.recover`/,
+    ],
+  ])('rejects %s', (_, changes, problem) => {
     const problems = problemsOf(withFields(changes));
     expect(problems).toEqual([expect.stringMatching(problem)]);
   });
 
-  it('leaves open what only a run can fill in', () => {
+  it('accepts a saved result only after the step that defines it', () => {
     const reference = [
       { command: 'change.plan', with: { change: { kind: 'replace', member: '$leader' } }, as: 'plan' },
       { command: 'member.start', with: { member: '$plan.member' } },
@@ -175,23 +181,23 @@ describe('reading a drill', () => {
     expect(problemsOf(withFields({ operators: { ...smallest.operators, reference } }))).toEqual([]);
     const early = [...reference].reverse();
     expect(problemsOf(withFields({ operators: { ...smallest.operators, reference: early } }))).toEqual([
-      expect.stringMatching(/operators\.reference\[2\]\.with\.member: \$plan stands for nobody/),
+      expect.stringMatching(/operators\.reference\[2\]\.with\.member: \$plan is not defined/),
     ]);
   });
 
-  it('takes no path of a file from an earlier answer either', () => {
+  it('rejects a file path passed through a variable', () => {
     const znode = { path: '/home/me/.profile', data: { utf8: '' }, mode: 'persistent', acl: null };
     const preparation = [
       { command: 'znode.create', with: znode, as: 'made' },
       { command: 'backup.take', with: { to: '$made.path' } },
     ];
     expect(problemsOf(withFields({ preparation }))).toEqual([
-      expect.stringMatching(/preparation\[1\]\.with\.to: There is no field "to" here\./),
+      expect.stringMatching(/preparation\[1\]\.with\.to: Unknown field "to"\./),
     ]);
   });
 
-  it('refuses what is nested without an end', () => {
-    const deep = /Lists and fields lie more than 50 levels deep in each other here\.$/;
+  it('rejects excessive or cyclic nesting', () => {
+    const deep = /Nesting exceeds 50 levels\.$/;
     const texts = [
       `id: T01\nmethod: ${'['.repeat(100_000)}`,
       `id: T01\nmethod:\n  ${'- '.repeat(5_000)}`,
@@ -204,10 +210,18 @@ describe('reading a drill', () => {
       ]);
   });
 
-  it('does not unfold a small file into a huge one', () => {
+  it('rejects exponential alias expansion', () => {
     const bomb = ['a: &a [x, x, x, x, x, x, x, x, x]'];
     for (const [name, of] of ['ba', 'cb', 'dc', 'ed', 'fe'].map((pair) => [...pair]))
       bomb.push(`${name}: &${name} [*${of}, *${of}, *${of}, *${of}, *${of}, *${of}, *${of}]`);
-    expect(problemsOf(bomb.join('\n'))[0]).toMatch(/Not YAML that can be read: .*alias/);
+    expect(problemsOf(bomb.join('\n'))[0]).toMatch(/Invalid YAML: .*alias/);
   });
+});
+
+it.each([
+  [{ method: 'x' }, '此处应为列表，而不是 "x"。'],
+  [{ success: [{ probe: 'helth', tolerance: 'healthy' }] }, '未知探测项“helth”。'],
+])('translates the problem in %j with its parameters', (changes, expected) => {
+  const result = readDrill(withFields(changes), 'my.yaml');
+  expect(result.ok ? [] : result.error.map(({ reason }) => inChinese(reason))).toEqual([expected]);
 });

@@ -1,5 +1,8 @@
-/** Reads a drill file: a drill, or everything that is wrong with it, by line and column. */
+/** Parses and validates a drill file, reporting problems by line and column. */
+
+import { drillLengthMax } from '../../api/drill-authoring.ts';
 import { textIn } from '../../api/drills.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type Drill, drillFile } from '../drill-file.ts';
 import type { Path } from '../every-check.ts';
@@ -9,10 +12,7 @@ import { type DrillProblem, type PathProblem, pathText, problemsMax } from './pr
 import { schemaProblems, unknownField } from './schema-problems.ts';
 import { readSource } from './source.ts';
 
-/** Longest text that is read, in characters (own choice). */
-const drillLengthMax = 256 * 1024;
-
-/** `origin` names the file in the problems. `others` are drills there are already: each id is for one. */
+/** `origin` is the file name shown in problems. The id must differ from those of `others`. */
 export function readDrill(
   text: string,
   origin: string,
@@ -20,9 +20,7 @@ export function readDrill(
 ): Result<Drill, readonly DrillProblem[]> {
   const atTop = { origin, line: 1, column: 1, path: '', possible: [] };
   if (text.length > drillLengthMax)
-    return fail([
-      { ...atTop, reason: `It is longer than the ${drillLengthMax} characters that a drill may have.` },
-    ]);
+    return fail([{ ...atTop, reason: drillMessages.fileTooLong({ limit: drillLengthMax }) }]);
   const source = readSource(text);
   if (!source.ok)
     return fail(source.error.slice(0, problemsMax).map((problem) => ({ ...atTop, ...problem })));
@@ -33,7 +31,7 @@ export function readDrill(
     return { origin, ...placeOf(path), path: pathText(path), reason, possible };
   });
   return fail(
-    problems.sort((one, other) => one.line - other.line || one.column - other.column).slice(0, problemsMax),
+    problems.sort((a, b) => a.line - b.line || a.column - b.column).slice(0, problemsMax),
   );
 }
 
@@ -51,15 +49,15 @@ function checkDrill(value: unknown, others: readonly Drill[]): Result<Drill, rea
   return problems.length === 0 ? ok(parsed.data) : fail(problems);
 }
 
-/** Two drills of one id would share their history, and only one of them could be asked for. */
+/** Drills with the same id would share their history, and only one could be selected. */
 function idProblems({ id }: Drill, others: readonly Drill[]): readonly PathProblem[] {
   const other = others.find((one) => one.id.toLowerCase() === id.toLowerCase());
   if (other === undefined) return [];
-  const reason = `"${textIn(other.title, 'en')}" has this id already. Give this drill one of its own, such as my-${id}.`;
+  const reason = drillMessages.duplicateId({ title: textIn(other.title, 'en'), id });
   return [{ path: ['id'], reason }];
 }
 
-/** Fields that are written and that nobody reads. */
+/** Input fields that a non-strict schema dropped silently. */
 function ignoredFields(written: unknown, read: unknown, path: Path): readonly Path[] {
   if (typeof written !== 'object' || written === null || typeof read !== 'object' || read === null) return [];
   return Object.entries(written).flatMap(([name, value]) => {

@@ -1,5 +1,7 @@
-/** What a schema has against a value, in words that say what is possible instead. */
+/** Converts Zod issues into drill problems with suggested values. */
 import type { z } from 'zod';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Path } from '../every-check.ts';
 import type { Fields } from './fields.ts';
 import { nearestFirst, type PathProblem, problemsMax } from './problem.ts';
@@ -11,19 +13,18 @@ interface Context {
   readonly fields: Fields;
 }
 
-/** `fields` says which fields there are at a path. */
 export function schemaProblems(error: z.ZodError, context: Context): readonly PathProblem[] {
   const problems = error.issues.flatMap((issue) => problemsOf(issue, [], context));
-  // A field that is only misspelt is not missing as well.
+  // Do not also report a misspelled field as missing.
   const meant = new Set(
     problems.flatMap(({ path, possible = [] }) =>
       path.length === 0 ? [] : [key([...path.slice(0, -1), possible[0] ?? ''])],
     ),
   );
-  return problems.filter(({ path, reason }) => !(reason === missing && meant.has(key(path))));
+  return problems.filter(
+    ({ path, reason }) => !(reason === drillMessages.fieldRequired && meant.has(key(path))),
+  );
 }
-
-const missing = 'It is missing.';
 
 function problemsOf(issue: Issue, base: Path, context: Context): readonly PathProblem[] {
   const path = [...base, ...issue.path.map((part) => (typeof part === 'number' ? part : String(part)))];
@@ -40,22 +41,30 @@ function problemsOf(issue: Issue, base: Path, context: Context): readonly PathPr
     case 'unrecognized_keys':
       return issue.keys.slice(0, problemsMax).map((name) => unknownField([...path, name], context.fields));
     case 'invalid_type':
-      if (found === undefined) return [{ path, reason: missing }];
+      if (found === undefined) return [{ path, reason: drillMessages.fieldRequired }];
       return [
         {
           path,
-          reason: `It should be ${kindNames[issue.expected] ?? issue.expected}, not ${describe(found)}.`,
+          reason: drillMessages.wrongType({
+            expected: kindNames[issue.expected] ?? issue.expected,
+            actual: describe(found),
+          }),
         },
       ];
     case 'invalid_key':
       return [
         {
           path,
-          reason: `${describe(path.at(-1))} cannot be a name: ${issue.issues[0]?.message ?? issue.message}.`,
+          reason: drillMessages.invalidName({
+            name: describe(path.at(-1)),
+            reason: issue.issues[0]?.message ?? issue.message,
+          }),
         },
       ];
     default:
-      return [{ path, reason: `${describe(found)}: ${issue.message}.` }];
+      return [
+        { path, reason: drillMessages.invalidValue({ value: describe(found), reason: issue.message }) },
+      ];
   }
 }
 
@@ -63,21 +72,21 @@ export function unknownField(path: Path, fields: Fields): PathProblem {
   const name = String(path.at(-1));
   return {
     path,
-    reason: `There is no field "${name}" here.`,
+    reason: drillMessages.unknownField({ name }),
     possible: nearestFirst(name, fields(path.slice(0, -1))),
   };
 }
 
 function notPossible(path: Path, found: unknown, choices: readonly string[]): PathProblem {
-  if (found === undefined) return { path, reason: missing, possible: choices };
+  if (found === undefined) return { path, reason: drillMessages.fieldRequired, possible: choices };
   return {
     path,
-    reason: `${describe(found)} is not possible here.`,
+    reason: drillMessages.valueNotAllowed({ value: describe(found) }),
     possible: nearestFirst(String(found), choices),
   };
 }
 
-/** Of several forms, the one that was probably meant: the one with the least against it. */
+/** Selects the union branch with the lowest weighted issue count, as the one probably intended. */
 function likeliest(
   branches: readonly (readonly Issue[])[],
   base: Path,
@@ -88,7 +97,7 @@ function likeliest(
     if (issue.code === 'invalid_union' && issue.errors.length > 0)
       return Math.min(...issue.errors.map((inner) => inner.reduce((sum, one) => sum + weigh(one), 0)));
     if (issue.code !== 'invalid_type') return 1;
-    // Another kind of value altogether, or a field that is missing.
+    // A wrong type for the entire value weighs most, then a missing field.
     return issue.path.length === 0
       ? 20
       : valueAt(value, [...base, ...issue.path.map(String)]) === undefined
@@ -99,24 +108,24 @@ function likeliest(
     issues,
     weight: issues.reduce((sum, issue) => sum + weigh(issue), 0),
   }));
-  return weighed.sort((one, other) => one.weight - other.weight)[0]?.issues ?? null;
+  return weighed.sort((a, b) => a.weight - b.weight)[0]?.issues ?? null;
 }
 
-const kindNames: Readonly<Record<string, string>> = {
-  string: 'a text',
-  number: 'a number',
-  int: 'a whole number',
-  boolean: 'true or false',
-  array: 'a list',
-  tuple: 'a list',
-  object: 'fields with values',
-  record: 'fields with values',
+const kindNames: Readonly<Record<string, DisplayText>> = {
+  string: drillMessages.typeString,
+  number: drillMessages.typeNumber,
+  int: drillMessages.typeInteger,
+  boolean: drillMessages.typeBoolean,
+  array: drillMessages.typeList,
+  tuple: drillMessages.typeList,
+  object: drillMessages.typeMapping,
+  record: drillMessages.typeMapping,
 };
 
-function describe(value: unknown): string {
+function describe(value: unknown): DisplayText {
   if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value);
-  if (Array.isArray(value)) return 'a list';
-  return typeof value === 'object' && value !== null ? 'fields with values' : String(value);
+  if (Array.isArray(value)) return drillMessages.typeList;
+  return typeof value === 'object' && value !== null ? drillMessages.typeMapping : String(value);
 }
 
 export function valueAt(value: unknown, path: Path): unknown {

@@ -1,4 +1,4 @@
-/** A drill's text as YAML: its value, and where in the text each part of it stands. */
+/** Parses YAML within size limits and maps paths to source positions. */
 import {
   type Document,
   isAlias,
@@ -11,6 +11,8 @@ import {
   Parser,
   parseDocument,
 } from 'yaml';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Path } from '../every-check.ts';
 
@@ -21,20 +23,22 @@ interface Place {
 
 export interface Source {
   readonly value: unknown;
-  /** Where the value at the path begins, or its name; for one that is missing, what it is missing from. */
+  /** Position of the key or list item at the path, or of its closest existing ancestor. */
   placeOf(path: Path): Place;
 }
 
-/** Repetitions by `*alias` that a file may have, so that a small one does not become a huge one. */
+/** Prevents exponential alias expansion. */
 const aliasesMax = 100;
-/** Levels of lists and fields within each other (own choice; a drill needs ten). Whatever reads a drill recurses. */
+/** Protects the recursive validators from stack overflow. Real drills need about 10 levels. */
 const levelsMax = 50;
 /** The YAML library compares each key of a mapping with all earlier ones. */
 const keysMax = 2_000;
-const tooWide = `A mapping has more than ${keysMax} fields here.`;
-const tooDeep = `Lists and fields lie more than ${levelsMax} levels deep in each other here.`;
+const tooWide = drillMessages.tooManyKeys({ limit: keysMax });
+const tooDeep = drillMessages.nestedTooDeeply({ limit: levelsMax });
 
-export function readSource(text: string): Result<Source, readonly (Place & { readonly reason: string })[]> {
+export function readSource(
+  text: string,
+): Result<Source, readonly (Place & { readonly reason: DisplayText })[]> {
   const lines = new LineCounter();
   const excess = firstExcess(text, lines);
   const placeAt = (offset: number): Place => {
@@ -45,16 +49,21 @@ export function readSource(text: string): Result<Source, readonly (Place & { rea
   const document = parseDocument(text, { prettyErrors: false });
   const faults = [...document.errors, ...document.warnings];
   if (faults.length > 0)
-    return fail(faults.map(({ message, pos }) => ({ ...placeAt(pos[0]), reason: `Not YAML: ${message}.` })));
+    return fail(
+      faults.map(({ message, pos }) => ({
+        ...placeAt(pos[0]),
+        reason: drillMessages.invalidYaml({ reason: message }),
+      })),
+    );
   const placeOf = (path: Path) => placeAt(offsetOf(document, path));
   try {
     const value: unknown = document.toJS({ maxAliasCount: aliasesMax });
-    // An alias can stand within what it repeats, and repetitions add their levels up.
+    // Aliases can add depth or form cycles, so check the expanded value too.
     const endless = tooDeepWithin(value, []);
     if (endless !== null) return fail([{ ...placeOf(endless), reason: tooDeep }]);
     return ok({ value, placeOf });
   } catch (error) {
-    return fail([{ line: 1, column: 1, reason: `Not YAML that can be read: ${String(error)}.` }]);
+    return fail([{ line: 1, column: 1, reason: drillMessages.invalidYaml({ reason: String(error) }) }]);
   }
 }
 
@@ -62,7 +71,7 @@ export function readSource(text: string): Result<Source, readonly (Place & { rea
 function firstExcess(
   text: string,
   lines: LineCounter,
-): { readonly offset: number; readonly reason: string } | null {
+): { readonly offset: number; readonly reason: DisplayText } | null {
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
   for (const lexeme of new Lexer().lex(text)) {

@@ -1,4 +1,4 @@
-/** Values with every `$name` filled in by something of its kind, so that their form can be checked before a run. */
+/** Validates probe and command arguments before a run, using placeholder ids for the cast. */
 import type { z } from 'zod';
 import type { Path } from '../every-check.ts';
 import { namesIn, resolve } from '../names.ts';
@@ -6,7 +6,7 @@ import { fieldsOf } from './fields.ts';
 import type { PathProblem } from './problem.ts';
 import { schemaProblems, unknownField } from './schema-problems.ts';
 
-/** Problems of arguments with a schema, as far as they are known before names are filled in. */
+/** Ignores problems in values that depend on run-time variables. */
 export function argumentProblems(
   schema: z.ZodObject,
   args: unknown,
@@ -20,17 +20,17 @@ export function argumentProblems(
   const known = (parsed.success ? [] : schemaProblems(parsed.error, { value, fields })).filter(
     (problem) => !open.some((place) => isWithin(problem.path, place) || isWithin(place, problem.path)),
   );
-  // A field that is not there is none whatever a run fills in.
+  // An unknown field is an error even if its value is a run-time variable.
   const extra = Object.keys(value as object).filter((name) => !Object.hasOwn(schema.shape, name));
   const problems = [...known, ...extra.map((name) => unknownField([name], fields))];
   const once = new Map(problems.map((problem) => [JSON.stringify(problem.path), problem]));
   return [...once.values()].map((problem) => ({ ...problem, path: [...path, ...problem.path] }));
 }
 
-/** Nobody leads and nothing was before: live names are left open. */
+/** Resolves the built-in variables to null. */
 const noNow = { ensemble: { leader: null }, before: null } as unknown as Parameters<typeof resolve>[2];
 
-/** Where something stands that only a run can fill in. */
+/** Paths of the values that can be resolved only at run time. */
 function unfilled(value: unknown, names: ReadonlySet<string>, path: Path): readonly Path[] {
   if (typeof value === 'string') return namesIn(value).some((name) => !names.has(name)) ? [path] : [];
   if (typeof value !== 'object' || value === null) return [];

@@ -1,4 +1,4 @@
-/** Two runs of a drill side by side: what each came to, and when who did what. */
+/** The report section that shows two runs of a drill side by side. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { type Html, html } from '../../base/html.ts';
 import { factsOf, figuresOf, type Telling } from './head.ts';
@@ -24,10 +24,10 @@ export function besideSection(report: DrillReport, other: DrillReport, telling: 
   const score = (run: DrillReport) => (run.result === 'aborted' ? words.aborted : run.score.total);
   const name = (run: DrillReport) => `${dateText(run.startedAtMs)} · ${factsOf(run, words)}`;
   return section(
-    words.beside,
+    words.sideBySide,
     html`<table class="beside"><thead><tr><td></td><th scope="col" class="number">${words.thisRun}</th><th scope="col" class="number">${dateText(other.startedAtMs)}</th></tr></thead>
 <tbody><tr><th scope="row">${words.score}</th><td class="number"><b>${score(report)}</b></td><td class="number"><b>${score(other)}</b></td></tr>${figures}</tbody></table>
-<p class="quiet below">${words.besideScale}</p>
+<p class="quiet below">${words.sharedScale}</p>
 <h3 class="below">${words.thisRun}</h3>${courseOf(report, shown).chart}
 <h3 class="below">${name(other)}</h3>${courseOf(other, shown).chart}${courseOf(other, shown).story}`,
   );

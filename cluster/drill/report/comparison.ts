@@ -1,7 +1,8 @@
-/** A run beside those before it: where it stands, and where it is going. */
+/** The report section that compares a run with earlier runs. */
 import type { PastRun } from '../../api/drill-report.ts';
-import type { LocalText } from '../../api/drills.ts';
 import { type Html, html } from '../../base/html.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { standingOf } from '../history/past-run.ts';
 import type { Telling } from './head.ts';
 import { section } from './sections.ts';
@@ -9,11 +10,11 @@ import { dateText, spanText } from './spans.ts';
 
 const runsShownMax = 20;
 
-/** `runs` may hold any runs; those that do not compare are left out. */
+/** Runs that are not comparable are ignored. */
 export function comparisonSection(run: PastRun, runs: readonly PastRun[], { words }: Telling): Html {
   const { earlier, last, best } = standingOf(run, runs);
   if (last === null || best === null)
-    return section(words.earlier, html`<p class="quiet">${words.firstRun}</p>`);
+    return section(words.earlierRuns, html`<p class="quiet">${words.firstRun}</p>`);
   const rows = [
     { name: words.thisRun, ...run },
     { name: words.lastRun, ...last },
@@ -22,11 +23,11 @@ export function comparisonSection(run: PastRun, runs: readonly PastRun[], { word
     ({ name, total, recoverMs, detectMs, startedAtMs }) =>
       html`<tr><td>${name}</td><td class="number">${total}</td><td class="number">${spanOrNever(recoverMs)}</td><td class="number">${spanOrNever(detectMs)}</td><td class="number quiet">${dateText(startedAtMs).slice(0, 10)}</td></tr>`,
   );
-  const heads = [words.score, words.recovered, words.noticed, words.date].map(
+  const heads = [words.score, words.recovered, words.detected, words.date].map(
     (name) => html`<th scope="col" class="number">${name}</th>`,
   );
   return section(
-    words.earlier,
+    words.earlierRuns,
     html`<div class="runs">${trend([...earlier, run].slice(-runsShownMax))}<table><thead><tr><th></th>${heads}</tr></thead><tbody>${rows}</tbody></table></div>`,
   );
 
@@ -35,30 +36,19 @@ export function comparisonSection(run: PastRun, runs: readonly PastRun[], { word
   }
 }
 
-/** Where the run stands among those before it, in a sentence; null: there are none. */
-export function standingText(run: PastRun, runs: readonly PastRun[]): LocalText | null {
+/** Null for the first run. */
+export function standingText(run: PastRun, runs: readonly PastRun[]): DisplayText | null {
   const { earlier, aboveBest } = standingOf(run, runs);
   const count = earlier.length;
   if (aboveBest === null) return null;
-  if (aboveBest > 0)
-    return {
-      en: `The best of ${count + 1} runs, ${aboveBest} above the best one before.`,
-      zh: `${count + 1} 次运行中的最佳成绩，比此前最佳高 ${aboveBest} 分。`,
-    };
-  if (aboveBest === 0)
-    return {
-      en: `As good as the best of ${count} runs before.`,
-      zh: `与此前 ${count} 次运行的最佳成绩持平。`,
-    };
-  return {
-    en: `${-aboveBest} below the best of ${count} runs before.`,
-    zh: `比此前 ${count} 次运行的最佳成绩低 ${-aboveBest} 分。`,
-  };
+  if (aboveBest > 0) return reportMessages.aboveBest({ count: count + 1, points: aboveBest });
+  if (aboveBest === 0) return reportMessages.equalsBest({ count });
+  return reportMessages.belowBest({ count, points: -aboveBest });
 }
 
-/** The scores in turn, the newest one filled. */
+/** A line chart of the scores, with the latest highlighted. */
 function trend(runs: readonly PastRun[]): Html {
-  // From the lowest score up, so that the line shows what has changed.
+  // Start the y axis at the lowest score to make changes visible.
   const lowest = Math.min(90, ...runs.map(({ total }) => total));
   const points = runs.map(({ total }, at) => ({
     total,

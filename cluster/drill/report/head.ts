@@ -1,8 +1,10 @@
-/** The top of a report: what was run, what came of it, and the five figures that say how. */
+/** The report header: drill, result, score and five key figures. */
 import type { DrillReport } from '../../api/drill-report.ts';
-import { type LocalText, textIn } from '../../api/drills.ts';
+import type { LocalText } from '../../api/drills.ts';
 import { Html, html } from '../../base/html.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { timesOf } from '../judge/times.ts';
+import { localize } from '../localize.ts';
 import { dateText, spanText } from './spans.ts';
 import type { Words } from './words.ts';
 
@@ -11,14 +13,13 @@ export interface Telling {
   readonly words: Words;
 }
 
-/** `standing`: how it compares with earlier runs; null: there are none. */
+/** `ranking` is the comparison with earlier runs, if any. */
 export function reportHead(
   report: DrillReport,
-  { language, words, standing }: Telling & { readonly standing: LocalText | null },
+  { language, words, standing }: Telling & { readonly standing: DisplayText | null },
 ): Html {
   const { drill, result, problems, score } = report;
-  const say = (text: LocalText) => textIn(text, language);
-  // What was called off half-way has no score.
+  const say = (text: LocalText | DisplayText) => localize(text, language);
   const isScored = result !== 'aborted';
   return html`<div class="mast"><span><b>Muster</b> ${words.report}</span><span>${dateText(report.startedAtMs)}</span></div>
 <h1>${say(drill.title)}</h1>
@@ -39,12 +40,13 @@ function partsBar({ score }: DrillReport, words: Words): Html {
 }
 
 export function factsOf({ drill, operator, autopilot }: DrillReport, words: Words): string {
-  const by = { person: words.person, none: words.nobody }[operator] ?? `${words.script} ${operator}`;
-  const facts = [drill.id, `${words.level} ${drill.level}`, words[drill.mode], `${words.operator} ${by}`];
+  const by =
+    { person: words.manualRun, none: words.noOperator }[operator] ?? words.scriptedRun({ name: operator });
+  const facts = [drill.id, words.level({ level: drill.level }), words[drill.mode], by];
   return [...facts, ...(autopilot ? [words.autopilot] : [])].join(' · ');
 }
 
-/** A tick, a cross, a stop: the colour alone would not print. */
+/** Icons keep the result recognizable in monochrome print. */
 const sign: Readonly<Record<DrillReport['result'], Html>> = {
   passed: new Html('<svg viewBox="0 0 20 20" aria-hidden="true"><path d="m3 10.5 4.5 4.5L17 5"/></svg>'),
   failed: new Html('<svg viewBox="0 0 20 20" aria-hidden="true"><path d="m4.5 4.5 11 11m0-11-11 11"/></svg>'),
@@ -64,17 +66,20 @@ export function figuresOf(report: DrillReport, words: Words): readonly Figure[] 
   const timed = (name: string, ms: number | null, parMs: number): Figure => ({
     name,
     value: ms === null ? (result === 'aborted' ? '–' : words.never) : spanText(ms),
-    beside: `${words.par} ${spanText(parMs)}`,
+    beside: words.par({ duration: spanText(parMs) }),
     isBad: ms === null && result !== 'aborted',
   });
   return [
     timed(words.recovered, recoverMs, par.recoverMs),
-    timed(words.noticed, detectMs, par.detectMs),
-    timed(words.located, locateMs, par.locateMs),
+    timed(words.detected, detectMs, par.detectMs),
+    timed(words.diagnosed, locateMs, par.locateMs),
     {
-      name: words.available,
+      name: words.availability,
       value: percentText(availability.slots),
-      beside: `${percentText(availability.requests)} ${words.ofRequests}${words.longestOutage} ${spanText(availability.longestOutageMs)}`,
+      beside: words.availabilityDetail({
+        percent: percentText(availability.requests),
+        duration: spanText(availability.longestOutageMs),
+      }),
       isBad: false,
     },
     lossFigure(report, words),
@@ -82,20 +87,23 @@ export function figuresOf(report: DrillReport, words: Words): readonly Figure[] 
 }
 
 function lossFigure({ loss }: DrillReport, words: Words): Figure {
-  const name = words.lost;
-  if (loss === null) return { name, value: '?', beside: words.unjudged, isBad: true };
+  const name = words.lostWrites;
+  if (loss === null) return { name, value: '?', beside: words.notVerified, isBad: true };
   const { lost, excess, seconds } = loss;
-  const span = `${spanText(seconds * 1_000)} ${words.ofWrites}`;
-  const beside = excess > 0 ? `${excess} ${words.avoidable}` : words.unavoidable;
+  const duration = spanText(seconds * 1_000);
+  const detail =
+    excess > 0
+      ? words.avoidableLossDetail({ duration, count: excess })
+      : words.acceptedLossDetail({ duration });
   return {
     name,
     value: String(lost),
-    beside: lost === 0 ? words.nothingLost : `${span}, ${beside}`,
+    beside: lost === 0 ? words.allWritesRetained : detail,
     isBad: excess > 0,
   };
 }
 
-/** Downwards: 100 % is for what was always so. */
+/** Rounds down, so that 100 % means no failure at all. */
 function percentText(part: number): string {
   return `${Math.floor(part * 1_000) / 10} %`;
 }

@@ -1,4 +1,4 @@
-/** A report as one page that needs nothing else: it opens offline, runs nothing, and prints. */
+/** Renders a report as a self-contained, printable HTML page without scripts. */
 import type { DrillReport, PastRun } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import { Html, html } from '../../base/html.ts';
@@ -18,16 +18,15 @@ import {
 import { reportStyle } from './style.ts';
 import { reportWords } from './words.ts';
 
-/** Nothing is fetched, sent or run, whatever the run's texts say. */
+/** Blocks scripts and network access even if a text escapes its markup. */
 const policy =
   "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
-/** `earlier`: runs to compare with; of those, only what compares is shown. */
 export function reportPage(report: DrillReport, earlier: readonly PastRun[], language: 'en' | 'zh'): string {
   return pageBeside(report, { earlier, language, other: null });
 }
 
-/** `other`: a run that is told beside it, step by step. */
+/** `other` is a second run to show side by side. */
 export function pageBeside(
   report: DrillReport,
   {

@@ -1,7 +1,9 @@
-/** A report as Markdown: for tickets, chats and pull requests. */
+/** Renders a report as Markdown. */
 import type { DrillReport, PastRun } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
+import { joinText } from '../../base/i18n/message.ts';
 import { pastRunOf, standingOf } from '../history/past-run.ts';
+import { localize } from '../localize.ts';
 import { factsOf, figuresOf } from './head.ts';
 import { dateText, momentText, spanText } from './spans.ts';
 import { diagnosisText, storyOf } from './story.ts';
@@ -10,7 +12,6 @@ import { reportWords, type Words } from './words.ts';
 
 const lostShownMax = 20;
 
-/** `earlier`: runs to compare with. */
 export function reportText(report: DrillReport, earlier: readonly PastRun[], language: 'en' | 'zh'): string {
   const words = reportWords[language];
   const say = (text: LocalText) => plain(textIn(text, language));
@@ -22,7 +23,7 @@ export function reportText(report: DrillReport, earlier: readonly PastRun[], lan
     ...(best === null ? [] : [`${words.bestRun}: ${best.total}`]),
   ];
   const undone = undoneLines(report);
-  const answer = diagnosisText(report.answer)[language];
+  const answer = localize(diagnosisText(report.answer), language);
   const blocks = [
     `# ${plain(drill.id)} ${say(drill.title)}`,
     `**${words[result]}${isScored ? `, ${score.total} / 100` : ''}**${compared.length === 0 ? '' : ` (${compared.join(', ')})`}  \n${plain(factsOf(report, words))} · ${dateText(report.startedAtMs)}`,
@@ -32,7 +33,7 @@ export function reportText(report: DrillReport, earlier: readonly PastRun[], lan
       ...figuresOf(report, words).map(({ name, value, beside }) => [name, `**${value}**`, beside]),
     ]),
     ...(undone.length === 0 ? [] : [`## ${words.undone}`, listOf(undone.map(say))]),
-    `## ${words.courseOfEvents}`,
+    `## ${words.timeline}`,
     listOf(storyOf(report).map(({ atMs, text }) => `\`${momentText(atMs)}\` ${say(text)}`)),
     ...(isScored ? [`## ${words.score}`, scoreTable(report, { words, say })] : []),
     ...(verdict === null || verdict.lost.length === 0
@@ -47,15 +48,15 @@ export function reportText(report: DrillReport, earlier: readonly PastRun[], lan
                   `\`${momentText(acknowledgedAtMs - (injectedAtMs ?? acknowledgedAtMs))}\` ${plain(path)} = ${plain(serial)}`,
               ),
           ),
-          verdict.lostCount > lostShownMax ? `+ ${verdict.lostCount - lostShownMax} ${words.more}` : '',
+          verdict.lostCount > lostShownMax ? words.more({ count: verdict.lostCount - lostShownMax }) : '',
         ]),
     verdict === null || verdict.unread.length === 0
       ? ''
-      : `${words.notRead} ${verdict.unread.map(String).map(plain).join('; ')}`,
+      : plain(words.unreadable({ members: joinText(verdict.unread, '; ') })),
     `## ${words.incident}`,
-    `${words.answer}: ${plain(answer)}`,
+    `${words.rootCause}: ${plain(answer)}`,
     listOf(drill.accepted.map(say)),
-    `${words.par}: ${spanText(report.par.recoverMs)} · ${words.seed} \`${plain(report.seed)}\` · ${words.run} \`${plain(report.run)}\``,
+    `${words.par({ duration: spanText(report.par.recoverMs) })} · ${words.seed} \`${plain(report.seed)}\` · ${words.run} \`${plain(report.run)}\``,
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
@@ -65,7 +66,7 @@ function scoreTable(
   { words, say }: { readonly words: Words; readonly say: (text: LocalText) => string },
 ): string {
   return tableOf([
-    ['', words.of, ''],
+    ['', words.score, ''],
     ...score.parts.flatMap(({ part, reasons }) =>
       reasons.map(({ points, of, why }, at) => [
         at === 0 ? `**${words[part]}**` : '',
@@ -76,7 +77,7 @@ function scoreTable(
     ...(score.cappedBy === null ? [] : [['', '≤ 40', say(score.cappedBy)]]),
     ...actions.flatMap(({ text, unsafe }) =>
       unsafe.map(({ weight, why }) => [
-        `**${words.unsafePoints}**`,
+        `**${words.unsafeActions}**`,
         `−${weight}`,
         `${say(text)}: ${say(why)}`,
       ]),
@@ -84,9 +85,9 @@ function scoreTable(
   ]);
 }
 
-/** Texts cannot make tables, links, HTML or emphasis of their own. */
+/** Escapes table, link, HTML and emphasis syntax. */
 function plain(text: string): string {
-  // Commands stand between backticks, where nothing but the bar of a table means anything.
+  // Inside code spans, only the table separator needs escaping.
   return text
     .replaceAll(/\s+/g, ' ')
     .split(/(`[^`]+`)/)

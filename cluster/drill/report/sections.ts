@@ -1,15 +1,18 @@
-/** The parts of a report below its head, each a section. */
+/** The body sections and the footer of the HTML report. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
 import { type Html, html } from '../../base/html.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { asSentence, joinText } from '../../base/i18n/message.ts';
 import { consistencyOf } from '../judge/consistency.ts';
+import { localize } from '../localize.ts';
 import type { Telling } from './head.ts';
 import { momentText, spanText } from './spans.ts';
 import { diagnosisText, storyOf } from './story.ts';
 import { type Span, spanOf, timelineChart } from './timeline-chart.ts';
 import { undoneLines } from './undone.ts';
 
-/** Marks on the axis; more would hide it. */
+/** More markers would obscure the chart. */
 const marksMax = 30;
 const lostShownMax = 12;
 
@@ -22,10 +25,10 @@ export function section(title: string, content: Html | readonly Html[]): Html {
 export const courseOfEvents: Section = (report, telling) => {
   if (report.injectedAtMs === null) return null;
   const { chart, story } = courseOf(report, { ...telling, span: spanOf(report) });
-  return section(telling.words.courseOfEvents, html`${chart}${story}`);
+  return section(telling.words.timeline, html`${chart}${story}`);
 };
 
-/** A run on its axis, and the same in words; `span` is the part of it that is shown. */
+/** The timeline chart for `range` and the numbered list of events. */
 export function courseOf(
   report: DrillReport,
   { language, words, span }: Telling & { readonly span: Span },
@@ -52,36 +55,36 @@ export const scoreSection: Section = ({ result, score }, { language, words }) =>
   const rows = score.parts.flatMap(({ part, points, of, reasons }) =>
     reasons.map(
       (reason, at) =>
-        html`<tr class="${at === 0 ? 'first' : ''}"><td>${at === 0 ? words[part] : ''}</td><td class="number">${at === 0 ? `${points} ${words.of} ${of}` : ''}</td><td>${textIn(reason.why, language)}</td><td class="number ${reason.points < reason.of ? 'less' : 'quiet'}">${reason.points} / ${reason.of}</td></tr>`,
+        html`<tr class="${at === 0 ? 'first' : ''}"><td>${at === 0 ? words[part] : ''}</td><td class="number">${at === 0 ? words.points({ points, maximum: of }) : ''}</td><td>${textIn(reason.why, language)}</td><td class="number ${reason.points < reason.of ? 'less' : 'quiet'}">${reason.points} / ${reason.of}</td></tr>`,
     ),
   );
   const extra = (name: string, text: string, points: string) =>
     html`<tr class="first"><td>${name}</td><td class="number"></td><td>${text}</td><td class="number lost-points">${points}</td></tr>`;
   return section(
     words.score,
-    html`<table class="score"><tbody>${rows}${score.cappedBy === null ? '' : extra('', `${words.capped} ${textIn(score.cappedBy, language)}`, '≤ 40')}${score.unsafePoints === 0 ? '' : extra(words.unsafePoints, '', `−${score.unsafePoints}`)}
-<tr class="sum"><td>${words.total}</td><td class="number">${score.total} ${words.of} 100</td><td></td><td></td></tr></tbody></table>`,
+    html`<table class="score"><tbody>${rows}${score.cappedBy === null ? '' : extra('', `${words.capped} ${textIn(score.cappedBy, language)}`, '≤ 40')}${score.unsafePoints === 0 ? '' : extra(words.unsafeActions, '', `−${score.unsafePoints}`)}
+<tr class="sum"><td>${words.total}</td><td class="number">${words.points({ points: score.total, maximum: 100 })}</td><td></td><td></td></tr></tbody></table>`,
   );
 };
 
 export const actionSection: Section = ({ actions, hints, autopilotTold }, { language, words }) => {
-  const say = (text: LocalText) => textIn(text, language);
+  const say = (text: LocalText | DisplayText) => localize(text, language);
   const rows = actions.map(
     ({ atMs, text, outcome, problem, unsafe }) =>
-      html`<tr><td class="when">${momentText(atMs)}</td><td>${say(text)}${outcome === 'refused' ? html` <span class="tag">${words.refused}</span> <small>${problem ?? ''}</small>` : ''}
+      html`<tr><td class="when">${momentText(atMs)}</td><td>${say(text)}${outcome === 'refused' ? html` <span class="tag">${words.rejected}</span> <small>${say(problem ?? '')}</small>` : ''}
 ${unsafe.map(({ weight, why }) => html`<p class="unsafe-act"><b>−${weight}</b> ${say(why)}</p>`)}</td></tr>`,
   );
   const table =
     actions.length === 0
       ? html`<p class="quiet">${words.noActions}</p>`
       : html`<table><tbody>${rows}</tbody></table>`;
-  const listed = (title: string, lines: readonly LocalText[]) =>
+  const listed = (title: string, lines: readonly (LocalText | DisplayText)[]) =>
     lines.length === 0
       ? ''
       : html`<h3 class="below">${title}</h3><ul>${lines.map((line) => html`<li>${say(line)}</li>`)}</ul>`;
   return section(
     words.actions,
-    html`${table}${listed(words.hints, hints)}${listed(words.autopilotTold, autopilotTold)}`,
+    html`${table}${listed(words.hints, hints)}${listed(words.autopilotActivity, autopilotTold)}`,
   );
 };
 
@@ -92,36 +95,32 @@ export const undoneSection: Section = (report, { language, words }) => {
     : section(words.undone, html`<ul>${lines.map((line) => html`<li>${textIn(line, language)}</li>`)}</ul>`);
 };
 
-export const dataSection: Section = ({ verdict, injectedAtMs }, { words }) => {
+export const dataSection: Section = ({ verdict, injectedAtMs }, { language, words }) => {
   if (verdict === null) return section(words.data, html`<p>${words.noHistory}</p>`);
   const { linearizability, broken, lost, lostCount, unread } = verdict;
-  const said = {
-    kept: words.consistent,
-    broken: words.inconsistent,
-    unsure: words.undecided,
-    unseen: words.noHistory,
-  }[consistencyOf(verdict)];
   const counts = (['acknowledged', 'unknown', 'resurrected', 'phantom', 'duplicate'] as const)
     .filter((name) => verdict[name] > 0 || name === 'acknowledged')
-    .map((name) => `${verdict[name]} ${words[name]}`);
+    .map((name) => words[name]({ count: verdict[name] }));
   return section(words.data, [
-    html`<p>${said} <span class="quiet">${counts.join(' · ')}</span></p>`,
-    ...(unread.length === 0 ? [] : [html`<p>${words.notRead} ${unread.join('; ')}</p>`]),
-    ...(broken.length === 0 ? [] : [html`<ul>${broken.map((line) => html`<li>${String(line)}</li>`)}</ul>`]),
+    html`<p>${words[consistencyOf(verdict)]} <span class="quiet">${counts.join(' · ')}</span></p>`,
+    ...(unread.length === 0 ? [] : [html`<p>${words.unreadable({ members: joinText(unread, '; ') })}</p>`]),
+    ...(broken.length === 0
+      ? []
+      : [html`<ul>${broken.map((line) => html`<li>${localize(line, language)}</li>`)}</ul>`]),
     ...(linearizability.counterExample === null
       ? []
       : [
           counterExample(
             linearizability.counterExample,
-            String(linearizability.summary),
-            words.smallestHistory,
+            localize(linearizability.summary, language),
+            words.counterexample,
           ),
         ]),
     ...(lost.length === 0 ? [] : [lostTable({ lost, lostCount, injectedAtMs }, words)]),
   ]);
 };
 
-/** As a picture, so that nothing in it is ever run. */
+/** Embeds the SVG in an `img` element, where its scripts cannot run. */
 function counterExample(svg: string, summary: string, title: string): Html {
   return html`<h3 style="margin-top:18px">${title}</h3><p class="quiet">${summary}</p><div class="counter"><img alt="${summary}" src="data:image/svg+xml,${encodeURIComponent(svg)}"></div>`;
 }
@@ -144,10 +143,10 @@ function lostTable(
   const heads = [words.lostWrites, words.value, words.transaction].map(
     (name) => html`<th scope="col">${name}</th>`,
   );
-  return html`<table style="margin-top:18px"><thead><tr>${heads}<th scope="col" class="number">${words.acknowledgedAt}</th></tr></thead><tbody>${rows}</tbody></table>${rest > 0 ? html`<p class="quiet">+ ${rest} ${words.more}</p>` : ''}`;
+  return html`<table style="margin-top:18px"><thead><tr>${heads}<th scope="col" class="number">${words.acknowledgedAt}</th></tr></thead><tbody>${rows}</tbody></table>${rest > 0 ? html`<p class="quiet">${words.more({ count: rest })}</p>` : ''}`;
 }
 
-/** What stands between backticks is a command or a name. */
+/** Renders text between backticks as code. */
 function withCode(text: string): Html {
   const parts = text.split(/`([^`]+)`/);
   return html`${parts.map((part, at) => (at % 2 === 1 ? html`<code>${part}</code>` : html`${part}`))}`;
@@ -155,13 +154,12 @@ function withCode(text: string): Html {
 
 export const incidentSection: Section = ({ drill, answer }, { language, words }) => {
   const say = (text: LocalText) => withCode(textIn(text, language));
-  const { en, zh } = diagnosisText(answer);
   const rows: readonly (readonly [string, string | Html])[] = [
     [words.symptoms, say(drill.symptoms)],
     [words.question, say(drill.question)],
-    [words.answer, language === 'en' ? `${en.slice(0, 1).toUpperCase()}${en.slice(1)}.` : `${zh}。`],
-    [words.accepted, html`<ul>${drill.accepted.map((way) => html`<li>${say(way)}</li>`)}</ul>`],
-    [words.grounding, html`<ul>${drill.grounding.map((line) => html`<li>${say(line)}</li>`)}</ul>`],
+    [words.rootCause, localize(asSentence(diagnosisText(answer)), language)],
+    [words.solutions, html`<ul>${drill.accepted.map((way) => html`<li>${say(way)}</li>`)}</ul>`],
+    [words.realIncidents, html`<ul>${drill.grounding.map((line) => html`<li>${say(line)}</li>`)}</ul>`],
   ];
   return section(
     words.incident,
@@ -174,6 +172,6 @@ export function reportFoot(
   { words }: Telling,
 ): Html {
   const by = `${operator === 'person' ? '' : ` --operator ${operator}`}${autopilot ? ' --autopilot' : ''}`;
-  return html`<footer><p>${words.again} <code>muster drill run ${drill.id}${by} --seed ${seed}</code></p>
-${par.measuredRuns === 0 ? '' : html`<p>${words.measured} ${words.par}: ${spanText(par.recoverMs)}.</p>`}<p>${words.run} <code>${run}</code></p></footer>`;
+  return html`<footer><p>${words.repeatRun} <code>muster drill run ${drill.id}${by} --seed ${seed}</code></p>
+${par.measuredRuns === 0 ? '' : html`<p>${words.measuredPar({ duration: spanText(par.recoverMs) })}</p>`}<p>${words.run} <code>${run}</code></p></footer>`;
 }

@@ -1,4 +1,4 @@
-/** Times as a report writes them. */
+/** Time formats for reports. */
 
 /** `840 ms`, `3.2 s`, `5 s`, `2 min`, `2 min 05 s`. */
 export function spanText(ms: number): string {
@@ -10,7 +10,7 @@ export function spanText(ms: number): string {
   return `${Math.floor(seconds / 60)} min${rest === 0 ? '' : ` ${String(rest).padStart(2, '0')} s`}`;
 }
 
-/** `+3.2 s`, `−0.5 s`: a moment, seen from the injection. */
+/** An offset from the injection: `+3.2 s`, `−0.5 s`. */
 export function momentText(ms: number): string {
   const sign = ms < 0 ? '−' : '+';
   const seconds = Math.abs(ms) / 1_000;
@@ -18,7 +18,7 @@ export function momentText(ms: number): string {
   return `${sign}${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`;
 }
 
-/** `0`, `15 s`, `2:30`: for an axis. */
+/** An axis label: `0`, `15 s`, `2:30`. */
 export function clockText(ms: number): string {
   const seconds = Math.round(ms / 1_000);
   if (seconds < 60) return seconds === 0 ? '0' : `${seconds} s`;

@@ -1,10 +1,16 @@
-/** A run as a story: fault, symptom, alarm, declaration, diagnosis, action, recovery, in the order they came. */
+/** Merges the faults, ensemble events, milestones and operator actions of a run into one chronological list. */
 
-import { causeWords } from '../../api/cause-words.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { Diagnosis, LocalText } from '../../api/drills.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { asSentence } from '../../base/i18n/message.ts';
+import { causesMessages } from '../../base/i18n/messages/causes.en.ts';
+import { reportMessages } from '../../base/i18n/messages/report.en.ts';
+import { composeBilingual } from '../localize.ts';
 
+/** `well` marks restored service or full recovery. */
 export type StoryKind = 'fault' | 'decoy' | 'symptom' | 'alarm' | 'operator' | 'unsafe' | 'ensemble' | 'well';
 
 export interface StoryEntry {
@@ -14,13 +20,13 @@ export interface StoryEntry {
   readonly text: LocalText;
 }
 
-/** Entries that are told; the rest is in the timeline of the run's data. */
+/** Later events are available only in the JSON report. */
 const entriesMax = 200;
 
 export function storyOf(report: DrillReport): readonly StoryEntry[] {
   const entries = [...injected(report), ...ensemble(report), ...moments(report), ...operator(report)];
-  // What came at the same moment stays in this order: causes before what they led to.
-  return entries.sort((one, other) => one.atMs - other.atMs).slice(0, entriesMax);
+  // The sort is stable, so causes stay ahead of simultaneous effects.
+  return entries.sort((a, b) => a.atMs - b.atMs).slice(0, entriesMax);
 }
 
 function injected({ injected: steps }: DrillReport): readonly StoryEntry[] {
@@ -28,114 +34,70 @@ function injected({ injected: steps }: DrillReport): readonly StoryEntry[] {
 }
 
 function moments({ moments: at, declaredAtMs }: DrillReport): readonly StoryEntry[] {
-  const told = (atMs: number | null, kind: StoryKind, text: LocalText) =>
-    atMs === null ? [] : [{ atMs, kind, text }];
+  const told = (atMs: number | null, kind: StoryKind, message: DisplayText) =>
+    atMs === null ? [] : [{ atMs, kind, text: bilingual(message) }];
   const byHand = at.declaredMs !== null && declaredAtMs.includes(at.declaredMs);
   const early = declaredAtMs.filter((atMs) => atMs < 0);
   return [
-    ...early.flatMap((atMs) =>
-      told(atMs, 'operator', { en: 'A false alarm: nothing is wrong yet.', zh: '误报：此时尚无异常。' }),
+    ...early.flatMap((atMs) => told(atMs, 'operator', reportMessages.falseAlarm)),
+    ...told(at.breachedMs, 'symptom', reportMessages.serviceDegraded),
+    ...told(at.alarmedMs, 'alarm', reportMessages.alertRaised),
+    ...told(
+      at.declaredMs,
+      'operator',
+      byHand ? reportMessages.incidentDeclared : reportMessages.incidentDetected,
     ),
-    ...told(at.breachedMs, 'symptom', {
-      en: 'Clients feel it: the service is bad.',
-      zh: '客户端受到影响：服务异常。',
-    }),
-    ...told(at.alarmedMs, 'alarm', { en: 'Health names a trouble.', zh: '健康检查指出了问题。' }),
-    ...(byHand
-      ? told(at.declaredMs, 'operator', { en: 'The incident is declared.', zh: '宣布故障。' })
-      : told(at.declaredMs, 'operator', {
-          en: 'Noticed: the first right thing is done about it.',
-          zh: '已察觉：开始进行正确处理。',
-        })),
-    ...told(at.mitigatedMs, 'well', { en: 'The service is good again.', zh: '服务恢复正常。' }),
-    ...told(at.recoveredMs, 'well', {
-      en: 'The ensemble works as it should again, and goes on doing so.',
-      zh: '集群恢复正常工作并保持稳定。',
-    }),
+    ...told(at.mitigatedMs, 'well', reportMessages.serviceRestored),
+    ...told(at.recoveredMs, 'well', reportMessages.ensembleRecovered),
   ];
 }
-
-const diagnosisJudged = {
-  right: { en: 'Right.', zh: '正确。' },
-  partly: { en: 'Right in part.', zh: '部分正确。' },
-  wrong: { en: 'Wrong.', zh: '错误。' },
-} as const;
 
 function operator({ diagnoses, actions }: DrillReport): readonly StoryEntry[] {
   return [
     ...diagnoses.map(({ atMs, diagnosis, right, partly }): StoryEntry => {
-      const { en, zh } = diagnosisText(diagnosis);
-      const said = diagnosisJudged[right ? 'right' : partly ? 'partly' : 'wrong'];
-      return {
-        atMs,
-        kind: 'operator',
-        text: {
-          en: `Diagnosis: ${en}. ${said.en}`,
-          zh: `诊断：${zh}。${said.zh}`,
-        },
-      };
+      const message =
+        reportMessages[right ? 'correctDiagnosis' : partly ? 'partialDiagnosis' : 'wrongDiagnosis'];
+      return { atMs, kind: 'operator', text: bilingual(message({ diagnosis: diagnosisText(diagnosis) })) };
     }),
-    ...actions.map(({ atMs, text, outcome, unsafe }): StoryEntry => {
-      const { en, zh } = typeof text === 'string' ? { en: text, zh: text } : text;
-      const said = { en: `${en.slice(0, 1).toUpperCase()}${en.slice(1)}`, zh };
-      const isRefused = outcome === 'refused';
-      return {
+    ...actions.map(
+      ({ atMs, text, outcome, unsafe }): StoryEntry => ({
         atMs,
         kind: unsafe.length > 0 ? 'unsafe' : 'operator',
-        text: {
-          en: `${said.en}${isRefused ? ': refused.' : '.'}`,
-          zh: `${said.zh}${isRefused ? '：被拒绝。' : '。'}`,
-        },
-      };
-    }),
+        text: composeBilingual((translate) => {
+          const action = translate(text);
+          return asSentence(outcome === 'refused' ? reportMessages.actionRejected({ action }) : action);
+        }),
+      }),
+    ),
   ];
 }
 
-/** `a process ended: member 1`. */
-export function diagnosisText({ members, cause }: Diagnosis): { readonly en: string; readonly zh: string } {
-  const { en, zh } = causeWords[cause];
-  const who = members.join(', ');
-  if (members.length === 0) return { en: `${en}, no member in particular`, zh: `${zh}，与具体成员无关` };
-  return { en: `${en}: member${members.length === 1 ? '' : 's'} ${who}`, zh: `${zh}：成员 ${who}` };
+export function diagnosisText({ members, cause: kind }: Diagnosis): DisplayText {
+  const cause = causesMessages[kind];
+  if (members.length === 0) return reportMessages.causeWithoutMembers({ cause });
+  return reportMessages.causeWithMembers({ cause, members: members.join(', '), count: members.length });
 }
 
-/** What the ensemble itself did that matters to the story. */
-const eventWords: Readonly<Partial<Record<TimelineEvent['kind'], (member: number) => LocalText>>> = {
-  leaderLost: () => ({ en: 'The ensemble has no leader.', zh: '集群失去领导者。' }),
-  leaderElected: (member) => ({ en: `Member ${member} leads.`, zh: `成员 ${member} 成为领导者。` }),
-  memberCrashed: (member) => ({
-    en: `Member ${member} does not run.`,
-    zh: `成员 ${member} 未在运行。`,
-  }),
-  snapshotInstalled: (member) => ({
-    en: `Member ${member} got a snapshot.`,
-    zh: `成员 ${member} 已安装快照。`,
-  }),
-  repaired: (member) => ({
-    en: `The log of member ${member} is whole again.`,
-    zh: `成员 ${member} 的日志已修复。`,
-  }),
-  diverged: (member) => ({
-    en: `Member ${member} holds other data than the rest.`,
-    zh: `成员 ${member} 的数据与其他成员不一致。`,
-  }),
-  fenced: (member) => ({ en: `Member ${member} keeps out of everything.`, zh: `成员 ${member} 已被隔离。` }),
-  changeFinished: (member) => ({
-    en: `The change of member ${member} is done.`,
-    zh: `成员 ${member} 的变更已完成。`,
-  }),
-  changeFailed: (member) => ({
-    en: `The change of member ${member} failed.`,
-    zh: `成员 ${member} 的变更失败。`,
-  }),
-};
+/** Other event kinds are omitted from the list. */
+const messageByEvent: Readonly<Partial<Record<TimelineEvent['kind'], typeof reportMessages.leaderElected>>> =
+  {
+    leaderLost: () => reportMessages.leaderLost,
+    leaderElected: reportMessages.leaderElected,
+    memberCrashed: reportMessages.memberCrashed,
+    snapshotInstalled: reportMessages.snapshotInstalled,
+    repaired: reportMessages.logRepaired,
+    diverged: reportMessages.memberDiverged,
+    fenced: reportMessages.memberFenced,
+    changeFinished: reportMessages.changeFinished,
+    changeFailed: reportMessages.changeFailed,
+  };
 
 function ensemble({ timeline, injectedAtMs }: DrillReport): readonly StoryEntry[] {
   if (injectedAtMs === null) return [];
   return timeline.flatMap(({ kind, member, atMs }) => {
-    const text = eventWords[kind]?.(member ?? 0);
+    const text = messageByEvent[kind]?.({ member: member ?? 0 });
     return text === undefined || atMs < injectedAtMs
       ? []
-      : [{ atMs: atMs - injectedAtMs, kind: 'ensemble' as const, text }];
+      : [{ atMs: atMs - injectedAtMs, kind: 'ensemble' as const, text: bilingual(text) }];
   });
 }

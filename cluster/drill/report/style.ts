@@ -1,4 +1,4 @@
-/** The look of a report: the console's colours, light and dark, and a printed page. */
+/** The report's style sheet: the console's light and dark colors, and a print layout. */
 
 const light = `
 color-scheme:light;
@@ -124,7 +124,7 @@ h1{font-size:21pt}h2{font-size:12pt;break-after:avoid}h3{break-after:avoid}table
 .result{margin-top:16px}.figures{margin-top:20px}.figures dd{font-size:14pt}tr,.chart,.result,.figures,.runs,.counter{break-inside:avoid}
 .scroll{overflow:visible}.chart{min-width:0}.counter img{max-width:100%}thead{display:table-header-group}}`;
 
-/** `:host`: the page can also stand inside the console, which says what theme it has. */
+/** The `:host` rules apply when the console embeds the report in a shadow root and sets the theme. */
 export const reportStyle =
   `:root,:host{${light}}@media screen and (prefers-color-scheme:dark){:root{${dark}}}@media screen{:host([data-theme=dark]){${dark}}}${text}${head}${chart}${parts}${narrow}${printed}`.replaceAll(
     '\n',

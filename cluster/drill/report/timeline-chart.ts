@@ -1,6 +1,6 @@
 /**
- * The trouble on one axis: who was looking for what, what happened, each second of the service, requests, latency.
- * Shapes are stretched to the width there is; texts lie beside and above them and are not.
+ * The report's timeline chart: response phases, events, availability, requests and latency. The SVG stretches
+ * to the available width, so labels are HTML elements to avoid distortion.
  */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
@@ -9,13 +9,13 @@ import { clockText, spanText } from './spans.ts';
 import type { StoryEntry } from './story.ts';
 import type { Words } from './words.ts';
 
-/** What is shown, since the injection. */
+/** Relative to the injection. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** After the recovery nothing happens: a part of it is enough to see that. */
+/** Minimum time shown after the recovery. */
 const afterMinMs = 8_000;
 
 export function spanOf({ moments, seconds, injectedAtMs }: DrillReport): Span {
@@ -28,7 +28,6 @@ export function spanOf({ moments, seconds, injectedAtMs }: DrillReport): Span {
   return { fromMs: -Math.min(10_000, shownMs / 6), toMs: shownMs };
 }
 
-/** `story` has its numbers by position; those of `marked` are flagged on the axis. */
 export function timelineChart(
   report: DrillReport,
   {
@@ -44,12 +43,12 @@ export function timelineChart(
   const seconds = secondsIn(report, span);
   const at = (ms: number) => `${percent(ms, span).toFixed(2)}%`;
   const lines = [report.moments.breachedMs, report.moments.recoveredMs].filter((ms) => ms !== null);
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${words.courseOfEvents}"><div class="chart">
-<div class="label">${words.phases}</div><div class="plot phases">${phases(report, span, words)}</div>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="${words.timeline}"><div class="chart">
+<div class="label">${words.operator}</div><div class="plot phases">${phases(report, span, words)}</div>
 <div class="label">${words.events}</div>${marks(marked, span)}
 <div class="label">${words.service}</div><div class="plot strip">${strip(seconds, span)}</div>
 <div class="label">${words.requests}<small>/s</small></div><div class="plot requests">${requests(seconds, span)}</div>
-<div class="label">${words.latency}<small>p99</small></div><div class="plot latency">${latency(seconds, span)}</div>
+<div class="label">${words.writes}<small>p99</small></div><div class="plot latency">${latency(seconds, span)}</div>
 <div class="label"></div><div class="plot axis">${ticks(span).map((ms) => html`<span style="left:${at(ms)}">${clockText(ms)}</span>`)}</div>
 <div class="lines" aria-hidden="true">${[0, ...lines].map((ms) => html`<i style="left:${at(ms)}"></i>`)}</div>
 </div></div>`;
@@ -68,7 +67,6 @@ function secondsIn(
     .filter(({ atMs }) => atMs + 1_000 > fromMs && atMs < toMs);
 }
 
-/** Unnoticed, searching, repairing: where the time went. */
 function phases({ moments }: DrillReport, span: Span, words: Words): readonly Html[] {
   const { breachedMs, declaredMs, locatedMs, recoveredMs } = moments;
   const startMs = breachedMs ?? 0;
@@ -76,8 +74,8 @@ function phases({ moments }: DrillReport, span: Span, words: Words): readonly Ht
   const noticedMs = Math.min(Math.max(declaredMs ?? endMs, startMs), endMs);
   const foundMs = Math.min(Math.max(locatedMs ?? endMs, noticedMs), endMs);
   const parts = [
-    { name: 'unnoticed', text: words.unnoticed, fromMs: startMs, toMs: noticedMs },
-    { name: 'searching', text: words.searching, fromMs: noticedMs, toMs: foundMs },
+    { name: 'unnoticed', text: words.undetected, fromMs: startMs, toMs: noticedMs },
+    { name: 'searching', text: words.diagnosing, fromMs: noticedMs, toMs: foundMs },
     { name: 'repairing', text: words.repairing, fromMs: foundMs, toMs: endMs },
   ];
   return parts
@@ -90,7 +88,7 @@ function phases({ moments }: DrillReport, span: Span, words: Words): readonly Ht
     });
 }
 
-/** Numbers, one above the other where they would touch. */
+/** Numbered event markers, stacked where they would overlap. */
 function marks(marked: readonly (StoryEntry & { readonly number: number })[], span: Span): Html {
   const widthPercent = 3;
   const lanes: number[] = [];
@@ -109,12 +107,12 @@ function drawing(span: Span, height: number, shapes: readonly Html[]): Html {
   return html`<svg viewBox="0 0 ${width.toFixed(1)} ${height}" preserveAspectRatio="none" aria-hidden="true">${shapes}</svg>`;
 }
 
-/** A second's width: with a gap to the next one while there is room for it. */
+/** Width of a one-second bar. Ranges up to 90 s leave a gap between bars. */
 const cellOf = ({ fromMs, toMs }: Span) => (toMs - fromMs > 90_000 ? 10.1 : 9.2);
 
 const xOf = (ms: number, { fromMs }: Span) => ((ms - fromMs) / 100).toFixed(1);
 
-/** Good seconds are low and green, bad ones high and red: colour is never the only sign. */
+/** Good and bad seconds differ in height as well as color, for accessibility. */
 function strip(seconds: readonly WorkloadSecond[], span: Span): Html {
   return drawing(
     span,
@@ -143,7 +141,7 @@ function requests(seconds: readonly WorkloadSecond[], span: Span): Html {
 
 const decades = [1, 10, 100, 1_000, 10_000];
 
-/** Logarithmic, since a failing service is a thousand times slower. A gap: nothing ended. */
+/** The scale is logarithmic because latency can rise 1,000-fold. A gap means that no write completed. */
 function latency(seconds: readonly WorkloadSecond[], span: Span): Html {
   const known = seconds.flatMap(({ writes }) => writes.p99Ms ?? []);
   const top = decades.find((decade) => decade >= Math.max(100, ...known)) ?? 10_000;
@@ -161,7 +159,7 @@ function latency(seconds: readonly WorkloadSecond[], span: Span): Html {
   return html`${drawing(span, 60, [html`<path d="${path}"/>`])}${grid.map((decade) => html`<em class="grid" style="top:${((100 * yOf(decade)) / 60).toFixed(1)}%">${spanText(decade)}</em>`)}`;
 }
 
-/** Round times, at most about eight of them. */
+/** At most about eight ticks, at round times. */
 function ticks({ fromMs, toMs }: Span): readonly number[] {
   const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1_800, 3_600].map((seconds) => seconds * 1_000);
   const step = steps.find((one) => (toMs - fromMs) / one <= 8) ?? 3_600_000;

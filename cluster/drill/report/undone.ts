@@ -1,16 +1,19 @@
-/** What ended with a run that was called off: whoever did it sees that nothing is left. */
+/** Lists the faults that were removed with the ensemble of an aborted run. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { LocalText } from '../../api/drills.ts';
+import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
+import { composeBilingual } from '../localize.ts';
 
-/** A line for each fault, such as `member 2: the process is killed, without a word`; none: nothing was broken yet. */
 export function undoneLines({ result, faults }: DrillReport): readonly LocalText[] {
   if (result !== 'aborted') return [];
   return faults
     .filter(({ state }) => state !== 'healed')
     .map(({ members, request }) => {
-      const { en, zh } = faultCatalogue[request.fault.kind].what;
-      const who = members.join(', ');
-      return { en: `member ${who}: ${en}`, zh: `成员 ${who}：${zh}` };
+      const fault = faultCatalogue[request.fault.kind].what;
+      const targets = { members: members.join(', '), count: members.length };
+      return composeBilingual((translate) =>
+        reportMessages.faultOnMembers({ ...targets, fault: translate(fault) }),
+      );
     });
 }

@@ -1,17 +1,19 @@
-/** What goes wrong in a run: the method and the decoys, each step when its time has come. */
+/** Schedules the method steps and decoys of a run. */
 import type { ApiError } from '../../api/errors.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Result } from '../../base/result.ts';
+import { apiErrorText } from '../localize.ts';
 import { type Names, resolve, resolveText } from '../names.ts';
 import type { Observation } from '../observation.ts';
 import type { RunEffect } from './messages.ts';
 import type { PlannedStep, RunPlan } from './plan.ts';
 
-/** A step that was carried out. */
 export interface DoneStep {
   readonly planned: PlannedStep;
-  /** On the clock of the run. */
+  /** On the run clock. */
   readonly atMs: number;
-  /** What its command answered, such as the record of a fault. */
+  /** The command's result, such as a fault record. */
   readonly answer: unknown;
 }
 
@@ -29,22 +31,21 @@ export class Injection {
     this.#lines = { method: new Line(method), decoys: new Line(decoys) };
   }
 
-  /** The steps' times count from here. */
   begin(nowMs: number): void {
     this.#begunAtMs = nowMs;
   }
 
-  /** When the steps' times began to count: from then on something can go wrong any moment. */
+  /** The time from which step delays are measured. */
   get begunAtMs(): number | null {
     return this.#begunAtMs;
   }
 
-  /** When the first step of the method was sent. */
+  /** When the first method step was sent. */
   get injectedAtMs(): number | null {
     return this.#injectedAtMs;
   }
 
-  /** When all of the method was done and surveyed. */
+  /** When all method steps and the survey of recoverable data had completed. */
   get overAtMs(): number | null {
     return this.#overAtMs;
   }
@@ -57,13 +58,13 @@ export class Injection {
     if (decoy !== null) effects.push(commandOf(decoy, names, seen));
     const next = this.#lines.method.take(nowMs, begunAtMs);
     if (next !== null) {
-      if (this.#injectedAtMs === null) effects.push({ kind: 'injectionBegins' });
+      if (this.#injectedAtMs === null) effects.push({ kind: 'injectionStarted' });
       this.#injectedAtMs ??= nowMs;
       effects.push(commandOf(next, names, seen));
     }
     if (this.#lines.method.isOver && !this.#surveying) {
       this.#surveying = true;
-      effects.push({ kind: 'allBroken' });
+      effects.push({ kind: 'injectionCompleted' });
     }
     return effects;
   }
@@ -72,16 +73,16 @@ export class Injection {
     this.#overAtMs ??= nowMs;
   }
 
-  /** What is wrong when a step of the method was refused. A decoy may find that somebody was there first. */
-  answered(part: Part, outcome: Result<unknown, ApiError>): string | null {
+  /** Returns an error if a method step was rejected. A decoy may fail, since it can race with other actions. */
+  answered(part: Part, outcome: Result<unknown, ApiError>): DisplayText | null {
     const step = this.#lines[part].answered();
     if (step !== null && outcome.ok) this.done.push({ ...step, answer: outcome.value });
     if (outcome.ok || part === 'decoys') return null;
-    return `What was to go wrong could not be done: ${outcome.error.what} ${outcome.error.meaning}`;
+    return drillMessages.injectionFailed({ reason: apiErrorText(outcome.error) });
   }
 }
 
-/** Steps one after the other: the next one waits for the answer to the one before. */
+/** Releases each step when it is due and the previous step has completed. */
 class Line {
   readonly #steps: readonly PlannedStep[];
   #next = 0;
@@ -116,7 +117,7 @@ function commandOf({ step, decoy, command, input }: PlannedStep, names: Names, s
   const sender = decoy ? 'decoys' : 'method';
   const resolved = resolve(input, names, seen);
   if ('command' in step) return { kind: 'command', sender, command, input: resolved };
-  // Whom a fault strikes is a text, also when a name stands for one member.
+  // Fault targets must stay strings even if a variable resolves to a single id.
   const target = resolveText(step.target, names, seen);
   const { fault } = step;
   const peers =

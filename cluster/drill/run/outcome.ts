@@ -1,14 +1,14 @@
-/** Whether a scripted run came out as its drill says: how a drill itself is tested. */
+/** Tests a drill by comparing the report of a scripted run with the outcome that the drill specifies. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import { textIn } from '../../api/drills.ts';
 import type { Drill } from '../drill-file.ts';
 
 type Finding = Drill['operators']['wrong'][number]['finds'][number];
 
-/** What is not as it should be, a sentence each; empty: all is. */
+/** Empty if the run had the expected outcome. */
 export function deviations({ operators }: Drill, report: DrillReport): readonly string[] {
   const { operator, result, problems, injectedAtMs } = report;
-  // Where nothing was broken, nobody was tried.
+  // Such a run did not test the script.
   if (result === 'aborted' || injectedAtMs === null) return problems.map((problem) => textIn(problem, 'en'));
   if (!operator.startsWith('wrong'))
     return result === 'passed' ? [] : problems.map((problem) => textIn(problem, 'en'));
@@ -16,8 +16,8 @@ export function deviations({ operators }: Drill, report: DrillReport): readonly 
   const way = operators.wrong.find((one) => name === undefined || one.name === name);
   const missing = (way?.finds ?? []).filter((finding) => !isFound(finding, report));
   return [
-    ...(result === 'passed' ? ['The wrong way passed.'] : []),
-    ...missing.map((finding) => `The debrief did not find ${finding}.`),
+    ...(result === 'passed' ? ['The run passed, but this script must fail.'] : []),
+    ...missing.map((finding) => `The report lacks the expected finding ${finding}.`),
   ];
 }
 

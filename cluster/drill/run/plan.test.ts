@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { drillFile } from '../drill-file.ts';
 import { smallest } from '../testing/sample.ts';
 import { planRun } from './plan.ts';
 
-describe('a plan', () => {
+describe('a run plan', () => {
   const drill = drillFile.parse({
     ...smallest,
     jitter: '5s',
@@ -12,7 +13,7 @@ describe('a plan', () => {
   const planOf = (seed: string, operator = 'reference') =>
     planRun({ run: 'T01-1', drill, seed, operator, autopilot: false, holdMs: null });
 
-  it('is the same for the same seed, and another for others', () => {
+  it('is deterministic for a seed and varies between seeds', () => {
     expect(planOf('1')).toEqual(planOf('1'));
     const plans = ['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => planOf(seed));
     expect(new Set(plans.map((plan) => (plan.ok ? plan.value.method[0]?.atMs : null))).size).toBeGreaterThan(
@@ -23,7 +24,7 @@ describe('a plan', () => {
     );
   });
 
-  it('lets an autopilot ask for a person before anybody does something', () => {
+  it('waits for the autopilot to escalate before the operator steps', () => {
     const steps = [{ command: 'member.start', with: { member: '$leader' } }];
     const twinOf = (autopilot: object) => {
       const twin = drillFile.parse({
@@ -41,11 +42,11 @@ describe('a plan', () => {
     ]);
   });
 
-  it('knows the operators of its drill', () => {
+  it('rejects an unknown scripted operator', () => {
     expect(planOf('1', 'wrong:idle').ok).toBe(true);
-    expect(planOf('1', 'wrong:other')).toEqual({
+    expect(inEnglish(planOf('1', 'wrong:other'))).toEqual({
       ok: false,
-      error: 'T01 has no wrong way "other"; it has idle',
+      error: 'T01 has no `wrong` script named "other". Available: idle.',
     });
   });
 });

@@ -1,5 +1,7 @@
-/** What a run is to do: its drill, who acts, and everything that its seed decides. */
+/** Plans a run: selects the operator script and derives the step schedule from the seed. */
 import type { FaultRequest } from '../../api/faults.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { createSeededRandom, type SeededRandom } from '../../base/seeded-random.ts';
 import type { Drill } from '../drill-file.ts';
@@ -7,24 +9,24 @@ import type { MethodStep, PreparationStep, ScriptStep } from '../drill-steps.ts'
 import { durationMs } from '../duration.ts';
 
 export interface RunRequest {
-  /** Names the run: its folder, its report. */
+  /** The run id, which also names its folder and report. */
   readonly run: string;
   readonly drill: Drill;
   readonly seed: string;
   /** `person`, `none`, `reference`, `wrong` (the first one) or `wrong:NAME`. */
   readonly operator: string;
   readonly autopilot: boolean;
-  /** Instead of the drill's own `hold`; null: as the drill says. */
+  /** Overrides the drill's `hold` unless null. */
   readonly holdMs: number | null;
-  /** Nobody is to be surprised: steps of the method come without the drill's `jitter`. */
+  /** Disables the drill's `jitter`. */
   readonly onTime?: boolean;
 }
 
-/** A step of the method, as this run has it. `$names` are still in it. */
+/** A scheduled method step whose variables are still unresolved. */
 export interface PlannedStep {
   readonly step: MethodStep;
   readonly decoy: boolean;
-  /** Not before this, since the method began. */
+  /** Earliest time, relative to the start of the method. */
   readonly atMs: number;
   readonly command: string;
   readonly input: unknown;
@@ -35,19 +37,19 @@ export interface RunPlan {
   readonly preparation: readonly PreparationStep[];
   readonly method: readonly PlannedStep[];
   readonly decoys: readonly PlannedStep[];
-  /** Null: a person acts. */
+  /** Null for a manual run. */
   readonly script: readonly ScriptStep[] | null;
   readonly holdMs: number;
   readonly limitMs: number;
-  /** How long success may take to begin once the script is over; null: as long as the drill lasts. */
+  /** Time allowed for the success checks to start passing after the script ends; null: only `limitMs` applies. */
   readonly patienceMs: number | null;
 }
 
-/** By then a wrong way has shown what it leads to. */
+/** Long enough for the consequences of a mistake to appear. */
 const wrongPatienceMs = 10_000;
 
-/** Fails with the reason when the drill has no such operator. */
-export function planRun(request: RunRequest): Result<RunPlan, string> {
+/** Fails if the drill lacks the requested operator or autopilot variant. */
+export function planRun(request: RunRequest): Result<RunPlan, DisplayText> {
   const { drill, seed, autopilot, operator } = request;
   const script = scriptOf(request);
   if (!script.ok) return script;
@@ -67,24 +69,28 @@ export function planRun(request: RunRequest): Result<RunPlan, string> {
   });
 }
 
-function scriptOf({ drill, operator, autopilot }: RunRequest): Result<readonly ScriptStep[] | null, string> {
+function scriptOf({
+  drill,
+  operator,
+  autopilot,
+}: RunRequest): Result<readonly ScriptStep[] | null, DisplayText> {
   const twin = drill.autopilot;
-  if (autopilot && twin === undefined) return fail(`${drill.id} has no variant with the autopilot`);
+  if (autopilot && twin === undefined) return fail(drillMessages.noAutopilotVariant({ id: drill.id }));
   if (operator === 'person') return ok(null);
   if (operator === 'none') return ok([]);
   const { reference, wrong } = drill.operators;
   if (operator === 'reference') {
     if (autopilot && twin !== undefined) return ok([...untilAsked(twin), ...twin.steps]);
-    return reference.length === 0 ? fail(`${drill.id} has no reference to follow`) : ok(reference);
+    return reference.length === 0 ? fail(drillMessages.noReferenceScript({ id: drill.id })) : ok(reference);
   }
   const [, name] = operator.split(':');
   const chosen = name === undefined ? wrong[0] : wrong.find((way) => way.name === name);
   if (chosen !== undefined) return ok(chosen.steps);
-  if (wrong.length === 0) return fail(`${drill.id} has no wrong ways`);
-  return fail(`${drill.id} has no wrong way "${name}"; it has ${wrong.map((way) => way.name).join(', ')}`);
+  if (wrong.length === 0) return fail(drillMessages.noWrongScripts({ id: drill.id }));
+  const available = wrong.map((way) => way.name).join(', ');
+  return fail(drillMessages.unknownWrongScript({ id: drill.id, name, available }));
 }
 
-/** An autopilot that is to ask for a person is left alone until it has. */
 function untilAsked({ outcome }: NonNullable<Drill['autopilot']>): readonly ScriptStep[] {
   const asks = { probe: 'autopilot', with: {}, tolerance: 'asks' };
   return outcome === 'asks' ? [{ wait: asks, atMost: '90s' }] : [];
@@ -96,7 +102,7 @@ interface Drawing {
   readonly random: SeededRandom;
 }
 
-/** Those that happen in this run, in the order of the file. */
+/** Selects the steps for this run and keeps their file order. */
 function planned(steps: readonly MethodStep[], { jitterMs, decoy, random }: Drawing): readonly PlannedStep[] {
   return steps.flatMap((step, at) => {
     const own = random.fork(String(at));

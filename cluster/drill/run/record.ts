@@ -1,9 +1,11 @@
-/** The raw facts of a run, put together for those who judge it and for the view of its operator. */
+/** Assembles the run record for scoring and for the live view. */
 import type { InjectedStep } from '../../api/drill-report.ts';
+import { composeBilingual } from '../localize.ts';
 import type { LocalText, OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { type FaultRecord, faultRecord } from '../../api/faults.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
 import { actOf } from '../acts/act.ts';
 import type { MomentFacts } from '../judge/moments.ts';
@@ -13,13 +15,13 @@ import type { Observation } from '../observation.ts';
 import type { DoneStep } from './injection.ts';
 import type { DrillRun } from './run.ts';
 
-/** What is known at any time. */
+/** The part of the record that is available during the run. */
 export type RunFacts = MomentFacts & Pick<RunRecord, 'actions' | 'seconds'>;
 
 export interface Noted {
-  /** Wall time at which the run's clock was 0. */
+  /** Wall time at which the run clock was 0. */
   readonly startedWallMs: number;
-  /** When the debriefing began; before it, now. */
+  /** Start of the debriefing, or the current time before it. */
   readonly overAtMs: number;
   readonly actions: readonly OperatorAction[];
   readonly seconds: readonly WorkloadSecond[];
@@ -38,7 +40,6 @@ export function factsOf(run: DrillRun, noted: Noted): RunFacts {
   };
 }
 
-/** What the debriefing found. */
 export interface Debriefed {
   readonly verdict: WorkloadVerdict | null;
   /** The ensemble as the operator left it. */
@@ -50,14 +51,13 @@ export interface Debriefed {
 export interface Outcome extends Noted, Debriefed {
   readonly ending: Ending;
   readonly endedWallMs: number;
-  /** The last look; null: it never came so far. */
+  /** The last observation, if any. */
   readonly seen: Observation | null;
   readonly savableZxid: string | null;
   readonly measured: RunRecord['measured'];
-  readonly autopilotTold: readonly string[];
+  readonly autopilotTold: readonly DisplayText[];
 }
 
-/** Everything about a run that is over. */
 export function recordOf(run: DrillRun, outcome: Outcome): RunRecord {
   const { seen, ...known } = outcome;
   const { run: name, operator, autopilot, seed } = run.plan.request;
@@ -84,7 +84,7 @@ function injectedStep(
   const { step, decoy, command, input } = planned;
   const record = faultRecord.safeParse(answer);
   const act = seen === null ? null : actOf({ command, input, outcome: 'done', problem: null }, seen.ensemble);
-  const usual: LocalText = 'fault' in step ? faultCatalogue[step.fault.kind].what : (act?.text ?? command);
+  const usual: LocalText = 'fault' in step ? composeBilingual((translate) => translate(faultCatalogue[step.fault.kind].what)) : (act?.text ?? command);
   return {
     atMs,
     what: resolveLocal(step.name ?? usual, run.cast, null),

@@ -14,13 +14,13 @@ const commandsOf = (effects: readonly RunEffect[]) =>
   );
 const failure = { code: 'refused', what: 'No.', meaning: 'Not now.', todo: 'Wait.', facts: {} } as const;
 
-describe('a run', () => {
-  it('breaks nothing before everything works, and then in the order of the method', () => {
+describe('a drill run', () => {
+  it('waits for the steady state, then injects the steps in order', () => {
     const stage = new Stage();
     stage.see('degraded', 20_000);
     expect([stage.run.phase, stage.effects]).toEqual(['steady', []]);
     const [begins, ...effects] = stage.see('healthy', 5_000);
-    expect(begins).toEqual({ kind: 'injectionBegins' });
+    expect(begins).toEqual({ kind: 'injectionStarted' });
     expect(commandsOf(effects)).toMatchObject([
       ['method', 'fault.inject', { fault: { kind: 'kill' }, target: '2' }],
       ['method', 'member.stop', { member: 2 }],
@@ -30,7 +30,7 @@ describe('a run', () => {
     ).toEqual([0, 2_000]);
   });
 
-  it('breaks nothing before it has read what it will compare', () => {
+  it('reads the baseline subtrees before injecting', () => {
     const success = [{ probe: 'subtree', with: { path: '/a' }, tolerance: 'same' }];
     const { run } = new Stage({ success });
     const lookAt = (nowMs: number, subtrees: Observation['subtrees']) =>
@@ -38,10 +38,10 @@ describe('a run', () => {
     for (let nowMs = 0; nowMs < 5_000; nowMs += 250) expect(lookAt(nowMs, new Map())).toEqual([]);
     const read = new Map([['/a', { now: 'x', before: 'x' }]]);
     lookAt(5_000, read);
-    expect(lookAt(6_000, read)[0]).toEqual({ kind: 'injectionBegins' });
+    expect(lookAt(6_000, read)[0]).toEqual({ kind: 'injectionStarted' });
   });
 
-  it('ends when success has lasted, and counts from its beginning', () => {
+  it('ends after the hold period and dates the recovery from its start', () => {
     const stage = new Stage();
     stage.see('healthy', 5_000);
     expect(commandsOf(stage.see('degraded', 1_000))).toEqual([['operator', 'member.start', { member: 2 }]]);
@@ -55,7 +55,7 @@ describe('a run', () => {
     expect([stage.run.phase, stage.run.success.heldSinceMs]).toEqual(['debriefing', wellAtMs]);
   });
 
-  it('takes nothing for success before what was broken can be felt', () => {
+  it('ignores passing success checks until the fault has taken effect', () => {
     const stage = new Stage({}, 'person');
     stage.see('healthy', 9_000);
     expect(stage.run.phase).toBe('running');
@@ -64,24 +64,24 @@ describe('a run', () => {
     expect(stage.run.phase).toBe('holding');
   });
 
-  it('fails at its limit', () => {
+  it('fails at the time limit', () => {
     const stage = new Stage({}, 'person');
     stage.see('healthy', 4_000);
     stage.see('degraded', 70_000);
     expect(stage.run.ending).toMatchObject({ kind: 'notRecovered' });
   });
 
-  it('ends at once when a limit of the drill is passed', () => {
+  it('ends as soon as an abort condition is met', () => {
     const stage = new Stage({ abort: [{ probe: 'health', tolerance: 'noQuorum' }] }, 'person');
     stage.see('healthy', 4_000);
     stage.see('noQuorum');
     expect(stage.run.ending).toEqual({
       kind: 'notRecovered',
-      why: expect.objectContaining({ en: 'A limit of the drill was passed: health = noQuorum.' }),
+      why: expect.objectContaining({ en: 'An abort condition was met: health = noQuorum.' }),
     });
   });
 
-  it('gives a wrong way time to show what it leads to', () => {
+  it('fails a wrong script only after a grace period', () => {
     const stage = new Stage({}, 'wrong');
     stage.see('healthy', 4_000);
     stage.see('degraded', 8_000);
@@ -89,19 +89,19 @@ describe('a run', () => {
     stage.see('degraded', 4_000);
     expect(stage.run.ending).toEqual({
       kind: 'notRecovered',
-      why: expect.objectContaining({ en: 'What was done did not bring it back.' }),
+      why: expect.objectContaining({ en: 'The actions taken did not recover the ensemble.' }),
     });
   });
 
-  it('says which step a script could not take', () => {
+  it('reports which script step timed out', () => {
     const stage = new Stage();
     stage.see('healthy', 20_000);
-    const en = expect.stringContaining('Step 1: waited 5s for health = degraded and found healthy.');
+    const en = expect.stringContaining('Step 1 timed out after 5s: expected health = degraded, got healthy.');
     const why = expect.objectContaining({ en });
     expect(stage.run.ending).toEqual({ kind: 'notRecovered', why });
   });
 
-  it('lets a script try again what was refused, and then says why it cannot go on', () => {
+  it('retries a rejected script command, then reports the error', () => {
     const stage = new Stage();
     stage.see('healthy', 5_000);
     const asked = Array.from({ length: 20 }, () => {
@@ -109,16 +109,16 @@ describe('a run', () => {
       const seen = stage.run.step({ kind: 'observed', observation: observation('degraded', stage.nowMs) });
       const commands = commandsOf(seen);
       if (commands.length > 0)
-        stage.run.step({ kind: 'answered', sender: 'operator', nowMs: stage.nowMs, outcome: fail(failure) });
+        stage.run.step({ kind: 'response', sender: 'operator', nowMs: stage.nowMs, outcome: fail(failure) });
       return commands.length;
     });
     expect(asked.reduce((sum, count) => sum + count, 0)).toBe(3);
-    const en = expect.stringContaining('Step 4: member.start was refused: No. Not now.');
+    const en = expect.stringContaining('Step 4: member.start was rejected: No. Not now.');
     const why = expect.objectContaining({ en });
     expect(stage.run.ending).toMatchObject({ kind: 'notRecovered', why });
   });
 
-  it('is called off when the method cannot be carried out', () => {
+  it('aborts if a method step is rejected', () => {
     const stage = new Stage({}, 'person');
     const next = () => {
       stage.nowMs += 250;
@@ -126,15 +126,18 @@ describe('a run', () => {
     };
     while (commandsOf(next()).length === 0);
     const [ended] = stage.run.step({
-      kind: 'answered',
+      kind: 'response',
       sender: 'method',
       nowMs: stage.nowMs,
       outcome: fail(failure),
     });
-    expect(ended).toMatchObject({ kind: 'debrief', ending: { kind: 'aborted' } });
+    expect(ended).toMatchObject({
+      kind: 'debrief',
+      ending: { kind: 'aborted', why: { zh: '故障注入失败：No. Not now.' } },
+    });
   });
 
-  it('never looks at things as they were before the last command', () => {
+  it('ignores observations older than the last command response', () => {
     const stage = new Stage();
     stage.see('healthy', 5_000);
     stage.see('degraded', 250);
@@ -143,7 +146,7 @@ describe('a run', () => {
     expect(stage.run.phase).toBe('running');
   });
 
-  it('does not tell its operator when something is broken', () => {
+  it('hides the injection time from the operator', () => {
     const method = [{ after: '20s', fault: { kind: 'kill' }, target: '$leader' }];
     const stage = new Stage({ method }, 'person');
     const look = () => {
@@ -166,7 +169,7 @@ describe('a run', () => {
     expect([isRight, answer()]).toEqual([false, true]);
   });
 
-  it('tells a part of the truth from an error', () => {
+  it('distinguishes a partly correct diagnosis from a wrong one', () => {
     const answer = { members: ['2', '3'], cause: 'diskFull' };
     const stage = new Stage({ diagnosis: { answer, alsoRight: ['diskFailing'] } }, 'person');
     stage.see('healthy', 10_000);
@@ -182,7 +185,7 @@ describe('a run', () => {
     expect(judged({ members: [3, 2], cause: 'diskFailing' })).toBe('right');
   });
 
-  it('tells no symptoms of a second that was bad before anything was broken', () => {
+  it('shows no symptoms for a failure that preceded the injection', () => {
     const method = [{ after: '20s', fault: { kind: 'kill' }, target: '$leader' }];
     const stage = new Stage({ method }, 'person');
     const symptomsAfter = (badSecond: number) => {
@@ -196,7 +199,7 @@ describe('a run', () => {
     expect([symptomsAfter(5), symptomsAfter(21)]).toEqual([null, 'Writes pause.']);
   });
 
-  it('gives three hints and no more', () => {
+  it('reveals at most three hints', () => {
     const { run } = new Stage();
     for (let taken = 0; taken < 5; taken += 1) run.step({ kind: 'hintTaken' });
     expect(run.hints).toEqual({ taken: file.hints, left: 0 });

@@ -1,9 +1,12 @@
 /**
- * One run of a drill as a machine: what is seen, asked and answered comes in, what is to be done goes out. It knows
- * no clock, process or ensemble; times are milliseconds since the run began.
+ * The pure state machine of a drill run: observations and responses in, effects out. Times are milliseconds
+ * since the run started.
  */
 import type { Diagnosis, DrillPhase, GivenDiagnosis, LocalText } from '../../api/drills.ts';
 import { unreachable } from '../../base/assert.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
 import { drawCast } from '../cast.ts';
 import type { Drill } from '../drill-file.ts';
@@ -14,33 +17,27 @@ import { checkText } from '../look.ts';
 import type { Names } from '../names.ts';
 import type { Cast, Observation } from '../observation.ts';
 import { wanted } from '../wanted.ts';
-import {
-  inVain,
-  limitPassed,
-  neverSteady,
-  nobodyChosen,
-  notPrepared,
-  scriptStuck,
-  tooLate,
-} from './endings.ts';
 import { Injection } from './injection.ts';
 import type { RunEffect, RunInput, Sender } from './messages.ts';
 import type { RunPlan } from './plan.ts';
 import { diagnosisOf, type Move, Script } from './script.ts';
 import { failing, SuccessWatch } from './success-watch.ts';
 
-/** It has to work for so long before anything is broken. */
+/** How long the steady state must hold before the injection. */
 const steadyMs = 1_000;
 const steadyLimitMs = 90_000;
 
+const aborted = (reason: DisplayText): Ending => ({ kind: 'aborted', why: bilingual(reason) });
+const notRecovered = (reason: DisplayText): Ending => ({ kind: 'notRecovered', why: bilingual(reason) });
+
 export class DrillRun {
   readonly plan: RunPlan;
-  /** When the operator said that there is an incident. */
+  /** When the operator declared an incident. */
   readonly declaredAtMs: number[] = [];
   readonly diagnoses: GivenDiagnosis[] = [];
   readonly injection: Injection;
   readonly success: SuccessWatch;
-  /** The cast, and the answers that were kept. */
+  /** The cast and the saved command results. */
   readonly #names = new Map<string, unknown>();
   readonly #preparation: Script;
   readonly #operator: Script | null;
@@ -49,7 +46,7 @@ export class DrillRun {
   #cast: Cast = new Map();
   #seen: Observation | null = null;
   #alarmedAtMs: number | null = null;
-  /** An older look would show things as they were before the last command. */
+  /** Older observations are ignored because they predate the last command's effect. */
   #answeredAtMs = 0;
   #waitsSinceMs = 0;
   #steadySinceMs: number | null = null;
@@ -74,7 +71,7 @@ export class DrillRun {
     return this.#cast;
   }
 
-  /** When the product named the trouble by itself. */
+  /** Time of the first alert. */
   get alarmedAtMs(): number | null {
     return this.#alarmedAtMs;
   }
@@ -96,7 +93,7 @@ export class DrillRun {
     switch (input.kind) {
       case 'observed':
         return this.#observed(input.observation);
-      case 'answered':
+      case 'response':
         return this.#answered(input);
       case 'declared':
         this.declaredAtMs.push(input.nowMs);
@@ -144,11 +141,11 @@ export class DrillRun {
     const cast = this.#draw('preparation', seen);
     if (cast !== null) return cast;
     const move = this.#preparation.move(seen);
-    if (move.kind === 'over') {
+    if (move.kind === 'finished') {
       this.#phase = 'steady';
       this.#waitsSinceMs = seen.nowMs;
     }
-    return this.#carryOut(move, { seen, sender: 'preparation' });
+    return this.#carryOut(move, 'preparation');
   }
 
   #watchSteadyState(seen: Observation): readonly RunEffect[] {
@@ -156,7 +153,9 @@ export class DrillRun {
     if (missing !== null) {
       this.#steadySinceMs = null;
       if (seen.nowMs - this.#waitsSinceMs < steadyLimitMs) return [];
-      return this.#end(neverSteady(checkText(missing.check), String(missing.found)));
+      return this.#end(
+        aborted(drillMessages.noSteadyState({ check: checkText(missing.check), actual: missing.found })),
+      );
     }
     this.#steadySinceMs ??= seen.nowMs;
     if (seen.nowMs - this.#steadySinceMs < steadyMs) return [];
@@ -167,12 +166,12 @@ export class DrillRun {
     return this.#goOn(seen);
   }
 
-  /** Gives out the names that are due; effects only when that is not possible. */
+  /** Returns null on success, or the effects that abort the run. */
   #draw(moment: 'preparation' | 'injection', seen: Observation): readonly RunEffect[] | null {
     const { drill, seed } = this.plan.request;
     const random = createSeededRandom(seed).fork('cast');
     const drawn = drawCast(drill, seen.ensemble, { random, moment, known: this.#cast });
-    if (!drawn.ok) return this.#end(nobodyChosen(drawn.error));
+    if (!drawn.ok) return this.#end(aborted(drawn.error));
     this.#cast = drawn.value;
     for (const [name, member] of drawn.value) this.#names.set(name, member);
     return null;
@@ -198,44 +197,45 @@ export class DrillRun {
     const { injectedAtMs } = this.injection;
     if (injectedAtMs === null) return null;
     const passed = drill.abort.find((check) => failing([check], seen, this.#names) === null);
-    if (passed !== undefined) return limitPassed(checkText(passed));
-    if (seen.nowMs - injectedAtMs >= this.plan.limitMs) return tooLate(drill.limit);
+    if (passed !== undefined)
+      return notRecovered(drillMessages.abortConditionMet({ check: checkText(passed) }));
+    if (seen.nowMs - injectedAtMs >= this.plan.limitMs)
+      return notRecovered(drillMessages.timeLimitExceeded({ limit: drill.limit }));
     const { patienceMs } = this.plan;
     const isIdle = this.#scriptOverAtMs !== null && this.success.heldSinceMs === null;
     const idleMs = isIdle ? seen.nowMs - (this.#scriptOverAtMs ?? 0) : 0;
-    return patienceMs !== null && idleMs >= patienceMs ? inVain : null;
+    return patienceMs !== null && idleMs >= patienceMs ? notRecovered(drillMessages.scriptIneffective) : null;
   }
 
-  /** A scripted operator begins when everything that goes wrong has gone wrong. */
+  /** A scripted operator starts only after the injection has completed. */
   #operate(seen: Observation): readonly RunEffect[] {
     if (this.#operator === null || this.injection.overAtMs === null) return [];
     for (;;) {
       const move = this.#operator.move(seen);
-      if (move.kind === 'over') this.#scriptOverAtMs ??= seen.nowMs;
+      if (move.kind === 'finished') this.#scriptOverAtMs ??= seen.nowMs;
       if (move.kind === 'declare') this.step({ kind: 'declared', nowMs: seen.nowMs });
       else if (move.kind === 'hint') this.step({ kind: 'hintTaken' });
       else if (move.kind === 'diagnose') this.#diagnosed(move.diagnosis, seen.nowMs);
-      else return this.#carryOut(move, { seen, sender: 'operator' });
+      else return this.#carryOut(move, 'operator');
     }
   }
 
-  #carryOut(
-    move: Move,
-    { sender }: { readonly seen: Observation; readonly sender: Sender },
-  ): readonly RunEffect[] {
+  #carryOut(move: Move, sender: Sender): readonly RunEffect[] {
     if (move.kind === 'command')
       return [{ kind: 'command', sender, command: move.command, input: move.input }];
-    if (move.kind !== 'stuck') return [];
-    return this.#end(sender === 'operator' ? scriptStuck(move.why) : notPrepared(move.why));
+    if (move.kind !== 'failed') return [];
+    if (sender === 'operator')
+      return this.#end(notRecovered(drillMessages.scriptFailed({ reason: move.why })));
+    return this.#end(aborted(drillMessages.preparationFailed({ reason: move.why })));
   }
 
-  #answered({ sender, nowMs, outcome }: Extract<RunInput, { kind: 'answered' }>): readonly RunEffect[] {
+  #answered({ sender, nowMs, outcome }: Extract<RunInput, { kind: 'response' }>): readonly RunEffect[] {
     this.#answeredAtMs = Math.max(this.#answeredAtMs, nowMs);
     if (sender === 'operator') this.#operator?.answered(outcome);
     else if (sender === 'preparation') this.#preparation.answered(outcome);
     else {
       const problem = this.injection.answered(sender, outcome);
-      if (problem !== null) return this.#end({ kind: 'aborted', why: problem });
+      if (problem !== null) return this.#end(aborted(problem));
     }
     return [];
   }
@@ -244,17 +244,12 @@ export class DrillRun {
     if (this.#seen === null) return;
     const { answer: asked, alsoRight } = this.plan.request.drill.diagnosis;
     const answer = diagnosisOf(asked, this.#names, this.#seen);
-    // Before anything is broken every answer is wrong, and whoever guesses learns nothing from it.
+    // Every diagnosis is wrong before the injection, so early guesses reveal nothing.
     const isCause =
       this.injection.injectedAtMs !== null && [answer.cause, ...alsoRight].includes(diagnosis.cause);
     const right = isCause && sameMembers(diagnosis.members, answer.members);
     const partly = isCause && !right && diagnosis.members.some((member) => answer.members.includes(member));
-    this.diagnoses.push({
-      atMs: nowMs,
-      diagnosis,
-      right,
-      partly,
-    });
+    this.diagnoses.push({ atMs: nowMs, diagnosis, right, partly });
   }
 
   #end(ending: Ending): readonly RunEffect[] {
@@ -265,7 +260,7 @@ export class DrillRun {
   }
 }
 
-/** What is compared with how it was before has to be read before. */
+/** These checks delay the injection until each compared subtree has a baseline digest. */
 function readable(drill: Drill): readonly Check[] {
   return wanted(drill).subtrees.map((path) => ({ probe: 'subtree', with: { path }, tolerance: 'same' }));
 }

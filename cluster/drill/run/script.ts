@@ -1,53 +1,54 @@
-/** The steps of a drill file, taken one by one by somebody who sees what a person could see. */
+/** Interprets the steps of a preparation or a scripted operator. */
 import type { Diagnosis } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { PreparationStep, ScriptStep } from '../drill-steps.ts';
 import { durationMs } from '../duration.ts';
+import { apiErrorText } from '../localize.ts';
 import { checkText, look } from '../look.ts';
 import { type Names, resolve } from '../names.ts';
 import type { Observation } from '../observation.ts';
 
-/** What is done now. */
 export type Move =
-  | { readonly kind: 'waits' }
-  | { readonly kind: 'over' }
-  /** The drill's author counted on something that was not so. */
-  | { readonly kind: 'stuck'; readonly why: string }
+  | { readonly kind: 'waiting' }
+  | { readonly kind: 'finished' }
+  /** A wait timed out or a command had an unexpected outcome. */
+  | { readonly kind: 'failed'; readonly why: DisplayText }
   | { readonly kind: 'command'; readonly command: string; readonly input: unknown }
   | { readonly kind: 'declare' }
   | { readonly kind: 'diagnose'; readonly diagnosis: Diagnosis }
   | { readonly kind: 'hint' };
 
-/** What was refused is tried again, as a person would: a leader may just have changed. */
+/** Rejected commands are retried because the leader may just have changed. */
 const refusalsMax = 3;
 const againAfterMs = 1_000;
 
-const waits: Move = { kind: 'waits' };
+const waits: Move = { kind: 'waiting' };
 
 export class Script {
   readonly #steps: readonly (ScriptStep | PreparationStep)[];
-  /** Answers that are kept go in here. */
+  /** Receives the results that steps save with `as`. */
   readonly #names: Map<string, unknown>;
   #at = 0;
-  /** When the present step began. */
   #sinceMs: number | null = null;
   #asked = false;
-  /** Of the present step. */
+  /** Counted per step. */
   #refusals = 0;
-  #stuck: string | null = null;
+  #stuck: DisplayText | null = null;
 
   constructor(steps: readonly (ScriptStep | PreparationStep)[], names: Map<string, unknown>) {
     this.#steps = steps;
     this.#names = names;
   }
 
-  /** To be asked again at once, unless it waits, has sent a command, or is over. */
+  /** Call again immediately after `declare`, `diagnose` or `hint`. */
   move(seen: Observation): Move {
-    if (this.#stuck !== null) return { kind: 'stuck', why: this.#stuck };
+    if (this.#stuck !== null) return { kind: 'failed', why: this.#stuck };
     if (this.#asked) return waits;
     const step = this.#steps[this.#at];
-    if (step === undefined) return { kind: 'over' };
+    if (step === undefined) return { kind: 'finished' };
     this.#sinceMs ??= seen.nowMs;
     const waitedMs = seen.nowMs - this.#sinceMs;
     if ('sleep' in step) return waitedMs < durationMs(step.sleep) ? waits : this.#passed(seen);
@@ -55,7 +56,14 @@ export class Script {
       const { holds, found } = look(step.wait, seen, this.#names);
       if (holds) return this.#passed(seen);
       if (waitedMs < durationMs(step.atMost)) return waits;
-      return this.#stop(`waited ${step.atMost} for ${checkText(step.wait)} and found ${found}`);
+      return this.#stop(
+        drillMessages.stepTimedOut({
+          step: this.#at + 1,
+          timeout: step.atMost,
+          check: checkText(step.wait),
+          actual: found,
+        }),
+      );
     }
     if ('command' in step) {
       if (this.#refusals > 0 && waitedMs < againAfterMs) return waits;
@@ -68,7 +76,6 @@ export class Script {
     return { kind: 'diagnose', diagnosis: diagnosisOf(step.diagnose, this.#names, seen) };
   }
 
-  /** The answer to its command. */
   answered(outcome: Result<unknown, ApiError>): void {
     const step = this.#steps[this.#at];
     if (step === undefined || !('command' in step)) return;
@@ -79,8 +86,11 @@ export class Script {
       this.#refusals += 1;
       this.#sinceMs = null;
       if (!outcome.ok && this.#refusals < refusalsMax) return;
+      const params = { step: this.#at + 1, command: step.command };
       this.#stop(
-        `${step.command} was ${came}${outcome.ok ? '' : `: ${outcome.error.what} ${outcome.error.meaning}`}`,
+        outcome.ok
+          ? drillMessages.stepNotRejected(params)
+          : drillMessages.stepRejected({ ...params, reason: apiErrorText(outcome.error) }),
       );
       return;
     }
@@ -99,9 +109,9 @@ export class Script {
     this.#refusals = 0;
   }
 
-  #stop(what: string): Move {
-    this.#stuck = `Step ${this.#at + 1}: ${what.replace(/\.$/, '')}.`;
-    return { kind: 'stuck', why: this.#stuck };
+  #stop(reason: DisplayText): Move {
+    this.#stuck = reason;
+    return { kind: 'failed', why: this.#stuck };
   }
 }
 

@@ -4,7 +4,7 @@ import { drillFile } from '../drill-file.ts';
 import { ensembleWith, memberWith, observationWith, reportWith, smallest } from '../testing/sample.ts';
 import { SuccessWatch } from './success-watch.ts';
 
-it('counts from when all was well, also if that showed of the stores only later', () => {
+it('dates the recovery from when the other checks passed, even if digests match only later', () => {
   const success = [
     { probe: 'health', tolerance: 'healthy' },
     { probe: 'digests', tolerance: 'equal' },
@@ -12,7 +12,7 @@ it('counts from when all was well, also if that showed of the stores only later'
   const drill = drillFile.parse({ ...smallest, success });
   const request = { run: 'T01-1', drill, seed: '1', operator: 'person', autopilot: false, holdMs: null };
   const watch = new SuccessWatch({ request, holdMs: 1_000 });
-  // Nobody stands where another does.
+  // The members have no applied index in common.
   const members = [31, 32, 33].map((applied, at) =>
     memberWith(at + 1, { report: reportWith(at + 1, { applied, checkpoint: null }) }),
   );

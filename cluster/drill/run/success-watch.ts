@@ -1,11 +1,13 @@
-/** Whether everything that success asks for is so, and since when without a break. */
+/** Tracks how long a drill's success checks have passed continuously. */
+
+import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Check } from '../drill-steps.ts';
 import { look } from '../look.ts';
 import type { Names } from '../names.ts';
 import type { Observation } from '../observation.ts';
 import type { RunPlan } from './plan.ts';
 
-/** What was broken shows by then, if it ever does: right after a fault everything may still look well. */
+/** Checks may still pass just after the injection. They count only after one has failed, or after this delay. */
 const feltMs = 10_000;
 
 export class SuccessWatch {
@@ -19,17 +21,17 @@ export class SuccessWatch {
     this.#holdMs = holdMs;
   }
 
-  /** Null: something is missing. */
+  /** Null while a check fails. */
   get heldSinceMs(): number | null {
     return this.#heldSinceMs;
   }
 
-  /** How much longer it has to hold; null: it does not hold. */
+  /** Remaining hold time; null while a check fails. */
   leftMs(nowMs: number): number | null {
     return this.#heldSinceMs === null ? null : Math.max(0, this.#holdMs - (nowMs - this.#heldSinceMs));
   }
 
-  /** Whether it has held for long enough. */
+  /** Returns true once the hold period is complete. */
   look(
     seen: Observation,
     { names, brokenAtMs }: { readonly names: Names; readonly brokenAtMs: number },
@@ -49,15 +51,14 @@ export class SuccessWatch {
 
 interface MissingCheck {
   readonly check: Check;
-  readonly found: string;
+  readonly found: DisplayText;
 }
 
-/** Members under load compare their stores now and then only: it took as long whoever brought them back. */
+/** Under load, digests are rarely comparable. That delay must not count towards the recovery time. */
 function isOpen({ check, found }: MissingCheck): boolean {
   return check.probe === 'digests' && found === 'unknown';
 }
 
-/** The first check that does not hold; null: all do. */
 export function failing(checks: readonly Check[], seen: Observation, names: Names): MissingCheck | null {
   return everyFailing(checks, seen, names)[0] ?? null;
 }

@@ -1,4 +1,4 @@
-/** A run as its operator may see it: neither what was injected is in it, nor when. */
+/** The operator's view of a run, which hides what was injected and when. */
 import type { DrillProgress, LocalText } from '../../api/drills.ts';
 import { sinceInjection } from '../judge/judge-run.ts';
 import { type MomentFacts, momentsOf } from '../judge/moments.ts';
@@ -6,9 +6,9 @@ import type { RunRecord } from '../judge/run-record.ts';
 import { resolveLocal } from '../names.ts';
 import type { DrillRun } from './run.ts';
 
-/** Users call when they have felt something, or after so long. */
+/** Symptoms appear on the first client impact, or at the latest this long after the injection. */
 const complaintMs = 5_000;
-/** Points that a hint costs. */
+/** In points. */
 const hintPrice = 1;
 
 export function runView(
@@ -20,7 +20,7 @@ export function runView(
 ): DrillProgress {
   const { drill, ...request } = run.plan.request;
   const { begunAtMs, overAtMs } = run.injection;
-  // A clock that began with the injection would tell of it before anybody has looked.
+  // Measure from the start of the method: a clock that started at the injection would reveal it.
   const facts = { ...known, injectedAtMs: begunAtMs };
   const isFelt =
     momentsOf(known).breachedMs !== null || (overAtMs !== null && nowMs - overAtMs >= complaintMs);

@@ -1,4 +1,4 @@
-/** A small drill and what a run of it looks at, for tests: three members, the first leads, all is well. */
+/** Test fixtures: a minimal drill, and observations of a healthy three-member ensemble led by member 1. */
 
 import type { MemberReport, MemberView } from '../../api/ensemble.ts';
 import type { Fault, FaultRecord } from '../../api/faults.ts';
@@ -27,7 +27,7 @@ export const smallest = {
   par: { detect: '5s', locate: '10s', recover: '20s' },
   operators: {
     reference: [{ command: 'member.start', with: { member: '$leader' } }],
-    wrong: [{ name: 'idle', why: 'Nothing comes back by itself.', steps: [], finds: ['notRecovered'] }],
+    wrong: [{ name: 'idle', why: 'The member stays down.', steps: [], finds: ['notRecovered'] }],
   },
 };
 
@@ -37,7 +37,7 @@ export const sampleCast = new Map([
   ['other', 2],
 ]);
 
-/** Wall time at which the sample run's clock was 0, and the run's time of its injection. */
+/** Wall time at which the run clock was 0. `injectedAtMs` is on the run clock. */
 export const startedWallMs = 1_800_000_000_000;
 export const injectedAtMs = 20_000;
 
@@ -89,7 +89,7 @@ export function ensembleWith(changes: Partial<Observation['ensemble']> = {}): Ob
 
 const tally = { ok: 20, failed: 0, unknown: 0, p50Ms: 1, p99Ms: 4, p999Ms: 6 };
 
-/** One second of the workload, `second` after the run began. */
+/** `second` counts from the start of the run. */
 export function secondAt(second: number, changes: Partial<WorkloadSecond> = {}): WorkloadSecond {
   const atMs = startedWallMs + second * 1_000;
   return {
@@ -104,7 +104,7 @@ export function secondAt(second: number, changes: Partial<WorkloadSecond> = {}):
   };
 }
 
-/** Ten seconds after the injection. */
+/** An observation 10 s after the injection. */
 export function observationWith(changes: Partial<Observation> = {}): Observation {
   const nowMs = injectedAtMs + 10_000;
   return {
@@ -134,7 +134,6 @@ export function observationWith(changes: Partial<Observation> = {}): Observation
   };
 }
 
-/** A fault that was injected and is still there. */
 export function struck(fault: Fault, members: readonly number[]): FaultRecord {
   return {
     id: 'f1',
@@ -167,7 +166,7 @@ export const cleanVerdict: WorkloadVerdict = {
   unread: [],
 };
 
-/** Bad for three seconds, noticed after 3 s, located 4 s later, well after 9 s. */
+/** A 3 s outage: declared at 3 s, diagnosed at 7 s, recovered at 9 s. */
 export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
   const right = { members: [1], cause: 'processEnded' } as const;
   return {

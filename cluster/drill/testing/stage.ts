@@ -1,4 +1,4 @@
-/** A run on a stage: time is virtual, and the ensemble as healthy as the test says. */
+/** Drives a drill run in virtual time, with the ensemble health set by the test. */
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { ok } from '../../base/result.ts';
 import { type Drill, drillFile } from '../drill-file.ts';
@@ -7,7 +7,6 @@ import type { RunEffect } from '../run/messages.ts';
 import { planRun } from '../run/plan.ts';
 import { DrillRun } from '../run/run.ts';
 
-/** A drill as short as one can be. */
 export const file = {
   id: 'T01',
   title: 'A leader dies',
@@ -36,7 +35,7 @@ export const file = {
       { diagnose: { members: ['$leader'], cause: 'processEnded' } },
       { command: 'member.start', with: { member: '$leader' } },
     ],
-    wrong: [{ name: 'idle', why: 'Nothing comes back by itself.', steps: [], finds: ['notRecovered'] }],
+    wrong: [{ name: 'idle', why: 'The member stays down.', steps: [], finds: ['notRecovered'] }],
   },
 };
 
@@ -50,11 +49,11 @@ export class Stage {
   constructor(changes: Partial<Record<keyof Drill, unknown>> = {}, operator = 'reference') {
     const drill = drillFile.parse({ ...file, ...changes });
     const plan = planRun({ run: 'T01-1', drill, seed: '1', operator, autopilot: false, holdMs: null });
-    if (!plan.ok) throw new Error(plan.error);
+    if (!plan.ok) throw new Error(String(plan.error));
     this.run = new DrillRun(plan.value);
   }
 
-  /** Looks four times a second for so long; every command is answered at once. */
+  /** Feeds an observation every 250 ms. Every command succeeds immediately. */
   see(level: Level, forMs = 250): readonly RunEffect[] {
     const before = this.effects.length;
     for (const untilMs = this.nowMs + forMs; this.nowMs < untilMs; ) {
@@ -68,9 +67,9 @@ export class Stage {
 
   #answer(effect: RunEffect): void {
     const { nowMs } = this;
-    if (effect.kind === 'allBroken') this.run.step({ kind: 'surveyed', nowMs });
+    if (effect.kind === 'injectionCompleted') this.run.step({ kind: 'surveyed', nowMs });
     if (effect.kind === 'command')
-      this.run.step({ kind: 'answered', sender: effect.sender, nowMs, outcome: ok(null) });
+      this.run.step({ kind: 'response', sender: effect.sender, nowMs, outcome: ok(null) });
   }
 }
 

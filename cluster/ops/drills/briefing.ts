@@ -1,9 +1,10 @@
-/** A drill as lists show it, and as its operator is told of it before it begins. */
+/** Builds the list summary and the briefing of a drill. */
 import type { DrillBriefing } from '../../api/drill-commands.ts';
 import type { PastRun } from '../../api/drill-report.ts';
 import type { DrillSummary, LocalText } from '../../api/drills.ts';
-import { textIn } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
+import { concatText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { durationMs } from '../../drill/duration.ts';
 import { freshnessOf } from '../../drill/history/past-run.ts';
@@ -12,7 +13,7 @@ import { stepText } from '../../drill/report/step-text.ts';
 import type { ListedDrill } from './catalogue.ts';
 import { refused } from './refused.ts';
 
-/** What persons achieved counts; scripted runs show only that the drill works. */
+/** Statistics cover only manual runs. */
 export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun[]): DrillSummary {
   const own = runs.filter(
     (run) => run.drill === drill.id && run.operator === 'person' && run.result !== 'aborted',
@@ -31,7 +32,7 @@ export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun
     lastScore: scores[0] ?? null,
     bestScore: scores.length === 0 ? null : Math.max(...scores),
     lastPassedAtMs: freshnessOf(own, 0).lastPassedAtMs,
-    ...(unavailable === null ? {} : { unavailable }),
+    ...(unavailable === null ? {} : { unavailable: bilingual(unavailable) }),
   };
 }
 
@@ -63,7 +64,5 @@ export function briefingOf(
 /** The error for a drill that cannot run on this operating system; null if it can. */
 export function platformRefusal(drill: ListedDrill['drill']): ApiError | null {
   const reason = unavailableReason(drill, process.platform);
-  return reason === null
-    ? null
-    : refused(`${drill.id}: ${textIn(reason, 'en')}`, drillsMessages.seeMusterDrill);
+  return reason === null ? null : refused(concatText`${drill.id}: ${reason}`, drillsMessages.listDrills);
 }

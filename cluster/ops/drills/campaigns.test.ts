@@ -28,7 +28,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const run = (name: string, startedWallMs: number) =>
   history.add(judgeRun(recordWith({ run: name, startedWallMs })));
 
-it('counts runs since it began, and harder drills more', async () => {
+it('counts only runs after the campaign started, weighted by difficulty', async () => {
   run('before', Date.now() - 60_000);
   const begun = await campaigns.begin({ title: 'Q1', drills: ['T01', 'T02'] });
   expect(begun).toMatchObject({ value: { total: 0, drills: [{ run: null }, { run: null, weight: 3 }] } });
@@ -38,14 +38,14 @@ it('counts runs since it began, and harder drills more', async () => {
   });
 });
 
-it('takes only drills that there are, and is forgotten when asked', async () => {
+it('rejects unknown drills and deletes a campaign', async () => {
   expect(await campaigns.begin({ title: 'x', drills: ['T09'] })).toMatchObject({ ok: false });
   const begun = await campaigns.begin({ title: 'x', drills: ['T01'] });
   await campaigns.remove({ id: begun.ok ? begun.value.id : '' });
   expect(await campaigns.list()).toEqual({ ok: true, value: [] });
 });
 
-it('begins anew where its file was cut short', async () => {
+it('treats a truncated file as empty', async () => {
   writeFileSync(join(folder, 'campaigns.json'), '[{"id"');
   expect(await campaigns.list()).toEqual({ ok: true, value: [] });
 });

@@ -1,4 +1,4 @@
-/** Campaigns that were begun: what they consist of is kept in a file, their scores follow from the runs since. */
+/** Stores campaign definitions in a file. Their scores are computed from the run history. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
@@ -39,16 +39,18 @@ export class Campaigns {
     const levels = new Map(this.#parts.catalogue.read().drills.map(({ drill }) => [drill.id, drill.level]));
     const missing = drills.find((id) => !levels.has(id));
     if (missing !== undefined)
-      return fail(refused(drillsMessages.thereNoDrill({ missing }), drillsMessages.leaveOut));
+      return fail(refused(drillsMessages.unknownDrill({ id: missing }), drillsMessages.removeFromCampaign));
     const others = this.#read();
     if (others.length >= keptMax)
-      return fail(refused(drillsMessages.thereCampaignsAlready({ keptMax }), drillsMessages.deleteOneOver));
+      return fail(
+        refused(drillsMessages.tooManyCampaigns({ limit: keptMax }), drillsMessages.deleteCampaign),
+      );
     const begunAtMs = Date.now();
     const kept: KeptCampaign = {
       id: begunAtMs.toString(36),
       begunAtMs,
       title,
-      // As on the command line: harder drills weigh more.
+      // Weighted by difficulty, as in the CLI.
       drills: [...new Set(drills)].map((drill) => ({ drill, weight: levels.get(drill) ?? 1 })),
     };
     this.#write([kept, ...others]);
@@ -65,7 +67,7 @@ export class Campaigns {
     try {
       return z.array(keptCampaign).parse(JSON.parse(readFileSync(this.#file, 'utf8')));
     } catch {
-      // Cut short, or of another version: the runs themselves are kept elsewhere.
+      // The file is truncated or from another version. The runs are stored separately.
       return [];
     }
   }

@@ -17,18 +17,17 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** JSON is YAML. */
+/** JSON is valid YAML. */
 function write(name: string, drill: object | string): string {
   const file = join(folder, name);
   writeFileSync(file, typeof drill === 'string' ? drill : JSON.stringify(drill, null, 1));
   return file;
 }
 
-it('says that a copy needs an id of its own, wherever the copy lies', () => {
+it('rejects a duplicate id inside or outside the custom drill folder', () => {
   const changed = { ...smallest, id: 't01', title: 'Mine' };
   const copies = [write('own/copy.yaml', changed), write('elsewhere.yaml', changed)];
-  const problem =
-    /:2:2: id: "A leader dies" has this id already\. Give this drill one of its own, such as my-t01\.$/;
+  const problem = /:2:2: id: "A leader dies" already uses this id\. Choose a unique id, such as my-t01\.$/;
   expect(catalogue.read().broken.map(problemText)).toEqual([expect.stringMatching(problem)]);
   expect(catalogue.find('T01')).toMatchObject({ origin: 'built-in', drill: { title: 'A leader dies' } });
   for (const copy of copies) {
@@ -37,20 +36,20 @@ it('says that a copy needs an id of its own, wherever the copy lies', () => {
   }
 });
 
-it('opens a listed drill by its file as well', () => {
+it('opens a listed drill by its file path', () => {
   expect(catalogue.open(join(folder, 'built-in/T01.yaml'))).toMatchObject({ ok: true });
   const own = write('own/mine.yaml', { ...smallest, id: 'mine' });
   expect(catalogue.open(own)).toMatchObject({ ok: true, value: { origin: own, drill: { id: 'mine' } } });
 });
 
-it('lists all others beside a file that cannot be read', () => {
+it('lists valid drills even if other files are invalid', () => {
   write('own/endless.yaml', 'id: &a { x: *a }');
   write('own/deep.yaml', `id: ${'['.repeat(100_000)}`);
   writeFileSync(join(folder, 'own/wide.yaml'), Buffer.from(`\ufeff${JSON.stringify(smallest)}`, 'utf16le'));
   const { drills, broken } = catalogue.read();
   expect([drills.length, broken.length]).toEqual([1, 3]);
   expect(broken.map(problemText)).toContainEqual(
-    expect.stringMatching(/wide\.yaml:1:2: id: .* has this id already/),
+    expect.stringMatching(/wide\.yaml:1:2: id: .* already uses this id/),
   );
 });
 

@@ -1,4 +1,4 @@
-/** The drills there are: those that come with Muster, and the user's own files beside them. */
+/** The catalogue of built-in and custom drills. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -14,14 +14,13 @@ import { readTextFile, regularFile } from '../../node/text-file.ts';
 
 export interface ListedDrill {
   readonly drill: Drill;
-  /** `built-in`, or the path of its file. */
+  /** `built-in`, or the file path. */
   readonly origin: string;
 }
 
 export interface CatalogueFolders {
-  /** Of the drills that come with Muster. */
   readonly builtIn: string;
-  /** Of the user's own; it need not exist. */
+  /** The folder of custom drills. It may not exist. */
   readonly own: string;
 }
 
@@ -32,17 +31,14 @@ interface Read {
 
 export class Catalogue {
   readonly #folders: CatalogueFolders;
-  /** To read two dozen files takes longer than an eye waits, and they seldom change. */
+  /** Parsing all files causes a noticeable delay, and they rarely change. */
   #known: { readonly state: string; readonly read: Read } | null = null;
 
   constructor(folders: CatalogueFolders) {
     this.#folders = folders;
   }
 
-  /**
-   * By id. Files that are no drills are in `broken`, with what is wrong with them; so are those with an id that
-   * another drill has, of which the ones that come with Muster are the first.
-   */
+  /** Sorted by id. `broken` reports invalid files and duplicate ids; built-in drills take precedence. */
   read(): Read {
     const { builtIn, own } = this.#folders;
     const files = [
@@ -62,7 +58,7 @@ export class Catalogue {
     return this.#folders.own;
   }
 
-  /** The path of the file in which a listed drill is written; null: there is no such drill. */
+  /** Null for an unknown drill. */
   fileOf(id: string): string | null {
     const listed = this.find(id);
     if (listed === null) return null;
@@ -71,7 +67,7 @@ export class Catalogue {
     return filesIn(builtIn).find((file) => basename(file).startsWith(`${listed.drill.id}.`)) ?? null;
   }
 
-  /** The drill in a file anywhere; one that is listed can be named by its file as well. */
+  /** Loads a drill from any path. An identical listed drill does not count as a duplicate id. */
   open(file: string): Result<ListedDrill, readonly DrillProblem[]> {
     const written = readDrillFile(file);
     if (!written.ok) return written;
@@ -89,17 +85,16 @@ function readAll(files: readonly { readonly file: string; readonly origin: strin
     if (drill.ok) drills.push({ drill: drill.value, origin });
     else broken.push(...drill.error);
   }
-  drills.sort((one, other) => (one.drill.id < other.drill.id ? -1 : 1));
+  drills.sort((a, b) => (a.drill.id < b.drill.id ? -1 : 1));
   return { drills, broken };
 }
 
-/** Changes whenever the file does. */
 function stateOf(file: string): string {
   const found = statSync(file, { throwIfNoEntry: false });
   return `${file} ${found?.mtimeMs} ${found?.size} ${found?.ino}`;
 }
 
-/** The drill in a file, or everything that is wrong with it, such as an id that one of the others has. */
+/** The id must differ from those of `others`. */
 export function readDrillFile(
   file: string,
   others: readonly ListedDrill[] = [],
@@ -111,14 +106,14 @@ export function readDrillFile(
       file,
       others.map(({ drill }) => drill),
     );
-  return fail([{ origin: file, line: 1, column: 1, path: '', reason: String(read.error), possible: [] }]);
+  return fail([{ origin: file, line: 1, column: 1, path: '', reason: read.error, possible: [] }]);
 }
 
 export function readDrillText(file: string): Result<string, DisplayText> {
   try {
     return ok(readTextFile(regularFile(file), 4 * drillLengthMax));
   } catch (failure) {
-    return fail(drillsMessages.cannotRead({ failure: errorText(failure) }));
+    return fail(drillsMessages.fileUnreadable({ reason: errorText(failure) }));
   }
 }
 

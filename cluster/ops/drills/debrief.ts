@@ -1,4 +1,4 @@
-/** The end of a run: what its clients were promised is looked at, and everything that was broken is undone. */
+/** The final phase of a run: verifies the client history, heals the faults and runs the rollbacks. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FaultRecord } from '../../api/faults.ts';
 import type { WorkloadVerdict } from '../../api/workload.ts';
@@ -24,25 +24,25 @@ export interface DebriefOptions {
   readonly seen: Observation;
   readonly supervisor: Supervisor;
   readonly ask: Ask;
-  /** Of the drill itself: nobody notes what it does. */
+  /** Commands sent through these sources are not recorded as operator actions. */
   readonly sources: Sources;
-  /** What nobody could save; null: everything could be. */
+  /** Null if no loss is expected. */
   readonly savableZxid: string | null;
-  /** When everything was broken, on the clock of the run: what was written later could be saved. */
+  /** On the run clock. Writes after this time must not be lost. */
   readonly brokenAtMs: number | null;
   readonly sleeps: Sleeps;
   readonly onDefect: (defect: unknown) => void;
 }
 
-/** After everything was undone, an ensemble that can serve does so within this. */
+/** How long to wait for a healthy ensemble after healing. */
 const healthyTimeoutMs = 20_000;
-/** When nobody writes any more, members that are alike come to the same place within this. */
+/** How long to wait for a common applied index after writes stop. */
 const compareTimeoutMs = 5_000;
 const compareEveryMs = 50;
 
 /**
- * What was recovered is judged as it is. What was not is healed first, or nobody could read what is left. Of a run
- * that was called off nothing is judged: its ensemble goes as it is.
+ * A recovered ensemble is verified as it is. An unrecovered one is healed first, so that its data can be
+ * read. An aborted run is not verified.
  */
 export async function debrief(options: DebriefOptions): Promise<Debriefed> {
   const { ending, ask, supervisor } = options;
@@ -62,12 +62,12 @@ export async function debrief(options: DebriefOptions): Promise<Debriefed> {
 }
 
 /**
- * A fault that resists is no defect: a wrong operator may have left nothing to put back. Its record says why, and
- * what follows from it shows when the members are read.
+ * An individual fault may fail to heal, for example if the operator destroyed its files. That is not a
+ * defect: the fault record gives the reason, and verification shows the effect.
  */
 async function heal({ ask, onDefect }: DebriefOptions): Promise<void> {
   const healed = await ask('fault.heal', { id: null });
-  if (!healed.ok) onDefect(new LocalizedError(drillsMessages.drillsFaultsWere({ what: healed.error.what })));
+  if (!healed.ok) onDefect(new LocalizedError(drillsMessages.healFailed({ reason: healed.error.what })));
 }
 
 async function settledDigests(supervisor: Supervisor): Promise<Debriefed['digests']> {
@@ -89,7 +89,7 @@ async function verdictOf(options: DebriefOptions): Promise<WorkloadVerdict | nul
     toMs: toWallTime(cut.toMs, sleeps),
   }));
   const verdict = await ask('workload.stop', { cuts });
-  // The report says that there is none.
+  // The report states that the history is missing.
   if (!verdict.ok) return null;
   const lost = verdict.value.lost.map((write) => ({
     ...write,
@@ -103,7 +103,7 @@ async function rollBack({ drill, names, seen, sources, onDefect }: DebriefOption
     const done = await executeInDrill({ command, input: resolve(args, names, seen) }, sources);
     if (!done.ok)
       onDefect(
-        new LocalizedError(drillsMessages.rollbackFailed({ command, id: drill.id, what: done.error.what })),
+        new LocalizedError(drillsMessages.rollbackFailed({ command, id: drill.id, reason: done.error.what })),
       );
   }
 }

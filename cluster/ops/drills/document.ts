@@ -1,4 +1,4 @@
-/** The report of a run as a page or as text, compared with what was run since. */
+/** Renders a stored report as HTML or Markdown. Reports of other versions are served as they were written. */
 import { readFileSync } from 'node:fs';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
@@ -21,17 +21,20 @@ export function documentOf(
   const other = beside === null ? null : history.report(beside);
   const stored = history.fileOf(run, `report.${language === 'en' ? '' : 'zh.'}${format}`);
   if (report === null && stored === null)
-    return fail(refused(drillsMessages.thereNoReport({ run }), drillsMessages.reportsKeptFor));
+    return fail(refused(drillsMessages.unknownReport({ run }), drillsMessages.reportRetention));
   const text =
     report === null
       ? readFileSync(stored ?? '', 'utf8')
       : format === 'html'
         ? pageBeside(report, { earlier: history.runs(), language, other })
         : reportText(report, history.runs(), language);
-  // With room for what JSON makes of its quotes and line ends.
+  // Leave headroom for JSON escaping.
   return Buffer.byteLength(text) > messageBytesMax * 0.8
     ? fail(
-        refused(drillsMessages.reportTooLong, drillsMessages.openInstead({ history: history.folderOf(run) })),
+        refused(
+          drillsMessages.reportTooLarge,
+          drillsMessages.openReportFolder({ folder: history.folderOf(run) }),
+        ),
       )
     : ok({ text, order: report === null ? null : orderOf(report) });
 }

@@ -1,4 +1,4 @@
-/** What the run of a drill is started with. */
+/** Options for starting a drill run. */
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { InstanceOptions } from '../../app/instance.ts';
 import type { RunRecord } from '../../drill/judge/run-record.ts';
@@ -6,7 +6,7 @@ import type { RunPlan } from '../../drill/run/plan.ts';
 import type { Sleeps } from '../../drill/sleep.ts';
 import type { ConsoleDrills } from '../../server/ports.ts';
 
-/** What every instance of this process has in common: its programs, and where it is listed. */
+/** Options shared by all instances in this process. */
 export type InstanceContext = Pick<
   InstanceOptions,
   | 'spawn'
@@ -21,16 +21,15 @@ export type InstanceContext = Pick<
 export interface RunningDrillOptions {
   readonly plan: RunPlan;
   readonly instanceContext: InstanceContext;
-  /** Where its folder is made. */
   readonly runsFolder: string;
-  /** What the console of its ensemble knows of drills. */
+  /** The drill service for the run's own console. */
   readonly drills: ConsoleDrills;
-  /** The ensemble's folder stays when the run is over. */
+  /** Keep the data folder after the run. */
   readonly keep: boolean;
-  /** What the reference needed on this machine. */
+  /** Times of earlier reference runs on this machine. */
   readonly measured: RunRecord['measured'];
-  /** Makes the report, and keeps it with the recording. */
+  /** Builds the report and stores it with the recording. */
   readonly judge: (record: RunRecord, recording: Uint8Array, sleeps: Sleeps) => DrillReport;
-  /** Between the judgement and the end of its ensemble's console. */
+  /** Awaited after the report is stored and before the run's console closes. */
   readonly farewell: () => Promise<void>;
 }

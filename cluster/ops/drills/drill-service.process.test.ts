@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
 import { noConnectionSource } from '../../app/testing/stand-in.ts';
+import { inEnglish } from '../../base/testing/in-english.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import { Catalogue } from './catalogue.ts';
 import { DrillService } from './drill-service.ts';
@@ -42,16 +43,16 @@ afterEach(async () => {
 const order = { operator: 'none', autopilot: false, seed: null, holdMs: null } as const;
 const runsLeft = () => (existsSync(join(folder, 'runs')) ? readdirSync(join(folder, 'runs')) : []);
 
-it('begins one drill at a time, also while the first is still being founded', async () => {
+it('rejects a second drill while the first is still bootstrapping', async () => {
   const [first, second] = await Promise.all([
     service.start({ drill: 'D01', ...order }),
     service.start({ drill: 'D01', ...order }),
   ]);
   expect(first.ok).toBe(true);
-  expect(second).toMatchObject({ ok: false, error: { what: 'A drill is running here already.' } });
+  expect(inEnglish(second)).toMatchObject({ ok: false, error: { what: 'A drill is already running.' } });
 });
 
-it('leaves nothing of a drill that was being founded when it closed, and begins no other', async () => {
+it('cleans up a bootstrapping drill on close and rejects new ones', async () => {
   const started = service.start({ drill: 'D01', ...order });
   await service.close();
   expect([runsLeft(), defects]).toEqual([[], []]);

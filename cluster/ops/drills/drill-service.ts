@@ -1,4 +1,4 @@
-/** What a console knows of drills: the catalogue, the run under way, and the history. It begins runs, too. */
+/** Implements the `drill.*` commands: catalogue, current run and history. */
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
@@ -30,35 +30,33 @@ export interface DrillServiceOptions {
   readonly instanceContext: InstanceContext;
   readonly catalogue: Catalogue;
   readonly history: DrillHistory;
-  /** Where runs have their folders. */
   readonly runsFolder: string;
-  /** The file of the campaigns. */
+  /** Path of the campaigns file. */
   readonly campaigns: string;
 }
 
 export interface RunOrder extends Omit<RunRequest, 'run' | 'seed'> {
-  /** Null: one is drawn. */
+  /** Null generates a random seed. */
   readonly seed: string | null;
-  /** The ensemble's folder stays when the run is over. */
+  /** Keep the data folder after the run. */
   readonly keep: boolean;
 }
 
 export interface BegunRun {
   readonly run: RunningDrill;
   readonly instance: RunningInstance;
-  /** Settles when nothing of the run is left but its report. */
+  /** Settles after the run has been cleaned up. */
   readonly report: Promise<DrillReport>;
 }
 
-/** The run that a console speaks of. */
 interface ShownRun {
   readonly run: RunningDrill;
   readonly outcome: () => DrillRunView['outcome'];
-  /** Address of its ensemble's console; null: of this one. */
+  /** URL of the run's console; null if that is this console. */
   readonly console: string | null;
 }
 
-/** The last word of a run reaches its consoles before they close. */
+/** Lets the final state of a run reach its consoles before they close. */
 const farewellMs = 3 * consoleEnsemblePeriodMs;
 
 export class DrillService implements ConsoleDrills {
@@ -67,7 +65,7 @@ export class DrillService implements ConsoleDrills {
   readonly campaigns: Campaigns;
   readonly #options: DrillServiceOptions;
   readonly #listeners = new Set<() => void>();
-  /** Runs that were begun here, from their founding until nothing of them is left. */
+  /** Runs started by this service, from bootstrap until cleanup. */
   readonly #begun = new Map<RunningDrill, Promise<unknown>>();
   #isClosed = false;
   #shown: ShownRun | null = null;
@@ -79,17 +77,16 @@ export class DrillService implements ConsoleDrills {
     this.campaigns = new Campaigns(options.campaigns, options);
   }
 
-  /** Founds a run's ensemble and lets it go. It has a console of its own, at which this run is shown. */
+  /** Bootstraps a dedicated ensemble with its own console and starts the run. */
   async begin({ seed, keep, ...order }: RunOrder): Promise<Result<BegunRun, ApiError>> {
-    if (this.#isClosed)
-      return fail(refused(drillsMessages.musterBeingStopped, drillsMessages.startAgainFirst));
+    if (this.#isClosed) return fail(refused(drillsMessages.shuttingDown, drillsMessages.restartMuster));
     const unsupported = platformRefusal(order.drill);
     if (unsupported !== null) return fail(unsupported);
     const run = `${order.drill.id}-${randomInt(36 ** 6)
       .toString(36)
       .padStart(6, '0')}`;
     const plan = planRun({ ...order, run, seed: seed ?? String(randomInt(2 ** 32)) });
-    if (!plan.ok) return fail(apiFailure('invalidInput', `${plan.error}.`));
+    if (!plan.ok) return fail(apiFailure('invalidInput', plan.error));
     const { instanceContext, runsFolder, history } = this.#options;
     const own = new DrillService(this.#options);
     let outcome: DrillRunView['outcome'] = null;
@@ -103,7 +100,7 @@ export class DrillService implements ConsoleDrills {
       judge: (record, recording, sleeps) => {
         const report = { ...judgeRun(record), sleeps: [...sleeps] };
         history.add(report, recording);
-        // Who stops Muster has no console left at which to read it.
+        // During shutdown, no console remains to show the report.
         if (!this.#isClosed) outcome = { result: report.result, total: report.score.total };
         return report;
       },
@@ -128,7 +125,7 @@ export class DrillService implements ConsoleDrills {
     return begun;
   }
 
-  /** From now on this is the run that is read and spoken to. */
+  /** Makes this run the target of subsequent commands. */
   #attend(shown: ShownRun): void {
     this.#shown = shown;
     shown.run.onChange(() => this.#changed());
@@ -150,7 +147,7 @@ export class DrillService implements ConsoleDrills {
 
   async start({ drill, ...order }: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>> {
     if (this.#begun.size > 0)
-      return fail(refused(drillsMessages.drillRunningHere, drillsMessages.finishOrCall));
+      return fail(refused(drillsMessages.alreadyRunning, drillsMessages.finishOrAbort));
     const listed = this.#find(drill);
     if (!listed.ok) return listed;
     const begun = await this.begin({ ...order, drill: listed.value.drill, keep: false });
@@ -184,7 +181,7 @@ export class DrillService implements ConsoleDrills {
   diagnose(answer: CommandInput<'drill.diagnose'>): Outcome<CommandOutput<'drill.diagnose'>> {
     return this.#speak((run) =>
       run.view().elapsedMs === null
-        ? fail(refused(drillsMessages.ensembleStillBeing, drillsMessages.waitForClock))
+        ? fail(refused(drillsMessages.stillPreparing, drillsMessages.waitForTimer))
         : ok(run.diagnose(answer)),
     );
   }
@@ -192,15 +189,13 @@ export class DrillService implements ConsoleDrills {
   hint(): Outcome<CommandOutput<'drill.hint'>> {
     return this.#speak((run) => {
       const next = run.hint();
-      return next === null
-        ? fail(refused(drillsMessages.thereNoMore, drillsMessages.readThoseYou))
-        : ok(next);
+      return next === null ? fail(refused(drillsMessages.noHintsLeft, drillsMessages.reviewHints)) : ok(next);
     });
   }
 
   abort(): Outcome<null> {
     return this.#speak((run) => {
-      run.abort({ en: 'The operator called it off.', zh: '操作者中止了演练。' });
+      run.abort(drillsMessages.abortedByOperator);
       return ok(null);
     });
   }
@@ -212,7 +207,7 @@ export class DrillService implements ConsoleDrills {
   async report({ run }: CommandInput<'drill.report'>): Outcome<DrillReport> {
     const report = this.#options.history.report(run);
     return report === null
-      ? fail(refused(drillsMessages.thereNoReport({ run }), drillsMessages.seeMusterDrill2))
+      ? fail(refused(drillsMessages.unknownReport({ run }), drillsMessages.listRuns))
       : ok(report);
   }
 
@@ -220,14 +215,14 @@ export class DrillService implements ConsoleDrills {
     return documentOf(input, this.#options.history);
   }
 
-  /** Calls off what was begun here, and waits until nothing of it runs. Nothing more is begun. */
+  /** Aborts all runs, waits for their cleanup and rejects new ones. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    for (const run of this.#begun.keys()) run.abort({ en: 'Muster was stopped.', zh: 'Muster 已停止。' });
+    for (const run of this.#begun.keys()) run.abort(drillsMessages.abortedByShutdown);
     await Promise.allSettled(this.#begun.values());
   }
 
-  /** Kills everything that was begun here at once, for an end that waits for nothing. */
+  /** Kills the processes of all runs without waiting. */
   kill(): void {
     for (const run of this.#begun.keys()) run.kill();
   }
@@ -235,14 +230,14 @@ export class DrillService implements ConsoleDrills {
   #find(id: string): Result<ListedDrill, ApiError> {
     const listed = this.#options.catalogue.find(id);
     return listed === null
-      ? fail(refused(drillsMessages.thereNoDrill({ missing: id }), drillsMessages.seeMusterDrill))
+      ? fail(refused(drillsMessages.unknownDrill({ id: id }), drillsMessages.listDrills))
       : ok(listed);
   }
 
   async #speak<Value>(act: (run: RunningDrill) => Result<Value, ApiError>): Outcome<Value> {
     const run = this.#shown?.run;
     if (run === undefined || run.isOver)
-      return fail(refused(drillsMessages.noDrillRunning, drillsMessages.startOneWith));
+      return fail(refused(drillsMessages.notRunning, drillsMessages.startDrill));
     return act(run);
   }
 

@@ -6,7 +6,7 @@ import { MetricRecorder } from '../metrics/recorder.ts';
 import { EnsembleRecorder, liveBounds } from '../recording/recorder.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 
-it('takes no path of a file, whatever names in it have become', async () => {
+it('rejects file paths after variables are resolved', async () => {
   const supervisor = new StandInSupervisor();
   const sources = {
     supervisor,
@@ -23,7 +23,7 @@ it('takes no path of a file, whatever names in it have become', async () => {
     const done = await executeInDrill({ command, input }, sources);
     return done.ok ? 'done' : done.error.code;
   };
-  // The stand-in refuses what comes so far.
+  // The fake supervisor returns `refused` for a restore that passes validation.
   expect(await codeOf('backup.restore', { backup: 'b-1' })).toBe('refused');
   expect(await codeOf('backup.restore', { backup: '/home/me/backups/x1' })).toBe('invalidInput');
   expect(await codeOf('tree.import', { file: '/home/me/x1' })).toBe('unknownCommand');

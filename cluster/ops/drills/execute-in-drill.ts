@@ -1,4 +1,4 @@
-/** Runs a command that a file of a drill asks for. */
+/** Executes a command from a drill file. */
 import { describeProblem } from '../../api/problem.ts';
 import { execute } from '../../app/execute.ts';
 import type { Sources } from '../../app/feeds.ts';
@@ -10,15 +10,17 @@ import type { Outcome } from '../../server/ports.ts';
 
 const inputs = new Map(commandsInDrills.map(([name, { input }]) => [name, input]));
 
-/** When the file was read, names that only a run can fill in were still open: what they became may lead out of it. */
+/** Validates the input again, because a resolved variable could point outside the run's ensemble. */
 export async function executeInDrill(
   { command, input }: { readonly command: string; readonly input: unknown },
   sources: Sources,
 ): Outcome<unknown> {
   const parsed = inputs.get(command)?.safeParse(input);
   if (parsed === undefined)
-    return fail(apiFailure('unknownCommand', drillsMessages.drillsHaveNo({ command }), { name: command }));
+    return fail(
+      apiFailure('unknownCommand', drillsMessages.commandUnavailable({ command }), { name: command }),
+    );
   if (parsed.success) return execute({ name: command, input: parsed.data }, sources);
-  const what = drillsMessages.inputInDrill({ command, describeProblem: describeProblem(parsed.error) });
+  const what = drillsMessages.invalidCommandInput({ command, reason: describeProblem(parsed.error) });
   return fail(apiFailure('invalidInput', what, { name: command }));
 }

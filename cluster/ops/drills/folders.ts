@@ -1,15 +1,15 @@
-/** Where drills are kept in the user's state folder. */
+/** Locations of drill data in the user's state folder. */
 import { join } from 'node:path';
 import { type HostContext, stateFolder } from '../../server/state-folder.ts';
 
 export interface DrillFolders {
-  /** A folder for each run under way. */
+  /** One subfolder per active run. */
   readonly runs: string;
-  /** A folder for each run that is over, with its reports. */
+  /** One subfolder of reports per finished run. */
   readonly history: string;
-  /** Drills that the user wrote, beside those that come with Muster. */
+  /** Custom drill files. */
   readonly own: string;
-  /** A file with the campaigns that were begun. */
+  /** A JSON file. */
   readonly campaigns: string;
 }
 

@@ -1,9 +1,20 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { causesMessages } from '../../base/i18n/messages/causes.en.ts';
 import { judgeRun } from '../../drill/judge/judge-run.ts';
-import { recordWith } from '../../drill/testing/sample.ts';
+import { cleanVerdict, recordWith } from '../../drill/testing/sample.ts';
+import { documentOf } from './document.ts';
 import { DrillHistory } from './history.ts';
 
 let folder: string;
@@ -15,14 +26,14 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const add = (run: string) => new DrillHistory(folder).add(judgeRun(recordWith({ run })));
 const runs = () => new DrillHistory(folder).runs().map(({ run }) => run);
 
-it('shows the other runs when a file of one was cut short', () => {
+it('lists the other runs if one summary is truncated', () => {
   add('r1');
   add('r2');
   truncateSync(join(folder, 'r1', 'summary.json'), 10);
   expect(runs()).toEqual(['r2']);
 });
 
-it('still has the page of a run whose report is of another version', () => {
+it('serves the stored HTML of a report from another version', () => {
   add('r1');
   writeFileSync(join(folder, 'r1', 'report.json'), '{"format":1}');
   const history = new DrillHistory(folder);
@@ -33,14 +44,14 @@ it('still has the page of a run whose report is of another version', () => {
   expect([history.fileOf('r2', 'report.html'), history.fileOf('../r1', 'report.html')]).toEqual([null, null]);
 });
 
-it('removes what a killed writer left, and not what somebody is writing', () => {
+it('removes abandoned drafts and keeps recent ones', () => {
   for (const name of ['r1.draft', 'r2.draft']) mkdirSync(join(folder, name));
   utimesSync(join(folder, 'r1.draft'), 0, 0);
   add('r3');
   expect(['r1.draft', 'r2.draft'].map((name) => existsSync(join(folder, name)))).toEqual([false, true]);
 });
 
-it('keeps recordings of the newest runs alone', () => {
+it('retains recordings only for the newest runs', () => {
   const recording = (run: string) => existsSync(new DrillHistory(folder).recordingOf(run) ?? folder);
   for (let at = 0; at < 101; at += 1) {
     const path = join(folder, `old${at}`);
@@ -52,7 +63,7 @@ it('keeps recordings of the newest runs alone', () => {
   expect(['old0', 'old1', 'old2', 'r1'].map(recording)).toEqual([false, false, true, true]);
 });
 
-it('keeps the newest, whatever version wrote them', () => {
+it('retains the newest runs regardless of their format version', () => {
   for (let at = 0; at < 501; at += 1) {
     const path = join(folder, `old${at}`);
     mkdirSync(path);
@@ -65,4 +76,17 @@ it('keeps the newest, whatever version wrote them', () => {
     true,
     true,
   ]);
+});
+
+it('translates the verdict of a stored report and keeps its JSON fields as strings', () => {
+  const verdict = { ...cleanVerdict, broken: [causesMessages.divergence], unread: [causesMessages.diskFull] };
+  const history = new DrillHistory(folder);
+  history.add(judgeRun(recordWith({ verdict })));
+  const render = (format: 'html' | 'md') => {
+    const result = documentOf({ run: 'r1', beside: null, format, language: 'zh' }, history);
+    return result.ok ? result.value.text : '';
+  };
+  expect(render('html')).toMatch(/结束时无法读取：磁盘已满.*成员数据与其他成员不一致/s);
+  expect(render('md')).toContain('结束时无法读取：磁盘已满');
+  expect(readFileSync(join(folder, 'r1', 'report.json'), 'utf8')).toContain('"unread":["disk full"]');
 });

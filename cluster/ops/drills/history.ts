@@ -1,4 +1,4 @@
-/** The reports of runs that are over: a folder for each, the newest kept. */
+/** Stores the reports of finished runs, one folder per run, and prunes the oldest. */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
@@ -9,13 +9,13 @@ import { reportPage } from '../../drill/report/report-page.ts';
 import { reportText } from '../../drill/report/report-text.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 
-/** Runs kept; the report of a long one takes some megabytes. */
+/** The report of a long run takes several megabytes. */
 const runsKeptMax = 500;
-/** Nobody writes a report for so long: a draft that is older was left by a process that was killed. */
+/** An older draft was left by a killed process. */
 const draftMaxMs = 60 * 60 * 1_000;
 const draftSuffix = '.draft';
 const files = { report: 'report.json', summary: 'summary.json', recording: 'recording.bin' } as const;
-/** Of the newest runs: they are larger than all the rest. */
+/** Recordings are much larger than reports, so fewer are retained. */
 const recordingsKeptMax = 100;
 
 export class DrillHistory {
@@ -25,12 +25,11 @@ export class DrillHistory {
     this.#folder = folder;
   }
 
-  /** Where a run's `report.html`, `report.md` and `report.json` are, and in Chinese `report.zh.html` and `report.zh.md`. */
   folderOf(run: string): string {
     return join(this.#folder, run);
   }
 
-  /** Writes a report in every form, compared with earlier runs; its folder appears as a whole. */
+  /** Writes the report in all formats and languages. The folder appears atomically. */
   add(report: DrillReport, recording: Uint8Array | null = null): void {
     const earlier = this.runs();
     const folder = this.folderOf(report.run);
@@ -56,22 +55,22 @@ export class DrillHistory {
     if (!existsSync(this.#folder)) return [];
     return readdirSync(this.#folder)
       .flatMap((run) => this.#read(run, files.summary, pastRun) ?? [])
-      .sort((one, other) => other.startedAtMs - one.startedAtMs);
+      .sort((a, b) => b.startedAtMs - a.startedAtMs);
   }
 
-  /** Null: there is no such run, or its report is of another version. */
+  /** Null if the run is unknown or its report has another format version. */
   report(run: string): DrillReport | null {
     return this.#read(run, files.report, drillReport);
   }
 
-  /** Where the recording of a run is; null: nothing is kept of such a run. */
+  /** Path of the recording, which may have been pruned; null if the run is unknown. */
   recordingOf(run: string): string | null {
     return this.fileOf(run, files.summary) === null ? null : join(this.folderOf(run), files.recording);
   }
 
-  /** A file in the folder of a run, whatever version wrote it; null: there is none. */
+  /** Null if the file does not exist. */
   fileOf(run: string, name: string): string | null {
-    // A name from outside must not lead out of the folder, and a draft is no run yet.
+    // Rejects path traversal and draft folders.
     if (!/^[\w-]+$/.test(run)) return null;
     const file = join(this.folderOf(run), name);
     return existsSync(file) ? file : null;
@@ -82,14 +81,14 @@ export class DrillHistory {
     return file === null ? null : (schema.safeParse(parseJson(readFileSync(file, 'utf8'))).data ?? null);
   }
 
-  /** By age alone: also reports that this version cannot read take up room. */
+  /** Prunes by modification time, so that reports this version cannot parse are removed too. */
   #prune(): void {
     const written = readdirSync(this.#folder)
       .map((name) => {
         const path = join(this.#folder, name);
         return { path, atMs: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 };
       })
-      .sort((one, other) => other.atMs - one.atMs);
+      .sort((a, b) => b.atMs - a.atMs);
     const isDraft = ({ path }: { readonly path: string }) => path.endsWith(draftSuffix);
     const left = written.filter((folder) => isDraft(folder) && Date.now() - folder.atMs > draftMaxMs);
     const old = written.filter((folder) => !isDraft(folder)).slice(runsKeptMax);
@@ -99,7 +98,7 @@ export class DrillHistory {
   }
 }
 
-/** Undefined: a crash or a full disk cut the file short. One such run must not hide the others. */
+/** Undefined if a crash or a full disk truncated the file. One such run must not hide the others. */
 function parseJson(text: string): unknown {
   try {
     return restoreMessages(JSON.parse(text));

@@ -1,11 +1,12 @@
-/** Looks at a drill's ensemble: everything that probes, rules and the score are functions of. */
+/** Polls a drill's ensemble and produces the observations for probes, rules and scoring. */
 import type { AutopilotView } from '../../api/autopilot.ts';
 import type { OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import type { Ask } from '../../app/execute.ts';
 import { LocalizedError } from '../../base/i18n/error.ts';
-import { concatText } from '../../base/i18n/message.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { concatText, uniqueTexts } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { type Comparison, compareDigests } from '../../drill/digests.ts';
 import type { Drill } from '../../drill/drill-file.ts';
@@ -19,17 +20,17 @@ import { ZnodeReader } from './znode-reader.ts';
 export interface ObserverOptions {
   readonly drill: Drill;
   readonly supervisor: ConsoleSupervisor;
-  /** Asks as nobody: what it does is not the operator's. */
+  /** Commands sent this way are not recorded as operator actions. */
   readonly ask: Ask;
   readonly clock: RunClock;
   readonly actions: () => readonly OperatorAction[];
 }
 
 export class Observer {
-  /** Every second of the workload, also those that its view has dropped. */
+  /** All workload seconds, including those that the live view has dropped. */
   readonly seconds: WorkloadSecond[] = [];
-  /** What the autopilot did and asked for, a sentence each. */
-  readonly autopilotTold = new Set<string>();
+  /** The autopilot's actions and escalations, without duplicates. */
+  autopilotTold: readonly DisplayText[] = [];
   readonly #options: ObserverOptions;
   readonly #wanted: ReturnType<typeof wanted>;
   readonly #znodes: ZnodeReader;
@@ -39,7 +40,7 @@ export class Observer {
   #injectedAtMs: number | null = null;
   #before: { readonly ensemble: EnsembleView; readonly digests: ReadonlyMap<string, string | null> } | null =
     null;
-  /** The last one of each subtree. Nothing is broken before each was read in the steady state. */
+  /** The latest digest of each subtree. The injection waits until all have been read. */
   #digests: ReadonlyMap<string, string | null> = new Map();
 
   constructor(options: ObserverOptions) {
@@ -52,7 +53,7 @@ export class Observer {
     return this.#latest;
   }
 
-  /** The ensemble as it is this moment, and everything else as at the last look. */
+  /** The last observation, refreshed with the state that is available without I/O. */
   glance(): Observation | null {
     const { supervisor, clock, actions } = this.#options;
     if (this.#latest === null) return null;
@@ -67,7 +68,7 @@ export class Observer {
     };
   }
 
-  /** What was seen last is how everything was before it was broken. */
+  /** Saves the last observation as the state before the injection. */
   injectionBegins(atMs: number): void {
     this.#injectedAtMs = atMs;
     if (this.#latest !== null) this.#before = { ensemble: this.#latest.ensemble, digests: this.#digests };
@@ -123,9 +124,11 @@ export class Observer {
   }
 
   #listen({ policies, needsPerson }: AutopilotView): void {
-    for (const { last } of policies)
-      if (last !== null) this.autopilotTold.add(String(concatText`${last.what}: ${last.why}`));
-    for (const { what, todo } of needsPerson) this.autopilotTold.add(String(concatText`${what} ${todo}`));
+    this.autopilotTold = uniqueTexts([
+      ...this.autopilotTold,
+      ...policies.flatMap(({ last }) => (last === null ? [] : concatText`${last.what}: ${last.why}`)),
+      ...needsPerson.map(({ what, todo }) => concatText`${what} ${todo}`),
+    ]);
   }
 
   #keepSeconds(seconds: readonly WorkloadSecond[]): void {
@@ -134,9 +137,9 @@ export class Observer {
   }
 }
 
-/** Of a command that only reads what this process knows: it has no reason to fail. */
+/** For commands that only read local state, where a failure is a defect. */
 async function value<Value>(outcome: Outcome<Value>): Promise<Value> {
   const answer = await outcome;
-  if (!answer.ok) throw new LocalizedError(drillsMessages.drillCannotLook({ what: answer.error.what }));
+  if (!answer.ok) throw new LocalizedError(drillsMessages.pollFailed({ reason: answer.error.what }));
   return answer.value;
 }

@@ -20,7 +20,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const mine = JSON.stringify({ ...smallest, id: 'mine' });
 const save = (file: string, text: string, replace = false) => files.save({ file, text, replace });
 
-it('keeps a drill, lists it, and gives it back', async () => {
+it('saves, lists, reads and deletes a drill file', async () => {
   expect(await save('mine.yaml', mine)).toEqual({ ok: true, value: { problems: [] } });
   expect(await files.list()).toMatchObject({
     value: {
@@ -34,25 +34,25 @@ it('keeps a drill, lists it, and gives it back', async () => {
   expect(await files.list()).toMatchObject({ value: { files: [] } });
 });
 
-it('keeps what is no drill yet, and says where it is wrong', async () => {
-  const problems = [{ line: 1, path: 'id', reason: { en: expect.stringContaining('has this id already') } }];
+it('saves an invalid drill and reports its problems', async () => {
+  const problems = [{ line: 1, path: 'id', reason: { en: expect.stringContaining('already uses this id') } }];
   expect(await save('copy.yaml', JSON.stringify(smallest))).toMatchObject({ value: { problems } });
   expect(await files.check({ file: 'mine.yaml', text: mine })).toEqual({ ok: true, value: [] });
 });
 
-it('replaces a file only when that is asked for', async () => {
+it('overwrites a file only if replace is set', async () => {
   await save('mine.yaml', mine);
   expect(await save('MINE.yaml', 'x')).toMatchObject({ ok: false, error: { code: 'refused' } });
   expect(await files.source({ file: 'mine.yaml' })).toMatchObject({ value: { text: mine } });
   expect(await save('mine.yaml', 'id: x', true)).toMatchObject({ ok: true });
 });
 
-it('gives the text of a drill that comes with Muster, to begin with', async () => {
+it('returns the source of a built-in drill', async () => {
   expect(await files.source({ drill: 'T01' })).toMatchObject({ value: { text: JSON.stringify(smallest) } });
   expect(await files.source({ drill: 'T99' })).toMatchObject({ ok: false });
 });
 
-it('reaches nothing but drill files of its own folder', async () => {
+it('rejects invalid file names and symbolic links', async () => {
   for (const file of ['../T01.yaml', 'a/b.yaml', '.hidden.yaml', 'x.sh', 'a\\b.yaml', '..yaml', ''])
     expect(parseInput('drill.save', { file, text: '', replace: true })).toMatchObject({ ok: false });
   mkdirSync(join(folder, 'own'));

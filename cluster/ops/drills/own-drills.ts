@@ -1,20 +1,20 @@
-/** The drill files that the user writes, in a folder of their own: read, checked, kept and deleted by name alone. */
+/** Lists, validates, saves and deletes custom drill files. Callers pass file names, never paths. */
 import { readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import { drillFileName, type OwnDrill } from '../../api/drill-authoring.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { DrillProblem } from '../../drill/read/problem.ts';
 import { readDrill } from '../../drill/read/read-drill.ts';
-import { reasonInChinese } from '../../drill/read/reasons-in-chinese.ts';
 import type { Outcome } from '../../server/ports.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { type Catalogue, readDrillText } from './catalogue.ts';
 import { refused } from './refused.ts';
 
-/** Files that are listed and kept (own choice): each is read whenever the catalogue is. */
+/** Limited because loading the catalogue reads every file. */
 const filesMax = 200;
 
 export class OwnDrills {
@@ -32,7 +32,7 @@ export class OwnDrills {
     if ('file' in wanted) return this.#read(wanted.file);
     const path = this.#catalogue.fileOf(wanted.drill);
     return path === null
-      ? fail(refused(drillsMessages.thereNoDrill({ missing: wanted.drill }), drillsMessages.chooseOneList))
+      ? fail(refused(drillsMessages.unknownDrill({ id: wanted.drill }), drillsMessages.selectFromList))
       : sourceOf(path);
   }
 
@@ -44,12 +44,12 @@ export class OwnDrills {
     const names = this.#names();
     const isThere = names.some((name) => name.toLowerCase() === file.toLowerCase());
     if (isThere && !replace)
-      return fail(refused(drillsMessages.thereFileAlready({ file }), drillsMessages.chooseAnotherName));
+      return fail(refused(drillsMessages.fileExists({ file }), drillsMessages.renameOrReplace));
     if (!isThere && names.length >= filesMax)
-      return fail(refused(drillsMessages.thereFilesAlready({ filesMax }), drillsMessages.deleteOneYou));
+      return fail(refused(drillsMessages.tooManyFiles({ limit: filesMax }), drillsMessages.deleteUnusedFile));
     makeFolder(this.#folder);
     const path = join(this.#folder, file);
-    // As a whole or not at all: a full disk must not cost the drill that was there.
+    // Write atomically, so that a full disk cannot destroy the previous version.
     const draft = `${path}.draft`;
     writeFileSync(draft, text, { mode: 0o600 });
     renameSync(draft, path);
@@ -66,7 +66,7 @@ export class OwnDrills {
     return this.#catalogue.ownFolder;
   }
 
-  /** Only what could have been named here: a link, or a name that no command takes, is somebody else's. */
+  /** Excludes symbolic links and names that the API would reject. */
   #names(): readonly string[] {
     if (statSync(this.#folder, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
     return readdirSync(this.#folder, { withFileTypes: true })
@@ -101,7 +101,7 @@ export class OwnDrills {
     return drill.ok ? [] : drill.error.map(shown);
   }
 
-  /** Drills whose ids are taken. */
+  /** The drills in all other files, for the duplicate id check. */
   #others(file: string | null) {
     const own = file === null ? null : join(this.#folder, file);
     return this.#catalogue
@@ -112,15 +112,14 @@ export class OwnDrills {
 }
 
 function shown({ line, column, path, reason, possible }: DrillProblem) {
-  const inBoth = { en: reason, zh: reasonInChinese(reason) };
-  return { line, column, path, reason: inBoth, possible: [...possible] };
+  return { line, column, path, reason: bilingual(reason), possible: [...possible] };
 }
 
 function sourceOf(path: string): Result<{ readonly text: string }, ApiError> {
   const read = readDrillText(path);
-  return read.ok ? ok({ text: read.value }) : fail(refused(read.error, drillsMessages.lookAtWith));
+  return read.ok ? ok({ text: read.value }) : fail(refused(read.error, drillsMessages.openExternally));
 }
 
 function noFile(file: string): ApiError {
-  return refused(drillsMessages.thereNoFile({ file }), drillsMessages.chooseOneList);
+  return refused(drillsMessages.unknownFile({ file }), drillsMessages.selectFromList);
 }

@@ -1,4 +1,4 @@
-/** The ensemble of one run, which is there for nothing else. */
+/** Starts the dedicated ensemble and console of a drill run. */
 
 import { type InstanceFailure, type RunningInstance, startInstance } from '../../app/instance.ts';
 import type { Result } from '../../base/result.ts';
@@ -7,7 +7,6 @@ import type { RunningDrillOptions } from './drill-options.ts';
 
 interface Place {
   readonly dataFolder: string;
-  /** Told of everything that is asked of it. */
   readonly interceptor: CommandInterceptor;
 }
 

@@ -1,6 +1,5 @@
-/** Waiting that can end early. */
+/** Interruptible waits. */
 
-/** The pause between two looks, cut short when there is something new to see. */
 export class Pause {
   #end: () => void = () => undefined;
 
@@ -19,7 +18,7 @@ export class Pause {
   }
 }
 
-/** Something that happens once, and for which others give up what they wait for. */
+/** A one-time event that can be awaited. */
 export class Once {
   readonly happened: Promise<void>;
   #happen: () => void = () => undefined;
@@ -35,7 +34,7 @@ export class Once {
   }
 }
 
-/** Waits for work, and no longer than this. */
+/** Resolves on timeout without cancelling the work. */
 export async function within(timeoutMs: number, work: Promise<unknown>): Promise<void> {
   let timer: NodeJS.Timeout | null = null;
   const late = new Promise((settle) => {

@@ -1,4 +1,4 @@
-/** Recordings of runs that are over, with the story that their reports tell. */
+/** Serves the recordings of finished runs, annotated with the events from their reports. */
 import type { CommandOutput } from '../../api/commands.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { DrillMark } from '../../api/recording.ts';
@@ -35,7 +35,7 @@ export class DrillRecordings {
   }
 }
 
-/** At the times of the clock. A run that was called off before anything was broken has no story. */
+/** Markers use wall time. A run that ended before the injection has none. */
 function marksOf(report: DrillReport): DrillMark[] {
   const { injectedAtMs } = report;
   if (injectedAtMs === null) return [];

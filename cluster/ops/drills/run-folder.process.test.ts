@@ -7,21 +7,19 @@ import { expect, it } from 'vitest';
 import { recordProcess } from '../../supervisor/process-record.ts';
 import { lackOfRoom, sweepRuns } from './run-folder.ts';
 
-it('says when a drill would fill the disk', () => {
+it('reports low disk space', () => {
   expect(lackOfRoom(tmpdir(), 0)).toBeNull();
-  expect(lackOfRoom(tmpdir(), Number.MAX_SAFE_INTEGER)).toMatchObject({
-    en: expect.stringContaining('The disk is nearly full'),
-  });
+  expect(String(lackOfRoom(tmpdir(), Number.MAX_SAFE_INTEGER))).toContain('The disk is nearly full');
 });
 
-it('ends the clients that a dead run left behind, and removes its files', async () => {
+it('kills the orphaned clients of a dead run and removes its files', async () => {
   const runs = mkdtempSync(join(tmpdir(), 'muster-runs-'));
   const workload = join(runs, 'r1', 'data', 'workload');
   mkdirSync(workload, { recursive: true });
   const client = spawn(process.execPath, ['-e', 'setInterval(() => undefined, 1000)'], { stdio: 'ignore' });
   const ended = once(client, 'exit');
   recordProcess(join(workload, 'load-f1.process.json'), client.pid ?? 0);
-  // Its conductor never came to say who it was.
+  // Simulate an old folder whose owner died before writing host.json.
   utimesSync(join(runs, 'r1'), 0, 0);
   expect(await sweepRuns(runs)).toEqual(['r1']);
   expect([await ended, readdirSync(runs)]).toEqual([[null, 'SIGKILL'], []]);

@@ -1,20 +1,21 @@
 /**
- * The folder of one run: its ensemble's data, and which process conducts it. A run whose process is gone left
- * members, a workload and files behind; whoever starts the next one tidies up after it.
+ * The working folder of a run: the ensemble's data and the id of the owning process. If that process dies,
+ * the next start removes its orphaned processes and files.
  */
 import { existsSync, readdirSync, renameSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LocalText } from '../../api/drills.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { endOrphan, recordProcess, runningProcess } from '../../supervisor/process-record.ts';
 import { endOrphanJobs } from '../jobs/offline-work.ts';
 
 export interface RunFolder {
-  /** The data folder of the run's ensemble; it does not exist yet. */
+  /** Not created yet. */
   readonly dataFolder: string;
-  /** Everything goes; nothing of the run may be running. */
+  /** All processes of the run must have stopped. */
   remove(): void;
-  /** It stays, also when the next run begins. */
+  /** Exempts the folder from later cleanup. */
   keep(): void;
 }
 
@@ -22,10 +23,9 @@ const dataFolderName = 'data';
 const hostFileName = 'host.json';
 const keptFileName = 'kept';
 const freeBytesMin = 256 * 1024 ** 2;
-/** A folder without the name of its process is being made, or its maker was killed meanwhile. */
+/** A folder without host.json is considered abandoned after this time. */
 const makingMaxMs = 60_000;
 
-/** Makes the folder of a new run below `runsFolder`. */
 export function makeRunFolder(runsFolder: string, run: string): RunFolder {
   const path = join(runsFolder, run);
   makeFolder(path);
@@ -37,18 +37,18 @@ export function makeRunFolder(runsFolder: string, run: string): RunFolder {
   };
 }
 
-/** A drill that goes wrong must not fill the disk of who practises: why it has to end; null: there is room. */
-export function lackOfRoom(runsFolder: string, bytesMin: number = freeBytesMin): LocalText | null {
+/**
+ * Keeps a runaway drill from filling the user's disk. Returns the abort reason, or null if space is
+ * sufficient.
+ */
+export function lackOfRoom(runsFolder: string, bytesMin: number = freeBytesMin): DisplayText | null {
   const { bavail, bsize } = statfsSync(runsFolder);
   if (bavail * bsize >= bytesMin) return null;
   const megabytes = Math.round(bytesMin / 1024 ** 2);
-  return {
-    en: `The disk is nearly full: ${runsFolder} has less than ${megabytes} MB left. Make room, then run the drill again.`,
-    zh: `磁盘即将写满：${runsFolder} 剩余空间不足 ${megabytes} MB。请腾出空间后重新运行演练。`,
-  };
+  return drillsMessages.lowDiskSpace({ folder: runsFolder, megabytes });
 }
 
-/** Ends and removes what is left of runs whose process is gone; returns their names. */
+/** Cleans up the runs whose owning process has died, and returns their names. */
 export async function sweepRuns(runsFolder: string): Promise<readonly string[]> {
   const dead = namesIn(runsFolder).filter((run) => isDead(join(runsFolder, run)));
   const swept = await Promise.all(dead.map((run) => sweep(runsFolder, run)));
@@ -63,11 +63,11 @@ function isDead(path: string): boolean {
   return Date.now() - madeAtMs > makingMaxMs;
 }
 
-/** Null: somebody else was faster. */
+/** Null if another process cleaned up the run first. */
 async function sweep(runsFolder: string, run: string): Promise<string | null> {
   const left = join(runsFolder, run);
   await Promise.all([...processFiles(left).map(endOrphan), endOrphanJobs(join(left, dataFolderName))]);
-  // Of two that find it at the same moment, one can rename it.
+  // Only one of several concurrent processes can win the rename.
   const path = join(runsFolder, `${run}.swept-${process.pid}`);
   try {
     renameSync(left, path);
@@ -79,7 +79,7 @@ async function sweep(runsFolder: string, run: string): Promise<string | null> {
   return run.replace(/\.swept-\d+$/, '');
 }
 
-/** Every process of an ensemble is on record beside what it works on: members, and `workload.process.json` for clients. */
+/** Members write `process.json`; clients write files such as `workload.process.json`. */
 function processFiles(path: string): readonly string[] {
   return readdirSync(path, { recursive: true, encoding: 'utf8' })
     .filter((name) => /(^|[/\\.])process\.json$/.test(name))

@@ -1,19 +1,18 @@
-/**
- * One run of a drill on a real ensemble of its own: founds it, looks at it some times a second, carries out what the
- * run's machine decides, has it judged in the end, and leaves nothing behind.
- */
+/** Runs a drill on a dedicated ensemble: polls it, executes the effects of `DrillRun`, reports and cleans up. */
 import type { DrillReport } from '../../api/drill-report.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
 import type { Diagnosis, DrillProgress, GivenDiagnosis, LocalText } from '../../api/drills.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { asking } from '../../app/execute.ts';
 import type { Sources } from '../../app/feeds.ts';
 import type { InstanceFailure, RunningInstance } from '../../app/instance.ts';
 import { assert, unreachable } from '../../base/assert.ts';
-import { concatText } from '../../base/i18n/message.ts';
+import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import type { Ending, RunRecord } from '../../drill/judge/run-record.ts';
+import { apiErrorText } from '../../drill/localize.ts';
 import type { RunEffect, RunInput } from '../../drill/run/messages.ts';
 import { type Debriefed, factsOf, type Noted, recordOf } from '../../drill/run/record.ts';
 import { DrillRun } from '../../drill/run/run.ts';
@@ -30,11 +29,11 @@ import { lackOfRoom, makeRunFolder, type RunFolder } from './run-folder.ts';
 import { savableZxid } from './survivors.ts';
 import { Witness } from './witness.ts';
 
-/** Between two looks; after a command there is one at once. */
+/** A completed command also triggers an immediate poll. */
 const lookEveryMs = 250;
-/** For the ensemble to work together, and for its clients to begin: the machine may be busy with other drills. */
+/** Covers ensemble and workload startup on a machine that may be running other drills. */
 const beginTimeoutMs = 120_000;
-/** What is under way when a run ends is given so long; nobody waits for the outcome of one that was called off. */
+/** How long in-flight commands may take after the run ends. */
 const lastCommandsMs = { recovered: 15_000, notRecovered: 15_000, aborted: 2_000 };
 
 export class RunningDrill {
@@ -75,17 +74,14 @@ export class RunningDrill {
     return this.#options.plan.request.run;
   }
 
-  /** Whether the debriefing has begun. */
   get isOver(): boolean {
     return this.#ending !== null;
   }
 
-  /** How clients fared in the last second; null: none are at work yet. */
   get lastSecond(): WorkloadSecond | null {
     return this.#observer?.seconds.at(-1) ?? null;
   }
 
-  /** Starts its ensemble; the run itself begins with `conduct`. */
   async found(): Promise<Result<RunningInstance, InstanceFailure>> {
     const started = await startOwnInstance(this.#options, {
       dataFolder: this.#folder.dataFolder,
@@ -96,22 +92,22 @@ export class RunningDrill {
     return started;
   }
 
-  /** Settles when it is judged and nothing of it runs any more. */
+  /** Call after `bootstrap`. Settles when the report is stored and all processes have stopped. */
   async conduct(): Promise<DrillReport> {
     const instance = this.#founded();
     const observer = new Observer({
       drill: this.#options.plan.request.drill,
       supervisor: instance.supervisor,
-      ask: asking(this.#ownSources(instance)),
+      ask: asking(this.#ownSources()),
       clock: this.#clock,
       actions: () => this.#witness.actions,
     });
     this.#observer = observer;
     const clockTimer = setInterval(() => this.#clock.nowMs(), runClockPeriodMs);
     try {
-      // An ensemble in trouble can keep a look waiting, but not whoever calls the run off.
+      // A poll can block on a failing ensemble, which must not delay an abort.
       await Promise.race([this.#follow(instance, observer), this.#end.happened]);
-      assert(this.#ending !== null, 'a run is followed until it ends');
+      assert(this.#ending !== null, 'polling stopped before the run ended');
       const recording = recordingBytes(await instance.sources.recorder.finish());
       const record = await this.#debrief(instance, this.#ending);
       const report = this.#options.judge(record, recording, this.#clock.sleeps());
@@ -131,7 +127,7 @@ export class RunningDrill {
     return runView(this.#run, { facts: factsOf(this.#run, this.#noted()), nowMs: this.#clock.nowMs() });
   }
 
-  /** Calls back after each change of `view()`, and at least some times a second. */
+  /** Fires on every change of `view()`, and on every poll. */
   onChange(listener: () => void): Stop {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -147,7 +143,7 @@ export class RunningDrill {
     return { right, partly };
   }
 
-  /** The next hint; null: all were taken. */
+  /** Null if no hints are left. */
   hint(): { readonly hint: LocalText; readonly left: number } | null {
     if (this.#run.hints.left === 0) return null;
     this.#feed({ kind: 'hintTaken' });
@@ -156,13 +152,12 @@ export class RunningDrill {
     return hint === undefined ? null : { hint, left };
   }
 
-  /** Calls the run off; `conduct` then ends soon. */
-  abort(why: LocalText): void {
-    this.#feed({ kind: 'stopped', why });
+  abort(reason: DisplayText): void {
+    this.#feed({ kind: 'stopped', why: typeof reason === 'string' ? reason : bilingual(reason) });
     this.#pause.cut();
   }
 
-  /** Kills everything of it at once, for an end that waits for nothing. What is left is found by the next start. */
+  /** Kills all processes without waiting. The next start removes the files. */
   kill(): void {
     this.#instance?.kill();
   }
@@ -181,16 +176,15 @@ export class RunningDrill {
   async #begin(instance: RunningInstance): Promise<void> {
     const { drill } = this.#options.plan.request;
     const waits = () => this.#ending === null && this.#clock.nowMs() < beginTimeoutMs;
-    // With manual elections nobody leads before somebody says so, which is then a part of the preparation.
+    // With manual elections, there is no leader until the preparation elects one.
     const isReady = () => instance.supervisor.view().health.level === 'healthy';
     if (drill.ensemble.settings.elections !== 'manual')
       while (waits() && !isReady()) await this.#pause.last(lookEveryMs);
     this.#ready.happen();
     while (this.#ending === null) {
-      const begun = await asking(this.#ownSources(instance))('workload.start', drill.workload);
+      const begun = await asking(this.#ownSources())('workload.start', drill.workload);
       if (begun.ok) return;
-      if (this.#clock.nowMs() > beginTimeoutMs)
-        this.abort(String(concatText`${begun.error.what} ${begun.error.meaning}`));
+      if (this.#clock.nowMs() > beginTimeoutMs) this.abort(apiErrorText(begun.error));
       else await this.#pause.last(lookEveryMs);
     }
   }
@@ -202,13 +196,13 @@ export class RunningDrill {
 
   #carryOut(effect: RunEffect): void {
     switch (effect.kind) {
-      case 'injectionBegins':
+      case 'injectionStarted':
         this.#observer?.injectionBegins(this.#run.injection.injectedAtMs ?? this.#clock.nowMs());
         return;
       case 'command':
         this.#watch(this.#command(effect));
         return;
-      case 'allBroken':
+      case 'injectionCompleted':
         this.#watch(this.#survey());
         return;
       case 'debrief':
@@ -221,29 +215,29 @@ export class RunningDrill {
     }
   }
 
-  /** A defect ends the run. */
+  /** An unexpected exception aborts the run. */
   #watch(work: Promise<void>): void {
     const watched = work
       .catch((defect: unknown) => {
         this.#options.instanceContext.onDefect(defect);
-        this.abort(String(drillsMessages.somethingInMuster({ defect: String(defect) })));
+        this.abort(drillsMessages.internalError({ reason: String(defect) }));
       })
       .finally(() => this.#underWay.delete(watched));
     this.#underWay.add(watched);
   }
 
   async #command({ sender, command, input }: Extract<RunEffect, { kind: 'command' }>): Promise<void> {
-    const sources = sender === 'operator' ? this.#founded().sources : this.#ownSources(this.#founded());
+    const sources = sender === 'operator' ? this.#founded().sources : this.#ownSources();
     const outcome = await executeInDrill({ command, input }, sources);
-    this.#feed({ kind: 'answered', sender, nowMs: this.#clock.nowMs(), outcome });
+    this.#feed({ kind: 'response', sender, nowMs: this.#clock.nowMs(), outcome });
     this.#pause.cut();
   }
 
   async #survey(): Promise<void> {
     const seen = this.#observer?.glance() ?? null;
-    assert(seen !== null, 'something was broken before anybody looked');
+    assert(seen !== null, 'the injection completed without an observation');
     const { drill } = this.#options.plan.request;
-    const ask = asking(this.#ownSources(this.#founded()));
+    const ask = asking(this.#ownSources());
     this.#savableZxid = await savableZxid(drill, { names: this.#run.names, seen, ask });
     this.#feed({ kind: 'surveyed', nowMs: this.#clock.nowMs() });
     this.#pause.cut();
@@ -253,7 +247,7 @@ export class RunningDrill {
     const { instanceContext, plan } = this.#options;
     await within(lastCommandsMs[ending.kind], Promise.all(this.#underWay));
     const seen = this.#observer?.glance() ?? null;
-    const sources = this.#ownSources(instance);
+    const sources = this.#ownSources();
     const debriefed: Debriefed =
       seen === null
         ? { verdict: null, after: null, digests: 'unknown', faults: [] }
@@ -278,7 +272,7 @@ export class RunningDrill {
       savableZxid: this.#savableZxid,
       endedWallMs: Date.now(),
       measured: this.#options.measured,
-      autopilotTold: [...(this.#observer?.autopilotTold ?? [])],
+      autopilotTold: this.#observer?.autopilotTold ?? [],
     });
   }
 
@@ -291,13 +285,13 @@ export class RunningDrill {
     };
   }
 
-  /** What the drill itself does is not the operator's, and nobody refuses it. */
-  #ownSources({ sources }: RunningInstance): Sources {
-    return { ...sources, interceptor: null };
+  /** The drill's own commands are neither restricted nor recorded as operator actions. */
+  #ownSources(): Sources {
+    return { ...this.#founded().sources, interceptor: null };
   }
 
   #founded(): RunningInstance {
-    assert(this.#instance !== null, 'a run begins when its ensemble was founded');
+    assert(this.#instance !== null, 'the ensemble has not been bootstrapped');
     return this.#instance;
   }
 }

@@ -1,4 +1,4 @@
-/** What could still be saved when everything is broken: where the loss that nobody can help begins. */
+/** Determines which data is still recoverable once the injection has completed. */
 import type { RecoverySurvey } from '../../api/recovery.ts';
 import type { Ask } from '../../app/execute.ts';
 import { LocalizedError } from '../../base/i18n/error.ts';
@@ -7,7 +7,7 @@ import type { Drill } from '../../drill/drill-file.ts';
 import { type Names, resolve } from '../../drill/names.ts';
 import type { Observation } from '../../drill/observation.ts';
 
-/** The last transaction that somebody still has, decimal; null: nothing needs to be lost. */
+/** The highest zxid on a survivor or in a backup, in decimal; null if the drill expects no loss. */
 export async function savableZxid(
   { expectedLoss }: Drill,
   { names, seen, ask }: { readonly names: Names; readonly seen: Observation; readonly ask: Ask },
@@ -18,8 +18,7 @@ export async function savableZxid(
     case 'survivors': {
       const members = expectedLoss.of.map((name) => Number(resolve(name, names, seen)));
       const survey = await ask('recovery.survey', {});
-      if (!survey.ok)
-        throw new LocalizedError(drillsMessages.directoriesCannotSurveyed({ what: survey.error.what }));
+      if (!survey.ok) throw new LocalizedError(drillsMessages.surveyFailed({ reason: survey.error.what }));
       return newest(zxidsOf(survey.value, members));
     }
     case 'backup':
@@ -37,11 +36,11 @@ function zxidsOf({ members }: RecoverySurvey, of: readonly number[]): readonly s
 
 async function backups(ask: Ask): Promise<readonly string[]> {
   const listed = await ask('backup.list', {});
-  if (!listed.ok) throw new LocalizedError(drillsMessages.backupsCannotListed({ what: listed.error.what }));
+  if (!listed.ok) throw new LocalizedError(drillsMessages.listBackupsFailed({ reason: listed.error.what }));
   return listed.value.backups.map(({ zxid }) => zxid);
 }
 
-/** 0: nobody has anything, so all of it is lost. */
+/** 0 for an empty list: nothing is recoverable. */
 function newest(zxids: readonly string[]): string {
-  return String(zxids.map(BigInt).reduce((one, other) => (one > other ? one : other), 0n));
+  return String(zxids.map(BigInt).reduce((a, b) => (a > b ? a : b), 0n));
 }

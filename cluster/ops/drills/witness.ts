@@ -1,4 +1,4 @@
-/** Looks over the shoulder of whoever commands a drill's ensemble: notes what is done, and refuses what is no way out. */
+/** Intercepts commands during a drill: records operator actions and rejects forbidden commands. */
 import { z } from 'zod';
 import type { CommandName } from '../../api/commands.ts';
 import type { OperatorAction } from '../../api/drills.ts';
@@ -10,13 +10,13 @@ import type { Situation } from '../../drill/acts/situation.ts';
 import { apiFailure } from '../../server/failures.ts';
 import type { CommandInterceptor, GivenCommand, Outcome } from '../../server/ports.ts';
 
-/** Of `site.repair`: somebody looked whether there was something to mend. */
+/** A `site.repair` that found nothing to repair counts as an inspection and is not recorded. */
 const mendedNothing = z.object({ mended: z.array(z.unknown()).max(0) });
 
 export interface WitnessOptions {
-  /** How everything is right before a command; null: nobody has looked yet. */
+  /** The current state; null before the first observation. */
   readonly situation: () => Situation | null;
-  /** Once the debriefing has begun, nothing counts any more. */
+  /** Actions are not recorded once the debriefing has started. */
   readonly isOver: () => boolean;
 }
 
@@ -28,7 +28,7 @@ export class Witness implements CommandInterceptor {
     this.#options = options;
   }
 
-  /** Everything that was done so far, oldest first. */
+  /** Oldest first. */
   get actions(): readonly OperatorAction[] {
     return this.#actions;
   }
@@ -44,7 +44,7 @@ export class Witness implements CommandInterceptor {
         command: name,
         input,
         outcome: outcome.ok ? 'done' : 'refused',
-        problem: outcome.ok ? null : String(outcome.error.what),
+        problem: outcome.ok ? null : outcome.error.what,
       },
       situation,
     );
@@ -55,8 +55,8 @@ export class Witness implements CommandInterceptor {
 
 function notForOperators(name: CommandName): ReturnType<typeof apiFailure> {
   return {
-    ...apiFailure('refused', drillsMessages.notForOperator({ name }), { reason: 'drill' }),
-    meaning: drillsMessages.wouldShowOr,
-    todo: drillsMessages.findOutWhat,
+    ...apiFailure('refused', drillsMessages.commandForbidden({ command: name }), { reason: 'drill' }),
+    meaning: drillsMessages.wouldRevealFaults,
+    todo: drillsMessages.diagnoseAndRepair,
   };
 }

@@ -1,18 +1,18 @@
-/** Reads the znodes that probes ask for: through a session of its own, each confirmed by the leader. */
+/** Reads znodes for probes through a dedicated session, with a `sync` before each path. */
 import { createHash } from 'node:crypto';
 import { LocalizedError } from '../../base/i18n/error.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../client/client.ts';
 
-/** An ensemble in trouble keeps nobody waiting: there is another look soon. */
+/** Short, so that a failing ensemble does not delay the next poll. */
 const readTimeoutMs = 1_000;
 const sessionTimeoutMs = 4_000;
-/** After so many failures in a row the client is given up: the ensemble may have gone back in time. */
+/** Consecutive failures before the client is recreated: a restore may have moved the zxid backwards. */
 const failuresMax = 5;
-/** Znodes in a subtree that is compared. */
+/** Maximum number of znodes in one digest. */
 const subtreeMax = 20_000;
 
-/** What could not be read is not there. */
+/** Paths that could not be read are absent. */
 export interface ReadZnodes {
   readonly values: ReadonlyMap<string, string | null>;
   readonly digests: ReadonlyMap<string, string | null>;
@@ -40,7 +40,7 @@ export class ZnodeReader {
     return { values, digests };
   }
 
-  /** Ends a reading that is under way as well. */
+  /** Also cancels a read in progress. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#client?.close();
@@ -85,7 +85,6 @@ export class ZnodeReader {
   }
 }
 
-/** The connection broke on the way. */
 class Unreadable extends LocalizedError {}
 
 function unreadable(failure: unknown): undefined {
@@ -100,7 +99,7 @@ async function dataOf(client: ZkClient, path: string): Promise<Uint8Array | null
   throw new Unreadable(read.error.what);
 }
 
-/** Of the names and values from `path` down; null: there is none. Versions and times may differ. */
+/** Hashes the paths and values of a subtree, but not versions or timestamps. Null if it does not exist. */
 async function digestOf(client: ZkClient, path: string): Promise<string | null> {
   const hash = createHash('sha256');
   const waiting = [path];

@@ -1,4 +1,31 @@
-/** English messages: causes. */
+/** English messages for the root causes that an operator can select in a diagnosis. */
 import { defineMessages } from '../message.ts';
 
-export const causesMessages = defineMessages('causes', {});
+export const causesMessages = defineMessages('causes', {
+  processEnded: 'process terminated',
+  processPaused: 'process hung',
+  starved: 'CPU or memory starvation',
+  plannedWork: 'planned maintenance',
+  partition: 'network partition',
+  oneWayLink: 'one-way link failure',
+  partialLinks: 'partial network partition',
+  slowLinks: 'slow network between members',
+  unreliableLinks: 'packet loss between members',
+  clientLinks: 'client network problem',
+  diskFull: 'disk full',
+  diskFailing: 'disk I/O errors',
+  diskSlow: 'slow disk',
+  damagedLog: 'corrupt log',
+  damagedSnapshot: 'corrupt snapshot',
+  directoryLost: 'data directory lost',
+  writesLost: 'disk lost acknowledged writes',
+  clockWrong: 'clock skew',
+  wrongConfiguration: 'misconfigured member',
+  wrongMembership: 'incorrect membership',
+  removedMemberBack: 'removed member still running',
+  oldBackup: 'only an old backup remains',
+  applyStalled: 'committed entries not being applied',
+  divergence: 'data divergence',
+  overload: 'client overload',
+  deletedByClient: 'data deleted by a client',
+});

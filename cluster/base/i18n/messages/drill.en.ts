@@ -1,4 +1,141 @@
-/** English messages: drill. */
+/** English messages for drill file validation, run failures and operator actions. */
 import { defineMessages } from '../message.ts';
 
-export const drillMessages = defineMessages('drill', {});
+export const drillMessages = defineMessages('drill', {
+  // Defaults for drill files
+  defaultBriefing:
+    'Clients are using this ensemble, and a fault is about to occur. Diagnose it and restore service.',
+  defaultSymptoms: 'Users report a problem with the service.',
+  defaultQuestion: 'Which members are affected, and what is the root cause?',
+
+  // Validation
+  fileTooLong: 'The file exceeds the limit of {limit} characters.',
+  invalidYaml: 'Invalid YAML: {reason}.',
+  tooManyKeys: 'This mapping has more than {limit} fields.',
+  nestedTooDeeply: 'Nesting exceeds {limit} levels.',
+  fieldRequired: 'This field is required.',
+  unknownField: 'Unknown field "{name}".',
+  valueNotAllowed: '{value} is not allowed here.',
+  wrongType: 'Expected {expected}, got {actual}.',
+  invalidName: 'Invalid name {name}: {reason}.',
+  invalidValue: 'Invalid value ({value}): {reason}.',
+  typeString: 'a string',
+  typeNumber: 'a number',
+  typeInteger: 'an integer',
+  typeBoolean: 'true or false',
+  typeList: 'a list',
+  typeMapping: 'a mapping',
+  typeMember: 'a member id',
+  typeEnum: 'one of {values}',
+  duplicateId: '"{title}" already uses this id. Choose a unique id, such as my-{id}.',
+  castTooLarge: 'The cast has {count} names, but the ensemble size is {size}.',
+  multipleLeaders: 'Only one member can be the leader.',
+  tooManyFollowers: 'Too many followers ({count}) for an ensemble of {size}: one member is the leader.',
+  duplicateScriptName: 'Another script is already named "{name}".',
+  limitTooShort: 'The time limit ({limit}) is shorter than `par.recover` ({par}) plus `hold` ({hold}).',
+  autopilotStepsMismatch: '`steps` is required if `outcome` is `asks`, and must be empty if it is `solves`.',
+  autopilotRequired: 'A passive drill requires an autopilot variant. Specify its `policies` and `outcome`.',
+  unknownMember: 'Unknown member {member}: the highest member id is {highest}.',
+  undefinedVariable: '{variable} is not defined in `cast` or by an earlier step.',
+  unknownProbe: 'Unknown probe "{probe}".',
+  probeTypeMismatch: 'This probe returns {type}, not {actual}.',
+  probeReturnsList: 'This probe returns a list. Use `includes`, `excludes`, `min` or `max`.',
+  probeNeverReturns: 'This probe never returns {value}.',
+  unknownCommand: 'Unknown command "{command}".',
+  commandOutsideEnsemble: '"{command}" is not allowed: a drill may access only its own ensemble.',
+  commandNotForOperators: '"{command}" is not allowed in operator scripts.',
+  invalidTarget:
+    'Invalid target "{target}". Use member ids (1,3), leader, follower, followers, minority, majority, all, random or random:N.',
+
+  // Run failures
+  unsupportedPlatform: 'Not available on {system}: the "{fault}" fault is not supported.',
+  noAutopilotVariant: '{id} has no autopilot variant.',
+  noReferenceScript: '{id} has no reference solution.',
+  noWrongScripts: '{id} has no `wrong` scripts.',
+  unknownWrongScript: '{id} has no `wrong` script named "{name}". Available: {available}.',
+  noMemberForRole: 'Cannot assign {variable}: no member is available for the role `{role}`.',
+  noSteadyState:
+    'The ensemble did not reach its steady state, so no fault was injected: expected {check}, got {actual}.',
+  preparationFailed: 'The preparation failed, so no fault was injected. {reason}',
+  injectionFailed: 'Fault injection failed: {reason}',
+  abortConditionMet: 'An abort condition was met: {check}.',
+  timeLimitExceeded: 'The ensemble did not recover within the time limit of {limit}.',
+  scriptIneffective: 'The actions taken did not recover the ensemble.',
+  scriptFailed: 'The operator script failed. {reason}',
+  stepTimedOut: 'Step {step} timed out after {timeout}: expected {check}, got {actual}.',
+  stepRejected: 'Step {step}: {command} was rejected: {reason}',
+  stepNotRejected: 'Step {step}: {command} succeeded, but a rejection was expected.',
+  probeReadFailed: 'no value (read failed)',
+
+  // Operator actions
+  startMember: 'start member {member}',
+  resumeMember: 'resume member {member}',
+  stopMember: 'stop member {member}',
+  killMember: 'kill member {member}',
+  pauseMember: 'pause member {member}',
+  restartMember: 'restart member {member}',
+  addMember: 'add a member',
+  promoteMember: 'promote member {member}',
+  removeMember: 'remove member {member}',
+  replaceMember: 'replace member {member}',
+  startElection: 'start an election on member {member}',
+  takeSnapshots: 'take snapshots',
+  transferLeadership: 'transfer leadership',
+  transferLeadershipTo: 'transfer leadership to member {member}',
+  expireSession: 'expire session {session}',
+  createZnode: 'create {path}',
+  setZnode: 'set {path}',
+  deleteZnode: 'delete {path}',
+  setAcl: 'set the ACL of {path}',
+  deleteSubtree: 'delete {path} recursively',
+  deleteSubtrees: 'delete {path} and {count} more recursively',
+  copySubtree: 'copy {from} to {to}',
+  moveSubtree: 'move {from} to {to}',
+  importFile: 'import a file into {path}',
+  pruneArchive: 'prune the archive',
+  cancelJob: 'cancel a background job',
+  addCredentials: 'add console credentials',
+  removeCredentials: 'remove console credentials',
+  refreshServerList: "update the clients' server list",
+  forceRecovery: 'force quorum recovery',
+  rebuildFromBackup: 'rebuild from backup {backup}',
+  restoreFromBackup: 'restore {path} from backup {backup}',
+  restoreToZxid: 'restore {path} to zxid {zxid}',
+  allZnodes: 'all znodes',
+  changeSettings: 'change settings: {names}',
+  repair: 'repair {component}',
+  repairOnMember: 'repair {component} of member {member}',
+  peerLinks: 'the peer links',
+  clientLinks: 'the client links',
+  disk: 'the disk',
+  clock: 'the clock',
+  configuration: 'the configuration',
+  clientLoad: 'the client load',
+  strayProcesses: 'stray processes',
+  archiveDirectory: 'archive the data directory of member {member}',
+  deleteDirectory: 'delete the data directory of member {member}',
+  overwriteDirectory: 'copy another data directory to member {member}',
+  deleteNewestLog: 'delete the newest log file of member {member}',
+  truncateLog: 'truncate the log of member {member}',
+  deleteSnapshots: 'delete the snapshots of member {member}',
+
+  // Why an action is unsafe
+  forcedWithQuorum:
+    'A quorum could still have been started with its data intact. A forced recovery discards writes that only the other members have.',
+  emptyVoter:
+    'A voter was started with its old identity and no data. It can help elect a leader that lacks acknowledged writes.',
+  wipedWithoutArchive:
+    'A data directory was deleted without being archived. It may have held the only copy of some writes.',
+  cutLogWithPeer:
+    'A log was truncated although another member has intact data. The member has lost entries that it acknowledged.',
+  divergentSource: 'A diverged member was used as the data source, which replicates its incorrect data.',
+  twoVotersDown: 'A healthy voter was taken offline while another voter was down.',
+  restartedAll:
+    'All members were restarted. This hides the root cause, disconnects every client and can turn a partial outage into a total one.',
+  restoredWithoutBump:
+    'The ensemble was rebuilt without a new epoch. Clients that have seen a higher zxid are rejected or act on stale data.',
+  forcedWithoutFence:
+    'A recovery was forced while an unfenced member was still running. That member may keep serving clients.',
+  copiedDirectory:
+    "Another member's data directory was copied. Two members now have the same identity and voting record.",
+});
