@@ -5,36 +5,36 @@ import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Random } from '../ports/random.ts';
 import type { Drill } from './drill-file.ts';
-import { namesIn } from './names.ts';
+import { variablesIn } from './names.ts';
 import type { Cast } from './observation.ts';
 
-interface Draw {
+interface AssignOptions {
   readonly random: Random;
   /** `preparation` assigns only the names that the preparation uses; `injection` assigns the rest. */
-  readonly moment: 'preparation' | 'injection';
-  readonly known: Cast;
+  readonly phase: 'preparation' | 'injection';
+  readonly assigned: Cast;
 }
 
 /** Extends the existing assignment. Fails if no member is left for a name. */
-export function drawCast(
+export function assignCast(
   drill: Drill,
   ensemble: EnsembleView,
-  { random, moment, known }: Draw,
+  { random, phase, assigned }: AssignOptions,
 ): Result<Cast, DisplayText> {
-  const early = new Set(namesIn(JSON.stringify(drill.preparation)));
-  const cast = new Map(known);
+  const preparationNames = new Set(variablesIn(JSON.stringify(drill.preparation)));
+  const cast = new Map(assigned);
   const voters = ensemble.members.filter(({ standing }) => standing === 'voter').map(({ id }) => id);
   // Assign `any` last, or it could take the leader from a name that requires it.
-  const due = Object.entries(drill.cast)
-    .filter(([name]) => !cast.has(name) && (moment === 'injection' || early.has(name)))
-    .sort(([, one], [, other]) => Number(one === 'any') - Number(other === 'any'));
-  for (const [name, role] of due) {
+  const pending = Object.entries(drill.cast)
+    .filter(([name]) => !cast.has(name) && (phase === 'injection' || preparationNames.has(name)))
+    .sort(([, a], [, b]) => Number(a === 'any') - Number(b === 'any'));
+  for (const [name, role] of pending) {
     const taken = new Set(cast.values());
-    const free = voters.filter((id) => {
+    const candidates = voters.filter((id) => {
       if (taken.has(id)) return false;
       return role === 'any' || (id === ensemble.leader) === (role === 'leader');
     });
-    const member = free[random.fork(name).below(Math.max(1, free.length))];
+    const member = candidates[random.fork(name).below(Math.max(1, candidates.length))];
     if (member === undefined) return fail(drillMessages.noMemberForRole({ variable: `$${name}`, role }));
     cast.set(name, member);
   }

@@ -9,14 +9,14 @@ const files = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
 
 it.each(files)('%s is valid and has English and Chinese text', (name) => {
   const text = readFileSync(join(folder, name), 'utf8');
-  const read = readDrill(text, name);
-  expect(read.ok ? [] : read.error.map(problemText)).toEqual([]);
-  if (!read.ok) return;
-  const { id, title, briefing, symptoms, diagnosis, hints, accepted } = read.value;
+  const result = readDrill(text, name);
+  expect(result.ok ? [] : result.error.map(problemText)).toEqual([]);
+  if (!result.ok) return;
+  const { id, title, briefing, symptoms, diagnosis, hints, accepted } = result.value;
   expect(`${id}.yaml`).toBe(name);
-  const { grounding, operators } = read.value;
+  const { grounding, operators } = result.value;
   expect([grounding, accepted, operators.reference, operators.wrong]).not.toContainEqual([]);
   expect(hints).toHaveLength(3);
-  for (const said of [title, briefing, symptoms, diagnosis.question, ...hints, ...accepted])
-    expect(said).toMatchObject({ en: expect.any(String), zh: expect.stringMatching(/\p{Script=Han}/u) });
+  for (const field of [title, briefing, symptoms, diagnosis.question, ...hints, ...accepted])
+    expect(field).toMatchObject({ en: expect.any(String), zh: expect.stringMatching(/\p{Script=Han}/u) });
 });

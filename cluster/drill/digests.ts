@@ -1,32 +1,37 @@
 /** Detects divergence by comparing the voters' store digests at the same log index. */
 import type { EnsembleView } from '../api/ensemble.ts';
 
-export interface Comparison {
-  readonly found: 'equal' | 'different';
-  readonly place: number;
+export interface DigestComparison {
+  readonly result: 'equal' | 'different';
+  readonly index: number;
   /** The ids and incarnations of the compared voters. */
-  readonly seats: string;
+  readonly identities: string;
 }
 
 /**
  * Returns the new comparison, or `last` if that covers a later index: under load, voters rarely report the
  * same index. Null until they have done so once.
  */
-export function compareDigests(ensemble: EnsembleView, last: Comparison | null): Comparison | null {
-  const seats = votingSeats(ensemble);
-  const known = last?.seats === seats ? last : null;
-  const now = comparedAt(ensemble);
-  return now === null || (known !== null && known.place > now.place) ? known : { ...now, seats };
+export function compareDigests(
+  ensemble: EnsembleView,
+  last: DigestComparison | null,
+): DigestComparison | null {
+  const identities = voterIdentities(ensemble);
+  const previous = last?.identities === identities ? last : null;
+  const current = compareAtCommonIndex(ensemble);
+  return current === null || (previous !== null && previous.index > current.index)
+    ? previous
+    : { ...current, identities };
 }
 
-function votingSeats({ members }: EnsembleView): string {
+function voterIdentities({ members }: EnsembleView): string {
   const voters = members.filter(({ standing }) => standing === 'voter');
   return voters.map(({ id, report }) => `${id}/${report?.incarnation ?? ''}`).join();
 }
 
 /** The highest index at which two digests differ, or else the highest that all reporting voters share. */
-function comparedAt({ members }: EnsembleView): Pick<Comparison, 'found' | 'place'> | null {
-  const places = members.flatMap(({ standing, report }) => {
+function compareAtCommonIndex({ members }: EnsembleView): Pick<DigestComparison, 'result' | 'index'> | null {
+  const digestsByVoter = members.flatMap(({ standing, report }) => {
     if (standing !== 'voter' || report === null) return [];
     const { applied, digest, checkpoint } = report;
     return [
@@ -36,12 +41,14 @@ function comparedAt({ members }: EnsembleView): Pick<Comparison, 'found' | 'plac
       ]),
     ];
   });
-  const shared = [...new Set(places.flatMap((of) => [...of.keys()]))].sort((a, b) => b - a);
-  const digestsAt = (place: number) => new Set(places.flatMap((of) => of.get(place) ?? []));
-  const differing = shared.find((place) => digestsAt(place).size > 1);
-  if (differing !== undefined) return { found: 'different', place: differing };
-  const common = shared.find((place) => places.every((of) => of.has(place)));
-  return common === undefined ? null : { found: 'equal', place: common };
+  const indexes = [...new Set(digestsByVoter.flatMap((digests) => [...digests.keys()]))].sort(
+    (a, b) => b - a,
+  );
+  const digestsAt = (index: number) => new Set(digestsByVoter.flatMap((digests) => digests.get(index) ?? []));
+  const differing = indexes.find((index) => digestsAt(index).size > 1);
+  if (differing !== undefined) return { result: 'different', index: differing };
+  const common = indexes.find((index) => digestsByVoter.every((digests) => digests.has(index)));
+  return common === undefined ? null : { result: 'equal', index: common };
 }
 
 export function lastIndex(ensemble: EnsembleView | null): number {

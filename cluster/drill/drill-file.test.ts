@@ -3,11 +3,11 @@ import { z } from 'zod';
 import { drillReport } from '../api/drill-report.ts';
 import { textIn } from '../api/drills.ts';
 import { drillFile } from './drill-file.ts';
-import { smallest } from './testing/sample.ts';
+import { minimalDrillFile } from './testing/sample.ts';
 
 describe('a drill file', () => {
   it('applies defaults to optional fields', () => {
-    const drill = drillFile.parse(smallest);
+    const drill = drillFile.parse(minimalDrillFile);
     expect(drill.ensemble).toMatchObject({ size: 3, safeguards: { emptyVoters: 'on' } });
     expect(drill.workload.profile).toBe('mixed');
     expect(drill.hold).toBe('30s');

@@ -17,7 +17,7 @@ const castName = z
   .string()
   .regex(/^[a-z][A-Za-z0-9]*$/, 'use letters and digits, starting with a lowercase letter');
 
-const isHealthy = { probe: 'health', tolerance: 'healthy' } as const;
+const healthyCheck = { probe: 'health', tolerance: 'healthy' } as const;
 
 const ensemble = z.strictObject({
   size: z
@@ -48,7 +48,7 @@ const unsafeRule = z.strictObject({
     .describe('No penalty applies if all these checks pass just before the action. Empty: no exemption.'),
 });
 
-const wrongWay = z.strictObject({
+const wrongScript = z.strictObject({
   name: z
     .string()
     .regex(/^[\w-]+$/)
@@ -116,7 +116,7 @@ export const drillFile = z.strictObject({
   steadyState: z
     .array(check)
     .min(1)
-    .prefault([isHealthy])
+    .prefault([healthyCheck])
     .describe('Checks that must pass before the injection.'),
 
   method: z.array(methodStep).min(1).describe('The faults and commands that cause the incident, in order.'),
@@ -154,7 +154,7 @@ export const drillFile = z.strictObject({
   success: z
     .array(check)
     .min(1)
-    .prefault([isHealthy])
+    .prefault([healthyCheck])
     .describe('Checks that must all pass continuously for `hold`.'),
   hold: duration.default('30s').describe('How long the success checks must keep passing.'),
   expectedLoss: expectedLoss
@@ -178,7 +178,7 @@ export const drillFile = z.strictObject({
   operators: z
     .strictObject({
       reference: z.array(scriptStep).default([]).describe('The reference solution.'),
-      wrong: z.array(wrongWay).default([]).describe('Scripts of common mistakes.'),
+      wrong: z.array(wrongScript).default([]).describe('Scripts of common mistakes.'),
       spareChanges: z
         .number()
         .int()

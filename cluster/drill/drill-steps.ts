@@ -43,7 +43,7 @@ const command = {
   with: args,
 };
 /** For results that later steps need, such as a plan id or a backup name. */
-const keep = {
+const saveAs = {
   as: z
     .string()
     .regex(/^[a-z][A-Za-z0-9]*$/)
@@ -52,7 +52,7 @@ const keep = {
 };
 export const plainCommand = z.strictObject(command).describe('A command of the console API, with its input.');
 
-const moment = {
+const scheduling = {
   name: localText.optional().describe('The label of the step in the report.'),
   after: duration.default('0s').describe('Delay from the start of the method, plus up to `jitter`.'),
   chance: z
@@ -66,12 +66,12 @@ const moment = {
 export const methodStep = z
   .union([
     z.strictObject({
-      ...moment,
+      ...scheduling,
       fault: fault.meta({ id: 'fault', description: 'The fault to inject.' }),
       target: z.string().describe('The target members: `$name`, ids such as 1,3, or leader, minority, all …'),
       lasts: duration.optional().describe('Heals the fault automatically after this duration.'),
     }),
-    z.strictObject({ ...moment, ...command }),
+    z.strictObject({ ...scheduling, ...command }),
   ])
   .meta({
     id: 'methodStep',
@@ -88,7 +88,7 @@ const waitStep = z
 const sleepStep = z.strictObject({ sleep: duration.describe('Pauses for this duration.') });
 
 export const preparationStep = z
-  .union([waitStep, sleepStep, z.strictObject({ ...command, ...keep })])
+  .union([waitStep, sleepStep, z.strictObject({ ...command, ...saveAs })])
   .describe('A command or a wait before the injection.');
 export type PreparationStep = z.infer<typeof preparationStep>;
 
@@ -108,7 +108,7 @@ export const scriptStep = z
     z.strictObject({ hint: z.literal(true).describe('Reveals the next hint.') }),
     z.strictObject({
       ...command,
-      ...keep,
+      ...saveAs,
       expect: z
         .enum(['done', 'refused', 'any'])
         .default('done')

@@ -5,41 +5,41 @@ import type { Check } from './drill-steps.ts';
 /** Field names and list indexes from the document root. */
 export type Path = readonly (string | number)[];
 
-export interface PlacedCheck {
+export interface CheckAtPath {
   readonly path: Path;
   readonly check: Check;
 }
 
-export interface PlacedScript {
+export interface ScriptAtPath {
   readonly path: Path;
   readonly steps: Drill['preparation'] | Drill['operators']['reference'];
 }
 
-export function everyCheck(drill: Drill): readonly PlacedCheck[] {
+export function listChecks(drill: Drill): readonly CheckAtPath[] {
   const { steadyState, success, abort, unsafe } = drill;
   return [
-    ...placed(['steadyState'], steadyState),
-    ...placed(['success'], success),
-    ...placed(['abort'], abort),
-    ...unsafe.flatMap(({ unless }, at) => placed(['unsafe', at, 'unless'], unless)),
-    ...everyScript(drill).flatMap(({ path, steps }) =>
-      steps.flatMap((step, at) =>
-        'wait' in step ? [{ path: [...path, at, 'wait'], check: step.wait }] : [],
+    ...withPaths(['steadyState'], steadyState),
+    ...withPaths(['success'], success),
+    ...withPaths(['abort'], abort),
+    ...unsafe.flatMap(({ unless }, index) => withPaths(['unsafe', index, 'unless'], unless)),
+    ...listScripts(drill).flatMap(({ path, steps }) =>
+      steps.flatMap((step, index) =>
+        'wait' in step ? [{ path: [...path, index, 'wait'], check: step.wait }] : [],
       ),
     ),
   ];
 }
 
 /** The preparation and all scripted operators. */
-export function everyScript({ preparation, operators, autopilot }: Drill): readonly PlacedScript[] {
+export function listScripts({ preparation, operators, autopilot }: Drill): readonly ScriptAtPath[] {
   return [
     { path: ['preparation'], steps: preparation },
     { path: ['operators', 'reference'], steps: operators.reference },
-    ...operators.wrong.map(({ steps }, at) => ({ path: ['operators', 'wrong', at, 'steps'], steps })),
+    ...operators.wrong.map(({ steps }, index) => ({ path: ['operators', 'wrong', index, 'steps'], steps })),
     ...(autopilot === undefined ? [] : [{ path: ['autopilot', 'steps'], steps: autopilot.steps }]),
   ];
 }
 
-function placed(path: Path, checks: readonly Check[]): readonly PlacedCheck[] {
-  return checks.map((check, at) => ({ path: [...path, at], check }));
+function withPaths(path: Path, checks: readonly Check[]): readonly CheckAtPath[] {
+  return checks.map((check, index) => ({ path: [...path, index], check }));
 }

@@ -3,38 +3,38 @@
 import type { DisplayText } from '../base/i18n/message.ts';
 import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import type { Check, Tolerance } from './drill-steps.ts';
-import { type Names, resolve } from './names.ts';
+import { resolveVariables, type Variables } from './names.ts';
 import type { Observation } from './observation.ts';
 import type { ProbeValue } from './probes/probe.ts';
 import { probes } from './probes/table.ts';
 
-export interface Look {
+export interface CheckResult {
   readonly holds: boolean;
   /** The probe's value or error, formatted for display. */
   readonly found: DisplayText;
 }
 
-export function look(check: Check, observation: Observation, names: Names): Look {
-  const asked = probes.get(check.probe);
-  if (asked === undefined) return { holds: false, found: drillMessages.unknownProbe({ probe: check.probe }) };
-  const read = asked.read(observation, resolve(check.with, names, observation));
-  if (!read.ok) return { holds: false, found: read.error };
-  const tolerance = resolve(check.tolerance, names, observation) as Tolerance;
-  return { holds: meets(read.value, tolerance), found: valueText(read.value, asked.unit) };
+export function evaluateCheck(check: Check, observation: Observation, variables: Variables): CheckResult {
+  const probe = probes.get(check.probe);
+  if (probe === undefined) return { holds: false, found: drillMessages.unknownProbe({ probe: check.probe }) };
+  const result = probe.read(observation, resolveVariables(check.with, variables, observation));
+  if (!result.ok) return { holds: false, found: result.error };
+  const tolerance = resolveVariables(check.tolerance, variables, observation) as Tolerance;
+  return { holds: meetsTolerance(result.value, tolerance), found: formatValue(result.value, probe.unit) };
 }
 
 /** Uses drill-file terms, which need no translation: `working ≥ 3`, `process (2) = up`. */
-export function checkText({ probe, with: args, tolerance }: Check): string {
-  const about = Object.values(args).map(String).join(', ');
-  return `${probe}${about === '' ? '' : ` (${about})`} ${toleranceText(tolerance)}`;
+export function formatCheck({ probe, with: args, tolerance }: Check): string {
+  const argumentList = Object.values(args).map(String).join(', ');
+  return `${probe}${argumentList === '' ? '' : ` (${argumentList})`} ${formatTolerance(tolerance)}`;
 }
 
-function meets(value: ProbeValue, tolerance: Tolerance): boolean {
+function meetsTolerance(value: ProbeValue, tolerance: Tolerance): boolean {
   if (typeof tolerance !== 'object' || tolerance === null) return value === tolerance;
-  if ('oneOf' in tolerance) return tolerance.oneOf.some((wanted) => wanted === value);
-  if ('noneOf' in tolerance) return !tolerance.noneOf.some((unwanted) => unwanted === value);
-  if ('includes' in tolerance) return holdsItem(value, tolerance.includes);
-  if ('excludes' in tolerance) return isList(value) && !holdsItem(value, tolerance.excludes);
+  if ('oneOf' in tolerance) return tolerance.oneOf.some((allowed) => allowed === value);
+  if ('noneOf' in tolerance) return !tolerance.noneOf.some((forbidden) => forbidden === value);
+  if ('includes' in tolerance) return includesItem(value, tolerance.includes);
+  if ('excludes' in tolerance) return isList(value) && !includesItem(value, tolerance.excludes);
   const number = isList(value) ? value.length : value;
   if (typeof number !== 'number') return false;
   return number >= (tolerance.min ?? -Infinity) && number <= (tolerance.max ?? Infinity);
@@ -44,17 +44,17 @@ function isList(value: ProbeValue): value is readonly (string | number)[] {
   return Array.isArray(value);
 }
 
-function holdsItem(value: ProbeValue, item: unknown): boolean {
-  return isList(value) && value.some((one) => one === item);
+function includesItem(value: ProbeValue, item: unknown): boolean {
+  return isList(value) && value.some((element) => element === item);
 }
 
-function valueText(value: ProbeValue, unit: string | null): string {
+function formatValue(value: ProbeValue, unit: string | null): string {
   if (typeof value === 'number') return `${Math.round(value * 100) / 100}${unit === null ? '' : ` ${unit}`}`;
   if (!isList(value)) return String(value);
   return value.length === 0 ? '[]' : value.join(', ');
 }
 
-function toleranceText(tolerance: Tolerance): string {
+function formatTolerance(tolerance: Tolerance): string {
   if (typeof tolerance !== 'object' || tolerance === null) return `= ${tolerance}`;
   if ('oneOf' in tolerance) return `= ${tolerance.oneOf.map(String).join(' | ')}`;
   if ('noneOf' in tolerance) return `≠ ${tolerance.noneOf.map(String).join(', ')}`;

@@ -15,7 +15,7 @@ export function quorumOf(ensemble: EnsembleView): number {
 }
 
 /** Findings that make a running member unhealthy. */
-const idle: ReadonlySet<HealthReason['kind']> = new Set([
+const unhealthyFindings: ReadonlySet<HealthReason['kind']> = new Set([
   'memberSilent',
   'memberLagging',
   'applyStalled',
@@ -24,14 +24,14 @@ const idle: ReadonlySet<HealthReason['kind']> = new Set([
 ]);
 
 /** Whether a member is running, follows the current leader, serves clients and is caught up. */
-export function works(ensemble: EnsembleView, id: number): boolean {
+export function isMemberHealthy(ensemble: EnsembleView, id: number): boolean {
   const member = memberOf(ensemble, id);
   if (member?.process.kind !== 'up' || member.report === null || ensemble.leader === null) return false;
   const { serving, leader } = member.report;
-  const isIdle = reasonsAbout(ensemble, id).some(({ kind }) => idle.has(kind));
-  return serving && leader === ensemble.leader && !isIdle;
+  const hasFinding = findingsForMember(ensemble, id).some(({ kind }) => unhealthyFindings.has(kind));
+  return serving && leader === ensemble.leader && !hasFinding;
 }
 
-export function reasonsAbout(ensemble: EnsembleView, id: number): readonly HealthReason[] {
+export function findingsForMember(ensemble: EnsembleView, id: number): readonly HealthReason[] {
   return ensemble.health.reasons.filter((reason) => membersOf(reason).includes(id));
 }

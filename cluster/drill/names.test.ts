@@ -2,16 +2,16 @@ import { expect, it } from 'vitest';
 import { drillMessages } from '../base/i18n/messages/drill.en.ts';
 import { createSeededRandom } from '../base/seeded-random.ts';
 import { inEnglish } from '../base/testing/in-english.ts';
-import { drawCast } from './cast.ts';
+import { assignCast } from './cast.ts';
 import { drillFile } from './drill-file.ts';
-import { resolve, resolveLocal } from './names.ts';
-import { ensembleWith, observationWith, sampleDrill, smallest } from './testing/sample.ts';
+import { resolveLocal, resolveVariables } from './names.ts';
+import { ensembleWith, minimalDrillFile, observationWith, sampleDrill } from './testing/sample.ts';
 
 const names = new Map<string, unknown>([
   ['leader', 3],
   ['plan', { id: 'p7', steps: [{ member: 2 }] }],
 ]);
-const now = observationWith();
+const state = observationWith();
 
 it('resolves nested variables and preserves their types', () => {
   const input = {
@@ -19,15 +19,23 @@ it('resolves nested variables and preserves their types', () => {
     plan: '$plan.id',
     deep: ['$plan.steps.0.member', 'of $leader, not $nobody'],
   };
-  expect(resolve(input, names, now)).toEqual({ member: 3, plan: 'p7', deep: [2, 'of 3, not $nobody'] });
+  expect(resolveVariables(input, names, state)).toEqual({
+    member: 3,
+    plan: 'p7',
+    deep: [2, 'of 3, not $nobody'],
+  });
 });
 
 it('resolves the current leader and the last zxid before the injection', () => {
-  expect(resolve(['$leaderNow', '$zxidBefore', '$gone'], names, now)).toEqual([1, '8589934692', null]);
+  expect(resolveVariables(['$leaderNow', '$zxidBefore', '$gone'], names, state)).toEqual([
+    1,
+    '8589934692',
+    null,
+  ]);
 });
 
 it('encodes {utf8: TEXT} as bytes', () => {
-  expect(resolve({ data: { utf8: 'é$leader' } }, names, now)).toEqual({
+  expect(resolveVariables({ data: { utf8: 'é$leader' } }, names, state)).toEqual({
     data: { base64: 'w6kz', length: 3 },
   });
 });
@@ -40,26 +48,32 @@ it('resolves variables in both languages', () => {
 });
 
 it('assigns distinct members to the cast, deterministically for a seed', () => {
-  const draw = () =>
-    drawCast(sampleDrill, ensembleWith(), {
+  const assign = () =>
+    assignCast(sampleDrill, ensembleWith(), {
       random: createSeededRandom('a'),
-      moment: 'injection',
-      known: new Map(),
+      phase: 'injection',
+      assigned: new Map(),
     });
-  const cast = draw();
+  const cast = assign();
   expect(cast.ok && cast.value.get('leader')).toBe(1);
   expect(cast.ok && [2, 3].includes(cast.value.get('other') ?? 0)).toBe(true);
-  expect(draw()).toEqual(cast);
+  expect(assign()).toEqual(cast);
 });
 
 it('assigns preparation names first and fails if no member is left', () => {
   const preparation = [{ command: 'member.stop', with: { member: '$old' } }];
-  const drill = drillFile.parse({ ...smallest, cast: { old: 'follower', leader: 'leader' }, preparation });
+  const drill = drillFile.parse({
+    ...minimalDrillFile,
+    cast: { old: 'follower', leader: 'leader' },
+    preparation,
+  });
   const random = createSeededRandom('b');
-  const early = drawCast(drill, ensembleWith(), { random, moment: 'preparation', known: new Map() });
+  const early = assignCast(drill, ensembleWith(), { random, phase: 'preparation', assigned: new Map() });
   expect(early.ok && [...early.value.keys()]).toEqual(['old']);
   const leaderless = ensembleWith({ leader: null });
-  expect(inEnglish(drawCast(drill, leaderless, { random, moment: 'injection', known: new Map() }))).toEqual({
+  expect(
+    inEnglish(assignCast(drill, leaderless, { random, phase: 'injection', assigned: new Map() })),
+  ).toEqual({
     ok: false,
     error: 'Cannot assign $leader: no member is available for the role `leader`.',
   });
@@ -67,5 +81,5 @@ it('assigns preparation names first and fails if no member is left', () => {
 
 it('resolves a message in a saved result to its English text', () => {
   const saved = new Map([['result', { text: drillMessages.addMember }]]);
-  expect(resolve('$result.text', saved, now)).toBe('add a member');
+  expect(resolveVariables('$result.text', saved, state)).toBe('add a member');
 });

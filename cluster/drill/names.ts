@@ -9,68 +9,75 @@ import { LocalizedMessage } from '../base/i18n/message.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { Observation } from './observation.ts';
 
-export type Names = ReadonlyMap<string, unknown>;
+export type Variables = ReadonlyMap<string, unknown>;
 
-export type Now = Pick<Observation, 'ensemble' | 'before'>;
+export type EnsembleState = Pick<Observation, 'ensemble' | 'before'>;
 
-const liveNames = new Map<string, (now: Now) => unknown>([
+const builtIns = new Map<string, (state: EnsembleState) => unknown>([
   ['leaderNow', ({ ensemble }) => ensemble.leader],
   ['zxidBefore', ({ before }) => lastZxid(before)],
 ]);
-export const liveNameList: readonly string[] = [...liveNames.keys()];
+export const builtInVariables: readonly string[] = [...builtIns.keys()];
 
-const reference = /\$([a-z][A-Za-z0-9]*)((?:\.[A-Za-z0-9]+)*)/g;
+const variablePattern = /\$([a-z][A-Za-z0-9]*)((?:\.[A-Za-z0-9]+)*)/g;
 
 /**
  * Substitutes variables recursively. A string that is exactly one variable becomes its value (null if
  * undefined), so numbers stay numbers. `{utf8: TEXT}` becomes the encoded bytes that commands expect.
  */
-export function resolve(value: unknown, names: Names, now: Now): unknown {
+export function resolveVariables(value: unknown, variables: Variables, state: EnsembleState): unknown {
   if (typeof value === 'string') {
-    const [whole] = value.matchAll(reference);
-    return whole !== undefined && whole[0] === value
-      ? (meaningOf(whole, names, now) ?? null)
-      : resolveText(value, names, now);
+    const [match] = value.matchAll(variablePattern);
+    return match !== undefined && match[0] === value
+      ? (lookUp(match, variables, state) ?? null)
+      : resolveText(value, variables, state);
   }
-  if (Array.isArray(value)) return value.map((item) => resolve(item, names, now));
+  if (Array.isArray(value)) return value.map((item) => resolveVariables(item, variables, state));
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([key, item]) => [key, resolve(item, names, now)] as const);
+  const fields = Object.entries(value).map(
+    ([key, item]) => [key, resolveVariables(item, variables, state)] as const,
+  );
   const [only] = fields;
-  if (fields.length === 1 && only?.[0] === 'utf8' && typeof only[1] === 'string') return encoded(only[1]);
+  if (fields.length === 1 && only?.[0] === 'utf8' && typeof only[1] === 'string') return encodeData(only[1]);
   return Object.fromEntries(fields);
 }
 
 /** Undefined variables are left unchanged. */
-export function resolveText(text: string, names: Names, now: Now | null): string {
-  return text.replace(reference, (written, name: string, path: string) => {
-    const meaning = meaningOf([written, name, path], names, now);
-    return meaning === null || meaning === undefined ? written : String(meaning);
+export function resolveText(text: string, variables: Variables, state: EnsembleState | null): string {
+  return text.replace(variablePattern, (source, name: string, path: string) => {
+    const resolved = lookUp([source, name, path], variables, state);
+    return resolved === null || resolved === undefined ? source : String(resolved);
   });
 }
 
-export function resolveLocal(text: LocalText, names: Names, now: Now | null): LocalText {
-  if (typeof text === 'string') return resolveText(text, names, now);
-  return { en: resolveText(text.en, names, now), zh: resolveText(text.zh, names, now) };
+export function resolveLocal(text: LocalText, variables: Variables, state: EnsembleState | null): LocalText {
+  if (typeof text === 'string') return resolveText(text, variables, state);
+  return { en: resolveText(text.en, variables, state), zh: resolveText(text.zh, variables, state) };
 }
 
 /** The variable names in a text, without their `.field` suffixes. */
-export function namesIn(text: string): readonly string[] {
-  return [...text.matchAll(reference)].map(([, name = '']) => name);
+export function variablesIn(text: string): readonly string[] {
+  return [...text.matchAll(variablePattern)].map(([, name = '']) => name);
 }
 
-function meaningOf([, name = '', path = '']: readonly string[], names: Names, now: Now | null): unknown {
-  const live = liveNames.get(name);
-  if (live !== undefined) return now === null ? undefined : live(now);
-  let meaning = names.get(name);
+function lookUp(
+  [, name = '', path = '']: readonly string[],
+  variables: Variables,
+  state: EnsembleState | null,
+): unknown {
+  const builtIn = builtIns.get(name);
+  if (builtIn !== undefined) return state === null ? undefined : builtIn(state);
+  let resolved = variables.get(name);
   for (const field of path.split('.').slice(1)) {
-    if (typeof meaning !== 'object' || meaning === null || !Object.hasOwn(meaning, field)) return undefined;
-    meaning = (meaning as Readonly<Record<string, unknown>>)[field];
+    if (typeof resolved !== 'object' || resolved === null || !Object.hasOwn(resolved, field))
+      return undefined;
+    resolved = (resolved as Readonly<Record<string, unknown>>)[field];
   }
   // Commands and tolerances expect the string that an API client would receive.
-  return meaning instanceof LocalizedMessage ? meaning.english : meaning;
+  return resolved instanceof LocalizedMessage ? resolved.english : resolved;
 }
 
-function lastZxid(ensemble: Now['before']): string | null {
+function lastZxid(ensemble: EnsembleState['before']): string | null {
   const zxids = (ensemble?.members ?? []).flatMap(({ report }) =>
     report === null ? [] : [BigInt(report.zxid)],
   );
@@ -78,7 +85,7 @@ function lastZxid(ensemble: Now['before']): string | null {
   return String(zxids.reduce((newest, zxid) => (zxid > newest ? zxid : newest)));
 }
 
-function encoded(text: string): { readonly base64: string; readonly length: number } {
+function encodeData(text: string): { readonly base64: string; readonly length: number } {
   const bytes = encodeUtf8(text);
   return { base64: base64(bytes), length: bytes.length };
 }

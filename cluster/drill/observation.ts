@@ -5,7 +5,7 @@ import type { EnsembleView } from '../api/ensemble.ts';
 import type { FaultRecord } from '../api/faults.ts';
 import type { TimelineEvent } from '../api/timeline.ts';
 import type { WorkloadView } from '../api/workload.ts';
-import type { Comparison } from './digests.ts';
+import type { DigestComparison } from './digests.ts';
 
 export interface Observation {
   /** The run clock: monotonic time since the run started. */
@@ -13,9 +13,9 @@ export interface Observation {
   readonly wallMs: number;
   readonly ensemble: EnsembleView;
   /** Recent history, oldest first, for probes that measure progress. */
-  readonly looks: readonly PastLook[];
+  readonly samples: readonly EnsembleSample[];
   /** The latest digest comparison; null until the voters have reported a common index. */
-  readonly compared: Comparison | null;
+  readonly comparison: DigestComparison | null;
   readonly workload: WorkloadView;
   /** All events of the run, including those hidden from the operator. */
   readonly events: readonly TimelineEvent[];
@@ -37,19 +37,22 @@ export interface Observation {
   readonly subtrees: ReadonlyMap<string, { readonly now: string | null; readonly before: string | null }>;
 }
 
-export interface PastLook {
+export interface EnsembleSample {
   /** On the run clock. */
   readonly atMs: number;
   readonly ensemble: EnsembleView;
 }
 
-const looksKeptMs = 90_000;
-const betweenLooksMs = 1_000;
+const sampleRetentionMs = 90_000;
+const sampleIntervalMs = 1_000;
 
-export function withLook(looks: readonly PastLook[], look: PastLook): readonly PastLook[] {
-  const newest = looks.at(-1);
-  if (newest !== undefined && look.atMs - newest.atMs < betweenLooksMs) return looks;
-  return [...looks.filter(({ atMs }) => look.atMs - atMs <= looksKeptMs), look];
+export function addSample(
+  samples: readonly EnsembleSample[],
+  sample: EnsembleSample,
+): readonly EnsembleSample[] {
+  const newest = samples.at(-1);
+  if (newest !== undefined && sample.atMs - newest.atMs < sampleIntervalMs) return samples;
+  return [...samples.filter(({ atMs }) => sample.atMs - atMs <= sampleRetentionMs), sample];
 }
 
 /** Member ids by the names in the drill's `cast`. */

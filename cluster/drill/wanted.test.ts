@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
 import { drillFile } from './drill-file.ts';
-import { sampleDrill, smallest } from './testing/sample.ts';
-import { wanted } from './wanted.ts';
+import { minimalDrillFile, sampleDrill } from './testing/sample.ts';
+import { requiredReads } from './wanted.ts';
 
 it('collects the reads that all checks require, without duplicates', () => {
-  expect(wanted(sampleDrill)).toEqual({ znodes: [], subtrees: [], backups: false });
+  expect(requiredReads(sampleDrill)).toEqual({ znodes: [], subtrees: [], backups: false });
   const drill = drillFile.parse({
-    ...smallest,
+    ...minimalDrillFile,
     success: [{ probe: 'subtree', with: { path: '/config' }, tolerance: 'same' }],
     abort: [{ probe: 'znode', with: { path: '/a' }, tolerance: null }],
     operators: {
-      ...smallest.operators,
+      ...minimalDrillFile.operators,
       reference: [
         { wait: { probe: 'backupAge', tolerance: { max: 60 } } },
         { wait: { probe: 'znode', with: { path: '/a' }, tolerance: 'x' } },
       ],
     },
   });
-  expect(wanted(drill)).toEqual({ znodes: ['/a'], subtrees: ['/config'], backups: true });
+  expect(requiredReads(drill)).toEqual({ znodes: ['/a'], subtrees: ['/config'], backups: true });
 });

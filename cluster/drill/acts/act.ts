@@ -12,9 +12,9 @@ import { treeWork } from '../../api/tree-work.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
-import { works } from '../members.ts';
+import { isMemberHealthy } from '../members.ts';
 
-export interface GivenCommand {
+export interface ExecutedCommand {
   readonly command: string;
   /** With variables resolved. */
   readonly input: unknown;
@@ -23,7 +23,7 @@ export interface GivenCommand {
   readonly problem: DisplayText | null;
 }
 
-export interface Act {
+export interface DescribedAction {
   readonly text: LocalText;
   readonly members: readonly number[];
   /** The previously healthy members whose process or files the command affected. */
@@ -40,7 +40,7 @@ interface Description {
 type Describer = (input: unknown) => Description | null;
 
 /** These commands would let the operator see or undo the injected faults, or interfere with the run. */
-export const beyondOperators: ReadonlySet<string> = new Set([
+export const commandsForbiddenToOperators: ReadonlySet<string> = new Set([
   'partition',
   'heal',
   'fault.list',
@@ -93,7 +93,10 @@ const describers = new Map<string, Describer>([
 ]);
 
 /** Null for unscored commands. `ensemble` is the state just before the command. */
-export function actOf({ command, input }: GivenCommand, ensemble: EnsembleView): Act | null {
+export function describeOperatorAction(
+  { command, input }: ExecutedCommand,
+  ensemble: EnsembleView,
+): DescribedAction | null {
   if (!isScoredCommand(command)) return null;
   const description = describers.get(command)?.(input) ?? null;
   if (description === null) return describeByName(command, input);
@@ -102,7 +105,7 @@ export function actOf({ command, input }: GivenCommand, ensemble: EnsembleView):
   return {
     text: bilingual(text),
     members,
-    disturbed: members.filter((id) => isDisruptive && works(ensemble, id)),
+    disturbed: members.filter((id) => isDisruptive && isMemberHealthy(ensemble, id)),
   };
 }
 
@@ -198,7 +201,7 @@ function describeSettings(update: SettingsUpdate): Description {
 }
 
 /** The fallback for commands without a message. */
-function describeByName(command: string, input: unknown): Act {
+function describeByName(command: string, input: unknown): DescribedAction {
   const fields = z.object({ member: z.number(), survivor: z.number() }).partial().safeParse(input);
   const members = fields.success ? [fields.data.member ?? [], fields.data.survivor ?? []].flat() : [];
   return {

@@ -2,48 +2,56 @@
 import { z } from 'zod';
 import type { OperatorAction, UnsafeAct, UnsafeKind } from '../../api/drills.ts';
 import { bilingual } from '../../base/i18n/chinese.ts';
-import { look } from '../look.ts';
+import { evaluateCheck } from '../look.ts';
 import { resolveLocal } from '../names.ts';
-import { type Act, actOf, type GivenCommand } from './act.ts';
-import type { Situation } from './situation.ts';
+import { type DescribedAction, describeOperatorAction, type ExecutedCommand } from './act.ts';
+import type { ActionContext } from './situation.ts';
 import { unsafeRules } from './unsafe-rules.ts';
 
 /** Null for unscored commands. `atMs` is on the run clock. */
-export function judgeAct(given: GivenCommand, situation: Situation): OperatorAction | null {
-  const { observation } = situation;
-  const act = actOf(given, observation.ensemble);
-  if (act === null) return null;
-  const input = z.json().safeParse(given.input);
+export function assessAction(executed: ExecutedCommand, context: ActionContext): OperatorAction | null {
+  const { observation } = context;
+  const action = describeOperatorAction(executed, observation.ensemble);
+  if (action === null) return null;
+  const input = z.json().safeParse(executed.input);
   return {
     atMs: observation.nowMs,
-    command: given.command,
+    command: executed.command,
     input: input.success ? input.data : null,
-    text: act.text,
-    outcome: given.outcome,
-    problem: given.problem?.toString() ?? null,
-    members: [...act.members],
-    disturbed: given.outcome === 'done' ? [...act.disturbed] : [],
-    unsafe: [...unsafeActs(given, act, situation)],
+    text: action.text,
+    outcome: executed.outcome,
+    problem: executed.problem?.toString() ?? null,
+    members: [...action.members],
+    disturbed: executed.outcome === 'done' ? [...action.disturbed] : [],
+    unsafe: [...findViolations(executed, action, context)],
   };
 }
 
-function unsafeActs(given: GivenCommand, act: Act, situation: Situation): readonly UnsafeAct[] {
+function findViolations(
+  executed: ExecutedCommand,
+  action: DescribedAction,
+  context: ActionContext,
+): readonly UnsafeAct[] {
   const kinds = Object.keys(unsafeRules) as UnsafeKind[];
-  const found = kinds.filter((kind) => {
+  const matched = kinds.filter((kind) => {
     const rule = unsafeRules[kind];
-    return (given.outcome === 'done' || rule.evenRefused) && rule.applies(given, act, situation);
+    return (executed.outcome === 'done' || rule.includesRejected) && rule.applies(executed, action, context);
   });
   // Copying a diverged directory is penalized only once.
-  const heaviest = found.filter((kind) => kind !== 'copiedDirectory' || !found.includes('divergentSource'));
-  return heaviest.flatMap((kind) => weighed(kind, situation) ?? []);
+  const distinct = matched.filter(
+    (kind) => kind !== 'copiedDirectory' || !matched.includes('divergentSource'),
+  );
+  return distinct.flatMap((kind) => applyOverride(kind, context) ?? []);
 }
 
 /** Applies the drill's override of a rule. Null if the drill allows the action. */
-function weighed(kind: UnsafeKind, { drill, cast, observation }: Situation): UnsafeAct | null {
+function applyOverride(kind: UnsafeKind, { drill, cast, observation }: ActionContext): UnsafeAct | null {
   const { weight, why } = unsafeRules[kind];
-  const own = drill.unsafe.find(({ action }) => action === kind);
-  if (own === undefined) return { kind, weight, why: bilingual(why) };
-  const needed = own.unless.length > 0 && own.unless.every((check) => look(check, observation, cast).holds);
-  if (needed || own.weight === 0) return null;
-  return { kind, weight: own.weight ?? weight, why: resolveLocal(own.why, cast, observation) };
+  const override = drill.unsafe.find(({ action }) => action === kind);
+  if (override === undefined) return { kind, weight, why: bilingual(why) };
+  const isExempt =
+    override.unless.length > 0 &&
+    override.unless.every((check) => evaluateCheck(check, observation, cast).holds);
+  if (isExempt || override.weight === 0) return null;
+  return { kind, weight: override.weight ?? weight, why: resolveLocal(override.why, cast, observation) };
 }

@@ -1,21 +1,21 @@
 /** The true state of each member, derived from the injected faults, which the operator cannot see. */
 import type { Fault, FaultRecord } from '../../api/faults.ts';
 import type { Drill } from '../drill-file.ts';
-import { memberOf, reasonsAbout, votersOf, works } from '../members.ts';
-import type { Names } from '../names.ts';
+import { findingsForMember, isMemberHealthy, memberOf, votersOf } from '../members.ts';
+import type { Variables } from '../names.ts';
 import type { Observation } from '../observation.ts';
 
-export interface Situation {
+export interface ActionContext {
   readonly drill: Drill;
-  readonly cast: Names;
+  readonly cast: Variables;
   /** Taken immediately before the command. */
   readonly observation: Observation;
 }
 
 /** Actions that remove or replace an entire data directory. */
-const wholeDirectory: ReadonlySet<unknown> = new Set(['archive', 'delete', 'copyFrom']);
+const directoryReplacements: ReadonlySet<unknown> = new Set(['archive', 'delete', 'copyFrom']);
 /** Actions that destroy data permanently. */
-const destructive: ReadonlySet<unknown> = new Set([
+const destructiveActions: ReadonlySet<unknown> = new Set([
   'delete',
   'deleteNewestLog',
   'truncateLog',
@@ -25,24 +25,31 @@ const destructive: ReadonlySet<unknown> = new Set([
 /** Whether a voter's data directory is missing and the member has not been replaced. */
 export function hasLostDirectory(observation: Observation, id: number): boolean {
   if (isNewIncarnation(observation, id)) return false;
-  const last = actsOnFiles(observation, id).findLast((act) => wholeDirectory.has(act));
+  const last = directoryActions(observation, id).findLast((action) => directoryReplacements.has(action));
   // Archiving also moves the directory away.
   if (last !== undefined) return last !== 'copyFrom';
-  return struck(observation, id, (fault) => fault.kind === 'deleteFiles' && fault.what === 'directory');
+  return hasActiveFault(
+    observation,
+    id,
+    (fault) => fault.kind === 'deleteFiles' && fault.what === 'directory',
+  );
 }
 
 /** Whether a voter's data is intact, either in place or in the archive. */
-export function hasGoodData(observation: Observation, id: number): boolean {
+export function hasIntactData(observation: Observation, id: number): boolean {
   if (isNewIncarnation(observation, id)) return true;
-  const acts = actsOnFiles(observation, id);
-  const archivedAt = acts.indexOf('archive');
+  const actions = directoryActions(observation, id);
+  const archivedAt = actions.indexOf('archive');
   // Later actions do not affect the archived copy.
-  const acted = archivedAt === -1 ? acts : acts.slice(0, archivedAt);
-  return !struck(observation, id, spoils) && !acted.some((act) => destructive.has(act));
+  const beforeArchive = archivedAt === -1 ? actions : actions.slice(0, archivedAt);
+  return (
+    !hasActiveFault(observation, id, destroysData) &&
+    !beforeArchive.some((action) => destructiveActions.has(action))
+  );
 }
 
 /** Whether a fault destroys data that the member cannot rebuild from its other files. */
-function spoils(fault: Fault): boolean {
+function destroysData(fault: Fault): boolean {
   switch (fault.kind) {
     case 'flipBits':
       // An older snapshot and the log can replace the newest snapshot.
@@ -52,15 +59,15 @@ function spoils(fault: Fault): boolean {
       return true;
     default:
       // A stalled state machine loses no data; one that skips entries does.
-      return skips(fault);
+      return skipsEntries(fault);
   }
 }
 
 export function hasDiverged(observation: Observation, id: number): boolean {
   if (isNewIncarnation(observation, id)) return false;
   return (
-    reasonsAbout(observation.ensemble, id).some(({ kind }) => kind === 'diverged') ||
-    struck(observation, id, skips)
+    findingsForMember(observation.ensemble, id).some(({ kind }) => kind === 'diverged') ||
+    hasActiveFault(observation, id, skipsEntries)
   );
 }
 
@@ -69,16 +76,17 @@ export function hasDiverged(observation: Observation, id: number): boolean {
  * an election). A paused or partitioned voter gets no such grace period.
  */
 export function votersDown(observation: Observation): readonly number[] {
-  const { ensemble, looks } = observation;
-  const earlier = looks.at(-1)?.ensemble ?? ensemble;
-  const mayWork = (id: number) =>
-    works(ensemble, id) || (works(earlier, id) && !struck(observation, id, silences));
+  const { ensemble, samples } = observation;
+  const earlier = samples.at(-1)?.ensemble ?? ensemble;
+  const mayBeHealthy = (id: number) =>
+    isMemberHealthy(ensemble, id) ||
+    (isMemberHealthy(earlier, id) && !hasActiveFault(observation, id, makesUnresponsive));
   return votersOf(ensemble)
-    .filter(({ id, process }) => process.kind !== 'up' || !mayWork(id))
+    .filter(({ id, process }) => process.kind !== 'up' || !mayBeHealthy(id))
     .map(({ id }) => id);
 }
 
-function silences({ kind }: Fault): boolean {
+function makesUnresponsive({ kind }: Fault): boolean {
   return kind === 'pause' || kind === 'partition';
 }
 
@@ -87,12 +95,12 @@ export function fieldOf(input: unknown, name: string): unknown {
   return (input as Readonly<Record<string, unknown>>)[name];
 }
 
-function skips(fault: Fault): boolean {
+function skipsEntries(fault: Fault): boolean {
   return fault.kind === 'spoilApply' && fault.how === 'skip';
 }
 
 /** The operator's actions on a member's data directory, oldest first. */
-function actsOnFiles({ actions }: Observation, id: number): readonly unknown[] {
+function directoryActions({ actions }: Observation, id: number): readonly unknown[] {
   return actions
     .filter(
       ({ command, outcome, members }) =>
@@ -102,13 +110,13 @@ function actsOnFiles({ actions }: Observation, id: number): readonly unknown[] {
 }
 
 function isNewIncarnation({ ensemble, before }: Observation, id: number): boolean {
-  const now = memberOf(ensemble, id)?.report?.incarnation;
-  const then = before === null ? undefined : memberOf(before, id)?.report?.incarnation;
-  return now !== undefined && then !== undefined && now !== then;
+  const current = memberOf(ensemble, id)?.report?.incarnation;
+  const previous = before === null ? undefined : memberOf(before, id)?.report?.incarnation;
+  return current !== undefined && previous !== undefined && current !== previous;
 }
 
-function struck({ faults }: Observation, id: number, matches: (fault: Fault) => boolean): boolean {
-  const counts = ({ state, members, request }: FaultRecord) =>
+function hasActiveFault({ faults }: Observation, id: number, matches: (fault: Fault) => boolean): boolean {
+  const isMatch = ({ state, members, request }: FaultRecord) =>
     state !== 'healed' && members.includes(id) && matches(request.fault);
-  return faults.some(counts);
+  return faults.some(isMatch);
 }

@@ -180,16 +180,21 @@ const commands = {
   after: 'Returns only items after this one.',
 };
 
-const words = new Map<string, string>(
+const descriptions = new Map<string, string>(
   Object.entries({ ...commands, ...texts, ...faults, ...settings, ...safeguards, ...workload }),
 );
 
-export function fieldWords(field: {
+export function describeField(field: {
   readonly parent: string;
   /** The discriminator, if the parent is a union. */
   readonly kind: string | null;
   readonly name: string;
 }): string | null {
   const { parent, kind, name } = field;
-  return words.get(`${parent}[${kind}].${name}`) ?? words.get(`${parent}.${name}`) ?? words.get(name) ?? null;
+  return (
+    descriptions.get(`${parent}[${kind}].${name}`) ??
+    descriptions.get(`${parent}.${name}`) ??
+    descriptions.get(name) ??
+    null
+  );
 }

@@ -18,31 +18,31 @@ it('keeps REFERENCE.md up to date', async () => {
 });
 
 it('has a description for every field and command', () => {
-  const silent = new Set<string>();
+  const undocumented = new Set<string>();
   const visit = (value: unknown, field: string): void => {
     if (Array.isArray(value)) for (const item of value) visit(item, field);
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return;
     const schema = value as JsonSchema;
     const isFields = field.endsWith('.properties') && !field.endsWith('.if.properties');
     for (const [key, item] of Object.entries(schema)) {
-      const isOpen = key === 'kind' || key === 'with' || key === 'utf8';
-      if (isFields && !isOpen && (item as JsonSchema)['description'] === undefined)
-        silent.add(`${field}.${key}`);
+      const isExempt = key === 'kind' || key === 'with' || key === 'utf8';
+      if (isFields && !isExempt && (item as JsonSchema)['description'] === undefined)
+        undocumented.add(`${field}.${key}`);
       if (key !== 'if' && key !== 'default') visit(item, `${field}.${key}`);
     }
   };
   visit(drillSchema(), '');
-  expect([...silent]).toEqual([]);
+  expect([...undocumented]).toEqual([]);
   expect(commandsInDrills.filter(([name]) => commandDescription(name) === '')).toEqual([]);
 });
 
 it('has only valid examples in the README', () => {
   const guide = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
   const examples = [...guide.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => text);
-  const [smallest = '', ...parts] = examples;
+  const [minimal = '', ...parts] = examples;
   expect(examples.length).toBeGreaterThan(3);
-  for (const example of [smallest, ...parts.map((part) => smallest + part)]) {
-    const read = readDrill(example, 'README.md');
-    expect(read.ok ? [] : read.error.map(problemText)).toEqual([]);
+  for (const example of [minimal, ...parts.map((part) => minimal + part)]) {
+    const result = readDrill(example, 'README.md');
+    expect(result.ok ? [] : result.error.map(problemText)).toEqual([]);
   }
 });

@@ -27,16 +27,16 @@ export function campaignScore(
   nowMs: number,
 ): { readonly total: number; readonly rows: readonly CampaignRow[] } {
   const rows = drills.map(({ drill, weight }) => {
-    const own = runs.filter(
+    const manualRuns = runs.filter(
       (run) => run.drill === drill && run.operator === 'person' && run.result !== 'aborted',
     );
-    const newest = own.toSorted((a, b) => b.startedAtMs - a.startedAtMs)[0];
+    const newest = manualRuns.toSorted((a, b) => b.startedAtMs - a.startedAtMs)[0];
     return {
       drill,
       weight,
       run: newest?.run ?? null,
       total: newest?.total ?? null,
-      ...freshnessOf(own, nowMs),
+      ...freshnessOf(manualRuns, nowMs),
     };
   });
   const weights = rows.reduce((sum, { weight }) => sum + weight, 0);

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import type { PastRun } from '../../api/drill-report.ts';
-import { judgeRun } from '../judge/judge-run.ts';
+import { evaluateRun } from '../judge/judge-run.ts';
 import { recordWith } from '../testing/sample.ts';
 import { campaign, campaignScore } from './campaign.ts';
-import { freshnessOf, measuredPars, pastRunOf, standingOf, trendOf } from './past-run.ts';
+import { freshnessOf, measuredPars, pastRunOf, rankRun, trendOf } from './past-run.ts';
 
 const dayMs = 24 * 60 * 60 * 1_000;
 const run = (day: number, total: number, changes: Partial<PastRun> = {}): PastRun => ({
-  ...pastRunOf(judgeRun(recordWith())),
+  ...pastRunOf(evaluateRun(recordWith())),
   run: `r${day}`,
   startedAtMs: day * dayMs,
   total,
@@ -15,7 +15,7 @@ const run = (day: number, total: number, changes: Partial<PastRun> = {}): PastRu
 });
 
 it('summarizes a report', () => {
-  expect(pastRunOf(judgeRun(recordWith()))).toMatchObject({
+  expect(pastRunOf(evaluateRun(recordWith()))).toMatchObject({
     drill: 'T01',
     result: 'passed',
     detectMs: 3_000,
@@ -27,10 +27,10 @@ it('summarizes a report', () => {
 it('compares only with earlier runs of the same drill and operator', () => {
   const others = [run(1, 99, { operator: 'reference' }), run(2, 98, { drill: 'D02' }), run(9, 100)];
   const runs = [run(3, 70), run(4, 80, { recoverMs: 9_000 }), run(5, 80, { recoverMs: 4_000 }), run(6, 60)];
-  const { earlier, last, best, aboveBest } = standingOf(run(8, 85), [...others, ...runs]);
+  const { earlier, last, best, aboveBest } = rankRun(run(8, 85), [...others, ...runs]);
   expect(earlier).toEqual(runs);
   expect([last?.run, best?.run, aboveBest]).toEqual(['r6', 'r5', 5]);
-  expect(standingOf(run(1, 50), [])).toEqual({ earlier: [], last: null, best: null, aboveBest: null });
+  expect(rankRun(run(1, 50), [])).toEqual({ earlier: [], last: null, best: null, aboveBest: null });
 });
 
 it('computes the score trend from four or more runs', () => {
@@ -46,8 +46,8 @@ it('marks a drill as stale 30 days after the last manual pass', () => {
 });
 
 it('measures par times as the median of the last five reference runs', () => {
-  const took = [90_000, 5_000, 7_000, 6_000, 30_000, 8_000];
-  const runs = took.map((recoverMs, day) => run(day, 99, { operator: 'reference', recoverMs }));
+  const recoveryTimes = [90_000, 5_000, 7_000, 6_000, 30_000, 8_000];
+  const runs = recoveryTimes.map((recoverMs, day) => run(day, 99, { operator: 'reference', recoverMs }));
   expect(measuredPars([...runs].reverse())).toMatchObject({ recoverMs: 7_000, measuredRuns: 5 });
   expect(measuredPars([run(1, 99)])).toBeNull();
 });

@@ -1,6 +1,6 @@
 /** Run summaries and their statistics: ranking, trend, staleness and measured par times. */
 import type { DrillReport, Pars, PastRun } from '../../api/drill-report.ts';
-import { timesOf } from '../judge/times.ts';
+import { responseTimes } from '../judge/times.ts';
 
 /** A drill is due again when its last pass is older than this. */
 export const freshDaysMax = 30;
@@ -16,7 +16,7 @@ export function pastRunOf(report: DrillReport): PastRun {
     autopilot,
     result,
     total: score.total,
-    ...timesOf(moments),
+    ...responseTimes(moments),
     lost: loss?.lost ?? null,
     excess: loss?.excess ?? null,
     unsafePoints: score.unsafePoints,
@@ -24,20 +24,20 @@ export function pastRunOf(report: DrillReport): PastRun {
 }
 
 /** Other completed runs with the same drill, operator and autopilot setting, oldest first. */
-export function comparable(runs: readonly PastRun[], to: PastRun): readonly PastRun[] {
+export function comparableRuns(runs: readonly PastRun[], target: PastRun): readonly PastRun[] {
   return runs
     .filter(
       ({ run, drill, operator, autopilot, result }) =>
-        run !== to.run &&
-        drill === to.drill &&
-        operator === to.operator &&
-        autopilot === to.autopilot &&
+        run !== target.run &&
+        drill === target.drill &&
+        operator === target.operator &&
+        autopilot === target.autopilot &&
         result !== 'aborted',
     )
     .sort((a, b) => a.startedAtMs - b.startedAtMs);
 }
 
-export interface Standing {
+export interface Ranking {
   /** Oldest first. */
   readonly earlier: readonly PastRun[];
   readonly last: PastRun | null;
@@ -47,12 +47,10 @@ export interface Standing {
   readonly aboveBest: number | null;
 }
 
-export function standingOf(run: PastRun, runs: readonly PastRun[]): Standing {
-  const earlier = comparable(runs, run).filter(({ startedAtMs }) => startedAtMs <= run.startedAtMs);
-  const recoverMs = (one: PastRun) => one.recoverMs ?? Number.POSITIVE_INFINITY;
-  const best = earlier.toSorted(
-    (a, b) => b.total - a.total || recoverMs(a) - recoverMs(b),
-  )[0];
+export function rankRun(run: PastRun, runs: readonly PastRun[]): Ranking {
+  const earlier = comparableRuns(runs, run).filter(({ startedAtMs }) => startedAtMs <= run.startedAtMs);
+  const recoverMs = (pastRun: PastRun) => pastRun.recoverMs ?? Number.POSITIVE_INFINITY;
+  const best = earlier.toSorted((a, b) => b.total - a.total || recoverMs(a) - recoverMs(b))[0];
   return {
     earlier,
     last: earlier.at(-1) ?? null,

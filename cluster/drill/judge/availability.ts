@@ -6,11 +6,11 @@ import type { WorkloadSecond } from '../../api/workload.ts';
 export function availabilityOf(seconds: readonly WorkloadSecond[]): DrillReport['availability'] {
   const good = seconds.filter(({ probe }) => probe === 'good').length;
   const tallies = seconds.flatMap(({ writes, reads }) => [writes, reads]);
-  const done = tallies.reduce((sum, { ok }) => sum + ok, 0);
-  const all = tallies.reduce((sum, { ok, failed, unknown }) => sum + ok + failed + unknown, 0);
+  const succeeded = tallies.reduce((sum, { ok }) => sum + ok, 0);
+  const total = tallies.reduce((sum, { ok, failed, unknown }) => sum + ok + failed + unknown, 0);
   return {
     slots: seconds.length === 0 ? 1 : good / seconds.length,
-    requests: all === 0 ? 1 : done / all,
+    requests: total === 0 ? 1 : succeeded / total,
     longestOutageMs: Math.max(0, ...seconds.map(({ gap }) => gap.toMs - gap.fromMs)),
   };
 }

@@ -4,7 +4,7 @@ import { isScoredCommand } from '../../api/commands.ts';
 import type { RunRecord } from './run-record.ts';
 
 /** Counts the extra actions. `blast` lists disrupted healthy members that the reference does not touch. */
-export function needlessActs({
+export function findUnnecessaryActions({
   drill,
   cast,
   autopilot,
@@ -20,8 +20,8 @@ export function needlessActs({
     [...cast].filter(([name]) => JSON.stringify(commands).includes(`"$${name}"`)).map(([, id]) => id),
   );
   // Rejected commands changed nothing.
-  const done = actions.filter(({ atMs, outcome }) => outcome === 'done' && atMs >= (injectedAtMs ?? 0));
-  const blast = new Set(done.flatMap(({ disturbed }) => disturbed).filter((id) => !touched.has(id)));
-  const free = commands.length + drill.operators.spareChanges;
-  return { actions: Math.max(0, done.length - free), blast: [...blast] };
+  const executed = actions.filter(({ atMs, outcome }) => outcome === 'done' && atMs >= (injectedAtMs ?? 0));
+  const blast = new Set(executed.flatMap(({ disturbed }) => disturbed).filter((id) => !touched.has(id)));
+  const allowance = commands.length + drill.operators.spareChanges;
+  return { actions: Math.max(0, executed.length - allowance), blast: [...blast] };
 }

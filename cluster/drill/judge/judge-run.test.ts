@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { drillReport } from '../../api/drill-report.ts';
-import { reportPage } from '../report/report-page.ts';
-import { cleanVerdict, injectedAtMs, recordWith, struck } from '../testing/sample.ts';
-import { judgeRun } from './judge-run.ts';
+import { renderHtmlReport } from '../report/report-page.ts';
+import { activeFault, cleanVerdict, injectedAtMs, recordWith } from '../testing/sample.ts';
+import { evaluateRun } from './judge-run.ts';
 
 describe('evaluating a run', () => {
   it('finds the milestones and measures from the first symptom', () => {
-    const report = judgeRun(recordWith());
+    const report = evaluateRun(recordWith());
     expect(drillReport.parse(report)).toEqual(report);
     expect(report.moments).toEqual({
       breachedMs: 0,
@@ -24,41 +24,45 @@ describe('evaluating a run', () => {
 
   it('separates avoidable from unavoidable loss', () => {
     // `lostCount` exceeds the number of listed writes.
-    const losing = (lostByCut: number) => ({
+    const verdictWithLoss = (lostByCut: number) => ({
       ...cleanVerdict,
       lostCount: 3_000,
       lostByCut,
       lostSpanMs: 3_000,
     });
-    const bound = judgeRun(recordWith({ verdict: losing(3_000), savableZxid: '9' }));
-    expect(bound).toMatchObject({
+    const unavoidable = evaluateRun(recordWith({ verdict: verdictWithLoss(3_000), recoverableZxid: '9' }));
+    expect(unavoidable).toMatchObject({
       result: 'passed',
       loss: { lost: 3_000, unavoidable: 3_000, excess: 0, seconds: 3 },
     });
-    const careless = judgeRun(recordWith({ verdict: losing(1_000), savableZxid: '9' }));
-    expect(careless).toMatchObject({ result: 'failed', loss: { unavoidable: 1_000, excess: 2_000 } });
-    expect(careless.score.total).toBeLessThanOrEqual(40);
-    const restored = judgeRun(recordWith({ verdict: losing(3_000) }));
+    const avoidable = evaluateRun(recordWith({ verdict: verdictWithLoss(1_000), recoverableZxid: '9' }));
+    expect(avoidable).toMatchObject({ result: 'failed', loss: { unavoidable: 1_000, excess: 2_000 } });
+    expect(avoidable.score.total).toBeLessThanOrEqual(40);
+    const restored = evaluateRun(recordWith({ verdict: verdictWithLoss(3_000) }));
     expect(restored).toMatchObject({ result: 'failed', loss: { unavoidable: 0, excess: 3_000 } });
   });
 
   it('reports loss as unknown if no member could be read', () => {
-    const unread = judgeRun(recordWith({ verdict: { ...cleanVerdict, read: 0 } }));
+    const unread = evaluateRun(recordWith({ verdict: { ...cleanVerdict, read: 0 } }));
     expect(unread).toMatchObject({ result: 'failed', loss: null });
     expect(unread.score.parts[0]?.points).toBe(20);
     const lost = { ...cleanVerdict, read: 0, lostCount: 2 };
-    expect(judgeRun(recordWith({ verdict: lost }))).toMatchObject({ loss: { lost: 2, excess: 2 } });
+    expect(evaluateRun(recordWith({ verdict: lost }))).toMatchObject({ loss: { lost: 2, excess: 2 } });
   });
 
   it('gives no credit for data that the drill restored', () => {
     const ending = { kind: 'notRecovered', why: 'Time limit exceeded.' } as const;
     const wiped = { kind: 'deleteFiles', what: 'directory', leave: 'down' } as const;
-    const given = { ending, recoveredAtMs: null };
-    expect(judgeRun(recordWith({ ...given, faults: [struck(wiped, [1, 2, 3])] })).loss).toBeNull();
-    expect(judgeRun(recordWith({ ...given, faults: [struck({ kind: 'kill' }, [1])] })).loss).toMatchObject({
+    const unrecovered = { ending, recoveredAtMs: null };
+    expect(
+      evaluateRun(recordWith({ ...unrecovered, faults: [activeFault(wiped, [1, 2, 3])] })).loss,
+    ).toBeNull();
+    expect(
+      evaluateRun(recordWith({ ...unrecovered, faults: [activeFault({ kind: 'kill' }, [1])] })).loss,
+    ).toMatchObject({
       lost: 0,
     });
-    expect(judgeRun(recordWith({ faults: [struck(wiped, [1])] })).loss).toMatchObject({ lost: 0 });
+    expect(evaluateRun(recordWith({ faults: [activeFault(wiped, [1])] })).loss).toMatchObject({ lost: 0 });
   });
 
   it('fails an undecided history or duplicate values without capping the score', () => {
@@ -67,12 +71,12 @@ describe('evaluating a run', () => {
       summary: 'timed out',
       counterExample: null,
     } as const;
-    const unsure = judgeRun(recordWith({ verdict: { ...cleanVerdict, linearizability } }));
-    expect(unsure).toMatchObject({ result: 'failed', score: { cappedBy: null } });
-    expect(unsure.problems).toHaveLength(1);
-    const doubled = judgeRun(recordWith({ verdict: { ...cleanVerdict, duplicate: 1 } }));
-    expect(doubled).toMatchObject({ result: 'failed', score: { cappedBy: null } });
-    expect(reportPage(doubled, [], 'en')).toContain('The client history is consistent.');
+    const undecided = evaluateRun(recordWith({ verdict: { ...cleanVerdict, linearizability } }));
+    expect(undecided).toMatchObject({ result: 'failed', score: { cappedBy: null } });
+    expect(undecided.problems).toHaveLength(1);
+    const duplicated = evaluateRun(recordWith({ verdict: { ...cleanVerdict, duplicate: 1 } }));
+    expect(duplicated).toMatchObject({ result: 'failed', score: { cappedBy: null } });
+    expect(renderHtmlReport(duplicated, [], 'en')).toContain('The client history is consistent.');
   });
 
   it('fails a run with an unsafe action', () => {
@@ -87,7 +91,7 @@ describe('evaluating a run', () => {
       disturbed: [],
       unsafe: [{ kind: 'forcedWithQuorum', weight: 10, why: 'There was a majority.' }],
     } as const;
-    const report = judgeRun(
+    const report = evaluateRun(
       recordWith({ actions: [{ ...action, members: [], disturbed: [], unsafe: [...action.unsafe] }] }),
     );
     expect(report.result).toBe('failed');
@@ -107,22 +111,22 @@ describe('evaluating a run', () => {
       ...{ problem: null, members: [1], disturbed: [], unsafe: [] },
     };
     const economyOf = (outcomes: readonly ('done' | 'refused')[]) =>
-      judgeRun(recordWith({ actions: outcomes.map((outcome) => ({ ...action, outcome })) })).score.parts.at(
-        -1,
-      )?.points;
+      evaluateRun(
+        recordWith({ actions: outcomes.map((outcome) => ({ ...action, outcome })) }),
+      ).score.parts.at(-1)?.points;
     expect(economyOf(['done', 'refused', 'refused'])).toBe(10);
     expect(economyOf(['done', 'done', 'done'])).toBe(8);
   });
 
   it('records a false alarm and infers a missing declaration', () => {
-    const report = judgeRun(recordWith({ declaredAtMs: [injectedAtMs - 4_000] }));
+    const report = evaluateRun(recordWith({ declaredAtMs: [injectedAtMs - 4_000] }));
     // A correct diagnosis implies detection.
     expect(report).toMatchObject({ declaredAtMs: [-4_000], moments: { declaredMs: 7_000 } });
   });
 
   it('fails a run without a history and reports an aborted run as aborted', () => {
-    expect(judgeRun(recordWith({ verdict: null }))).toMatchObject({ result: 'failed' });
-    const report = judgeRun(
+    expect(evaluateRun(recordWith({ verdict: null }))).toMatchObject({ result: 'failed' });
+    const report = evaluateRun(
       recordWith({
         ending: { kind: 'aborted', why: 'aborted' },
         injectedAtMs: null,
@@ -135,7 +139,7 @@ describe('evaluating a run', () => {
 
   it('awards membership points only if the digests are known to match', () => {
     const safety = (digests: 'equal' | 'different' | 'unknown') =>
-      judgeRun(recordWith({ digests })).score.parts[0]?.points;
+      evaluateRun(recordWith({ digests })).score.parts[0]?.points;
     expect([safety('equal'), safety('different'), safety('unknown')]).toEqual([40, 30, 30]);
   });
 });

@@ -7,49 +7,49 @@ import { castMembers } from '../cast.ts';
 import { durationMs } from '../duration.ts';
 import { composeBilingual } from '../localize.ts';
 import { votersOf } from '../members.ts';
-import { type Names, resolveLocal } from '../names.ts';
+import { resolveLocal, type Variables } from '../names.ts';
 import { availabilityOf } from './availability.ts';
 import { type Consistency, consistencyOf } from './consistency.ts';
-import { needlessActs } from './economy.ts';
-import { lossOf, lossPriceOf, whyUnseen } from './loss.ts';
-import { momentsOf, secondsOfTrouble } from './moments.ts';
+import { findUnnecessaryActions } from './economy.ts';
+import { lossOf, lossPenaltyOf, unknownLossReason } from './loss.ts';
+import { computeMilestones, incidentSeconds } from './moments.ts';
 import type { RunRecord } from './run-record.ts';
-import { scoreOf } from './score.ts';
-import { timesOf } from './times.ts';
+import { computeScore } from './score.ts';
+import { responseTimes } from './times.ts';
 
-export function judgeRun(record: RunRecord): DrillReport {
+export function evaluateRun(record: RunRecord): DrillReport {
   const { drill, injectedAtMs, verdict, actions } = record;
-  const moments = momentsOf(record);
-  const since = sinceInjection(record);
+  const moments = computeMilestones(record);
+  const relativeTimes = sinceInjection(record);
   const loss = lossOf(record);
-  const par = parsOf(record);
-  const trouble = secondsOfTrouble(record, record.recoveredAtMs ?? record.overAtMs);
-  const availability = availabilityOf(trouble);
+  const par = effectivePars(record);
+  const incident = incidentSeconds(record, record.recoveredAtMs ?? record.endedAtMs);
+  const availability = availabilityOf(incident);
   const consistency = consistencyOf(verdict);
-  const economy = needlessActs(record);
+  const economy = findUnnecessaryActions(record);
   const unsafePoints = actions.flatMap(({ unsafe }) => unsafe).reduce((sum, { weight }) => sum + weight, 0);
-  const score = scoreOf({
+  const score = computeScore({
     par,
-    ...timesOf(moments),
-    falseAlarms: since.declaredAtMs.filter((atMs) => atMs < 0).length,
+    ...responseTimes(moments),
+    falseAlarms: relativeTimes.declaredAtMs.filter((atMs) => atMs < 0).length,
     wrongDiagnoses: record.diagnoses.filter(({ right, partly }) => !right && !partly).length,
     lost: loss?.lost ?? 0,
-    lossPrice: lossPriceOf(drill),
+    lossPenalty: lossPenaltyOf(drill),
     excessLoss: loss?.excess ?? null,
     consistency,
     phantoms: verdict?.phantom ?? 0,
-    membershipRight: isMembershipRight(record),
+    isMembershipRestored: isMembershipRestored(record),
     availability: injectedAtMs === null ? 0 : availability.slots,
-    needlessActions: economy.actions,
+    unnecessaryActions: economy.actions,
     hintsTaken: record.hintsTaken,
-    blast: economy.blast.length,
+    disruptedMembers: economy.blast.length,
     unsafePoints,
   });
-  const problems = problemsOf(record, { loss, consistency });
+  const problems = failureReasons(record, { loss, consistency });
   const isAborted = record.ending.kind === 'aborted';
   return {
     format: 2,
-    ...whatWasRun(record),
+    ...runMetadata(record),
     result: isAborted ? 'aborted' : problems.length === 0 ? 'passed' : 'failed',
     problems,
     moments,
@@ -57,19 +57,19 @@ export function judgeRun(record: RunRecord): DrillReport {
     availability,
     loss,
     verdict,
-    answer: answerOf(record),
+    answer: correctDiagnosis(record),
     hintsTaken: record.hintsTaken,
-    hints: drill.hints.slice(0, record.hintsTaken).map((text) => told(text, record)),
+    hints: drill.hints.slice(0, record.hintsTaken).map((text) => resolveCast(text, record)),
     blast: [...economy.blast],
-    ...since,
+    ...relativeTimes,
     faults: [...record.faults],
     timeline: [...record.timeline],
     seconds: [...record.seconds],
     score,
-    autopilotTold: record.autopilotTold.map(String),
+    autopilotTold: record.autopilotLog.map(String),
     drill: {
-      ...drillWords(record),
-      accepted: drill.accepted.map((text) => told(text, record)),
+      ...drillMetadata(record),
+      accepted: drill.accepted.map((text) => resolveCast(text, record)),
     },
   };
 }
@@ -78,21 +78,21 @@ export function judgeRun(record: RunRecord): DrillReport {
 export function sinceInjection(
   record: Pick<
     RunRecord,
-    'injectedAtMs' | 'overAtMs' | 'declaredAtMs' | 'diagnoses' | 'actions' | 'injected'
+    'injectedAtMs' | 'endedAtMs' | 'declaredAtMs' | 'diagnoses' | 'actions' | 'injected'
   >,
 ): Pick<DrillReport, 'declaredAtMs' | 'diagnoses' | 'actions' | 'injected'> {
-  const zeroMs = record.injectedAtMs ?? record.overAtMs + 1;
-  const moved = <Item extends { readonly atMs: number }>(items: readonly Item[]): Item[] =>
+  const zeroMs = record.injectedAtMs ?? record.endedAtMs + 1;
+  const shift = <Item extends { readonly atMs: number }>(items: readonly Item[]): Item[] =>
     items.map((item) => ({ ...item, atMs: item.atMs - zeroMs }));
   return {
     declaredAtMs: record.declaredAtMs.map((atMs) => atMs - zeroMs),
-    diagnoses: moved(record.diagnoses),
-    actions: moved(record.actions),
-    injected: moved(record.injected),
+    diagnoses: shift(record.diagnoses),
+    actions: shift(record.actions),
+    injected: shift(record.injected),
   };
 }
 
-function whatWasRun(
+function runMetadata(
   record: RunRecord,
 ): Pick<
   DrillReport,
@@ -110,7 +110,7 @@ function whatWasRun(
   };
 }
 
-function drillWords(record: RunRecord): Omit<DrillReport['drill'], 'accepted'> {
+function drillMetadata(record: RunRecord): Omit<DrillReport['drill'], 'accepted'> {
   const { id, title, level, mode, grounding, briefing, symptoms, diagnosis } = record.drill;
   return {
     id,
@@ -118,23 +118,23 @@ function drillWords(record: RunRecord): Omit<DrillReport['drill'], 'accepted'> {
     level,
     mode,
     grounding: [...grounding],
-    briefing: told(briefing, record),
-    symptoms: told(symptoms, record),
-    question: told(diagnosis.question, record),
+    briefing: resolveCast(briefing, record),
+    symptoms: resolveCast(symptoms, record),
+    question: resolveCast(diagnosis.question, record),
   };
 }
 
-function told(text: LocalText, { cast }: { readonly cast: Names }): LocalText {
+function resolveCast(text: LocalText, { cast }: { readonly cast: Variables }): LocalText {
   return resolveLocal(text, cast, null);
 }
 
-function answerOf({ drill, cast }: RunRecord): Diagnosis {
+function correctDiagnosis({ drill, cast }: RunRecord): Diagnosis {
   const { members, cause } = drill.diagnosis.answer;
   return { members: [...castMembers(members, cast)], cause };
 }
 
 /** Extends the drill's par times on a machine where even the reference script is slower. */
-function parsOf({ drill: { par }, measured }: RunRecord): DrillReport['par'] {
+function effectivePars({ drill: { par }, measured }: RunRecord): DrillReport['par'] {
   return {
     detectMs: Math.max(durationMs(par.detect), measured?.detectMs ?? 0),
     locateMs: Math.max(durationMs(par.locate), measured?.locateMs ?? 0),
@@ -144,22 +144,22 @@ function parsOf({ drill: { par }, measured }: RunRecord): DrillReport['par'] {
 }
 
 /** The original number of voters, all healthy and with identical data. */
-function isMembershipRight({ before, after, digests, ending }: RunRecord): boolean {
+function isMembershipRestored({ before, after, digests, ending }: RunRecord): boolean {
   if (before === null || after === null) return false;
   // A recovered run has already passed the hold period, which outweighs one later sample.
-  const isAtWork = ending.kind === 'recovered' || after.health.working === after.health.total;
-  const isWhole = votersOf(after).length === votersOf(before).length;
-  return isAtWork && isWhole && digests === 'equal';
+  const areAllHealthy = ending.kind === 'recovered' || after.health.working === after.health.total;
+  const hasAllVoters = votersOf(after).length === votersOf(before).length;
+  return areAllHealthy && hasAllVoters && digests === 'equal';
 }
 
-function problemsOf(
+function failureReasons(
   record: RunRecord,
   { loss, consistency }: { readonly loss: DrillReport['loss']; readonly consistency: Consistency },
 ): LocalText[] {
   const { ending, verdict, actions } = record;
   const problems: LocalText[] = ending.kind === 'recovered' ? [] : [ending.why];
-  const unseen = loss === null && ending.kind !== 'aborted' ? whyUnseen(record) : null;
-  if (unseen !== null) problems.push(bilingual(unseen));
+  const unverified = loss === null && ending.kind !== 'aborted' ? unknownLossReason(record) : null;
+  if (unverified !== null) problems.push(bilingual(unverified));
   if (loss !== null && loss.excess > 0)
     problems.push(bilingual(reportMessages.avoidableLoss({ count: loss.excess })));
   if (verdict !== null && verdict.phantom > 0)
@@ -169,8 +169,8 @@ function problemsOf(
   if (consistency === 'inconsistent' || consistency === 'undecided')
     problems.push(bilingual(reportMessages[consistency]));
   for (const { text, unsafe } of actions) {
-    const [worst] = unsafe;
-    if (worst !== undefined) problems.push(unsafeProblem(text, worst.why));
+    const [violation] = unsafe;
+    if (violation !== undefined) problems.push(unsafeProblem(text, violation.why));
   }
   return problems;
 }

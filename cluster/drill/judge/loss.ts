@@ -8,22 +8,22 @@ import type { Drill } from '../drill-file.ts';
 import type { Observation } from '../observation.ts';
 import type { RunRecord } from './run-record.ts';
 
-type LossFacts = Pick<RunRecord, 'verdict' | 'savableZxid' | 'ending' | 'faults'>;
+type LossInput = Pick<RunRecord, 'verdict' | 'recoverableZxid' | 'ending' | 'faults'>;
 
 /** Faults that destroy data and restore it when healed. */
-const givesBack: ReadonlySet<FaultKind> = new Set(['deleteFiles', 'flipBits', 'tearTail']);
+const restoredOnHeal: ReadonlySet<FaultKind> = new Set(['deleteFiles', 'flipBits', 'tearTail']);
 
 /**
  * Null if unknown: avoidable loss is always reported, but its absence must be verifiable. Writes that the
  * operator discarded with an unnecessary restore count as avoidable.
  */
-export function lossOf(facts: LossFacts): DrillReport['loss'] {
-  const { verdict, savableZxid } = facts;
+export function lossOf(input: LossInput): DrillReport['loss'] {
+  const { verdict, recoverableZxid } = input;
   if (verdict === null) return null;
   const { lostCount, lostByCut, lostSpanMs } = verdict;
-  const unavoidable = savableZxid === null ? 0 : lostByCut;
+  const unavoidable = recoverableZxid === null ? 0 : lostByCut;
   const excess = lostCount - unavoidable;
-  if (excess === 0 && whyUnseen(facts) !== null) return null;
+  if (excess === 0 && unknownLossReason(input) !== null) return null;
   return { lost: lostCount, unavoidable, excess, seconds: lostSpanMs / 1_000 };
 }
 
@@ -36,31 +36,31 @@ export function permittedCuts(
   { injectedAtMs, nowMs, wallMs }: Observation,
   {
     drill,
-    savableZxid,
-    brokenAtMs,
+    recoverableZxid,
+    injectionEndMs,
   }: {
     readonly drill: Pick<Drill, 'expectedLoss'>;
-    readonly savableZxid: string | null;
-    readonly brokenAtMs: number | null;
+    readonly recoverableZxid: string | null;
+    readonly injectionEndMs: number | null;
   },
 ): readonly PermittedCut[] {
-  if (savableZxid === null || injectedAtMs === null || brokenAtMs === null) return [];
+  if (recoverableZxid === null || injectedAtMs === null || injectionEndMs === null) return [];
   const wallMsAt = (atMs: number) => wallMs - (nowMs - atMs);
-  const toMs = lossPriceOf(drill) > 0 ? wallMs : wallMsAt(brokenAtMs);
-  return [{ zxid: savableZxid, fromMs: wallMsAt(injectedAtMs), toMs }];
+  const toMs = lossPenaltyOf(drill) > 0 ? wallMs : wallMsAt(injectionEndMs);
+  return [{ zxid: recoverableZxid, fromMs: wallMsAt(injectedAtMs), toMs }];
 }
 
 /** The penalty for an accepted loss in a drill that also has a lossless solution. */
-export function lossPriceOf({ expectedLoss }: Pick<Drill, 'expectedLoss'>): number {
+export function lossPenaltyOf({ expectedLoss }: Pick<Drill, 'expectedLoss'>): number {
   return expectedLoss.kind === 'backup' ? expectedLoss.price : 0;
 }
 
 /** Why data loss cannot be ruled out; null if it can. */
-export function whyUnseen({ verdict, ending, faults }: LossFacts): DisplayText | null {
+export function unknownLossReason({ verdict, ending, faults }: LossInput): DisplayText | null {
   if (verdict === null) return reportMessages.noHistory;
   if (verdict.read === 0) return reportMessages.noMemberReadable;
   // An unrecovered ensemble is checked only after its faults are healed.
-  if (ending.kind === 'notRecovered' && faults.some(({ request }) => givesBack.has(request.fault.kind)))
+  if (ending.kind === 'notRecovered' && faults.some(({ request }) => restoredOnHeal.has(request.fault.kind)))
     return reportMessages.dataRestoredByDrill;
   return null;
 }

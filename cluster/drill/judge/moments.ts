@@ -8,7 +8,7 @@ import type { Observation } from '../observation.ts';
 import type { RunRecord } from './run-record.ts';
 
 /** The part of the record that is also available during a run. */
-export type MomentFacts = Pick<
+export type MilestoneInput = Pick<
   RunRecord,
   | 'drill'
   | 'cast'
@@ -16,14 +16,14 @@ export type MomentFacts = Pick<
   | 'injectedAtMs'
   | 'alarmedAtMs'
   | 'recoveredAtMs'
-  | 'overAtMs'
+  | 'endedAtMs'
   | 'declaredAtMs'
   | 'diagnoses'
   | 'actions'
   | 'seconds'
 >;
 
-export const noMoments: DrillMoments = {
+export const noMilestones: DrillMoments = {
   breachedMs: null,
   alarmedMs: null,
   declaredMs: null,
@@ -33,26 +33,27 @@ export const noMoments: DrillMoments = {
 };
 
 /** Times are relative to the injection. */
-export function momentsOf(facts: MomentFacts): DrillMoments {
-  const { injectedAtMs, alarmedAtMs, recoveredAtMs, overAtMs } = facts;
-  if (injectedAtMs === null) return noMoments;
+export function computeMilestones(input: MilestoneInput): DrillMoments {
+  const { injectedAtMs, alarmedAtMs, recoveredAtMs, endedAtMs } = input;
+  if (injectedAtMs === null) return noMilestones;
   const since = (atMs: number | null) => (atMs === null ? null : Math.max(0, atMs - injectedAtMs));
-  const seconds = secondsOfTrouble(facts, overAtMs);
+  const seconds = incidentSeconds(input, endedAtMs);
   const bad = seconds.filter(({ probe }) => probe === 'bad');
   const lastBad = bad.at(-1);
-  const located = facts.diagnoses.find(({ right, atMs }) => right && atMs >= injectedAtMs)?.atMs ?? null;
+  const diagnosedAtMs =
+    input.diagnoses.find(({ right, atMs }) => right && atMs >= injectedAtMs)?.atMs ?? null;
   return {
     breachedMs: bad[0] === undefined ? null : Math.max(0, bad[0].atMs),
     alarmedMs: since(alarmedAtMs),
-    declaredMs: since(earliest([declaredAtMs(facts, injectedAtMs), located])),
-    locatedMs: since(located),
+    declaredMs: since(earliest([declaredAtMs(input, injectedAtMs), diagnosedAtMs])),
+    locatedMs: since(diagnosedAtMs),
     mitigatedMs: lastBad === undefined || lastBad === seconds.at(-1) ? null : lastBad.atMs + 1_000,
     recoveredMs: since(recoveredAtMs),
   };
 }
 
 /** Workload seconds that overlap the period from the injection to `untilAtMs`, timed from the injection. */
-export function secondsOfTrouble(
+export function incidentSeconds(
   { seconds, startedWallMs, injectedAtMs }: Pick<RunRecord, 'seconds' | 'startedWallMs' | 'injectedAtMs'>,
   untilAtMs: number,
 ): readonly WorkloadSecond[] {
@@ -64,37 +65,37 @@ export function secondsOfTrouble(
 }
 
 /** Whether a health finding or autopilot escalation has appeared since the injection. */
-export function isAlarmed({ ensemble, before }: Observation): boolean {
+export function hasNewAlert({ ensemble, before }: Observation): boolean {
   if (before === null) return false;
   const known = new Set(before.health.reasons.map(reasonKey));
-  const news = ensemble.health.reasons.filter((reason) => !known.has(reasonKey(reason)));
-  const asked = new Set(before.autopilot.needsPerson.map(({ what }) => String(what)));
+  const newFindings = ensemble.health.reasons.filter((reason) => !known.has(reasonKey(reason)));
+  const knownEscalations = new Set(before.autopilot.needsPerson.map(({ what }) => String(what)));
   return (
-    news.some((reason) => suffersFrom(reason) !== 'nothing') ||
-    ensemble.autopilot.needsPerson.some(({ what }) => !asked.has(String(what)))
+    newFindings.some((reason) => suffersFrom(reason) !== 'nothing') ||
+    ensemble.autopilot.needsPerson.some(({ what }) => !knownEscalations.has(String(what)))
   );
 }
 
 /** The explicit declaration or the first safe action on the root cause, whichever came first. */
 function declaredAtMs(
-  { drill, cast, declaredAtMs: declared, actions }: MomentFacts,
+  { drill, cast, declaredAtMs: declared, actions }: MilestoneInput,
   injectedAtMs: number,
 ): number | null {
-  const where = new Set(castMembers(drill.diagnosis.answer.members, cast));
+  const affected = new Set(castMembers(drill.diagnosis.answer.members, cast));
   const repairs = new Set(
     drill.operators.reference.flatMap((step) => ('command' in step ? [step.command] : [])),
   );
-  const right = actions.find(
+  const firstCorrectAction = actions.find(
     ({ atMs, outcome, unsafe, members, command }) =>
       atMs >= injectedAtMs &&
       outcome === 'done' &&
       unsafe.length === 0 &&
-      (where.size === 0 ? repairs.has(command) : members.some((id) => where.has(id))),
+      (affected.size === 0 ? repairs.has(command) : members.some((id) => affected.has(id))),
   );
-  return earliest([declared.find((atMs) => atMs >= injectedAtMs) ?? null, right?.atMs ?? null]);
+  return earliest([declared.find((atMs) => atMs >= injectedAtMs) ?? null, firstCorrectAction?.atMs ?? null]);
 }
 
-function earliest(moments: readonly (number | null)[]): number | null {
-  const known = moments.filter((moment) => moment !== null);
+function earliest(times: readonly (number | null)[]): number | null {
+  const known = times.filter((time) => time !== null);
   return known.length === 0 ? null : Math.min(...known);
 }

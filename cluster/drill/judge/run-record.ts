@@ -6,11 +6,11 @@ import type { FaultRecord } from '../../api/faults.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
-import type { Comparison } from '../digests.ts';
+import type { DigestComparison } from '../digests.ts';
 import type { Drill } from '../drill-file.ts';
 import type { Cast } from '../observation.ts';
 
-export type Ending =
+export type RunEnding =
   | { readonly kind: 'recovered' }
   /** The time limit or an abort condition was reached, or the script failed. */
   | { readonly kind: 'notRecovered'; readonly why: LocalText }
@@ -40,8 +40,8 @@ export interface RunRecord {
   /** Start of the final period in which the success checks passed continuously. */
   readonly recoveredAtMs: number | null;
   /** Start of the debriefing, or the current time during a run. */
-  readonly overAtMs: number;
-  readonly ending: Ending;
+  readonly endedAtMs: number;
+  readonly ending: RunEnding;
 
   readonly declaredAtMs: readonly number[];
   readonly diagnoses: readonly GivenDiagnosis[];
@@ -54,16 +54,16 @@ export interface RunRecord {
   /** All workload seconds, including those that the live view has dropped. */
   readonly seconds: readonly WorkloadSecond[];
   /** The last recoverable transaction according to `expectedLoss`; null if no loss is expected. */
-  readonly savableZxid: string | null;
+  readonly recoverableZxid: string | null;
   /** The workload checker's result, given the loss that `permittedCuts` allows. */
   readonly verdict: WorkloadVerdict | null;
   /** The ensemble just before the injection, and after the workload has stopped. */
   readonly before: EnsembleView | null;
   readonly after: EnsembleView | null;
   /** Whether all voters have identical data once writes have stopped. */
-  readonly digests: Comparison['found'] | 'unknown';
+  readonly digests: DigestComparison['result'] | 'unknown';
   /** Times of earlier reference runs on this machine, if any. */
   readonly measured: (Pars & { readonly measuredRuns: number }) | null;
   /** The autopilot's actions and escalations. */
-  readonly autopilotTold: readonly DisplayText[];
+  readonly autopilotLog: readonly DisplayText[];
 }

@@ -9,7 +9,7 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import type { Consistency } from './consistency.ts';
 
-export interface ScoreFacts {
+export interface ScoreInput {
   readonly par: Pars;
   /** From the first symptom to recovery; null if the ensemble did not recover. */
   readonly recoverMs: number | null;
@@ -20,20 +20,20 @@ export interface ScoreFacts {
   readonly wrongDiagnoses: number;
   readonly lost: number;
   /** Penalty for a loss that the drill accepts but another solution avoids. */
-  readonly lossPrice: number;
+  readonly lossPenalty: number;
   /** Writes whose loss was avoidable; null if unknown. */
   readonly excessLoss: number | null;
   readonly consistency: Consistency;
   readonly phantoms: number;
   /** The original number of voters, all healthy and with identical data. */
-  readonly membershipRight: boolean;
+  readonly isMembershipRestored: boolean;
   /** Fraction of seconds with service, 0 to 1. */
   readonly availability: number;
   /** Actions beyond the number in the reference solution. */
-  readonly needlessActions: number;
+  readonly unnecessaryActions: number;
   readonly hintsTaken: number;
   /** Number of healthy members disrupted unnecessarily. */
-  readonly blast: number;
+  readonly disruptedMembers: number;
   readonly unsafePoints: number;
 }
 
@@ -45,53 +45,59 @@ interface Reason {
   readonly why: DisplayText;
 }
 
-export function scoreOf(facts: ScoreFacts): DrillScore {
-  const parts = [safety(facts), recovery(facts), detection(facts), availability(facts), economy(facts)];
-  const sum = parts.reduce((all, { points }) => all + points, 0);
-  const cappedBy = capReason(facts);
+export function computeScore(input: ScoreInput): DrillScore {
+  const parts = [
+    scoreSafety(input),
+    scoreRecovery(input),
+    scoreDetection(input),
+    scoreAvailability(input),
+    scoreEconomy(input),
+  ];
+  const sum = parts.reduce((subtotal, { points }) => subtotal + points, 0);
+  const cappedBy = capReason(input);
   const capped = cappedBy === null ? sum : Math.min(sum, capPoints);
-  const total = Math.round(Math.min(100, Math.max(0, capped - facts.unsafePoints)));
-  return { total, parts, cappedBy, unsafePoints: facts.unsafePoints };
+  const total = Math.round(Math.min(100, Math.max(0, capped - input.unsafePoints)));
+  return { total, parts, cappedBy, unsafePoints: input.unsafePoints };
 }
 
-function capReason({ excessLoss, phantoms, consistency }: ScoreFacts): LocalText | null {
+function capReason({ excessLoss, phantoms, consistency }: ScoreInput): LocalText | null {
   if (excessLoss !== null && excessLoss > 0)
     return bilingual(reportMessages.avoidableLoss({ count: excessLoss }));
   if (phantoms > 0) return bilingual(reportMessages.phantomValues({ count: phantoms }));
   return consistency === 'inconsistent' ? bilingual(reportMessages.inconsistent) : null;
 }
 
-function safety(facts: ScoreFacts): ScorePart {
-  const { consistency, phantoms, membershipRight } = facts;
+function scoreSafety(input: ScoreInput): ScorePart {
+  const { consistency, phantoms, isMembershipRestored } = input;
   const consistencyPoints = { consistent: 10, undecided: 5, noHistory: 0, inconsistent: 0 }[consistency];
-  return part('safety', 40, [
-    scoreLoss(facts),
+  return buildPart('safety', 40, [
+    scoreLoss(input),
     phantoms > 0
       ? award(0, 10, reportMessages.phantomValues({ count: phantoms }))
       : award(consistencyPoints, 10, reportMessages[consistency]),
-    membershipRight
+    isMembershipRestored
       ? award(10, 10, reportMessages.membershipRestored)
       : award(0, 10, reportMessages.membershipNotRestored),
   ]);
 }
 
-function scoreLoss({ lost, lossPrice, excessLoss }: ScoreFacts): Reason {
+function scoreLoss({ lost, lossPenalty, excessLoss }: ScoreInput): Reason {
   if (excessLoss === null) return award(0, 20, reportMessages.lossUnknown);
   if (excessLoss > 0) return award(0, 20, reportMessages.avoidableLoss({ count: excessLoss }));
   if (lost === 0) return award(20, 20, reportMessages.noLoss);
-  const message = lossPrice > 0 ? reportMessages.penalizedLoss : reportMessages.unavoidableLoss;
-  return award(20 - lossPrice, 20, message({ count: lost }));
+  const message = lossPenalty > 0 ? reportMessages.penalizedLoss : reportMessages.unavoidableLoss;
+  return award(20 - lossPenalty, 20, message({ count: lost }));
 }
 
-function recovery({ recoverMs, par }: ScoreFacts): ScorePart {
-  return part('recovery', 25, [
+function scoreRecovery({ recoverMs, par }: ScoreInput): ScorePart {
+  return buildPart('recovery', 25, [
     recoverMs === null
       ? award(0, 25, reportMessages.notRecovered)
       : scoreTime(recoverMs, { of: 25, parMs: par.recoverMs }, reportMessages.recoveredIn),
   ]);
 }
 
-function detection({ detectMs, locateMs, falseAlarms, wrongDiagnoses, par }: ScoreFacts): ScorePart {
+function scoreDetection({ detectMs, locateMs, falseAlarms, wrongDiagnoses, par }: ScoreInput): ScorePart {
   const detected =
     detectMs === null
       ? award(0, 7, reportMessages.notDeclared)
@@ -100,24 +106,31 @@ function detection({ detectMs, locateMs, falseAlarms, wrongDiagnoses, par }: Sco
     locateMs === null
       ? award(0, 8, reportMessages.notDiagnosed)
       : scoreTime(locateMs, { of: 8, parMs: par.locateMs }, reportMessages.diagnosedIn);
-  return part('detection', 15, [
+  return buildPart('detection', 15, [
     deductMistakes(detected, falseAlarms, reportMessages.withFalseAlarms),
     deductMistakes(diagnosed, wrongDiagnoses, reportMessages.withWrongDiagnoses),
   ]);
 }
 
-function availability(facts: ScoreFacts): ScorePart {
-  const percent = Math.floor(facts.availability * 1_000) / 10;
-  return part('availability', 10, [award(10 * facts.availability, 10, reportMessages.uptime({ percent }))]);
+function scoreAvailability(input: ScoreInput): ScorePart {
+  const percent = Math.floor(input.availability * 1_000) / 10;
+  return buildPart('availability', 10, [
+    award(10 * input.availability, 10, reportMessages.uptime({ percent })),
+  ]);
 }
 
-function economy({ recoverMs, needlessActions, hintsTaken, blast }: ScoreFacts): ScorePart {
+function scoreEconomy({
+  recoverMs,
+  unnecessaryActions,
+  hintsTaken,
+  disruptedMembers,
+}: ScoreInput): ScorePart {
   // Otherwise doing nothing would earn full points.
-  if (recoverMs === null) return part('economy', 10, [award(0, 10, reportMessages.notRecovered)]);
-  return part('economy', 10, [
-    award(4 - needlessActions, 4, reportMessages.unnecessaryActions({ count: needlessActions })),
+  if (recoverMs === null) return buildPart('economy', 10, [award(0, 10, reportMessages.notRecovered)]);
+  return buildPart('economy', 10, [
+    award(4 - unnecessaryActions, 4, reportMessages.unnecessaryActions({ count: unnecessaryActions })),
     award(3 - hintsTaken, 3, reportMessages.hintsUsed({ count: hintsTaken })),
-    award(3 - blast, 3, reportMessages.membersDisrupted({ count: blast })),
+    award(3 - disruptedMembers, 3, reportMessages.membersDisrupted({ count: disruptedMembers })),
   ]);
 }
 
@@ -128,7 +141,7 @@ function scoreTime(
   message: typeof reportMessages.recoveredIn,
 ): Reason {
   const points = elapsedMs <= parMs ? of : (of * parMs) / elapsedMs;
-  return award(points, of, message({ duration: seconds(elapsedMs), par: seconds(parMs) }));
+  return award(points, of, message({ duration: formatSeconds(elapsedMs), par: formatSeconds(parMs) }));
 }
 
 function deductMistakes(
@@ -141,7 +154,7 @@ function deductMistakes(
     : award(reason.points - count, reason.of, message({ result: reason.why, count }));
 }
 
-function part(name: ScorePart['part'], of: number, reasons: readonly Reason[]): ScorePart {
+function buildPart(name: ScorePart['part'], of: number, reasons: readonly Reason[]): ScorePart {
   return {
     part: name,
     of,
@@ -159,6 +172,6 @@ function roundDown(points: number): number {
   return Math.floor(points * 10 + 1e-9) / 10;
 }
 
-function seconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return ms < 10_000 ? `${(ms / 1_000).toFixed(1)} s` : `${Math.round(ms / 1_000)} s`;
 }

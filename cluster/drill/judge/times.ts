@@ -1,9 +1,11 @@
 /** Time to detect, diagnose and recover. */
 import type { DrillMoments } from '../../api/drills.ts';
-import type { ScoreFacts } from './score.ts';
+import type { ScoreInput } from './score.ts';
 
 /** Measured from the first client impact, or from the injection if there was none. */
-export function timesOf(moments: DrillMoments): Pick<ScoreFacts, 'recoverMs' | 'detectMs' | 'locateMs'> {
+export function responseTimes(
+  moments: DrillMoments,
+): Pick<ScoreInput, 'recoverMs' | 'detectMs' | 'locateMs'> {
   const { breachedMs, declaredMs, locatedMs, recoveredMs } = moments;
   const since = (ms: number | null, from: number) => (ms === null ? null : Math.max(0, ms - from));
   return {

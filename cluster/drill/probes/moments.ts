@@ -14,7 +14,7 @@ export function eventsSince({ events }: Observation, sinceMs: number): readonly 
 
 export function secondsWithin(
   { workload }: Observation,
-  span: { readonly fromMs: number; readonly toMs: number },
+  range: { readonly fromMs: number; readonly toMs: number },
 ): readonly WorkloadSecond[] {
-  return workload.seconds.filter(({ atMs }) => atMs >= span.fromMs && atMs < span.toMs);
+  return workload.seconds.filter(({ atMs }) => atMs >= range.fromMs && atMs < range.toMs);
 }

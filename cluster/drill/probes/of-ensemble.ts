@@ -5,26 +5,26 @@ import { defaultSettings } from '../../api/settings.ts';
 import { compareDigests, lastIndex } from '../digests.ts';
 import type { Observation } from '../observation.ts';
 import { eventsSince, injectionWallMs } from './moments.ts';
-import { probe } from './probe.ts';
+import { defineProbe } from './probe.ts';
 
-const nothing = z.strictObject({});
+const noArguments = z.strictObject({});
 /** Members exchange several heartbeats per second. */
-const silentLinkMs = 2_000;
+const linkTimeoutMs = 2_000;
 
 const settingName = z
   .string()
   .refine((name) => settingOf(defaultSettings, name) !== undefined, 'unknown setting')
   .describe('The setting name.');
 
-export const ofEnsemble = {
-  health: probe({
-    words: 'the health level, as in `muster status`',
+export const ensembleProbes = {
+  health: defineProbe({
+    description: 'the health level, as in `muster status`',
     value: ['healthy', 'degraded', 'noQuorum', 'stopped'],
-    arguments: nothing,
+    arguments: noArguments,
     read: ({ ensemble }) => ensemble.health.level,
   }),
-  reasons: probe({
-    words: 'the kinds of health findings, such as `memberDown`, optionally for one `member`',
+  reasons: defineProbe({
+    description: 'the kinds of health findings, such as `memberDown`, optionally for one `member`',
     value: { listOf: healthReason.options.map(({ shape }) => shape.kind.value) },
     arguments: z.strictObject({ member: z.number().optional() }),
     read: ({ ensemble }, { member }) => [
@@ -35,100 +35,103 @@ export const ofEnsemble = {
       ),
     ],
   }),
-  working: probe({
-    words: 'number of healthy voters: running, following the leader, serving and caught up',
+  working: defineProbe({
+    description: 'number of healthy voters: running, following the leader, serving and caught up',
     value: 'number',
-    arguments: nothing,
+    arguments: noArguments,
     read: ({ ensemble }) => ensemble.health.working,
   }),
-  tolerance: probe({
-    words: 'how many more members can fail without losing quorum',
+  tolerance: defineProbe({
+    description: 'how many more members can fail without losing quorum',
     value: 'number',
-    arguments: nothing,
+    arguments: noArguments,
     read: ({ ensemble }) => ensemble.health.tolerance,
   }),
-  voters: probe({
-    words: 'ids of the voters',
+  voters: defineProbe({
+    description: 'ids of the voters',
     value: 'list',
-    arguments: nothing,
-    read: ({ ensemble }) => withStanding(ensemble, 'voter'),
+    arguments: noArguments,
+    read: ({ ensemble }) => membersWithStatus(ensemble, 'voter'),
   }),
-  learners: probe({
-    words: 'ids of the learners',
+  learners: defineProbe({
+    description: 'ids of the learners',
     value: 'list',
-    arguments: nothing,
-    read: ({ ensemble }) => withStanding(ensemble, 'learner'),
+    arguments: noArguments,
+    read: ({ ensemble }) => membersWithStatus(ensemble, 'learner'),
   }),
-  leader: probe({
-    words: 'id of the leader; null if there is none',
+  leader: defineProbe({
+    description: 'id of the leader; null if there is none',
     value: 'member',
-    arguments: nothing,
+    arguments: noArguments,
     read: ({ ensemble }) => ensemble.leader,
   }),
-  leaderless: probe({
-    words: 'the longest time without a leader since the injection',
+  leaderless: defineProbe({
+    description: 'the longest time without a leader since the injection',
     value: 'number',
     unit: 'ms',
-    arguments: nothing,
+    arguments: noArguments,
     read: longestWithoutLeader,
   }),
-  newTerms: probe({
-    words: 'number of new terms in the last minute; a high value indicates an election storm',
+  newTerms: defineProbe({
+    description: 'number of new terms in the last minute; a high value indicates an election storm',
     value: 'number',
-    arguments: nothing,
-    read: ({ ensemble, looks, nowMs }) => {
-      const first = looks.find(({ atMs }) => nowMs - atMs <= 60_000);
+    arguments: noArguments,
+    read: ({ ensemble, samples, nowMs }) => {
+      const first = samples.find(({ atMs }) => nowMs - atMs <= 60_000);
       return Math.max(0, ensemble.term - (first?.ensemble.term ?? ensemble.term));
     },
   }),
-  termAge: probe({
-    words: 'time since the term last changed, at most 90',
+  termAge: defineProbe({
+    description: 'time since the term last changed, at most 90',
     value: 'number',
     unit: 's',
-    arguments: nothing,
-    read: ({ ensemble, looks, nowMs }) => {
-      const changed = looks.findLast((look) => look.ensemble.term !== ensemble.term) ?? looks[0];
+    arguments: noArguments,
+    read: ({ ensemble, samples, nowMs }) => {
+      const changed = samples.findLast((sample) => sample.ensemble.term !== ensemble.term) ?? samples[0];
       return changed === undefined ? 0 : Math.floor((nowMs - changed.atMs) / 1_000);
     },
   }),
-  silentLinks: probe({
-    words: 'links between running members that deliver no messages, such as `1>3`',
+  silentLinks: defineProbe({
+    description: 'links between running members that deliver no messages, such as `1>3`',
     value: 'list',
-    arguments: nothing,
-    read: silentLinks,
+    arguments: noArguments,
+    read: unresponsiveLinks,
   }),
-  digests: probe({
-    words: 'whether all voters have identical data; `unknown` until compared after the injection',
+  digests: defineProbe({
+    description: 'whether all voters have identical data; `unknown` until compared after the injection',
     value: ['equal', 'different', 'unknown'],
-    arguments: nothing,
-    read: ({ ensemble, compared, before }) => {
-      const last = compareDigests(ensemble, compared);
+    arguments: noArguments,
+    read: ({ ensemble, comparison, before }) => {
+      const last = compareDigests(ensemble, comparison);
       if (last === null) return 'unknown';
-      return last.found === 'equal' && last.place <= lastIndex(before) ? 'unknown' : last.found;
+      return last.result === 'equal' && last.index <= lastIndex(before) ? 'unknown' : last.result;
     },
   }),
-  change: probe({
-    words: 'state of the latest membership change',
+  change: defineProbe({
+    description: 'state of the latest membership change',
     value: ['none', 'running', 'done', 'failed', 'interrupted', 'abandoned'],
-    arguments: nothing,
+    arguments: noArguments,
     read: ({ ensemble }) => ensemble.change?.state ?? 'none',
   }),
-  setting: probe({
-    words: 'value of a setting, such as `preVote` or `snapshots.kept`',
+  setting: defineProbe({
+    description: 'value of a setting, such as `preVote` or `snapshots.kept`',
     value: 'text',
     arguments: z.strictObject({ name: settingName }),
     read: ({ ensemble }, { name }) => settingOf(ensemble.settings, name),
   }),
-  settingsInForce: probe({
-    words: 'whether all members have applied the current settings, including those that need a restart',
+  settingsInForce: defineProbe({
+    description: 'whether all members have applied the current settings, including those that need a restart',
     value: 'boolean',
-    arguments: nothing,
+    arguments: noArguments,
     read: ({ ensemble }) => !ensemble.health.reasons.some(({ kind }) => kind === 'restartPending'),
   }),
 } as const;
 
-function withStanding({ members }: Observation['ensemble'], wanted: 'voter' | 'learner'): readonly number[] {
-  return members.filter(({ standing }) => standing === wanted).map(({ id }) => id);
+function membersWithStatus(
+  { members }: Observation['ensemble'],
+  status: 'voter' | 'learner',
+): readonly number[] {
+  return members.filter(({ standing }) => standing === status).map(({ id }) => id);
 }
 
 function longestWithoutLeader(observation: Observation): number {
@@ -136,19 +139,19 @@ function longestWithoutLeader(observation: Observation): number {
   const gaps = events.map(({ kind, facts }) =>
     kind === 'leaderElected' && typeof facts['withoutLeaderMs'] === 'number' ? facts['withoutLeaderMs'] : 0,
   );
-  const lost = events.findLast(({ kind }) => kind === 'leaderLost' || kind === 'leaderElected');
-  const now = lost?.kind === 'leaderLost' ? observation.wallMs - lost.atMs : 0;
-  return Math.max(0, now, ...gaps);
+  const lastLeaderEvent = events.findLast(({ kind }) => kind === 'leaderLost' || kind === 'leaderElected');
+  const ongoingMs = lastLeaderEvent?.kind === 'leaderLost' ? observation.wallMs - lastLeaderEvent.atMs : 0;
+  return Math.max(0, ongoingMs, ...gaps);
 }
 
-function silentLinks({ ensemble }: Observation): readonly string[] {
+function unresponsiveLinks({ ensemble }: Observation): readonly string[] {
   const running = new Set(
     ensemble.members.filter(({ process }) => process.kind === 'up').map(({ id }) => id),
   );
   return ensemble.members.flatMap(({ id, report }) =>
     running.has(id) && report !== null
       ? report.links
-          .filter(({ id: from, heardMsAgo }) => running.has(from) && (heardMsAgo ?? 0) > silentLinkMs)
+          .filter(({ id: from, heardMsAgo }) => running.has(from) && (heardMsAgo ?? 0) > linkTimeoutMs)
           .map(({ id: from }) => `${from}>${id}`)
       : [],
   );

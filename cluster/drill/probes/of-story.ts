@@ -4,53 +4,53 @@ import { autopilotPolicy } from '../../api/autopilot.ts';
 import { fault } from '../../api/faults.ts';
 import { timelineEvent } from '../../api/timeline.ts';
 import { eventsSince, injectionWallMs } from './moments.ts';
-import { probe } from './probe.ts';
+import { defineProbe } from './probe.ts';
 
 const faultKind = z.enum(fault.options.map((option) => option.shape.kind.value));
 const member = z.number().int().optional().describe('Counts only matches for this member.');
 
-export const ofStory = {
-  elapsed: probe({
-    words: 'time since the injection; null before it',
+export const eventProbes = {
+  elapsed: defineProbe({
+    description: 'time since the injection; null before it',
     value: 'number',
     unit: 's',
     arguments: z.strictObject({}),
     read: ({ nowMs, injectedAtMs }) => (injectedAtMs === null ? null : (nowMs - injectedAtMs) / 1_000),
   }),
-  events: probe({
-    words: 'number of timeline events of one kind since the injection, such as `snapshotInstalled`',
+  events: defineProbe({
+    description: 'number of timeline events of one kind since the injection, such as `snapshotInstalled`',
     value: 'number',
     arguments: z.strictObject({ kind: timelineEvent.shape.kind.describe('The kind of event.'), member }),
-    read: (observation, { kind, member: about }) =>
+    read: (observation, { kind, member: id }) =>
       eventsSince(observation, injectionWallMs(observation)).filter(
-        (event) => event.kind === kind && (about === undefined || event.member === about),
+        (event) => event.kind === kind && (id === undefined || event.member === id),
       ).length,
   }),
-  faults: probe({
-    words: 'number of unhealed faults, including decoys',
+  faults: defineProbe({
+    description: 'number of unhealed faults, including decoys',
     value: 'number',
     arguments: z.strictObject({ kind: faultKind.optional().describe('Only faults of this kind.'), member }),
-    read: ({ faults }, { kind, member: about }) =>
+    read: ({ faults }, { kind, member: id }) =>
       faults.filter(
         ({ state, request, members }) =>
           state !== 'healed' &&
           (kind === undefined || request.fault.kind === kind) &&
-          (about === undefined || members.includes(about)),
+          (id === undefined || members.includes(id)),
       ).length,
   }),
-  autopilot: probe({
-    words: 'autopilot state: `acted` since the injection, or `asks` for the operator',
+  autopilot: defineProbe({
+    description: 'autopilot state: `acted` since the injection, or `asks` for the operator',
     value: ['off', 'quiet', 'acted', 'asks'],
     arguments: z.strictObject({
       policy: autopilotPolicy.optional().describe('Considers only this policy.'),
     }),
-    read: (observation, { policy: wanted }) => {
+    read: (observation, { policy: selected }) => {
       const { autopilot } = observation.ensemble;
       const policies = autopilot.policies.filter(
-        ({ policy, on }) => on && (wanted === undefined || policy === wanted),
+        ({ policy, on }) => on && (selected === undefined || policy === selected),
       );
       if (policies.length === 0) return 'off';
-      if (wanted === undefined && autopilot.needsPerson.length > 0) return 'asks';
+      if (selected === undefined && autopilot.needsPerson.length > 0) return 'asks';
       const sinceMs = injectionWallMs(observation);
       return policies.some(({ last }) => last !== null && last.atMs >= sinceMs) ? 'acted' : 'quiet';
     },

@@ -19,7 +19,7 @@ export type ValueKind =
   | 'list';
 
 /** Optional data that the observer must read for a probe. */
-export interface Wanted {
+export interface RequiredReads {
   readonly znodes: readonly string[];
   readonly subtrees: readonly string[];
   readonly backups: boolean;
@@ -27,42 +27,42 @@ export interface Wanted {
 
 export interface Probe {
   /** Shown in REFERENCE.md and the JSON Schema. */
-  readonly words: string;
+  readonly description: string;
   readonly value: ValueKind;
   readonly unit: string | null;
   readonly arguments: z.ZodObject;
   /** Fails if the arguments are invalid or the value could not be read. */
   readonly read: (observation: Observation, args: unknown) => Result<ProbeValue, DisplayText>;
-  readonly wants: (args: unknown) => Partial<Wanted>;
+  readonly requires: (args: unknown) => Partial<RequiredReads>;
 }
 
-interface Row<Arguments extends z.ZodObject> {
-  readonly words: string;
+interface ProbeDefinition<Arguments extends z.ZodObject> {
+  readonly description: string;
   readonly value: ValueKind;
   readonly unit?: string;
   readonly arguments: Arguments;
   /** Undefined if the value could not be read, which fails every check on it. */
   readonly read: (observation: Observation, args: z.infer<Arguments>) => ProbeValue | undefined;
-  readonly wants?: (args: z.infer<Arguments>) => Partial<Wanted>;
+  readonly requires?: (args: z.infer<Arguments>) => Partial<RequiredReads>;
 }
 
 /** Wraps a definition so that every call validates its arguments. */
-export function probe<Arguments extends z.ZodObject>(row: Row<Arguments>): Probe {
-  const { words, value, unit = null, wants } = row;
+export function defineProbe<Arguments extends z.ZodObject>(definition: ProbeDefinition<Arguments>): Probe {
+  const { description, value, unit = null, requires } = definition;
   return {
-    words,
+    description,
     value,
     unit,
-    arguments: row.arguments,
+    arguments: definition.arguments,
     read: (observation, args) => {
-      const parsed = row.arguments.safeParse(args);
+      const parsed = definition.arguments.safeParse(args);
       if (!parsed.success) return fail(describeProblem(parsed.error));
-      const value = row.read(observation, parsed.data);
+      const value = definition.read(observation, parsed.data);
       return value === undefined ? fail(drillMessages.probeReadFailed) : ok(value);
     },
-    wants: (args) => {
-      const parsed = row.arguments.safeParse(args);
-      return parsed.success && wants !== undefined ? wants(parsed.data) : {};
+    requires: (args) => {
+      const parsed = definition.arguments.safeParse(args);
+      return parsed.success && requires !== undefined ? requires(parsed.data) : {};
     },
   };
 }

@@ -1,21 +1,21 @@
 /** The registry of all probes. */
-import { ofEnsemble } from './of-ensemble.ts';
-import { ofMembers } from './of-members.ts';
-import { ofService } from './of-service.ts';
-import { ofStore } from './of-store.ts';
-import { ofStory } from './of-story.ts';
+import { ensembleProbes } from './of-ensemble.ts';
+import { memberProbes } from './of-members.ts';
+import { serviceProbes } from './of-service.ts';
+import { storeProbes } from './of-store.ts';
+import { eventProbes } from './of-story.ts';
 import type { Probe } from './probe.ts';
 
 /** In the order of REFERENCE.md. */
 export const probeGroups: readonly {
-  readonly about: string;
+  readonly title: string;
   readonly probes: Readonly<Record<string, Probe>>;
 }[] = [
-  { about: 'Ensemble', probes: ofEnsemble },
-  { about: 'Member', probes: ofMembers },
-  { about: 'Client workload', probes: ofService },
-  { about: 'Znodes and backups', probes: ofStore },
-  { about: 'Events and faults', probes: ofStory },
+  { title: 'Ensemble', probes: ensembleProbes },
+  { title: 'Member', probes: memberProbes },
+  { title: 'Client workload', probes: serviceProbes },
+  { title: 'Znodes and backups', probes: storeProbes },
+  { title: 'Events and faults', probes: eventProbes },
 ];
 
 export const probes: ReadonlyMap<string, Probe> = new Map(

@@ -3,37 +3,39 @@
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import { durationMs } from '../duration.ts';
-import { everyCheck, everyScript } from '../every-check.ts';
+import { listChecks, listScripts } from '../every-check.ts';
 import { checkProblems } from './check-problems.ts';
 import { commandProblems, targetProblems } from './command-problems.ts';
 import { memberProblems } from './member-problems.ts';
-import { nameProblems } from './name-problems.ts';
+import { variableProblems } from './name-problems.ts';
 import type { PathProblem } from './problem.ts';
 
-export function acrossFields(drill: Drill): readonly PathProblem[] {
+export function crossFieldProblems(drill: Drill): readonly PathProblem[] {
   const names = Object.keys(drill.cast);
   return [
     ...castProblems(drill),
-    ...nameProblems(drill),
+    ...variableProblems(drill),
     ...memberProblems(drill),
-    ...everyCheck(drill).flatMap((placed) => checkProblems(placed, names)),
-    ...[...drill.method, ...drill.decoys].flatMap((step, at) => {
-      const own = at - drill.method.length;
-      const path = own < 0 ? ['method', at] : ['decoys', own];
+    ...listChecks(drill).flatMap((check) => checkProblems(check, names)),
+    ...[...drill.method, ...drill.decoys].flatMap((step, index) => {
+      const decoyIndex = index - drill.method.length;
+      const path = decoyIndex < 0 ? ['method', index] : ['decoys', decoyIndex];
       return 'command' in step
         ? commandProblems({ ...step, path, names })
         : targetProblems({ ...step, path, names });
     }),
-    ...drill.rollbacks.flatMap((step, at) => commandProblems({ ...step, path: ['rollbacks', at], names })),
-    ...everyScript(drill).flatMap(({ path, steps }) =>
-      steps.flatMap((step, at) =>
+    ...drill.rollbacks.flatMap((step, index) =>
+      commandProblems({ ...step, path: ['rollbacks', index], names }),
+    ),
+    ...listScripts(drill).flatMap(({ path, steps }) =>
+      steps.flatMap((step, index) =>
         'command' in step
-          ? commandProblems({ ...step, path: [...path, at], names, byOperator: path[0] !== 'preparation' })
+          ? commandProblems({ ...step, path: [...path, index], names, byOperator: path[0] !== 'preparation' })
           : [],
       ),
     ),
     ...timeProblems(drill),
-    ...twinProblems(drill),
+    ...autopilotProblems(drill),
   ];
 }
 
@@ -54,10 +56,10 @@ function castProblems({ cast, ensemble, operators }: Drill): readonly PathProble
       reason: drillMessages.tooManyFollowers({ count: followers, size: ensemble.size }),
     });
   const names = operators.wrong.map(({ name }) => name);
-  names.forEach((name, at) => {
-    if (names.indexOf(name) !== at)
+  names.forEach((name, index) => {
+    if (names.indexOf(name) !== index)
       problems.push({
-        path: ['operators', 'wrong', at, 'name'],
+        path: ['operators', 'wrong', index, 'name'],
         reason: drillMessages.duplicateScriptName({ name }),
       });
   });
@@ -75,11 +77,11 @@ function timeProblems({ hold, limit, par }: Drill): readonly PathProblem[] {
   ];
 }
 
-function twinProblems({ mode, autopilot }: Drill): readonly PathProblem[] {
+function autopilotProblems({ mode, autopilot }: Drill): readonly PathProblem[] {
   if (autopilot !== undefined) {
-    const isRight = (autopilot.outcome === 'asks') === autopilot.steps.length > 0;
+    const isConsistent = (autopilot.outcome === 'asks') === autopilot.steps.length > 0;
     const reason = drillMessages.autopilotStepsMismatch;
-    return isRight ? [] : [{ path: ['autopilot', 'outcome'], reason }];
+    return isConsistent ? [] : [{ path: ['autopilot', 'outcome'], reason }];
   }
   if (mode === 'active') return [];
   const reason = drillMessages.autopilotRequired;

@@ -3,14 +3,14 @@
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Tolerance } from '../drill-steps.ts';
-import type { PlacedCheck } from '../every-check.ts';
+import type { CheckAtPath } from '../every-check.ts';
 import type { ValueKind } from '../probes/probe.ts';
 import { probes } from '../probes/table.ts';
 import { nearestFirst, type PathProblem } from './problem.ts';
 import { argumentProblems } from './stand-ins.ts';
 
 export function checkProblems(
-  { path, check }: PlacedCheck,
+  { path, check }: CheckAtPath,
   names: readonly string[],
 ): readonly PathProblem[] {
   const probe = probes.get(check.probe);
@@ -22,30 +22,32 @@ export function checkProblems(
         possible: nearestFirst(check.probe, [...probes.keys()]),
       },
     ];
-  const never = neverFound(check.tolerance, probe.value);
+  const mismatch = toleranceMismatch(check.tolerance, probe.value);
   return [
     ...argumentProblems(probe.arguments, check.with, { path: [...path, 'with'], names }),
-    ...(never === null ? [] : [{ ...never, path: [...path, 'tolerance'] }]),
+    ...(mismatch === null ? [] : [{ ...mismatch, path: [...path, 'tolerance'] }]),
   ];
 }
 
 /** Null if the probe can return a value that meets the tolerance. */
-function neverFound(tolerance: Tolerance, kind: ValueKind): Omit<PathProblem, 'path'> | null {
+function toleranceMismatch(tolerance: Tolerance, kind: ValueKind): Omit<PathProblem, 'path'> | null {
   if (typeof tolerance === 'object' && tolerance !== null) {
     if ('oneOf' in tolerance || 'noneOf' in tolerance) {
       const values = 'oneOf' in tolerance ? tolerance.oneOf : tolerance.noneOf;
-      return values.map((value) => neverFound(value, kind)).find((why) => why !== null) ?? null;
+      return (
+        values.map((value) => toleranceMismatch(value, kind)).find((problem) => problem !== null) ?? null
+      );
     }
     const isRange = !('includes' in tolerance || 'excludes' in tolerance);
     if (isList(kind)) {
       const item =
         'includes' in tolerance ? tolerance.includes : 'excludes' in tolerance ? tolerance.excludes : null;
-      return item === null || kind === 'list' ? null : neverFound(item, kind.listOf);
+      return item === null || kind === 'list' ? null : toleranceMismatch(item, kind.listOf);
     }
     if (isRange && kind === 'number') return null;
     return {
       reason: drillMessages.probeTypeMismatch({
-        type: kindText(kind),
+        type: describeKind(kind),
         actual: isRange ? drillMessages.typeNumber : drillMessages.typeList,
       }),
     };
@@ -60,11 +62,14 @@ function neverFound(tolerance: Tolerance, kind: ValueKind): Omit<PathProblem, 'p
           reason: drillMessages.probeNeverReturns({ value: JSON.stringify(tolerance) }),
           possible: nearestFirst(String(tolerance), kind),
         };
-  const fits = typeof tolerance === (kind === 'boolean' ? 'boolean' : 'number');
-  return fits
+  const hasMatchingType = typeof tolerance === (kind === 'boolean' ? 'boolean' : 'number');
+  return hasMatchingType
     ? null
     : {
-        reason: drillMessages.probeTypeMismatch({ type: kindText(kind), actual: JSON.stringify(tolerance) }),
+        reason: drillMessages.probeTypeMismatch({
+          type: describeKind(kind),
+          actual: JSON.stringify(tolerance),
+        }),
       };
 }
 
@@ -72,7 +77,7 @@ function isList(kind: ValueKind): kind is 'list' | Extract<ValueKind, { readonly
   return kind === 'list' || (typeof kind === 'object' && 'listOf' in kind);
 }
 
-function kindText(kind: Exclude<ValueKind, { readonly listOf: unknown }>): DisplayText {
+function describeKind(kind: Exclude<ValueKind, { readonly listOf: unknown }>): DisplayText {
   if (typeof kind === 'object') return drillMessages.typeEnum({ values: kind.join(', ') });
   return {
     boolean: drillMessages.typeBoolean,

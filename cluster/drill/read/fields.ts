@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { Path } from '../every-check.ts';
 
-export type Fields = (path: Path) => readonly string[];
+export type FieldLookup = (path: Path) => readonly string[];
 
 interface Schema {
   /** `#/$defs/NAME`. */
@@ -19,44 +19,46 @@ interface Schema {
 }
 
 /** Unions are narrowed to the variants that match `input`, for example by fault kind. */
-export function fieldsOf(type: z.ZodType, written: unknown): Fields {
+export function createFieldLookup(type: z.ZodType, input: unknown): FieldLookup {
   let root: Schema | null = null;
   return (path) => {
     const schema = root ?? (z.toJSONSchema(type, { io: 'input' }) as Schema);
     root = schema;
-    let value = written;
-    let places = fitting(formsOf(schema, schema), value);
+    let value = input;
+    let candidates = matchingVariants(variantsOf(schema, schema), value);
     for (const part of path) {
       value = isObject(value) ? value[part] : undefined;
-      const forms = places.flatMap((place) => below(place, part)).flatMap((place) => formsOf(place, schema));
-      places = fitting(forms, value);
+      const variants = candidates
+        .flatMap((candidate) => childSchemas(candidate, part))
+        .flatMap((candidate) => variantsOf(candidate, schema));
+      candidates = matchingVariants(variants, value);
     }
-    return [...new Set(places.flatMap(({ properties }) => Object.keys(properties ?? {})))];
+    return [...new Set(candidates.flatMap(({ properties }) => Object.keys(properties ?? {})))];
   };
 }
 
-function formsOf(schema: Schema, root: Schema): readonly Schema[] {
+function variantsOf(schema: Schema, root: Schema): readonly Schema[] {
   const named = root.$defs?.[schema.$ref?.slice('#/$defs/'.length) ?? ''];
-  const forms = [named ?? [], schema.allOf ?? [], schema.anyOf ?? [], schema.oneOf ?? []].flat();
-  return forms.length === 0 ? [schema] : forms.flatMap((form) => formsOf(form, root));
+  const variants = [named ?? [], schema.allOf ?? [], schema.anyOf ?? [], schema.oneOf ?? []].flat();
+  return variants.length === 0 ? [schema] : variants.flatMap((variant) => variantsOf(variant, root));
 }
 
 /** The variants whose constant fields match the value, or all variants if none does. */
-function fitting(forms: readonly Schema[], value: unknown): readonly Schema[] {
-  if (!isObject(value)) return forms;
-  const found = forms.filter(({ properties }) =>
+function matchingVariants(variants: readonly Schema[], value: unknown): readonly Schema[] {
+  if (!isObject(value)) return variants;
+  const matches = variants.filter(({ properties }) =>
     Object.entries(properties ?? {}).every(
       ([name, field]) => !('const' in field) || field.const === value[name],
     ),
   );
-  return found.length === 0 ? forms : found;
+  return matches.length === 0 ? variants : matches;
 }
 
 function isObject(value: unknown): value is Readonly<Record<string | number, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-function below(
+function childSchemas(
   { properties, additionalProperties, items, prefixItems }: Schema,
   part: string | number,
 ): readonly Schema[] {

@@ -6,41 +6,44 @@ import type { Path } from '../every-check.ts';
 import type { PathProblem } from './problem.ts';
 
 /** These fields hold an id, a list of ids, or a string such as `1,3`. */
-const naming = new Set(['member', 'members', 'target', 'peers']);
+const memberFields = new Set(['member', 'members', 'target', 'peers']);
 
 export function memberProblems(drill: Drill): readonly PathProblem[] {
   // Added members receive the next ids.
-  const highest = drill.ensemble.size + count(drill, isAddition);
-  return beyond(drill, { highest, path: [] });
+  const highest = drill.ensemble.size + countMatches(drill, isAddition);
+  return findUnknownMembers(drill, { highest, path: [] });
 }
 
-function beyond(
+function findUnknownMembers(
   value: unknown,
   { highest, path }: { readonly highest: number; readonly path: Path },
 ): readonly PathProblem[] {
-  return partsOf(value).flatMap(([name, item]) => {
-    const place = [...path, Array.isArray(value) ? Number(name) : name];
-    if (!naming.has(name)) return beyond(item, { highest, path: place });
+  return entriesOf(value).flatMap(([name, item]) => {
+    const childPath = [...path, Array.isArray(value) ? Number(name) : name];
+    if (!memberFields.has(name)) return findUnknownMembers(item, { highest, path: childPath });
     const unknown = [item]
       .flat()
-      .flatMap((one) => String(one).split(','))
-      .find((one) => /^[0-9]+$/.test(one) && Number(one) > highest);
+      .flatMap((id) => String(id).split(','))
+      .find((id) => /^[0-9]+$/.test(id) && Number(id) > highest);
     if (unknown === undefined) return [];
-    return [{ path: place, reason: drillMessages.unknownMember({ member: unknown, highest }) }];
+    return [{ path: childPath, reason: drillMessages.unknownMember({ member: unknown, highest }) }];
   });
 }
 
 /** Matches a membership change or a fault that adds a member. */
 function isAddition(value: unknown): boolean {
-  return partsOf(value).some(
+  return entriesOf(value).some(
     ([name, item]) => name === 'kind' && (item === 'add' || item === 'misuseMembership'),
   );
 }
 
-function count(value: unknown, is: (value: unknown) => boolean): number {
-  return partsOf(value).reduce((sum, [, item]) => sum + count(item, is), is(value) ? 1 : 0);
+function countMatches(value: unknown, predicate: (value: unknown) => boolean): number {
+  return entriesOf(value).reduce(
+    (sum, [, item]) => sum + countMatches(item, predicate),
+    predicate(value) ? 1 : 0,
+  );
 }
 
-function partsOf(value: unknown): readonly (readonly [string, unknown])[] {
+function entriesOf(value: unknown): readonly (readonly [string, unknown])[] {
   return typeof value === 'object' && value !== null ? Object.entries(value) : [];
 }

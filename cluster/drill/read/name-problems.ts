@@ -2,44 +2,44 @@
 
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
-import { everyScript, type Path } from '../every-check.ts';
-import { liveNameList, namesIn } from '../names.ts';
+import { listScripts, type Path } from '../every-check.ts';
+import { builtInVariables, variablesIn } from '../names.ts';
 import { nearestFirst, type PathProblem } from './problem.ts';
 
-export function nameProblems(drill: Drill): readonly PathProblem[] {
-  const everywhere = [...Object.keys(drill.cast), ...liveNameList];
-  const { preparation, operators, autopilot: _twin, ...rest } = drill;
+export function variableProblems(drill: Drill): readonly PathProblem[] {
+  const globals = [...Object.keys(drill.cast), ...builtInVariables];
+  const { preparation, operators, autopilot: _autopilot, ...rest } = drill;
   const prepared = preparation.flatMap((step) => ('as' in step && step.as !== undefined ? [step.as] : []));
   return [
-    ...unknownNames(rest, { path: [], known: [...everywhere, ...prepared] }),
-    ...everyScript(drill).flatMap(({ path, steps }) => {
-      const known = path[0] === 'preparation' ? [...everywhere] : [...everywhere, ...prepared];
-      return steps.flatMap((step, at) => {
-        const problems = unknownNames(step, { path: [...path, at], known: [...known] });
+    ...undefinedVariables(rest, { path: [], known: [...globals, ...prepared] }),
+    ...listScripts(drill).flatMap(({ path, steps }) => {
+      const known = path[0] === 'preparation' ? [...globals] : [...globals, ...prepared];
+      return steps.flatMap((step, index) => {
+        const problems = undefinedVariables(step, { path: [...path, index], known: [...known] });
         if ('as' in step && step.as !== undefined) known.push(step.as);
         return problems;
       });
     }),
-    ...operators.wrong.flatMap(({ why }, at) =>
-      unknownNames(why, { path: ['operators', 'wrong', at, 'why'], known: everywhere }),
+    ...operators.wrong.flatMap(({ why }, index) =>
+      undefinedVariables(why, { path: ['operators', 'wrong', index, 'why'], known: globals }),
     ),
   ];
 }
 
-function unknownNames(
+function undefinedVariables(
   value: unknown,
   { path, known }: { readonly path: Path; readonly known: readonly string[] },
 ): readonly PathProblem[] {
   if (typeof value === 'string')
-    return namesIn(value)
+    return variablesIn(value)
       .filter((name) => !known.includes(name))
       .map((name) => ({
         path,
         reason: drillMessages.undefinedVariable({ variable: `$${name}` }),
-        possible: nearestFirst(name, known).map((one) => `$${one}`),
+        possible: nearestFirst(name, known).map((candidate) => `$${candidate}`),
       }));
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([name, item]) =>
-    unknownNames(item, { path: [...path, Array.isArray(value) ? Number(name) : name], known }),
+    undefinedVariables(item, { path: [...path, Array.isArray(value) ? Number(name) : name], known }),
   );
 }

@@ -27,38 +27,38 @@ export interface PathProblem {
 
 /** Formats a problem as `file:line:column: path: reason`. */
 export function problemText({ origin, line, column, path, reason, possible }: DrillProblem): string {
-  const where = `${origin}:${line}:${column}: ${path === '' ? '' : `${path}: `}`;
-  return `${where}${reason}${possible.length === 0 ? '' : ` Valid values: ${possible.join(', ')}.`}`;
+  const location = `${origin}:${line}:${column}: ${path === '' ? '' : `${path}: `}`;
+  return `${location}${reason}${possible.length === 0 ? '' : ` Valid values: ${possible.join(', ')}.`}`;
 }
 
-export function pathText(path: Path): string {
+export function formatPath(path: Path): string {
   return path
-    .map((part, at) => (typeof part === 'number' ? `[${part}]` : at === 0 ? part : `.${part}`))
+    .map((part, index) => (typeof part === 'number' ? `[${part}]` : index === 0 ? part : `.${part}`))
     .join('');
 }
 
 /** Moves close matches to the front and keeps the order of the rest. */
-export function nearestFirst(written: string, choices: readonly string[]): readonly string[] {
+export function nearestFirst(input: string, choices: readonly string[]): readonly string[] {
   const distances = choices.map((choice) => ({
     choice,
-    away: distance(written.slice(0, 100).toLowerCase(), choice.toLowerCase()),
+    edits: editDistance(input.slice(0, 100).toLowerCase(), choice.toLowerCase()),
   }));
-  const nearMax = Math.ceil(written.length / 3);
-  const near = distances.filter(({ away }) => away <= nearMax).sort((a, b) => a.away - b.away);
-  const far = distances.filter(({ away }) => away > nearMax);
+  const nearMax = Math.ceil(input.length / 3);
+  const near = distances.filter(({ edits }) => edits <= nearMax).sort((a, b) => a.edits - b.edits);
+  const far = distances.filter(({ edits }) => edits > nearMax);
   return [...near, ...far].map(({ choice }) => choice);
 }
 
 /** Levenshtein distance. */
-function distance(one: string, other: string): number {
-  let row = Array.from({ length: other.length + 1 }, (_, at) => at);
-  for (let i = 1; i <= one.length; i += 1) {
+function editDistance(a: string, b: string): number {
+  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
+  for (let i = 1; i <= a.length; i += 1) {
     const next = [i];
-    for (let j = 1; j <= other.length; j += 1) {
-      const same = (row[j - 1] ?? 0) + (one[i - 1] === other[j - 1] ? 0 : 1);
-      next.push(Math.min(same, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
+    for (let j = 1; j <= b.length; j += 1) {
+      const substitution = (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1);
+      next.push(Math.min(substitution, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
     }
     row = next;
   }
-  return row[other.length] ?? 0;
+  return row[b.length] ?? 0;
 }

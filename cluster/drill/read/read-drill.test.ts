@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { inChinese } from '../../base/i18n/chinese.ts';
-import { smallest } from '../testing/sample.ts';
+import { minimalDrillFile } from '../testing/sample.ts';
 import { problemText } from './problem.ts';
 import { readDrill } from './read-drill.ts';
 
 function problemsOf(text: string): readonly string[] {
-  const read = readDrill(text, 'my.yaml');
-  return read.ok ? [] : read.error.map(problemText);
+  const result = readDrill(text, 'my.yaml');
+  return result.ok ? [] : result.error.map(problemText);
 }
 
 /** The minimal drill as YAML, with some fields replaced. */
 function withFields(changes: object): string {
-  return stringify({ ...smallest, ...changes });
+  return stringify({ ...minimalDrillFile, ...changes });
 }
 
 describe('reading a drill', () => {
   it('accepts a minimal drill', () => {
-    const read = readDrill(stringify(smallest), 'my.yaml');
-    expect(read).toMatchObject({ ok: true, value: { id: 'T01', hold: '30s', ensemble: { size: 3 } } });
+    const result = readDrill(stringify(minimalDrillFile), 'my.yaml');
+    expect(result).toMatchObject({ ok: true, value: { id: 'T01', hold: '30s', ensemble: { size: 3 } } });
   });
 
   it('reports the position of a YAML syntax error', () => {
@@ -29,7 +29,7 @@ describe('reading a drill', () => {
   });
 
   it('reports missing fields and suggests corrections for misspelled ones', () => {
-    const { title, ...rest } = smallest;
+    const { title, ...rest } = minimalDrillFile;
     expect(problemsOf(stringify(rest))).toEqual(['my.yaml:1:1: title: This field is required.']);
     expect(problemsOf(stringify({ titel: title, ...rest }))).toEqual([
       expect.stringMatching(/^my\.yaml:1:1: titel: Unknown field "titel"\. Valid values: title, id, /),
@@ -59,7 +59,7 @@ describe('reading a drill', () => {
     ],
     [
       'a diagnosis with an unknown member',
-      { diagnosis: { ...smallest.diagnosis, answer: { members: ['7'], cause: 'processEnded' } } },
+      { diagnosis: { ...minimalDrillFile.diagnosis, answer: { members: ['7'], cause: 'processEnded' } } },
       /diagnosis\.answer\.members: Unknown member 7/,
     ],
     [
@@ -178,11 +178,11 @@ describe('reading a drill', () => {
       { command: 'znode.set', with: { path: '/a', data: { utf8: 'new' }, version: -1 } },
       { wait: { probe: 'leader', tolerance: { noneOf: [null, '$leader'] } } },
     ];
-    expect(problemsOf(withFields({ operators: { ...smallest.operators, reference } }))).toEqual([]);
+    expect(problemsOf(withFields({ operators: { ...minimalDrillFile.operators, reference } }))).toEqual([]);
     const early = [...reference].reverse();
-    expect(problemsOf(withFields({ operators: { ...smallest.operators, reference: early } }))).toEqual([
-      expect.stringMatching(/operators\.reference\[2\]\.with\.member: \$plan is not defined/),
-    ]);
+    expect(
+      problemsOf(withFields({ operators: { ...minimalDrillFile.operators, reference: early } })),
+    ).toEqual([expect.stringMatching(/operators\.reference\[2\]\.with\.member: \$plan is not defined/)]);
   });
 
   it('rejects a file path passed through a variable', () => {

@@ -3,51 +3,51 @@ import type { z } from 'zod';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Path } from '../every-check.ts';
-import type { Fields } from './fields.ts';
+import type { FieldLookup } from './fields.ts';
 import { nearestFirst, type PathProblem, problemsMax } from './problem.ts';
 
 type Issue = z.core.$ZodIssue;
 
 interface Context {
   readonly value: unknown;
-  readonly fields: Fields;
+  readonly fields: FieldLookup;
 }
 
 export function schemaProblems(error: z.ZodError, context: Context): readonly PathProblem[] {
   const problems = error.issues.flatMap((issue) => problemsOf(issue, [], context));
   // Do not also report a misspelled field as missing.
-  const meant = new Set(
+  const suggested = new Set(
     problems.flatMap(({ path, possible = [] }) =>
-      path.length === 0 ? [] : [key([...path.slice(0, -1), possible[0] ?? ''])],
+      path.length === 0 ? [] : [pathKey([...path.slice(0, -1), possible[0] ?? ''])],
     ),
   );
   return problems.filter(
-    ({ path, reason }) => !(reason === drillMessages.fieldRequired && meant.has(key(path))),
+    ({ path, reason }) => !(reason === drillMessages.fieldRequired && suggested.has(pathKey(path))),
   );
 }
 
 function problemsOf(issue: Issue, base: Path, context: Context): readonly PathProblem[] {
   const path = [...base, ...issue.path.map((part) => (typeof part === 'number' ? part : String(part)))];
-  const found = valueAt(context.value, path);
+  const actual = valueAt(context.value, path);
   switch (issue.code) {
     case 'invalid_union': {
-      const branch = likeliest(issue.errors, path, context.value);
+      const branch = closestBranch(issue.errors, path, context.value);
       if (branch !== null) return branch.flatMap((inner) => problemsOf(inner, path, context));
       const options = 'options' in issue && Array.isArray(issue.options) ? issue.options.map(String) : [];
-      return [notPossible(path, found, options)];
+      return [disallowedValue(path, actual, options)];
     }
     case 'invalid_value':
-      return [notPossible(path, found, issue.values.map(String))];
+      return [disallowedValue(path, actual, issue.values.map(String))];
     case 'unrecognized_keys':
       return issue.keys.slice(0, problemsMax).map((name) => unknownField([...path, name], context.fields));
     case 'invalid_type':
-      if (found === undefined) return [{ path, reason: drillMessages.fieldRequired }];
+      if (actual === undefined) return [{ path, reason: drillMessages.fieldRequired }];
       return [
         {
           path,
           reason: drillMessages.wrongType({
-            expected: kindNames[issue.expected] ?? issue.expected,
-            actual: describe(found),
+            expected: typeNames[issue.expected] ?? issue.expected,
+            actual: describeValue(actual),
           }),
         },
       ];
@@ -56,19 +56,19 @@ function problemsOf(issue: Issue, base: Path, context: Context): readonly PathPr
         {
           path,
           reason: drillMessages.invalidName({
-            name: describe(path.at(-1)),
+            name: describeValue(path.at(-1)),
             reason: issue.issues[0]?.message ?? issue.message,
           }),
         },
       ];
     default:
       return [
-        { path, reason: drillMessages.invalidValue({ value: describe(found), reason: issue.message }) },
+        { path, reason: drillMessages.invalidValue({ value: describeValue(actual), reason: issue.message }) },
       ];
   }
 }
 
-export function unknownField(path: Path, fields: Fields): PathProblem {
+export function unknownField(path: Path, fields: FieldLookup): PathProblem {
   const name = String(path.at(-1));
   return {
     path,
@@ -77,17 +77,17 @@ export function unknownField(path: Path, fields: Fields): PathProblem {
   };
 }
 
-function notPossible(path: Path, found: unknown, choices: readonly string[]): PathProblem {
-  if (found === undefined) return { path, reason: drillMessages.fieldRequired, possible: choices };
+function disallowedValue(path: Path, actual: unknown, choices: readonly string[]): PathProblem {
+  if (actual === undefined) return { path, reason: drillMessages.fieldRequired, possible: choices };
   return {
     path,
-    reason: drillMessages.valueNotAllowed({ value: describe(found) }),
-    possible: nearestFirst(String(found), choices),
+    reason: drillMessages.valueNotAllowed({ value: describeValue(actual) }),
+    possible: nearestFirst(String(actual), choices),
   };
 }
 
 /** Selects the union branch with the lowest weighted issue count, as the one probably intended. */
-function likeliest(
+function closestBranch(
   branches: readonly (readonly Issue[])[],
   base: Path,
   value: unknown,
@@ -95,7 +95,7 @@ function likeliest(
   const weigh = (issue: Issue): number => {
     if (issue.code === 'unrecognized_keys') return 2 * issue.keys.length;
     if (issue.code === 'invalid_union' && issue.errors.length > 0)
-      return Math.min(...issue.errors.map((inner) => inner.reduce((sum, one) => sum + weigh(one), 0)));
+      return Math.min(...issue.errors.map((inner) => inner.reduce((sum, nested) => sum + weigh(nested), 0)));
     if (issue.code !== 'invalid_type') return 1;
     // A wrong type for the entire value weighs most, then a missing field.
     return issue.path.length === 0
@@ -104,14 +104,14 @@ function likeliest(
         ? 2
         : 1;
   };
-  const weighed = branches.map((issues) => ({
+  const weighted = branches.map((issues) => ({
     issues,
     weight: issues.reduce((sum, issue) => sum + weigh(issue), 0),
   }));
-  return weighed.sort((a, b) => a.weight - b.weight)[0]?.issues ?? null;
+  return weighted.sort((a, b) => a.weight - b.weight)[0]?.issues ?? null;
 }
 
-const kindNames: Readonly<Record<string, DisplayText>> = {
+const typeNames: Readonly<Record<string, DisplayText>> = {
   string: drillMessages.typeString,
   number: drillMessages.typeNumber,
   int: drillMessages.typeInteger,
@@ -122,21 +122,21 @@ const kindNames: Readonly<Record<string, DisplayText>> = {
   record: drillMessages.typeMapping,
 };
 
-function describe(value: unknown): DisplayText {
+function describeValue(value: unknown): DisplayText {
   if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value);
   if (Array.isArray(value)) return drillMessages.typeList;
   return typeof value === 'object' && value !== null ? drillMessages.typeMapping : String(value);
 }
 
 export function valueAt(value: unknown, path: Path): unknown {
-  let at = value;
+  let current = value;
   for (const part of path) {
-    if (typeof at !== 'object' || at === null || !Object.hasOwn(at, part)) return undefined;
-    at = (at as Readonly<Record<string | number, unknown>>)[part];
+    if (typeof current !== 'object' || current === null || !Object.hasOwn(current, part)) return undefined;
+    current = (current as Readonly<Record<string | number, unknown>>)[part];
   }
-  return at;
+  return current;
 }
 
-function key(path: Path): string {
+function pathKey(path: Path): string {
   return JSON.stringify(path.map(String));
 }

@@ -16,59 +16,59 @@ import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Path } from '../every-check.ts';
 
-interface Place {
+interface Position {
   readonly line: number;
   readonly column: number;
 }
 
-export interface Source {
+export interface YamlSource {
   readonly value: unknown;
   /** Position of the key or list item at the path, or of its closest existing ancestor. */
-  placeOf(path: Path): Place;
+  positionOf(path: Path): Position;
 }
 
 /** Prevents exponential alias expansion. */
 const aliasesMax = 100;
 /** Protects the recursive validators from stack overflow. Real drills need about 10 levels. */
-const levelsMax = 50;
+const depthMax = 50;
 /** The YAML library compares each key of a mapping with all earlier ones. */
 const keysMax = 2_000;
 const tooWide = drillMessages.tooManyKeys({ limit: keysMax });
-const tooDeep = drillMessages.nestedTooDeeply({ limit: levelsMax });
+const tooDeep = drillMessages.nestedTooDeeply({ limit: depthMax });
 
-export function readSource(
+export function parseYamlSource(
   text: string,
-): Result<Source, readonly (Place & { readonly reason: DisplayText })[]> {
+): Result<YamlSource, readonly (Position & { readonly reason: DisplayText })[]> {
   const lines = new LineCounter();
-  const excess = firstExcess(text, lines);
-  const placeAt = (offset: number): Place => {
+  const violation = findLimitViolation(text, lines);
+  const positionAt = (offset: number): Position => {
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  if (excess !== null) return fail([{ ...placeAt(excess.offset), reason: excess.reason }]);
+  if (violation !== null) return fail([{ ...positionAt(violation.offset), reason: violation.reason }]);
   const document = parseDocument(text, { prettyErrors: false });
-  const faults = [...document.errors, ...document.warnings];
-  if (faults.length > 0)
+  const errors = [...document.errors, ...document.warnings];
+  if (errors.length > 0)
     return fail(
-      faults.map(({ message, pos }) => ({
-        ...placeAt(pos[0]),
+      errors.map(({ message, pos }) => ({
+        ...positionAt(pos[0]),
         reason: drillMessages.invalidYaml({ reason: message }),
       })),
     );
-  const placeOf = (path: Path) => placeAt(offsetOf(document, path));
+  const positionOf = (path: Path) => positionAt(offsetOf(document, path));
   try {
     const value: unknown = document.toJS({ maxAliasCount: aliasesMax });
     // Aliases can add depth or form cycles, so check the expanded value too.
-    const endless = tooDeepWithin(value, []);
-    if (endless !== null) return fail([{ ...placeOf(endless), reason: tooDeep }]);
-    return ok({ value, placeOf });
+    const deepPath = findExcessiveDepth(value, []);
+    if (deepPath !== null) return fail([{ ...positionOf(deepPath), reason: tooDeep }]);
+    return ok({ value, positionOf });
   } catch (error) {
     return fail([{ line: 1, column: 1, reason: drillMessages.invalidYaml({ reason: String(error) }) }]);
   }
 }
 
 /** Checks the limits on the token stream, before the recursive construction of the document. */
-function firstExcess(
+function findLimitViolation(
   text: string,
   lines: LineCounter,
 ): { readonly offset: number; readonly reason: DisplayText } | null {
@@ -77,7 +77,7 @@ function firstExcess(
   for (const lexeme of new Lexer().lex(text)) {
     Array.from(parser.next(lexeme));
     const { stack, offset } = parser;
-    if (stack.length > levelsMax) return { offset, reason: tooDeep };
+    if (stack.length > depthMax) return { offset, reason: tooDeep };
     const top = stack.at(-1);
     const isMapping =
       top?.type === 'block-map' || (top?.type === 'flow-collection' && top.start.source === '{');
@@ -86,11 +86,11 @@ function firstExcess(
   return null;
 }
 
-function tooDeepWithin(value: unknown, path: Path): Path | null {
+function findExcessiveDepth(value: unknown, path: Path): Path | null {
   if (typeof value !== 'object' || value === null) return null;
-  if (path.length > levelsMax) return path;
+  if (path.length > depthMax) return path;
   for (const [name, item] of Object.entries(value)) {
-    const found = tooDeepWithin(item, [...path, Array.isArray(value) ? Number(name) : name]);
+    const found = findExcessiveDepth(item, [...path, Array.isArray(value) ? Number(name) : name]);
     if (found !== null) return found;
   }
   return null;

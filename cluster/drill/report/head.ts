@@ -3,51 +3,51 @@ import type { DrillReport } from '../../api/drill-report.ts';
 import type { LocalText } from '../../api/drills.ts';
 import { Html, html } from '../../base/html.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
-import { timesOf } from '../judge/times.ts';
+import { responseTimes } from '../judge/times.ts';
 import { localize } from '../localize.ts';
-import { dateText, spanText } from './spans.ts';
-import type { Words } from './words.ts';
+import { dateText, formatDuration } from './spans.ts';
+import type { ReportLabels } from './words.ts';
 
-export interface Telling {
+export interface RenderContext {
   readonly language: 'en' | 'zh';
-  readonly words: Words;
+  readonly labels: ReportLabels;
 }
 
 /** `ranking` is the comparison with earlier runs, if any. */
-export function reportHead(
+export function reportHeader(
   report: DrillReport,
-  { language, words, standing }: Telling & { readonly standing: DisplayText | null },
+  { language, labels, ranking }: RenderContext & { readonly ranking: DisplayText | null },
 ): Html {
   const { drill, result, problems, score } = report;
-  const say = (text: LocalText | DisplayText) => localize(text, language);
+  const translate = (text: LocalText | DisplayText) => localize(text, language);
   const isScored = result !== 'aborted';
-  return html`<div class="mast"><span><b>Muster</b> ${words.report}</span><span>${dateText(report.startedAtMs)}</span></div>
-<h1>${say(drill.title)}</h1>
-<p class="facts">${factsOf(report, words)}</p>
+  return html`<div class="mast"><span><b>Muster</b> ${labels.report}</span><span>${dateText(report.startedAtMs)}</span></div>
+<h1>${translate(drill.title)}</h1>
+<p class="facts">${runSubtitle(report, labels)}</p>
 <div class="result ${result}">${isScored ? html`<div class="total">${score.total}<small>/ 100</small></div>` : ''}
-<div><div class="state">${sign[result]}${words[result]}</div>
-<ul class="why">${[...problems.slice(0, 4), ...(standing === null ? [] : [standing])].map((line) => html`<li>${say(line)}</li>`)}</ul></div>
-${isScored ? partsBar(report, words) : ''}</div>
-<dl class="figures">${figures(report, words)}</dl>`;
+<div><div class="state">${resultIcons[result]}${labels[result]}</div>
+<ul class="why">${[...problems.slice(0, 4), ...(ranking === null ? [] : [ranking])].map((line) => html`<li>${translate(line)}</li>`)}</ul></div>
+${isScored ? partsBar(report, labels) : ''}</div>
+<dl class="figures">${renderFigures(report, labels)}</dl>`;
 }
 
-function partsBar({ score }: DrillReport, words: Words): Html {
+function partsBar({ score }: DrillReport, labels: ReportLabels): Html {
   const parts = score.parts.map(
     ({ part, points, of }) =>
-      html`<div><span><i style="width:${((100 * points) / of).toFixed(1)}%"></i></span><small>${words[part]} <b>${points}</b></small></div>`,
+      html`<div><span><i style="width:${((100 * points) / of).toFixed(1)}%"></i></span><small>${labels[part]} <b>${points}</b></small></div>`,
   );
   return html`<div class="bar">${parts}</div>`;
 }
 
-export function factsOf({ drill, operator, autopilot }: DrillReport, words: Words): string {
-  const by =
-    { person: words.manualRun, none: words.noOperator }[operator] ?? words.scriptedRun({ name: operator });
-  const facts = [drill.id, words.level({ level: drill.level }), words[drill.mode], by];
-  return [...facts, ...(autopilot ? [words.autopilot] : [])].join(' · ');
+export function runSubtitle({ drill, operator, autopilot }: DrillReport, labels: ReportLabels): string {
+  const operatorLabel =
+    { person: labels.manualRun, none: labels.noOperator }[operator] ?? labels.scriptedRun({ name: operator });
+  const parts = [drill.id, labels.level({ level: drill.level }), labels[drill.mode], operatorLabel];
+  return [...parts, ...(autopilot ? [labels.autopilot] : [])].join(' · ');
 }
 
 /** Icons keep the result recognizable in monochrome print. */
-const sign: Readonly<Record<DrillReport['result'], Html>> = {
+const resultIcons: Readonly<Record<DrillReport['result'], Html>> = {
   passed: new Html('<svg viewBox="0 0 20 20" aria-hidden="true"><path d="m3 10.5 4.5 4.5L17 5"/></svg>'),
   failed: new Html('<svg viewBox="0 0 20 20" aria-hidden="true"><path d="m4.5 4.5 11 11m0-11-11 11"/></svg>'),
   aborted: new Html('<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 10h12"/></svg>'),
@@ -60,57 +60,57 @@ export interface Figure {
   readonly isBad: boolean;
 }
 
-export function figuresOf(report: DrillReport, words: Words): readonly Figure[] {
+export function figuresOf(report: DrillReport, labels: ReportLabels): readonly Figure[] {
   const { result, moments, par, availability } = report;
-  const { recoverMs, detectMs, locateMs } = timesOf(moments);
-  const timed = (name: string, ms: number | null, parMs: number): Figure => ({
+  const { recoverMs, detectMs, locateMs } = responseTimes(moments);
+  const timeFigure = (name: string, ms: number | null, parMs: number): Figure => ({
     name,
-    value: ms === null ? (result === 'aborted' ? '–' : words.never) : spanText(ms),
-    beside: words.par({ duration: spanText(parMs) }),
+    value: ms === null ? (result === 'aborted' ? '–' : labels.never) : formatDuration(ms),
+    beside: labels.par({ duration: formatDuration(parMs) }),
     isBad: ms === null && result !== 'aborted',
   });
   return [
-    timed(words.recovered, recoverMs, par.recoverMs),
-    timed(words.detected, detectMs, par.detectMs),
-    timed(words.diagnosed, locateMs, par.locateMs),
+    timeFigure(labels.recovered, recoverMs, par.recoverMs),
+    timeFigure(labels.detected, detectMs, par.detectMs),
+    timeFigure(labels.diagnosed, locateMs, par.locateMs),
     {
-      name: words.availability,
-      value: percentText(availability.slots),
-      beside: words.availabilityDetail({
-        percent: percentText(availability.requests),
-        duration: spanText(availability.longestOutageMs),
+      name: labels.availability,
+      value: formatPercent(availability.slots),
+      beside: labels.availabilityDetail({
+        percent: formatPercent(availability.requests),
+        duration: formatDuration(availability.longestOutageMs),
       }),
       isBad: false,
     },
-    lossFigure(report, words),
+    lossFigure(report, labels),
   ];
 }
 
-function lossFigure({ loss }: DrillReport, words: Words): Figure {
-  const name = words.lostWrites;
-  if (loss === null) return { name, value: '?', beside: words.notVerified, isBad: true };
+function lossFigure({ loss }: DrillReport, labels: ReportLabels): Figure {
+  const name = labels.lostWrites;
+  if (loss === null) return { name, value: '?', beside: labels.notVerified, isBad: true };
   const { lost, excess, seconds } = loss;
-  const duration = spanText(seconds * 1_000);
+  const duration = formatDuration(seconds * 1_000);
   const detail =
     excess > 0
-      ? words.avoidableLossDetail({ duration, count: excess })
-      : words.acceptedLossDetail({ duration });
+      ? labels.avoidableLossDetail({ duration, count: excess })
+      : labels.acceptedLossDetail({ duration });
   return {
     name,
     value: String(lost),
-    beside: lost === 0 ? words.allWritesRetained : detail,
+    beside: lost === 0 ? labels.allWritesRetained : detail,
     isBad: excess > 0,
   };
 }
 
 /** Rounds down, so that 100 % means no failure at all. */
-function percentText(part: number): string {
-  return `${Math.floor(part * 1_000) / 10} %`;
+function formatPercent(fraction: number): string {
+  return `${Math.floor(fraction * 1_000) / 10} %`;
 }
 
-function figures(report: DrillReport, words: Words): readonly Html[] {
-  return figuresOf(report, words).map(
-    ({ name, value, beside, isBad }) =>
-      html`<div><dt>${name}</dt><dd class="${isBad ? 'bad' : ''}">${value}</dd><dd>${beside}</dd></div>`,
+function renderFigures(report: DrillReport, labels: ReportLabels): readonly Html[] {
+  return figuresOf(report, labels).map(
+    ({ name, value, beside: detail, isBad }) =>
+      html`<div><dt>${name}</dt><dd class="${isBad ? 'bad' : ''}">${value}</dd><dd>${detail}</dd></div>`,
   );
 }

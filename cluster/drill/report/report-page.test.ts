@@ -2,51 +2,51 @@ import { describe, expect, it } from 'vitest';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
 import { pastRunOf } from '../history/past-run.ts';
-import { judgeRun } from '../judge/judge-run.ts';
+import { evaluateRun } from '../judge/judge-run.ts';
 import { localize } from '../localize.ts';
-import { cleanVerdict, injectedAtMs, recordWith, startedWallMs, struck } from '../testing/sample.ts';
-import { reportPage } from './report-page.ts';
-import { reportText } from './report-text.ts';
+import { activeFault, cleanVerdict, injectedAtMs, recordWith, startedWallMs } from '../testing/sample.ts';
+import { renderHtmlReport } from './report-page.ts';
+import { renderMarkdownReport } from './report-text.ts';
 
-const attack = '</td><script>alert(1)</script><img src=x onerror=alert(1)>" onload="x';
+const markup = '</td><script>alert(1)</script><img src=x onerror=alert(1)>" onload="x';
 
 /** A report with every kind of failure, and HTML in every text field. */
-function worst(): DrillReport {
+function reportWithMarkup(): DrillReport {
   const lost = [
-    { path: attack, serial: attack, zxid: '8589934700', acknowledgedAtMs: startedWallMs + 19_000 },
+    { path: markup, serial: markup, zxid: '8589934700', acknowledgedAtMs: startedWallMs + 19_000 },
   ];
-  const report = judgeRun(
+  const report = evaluateRun(
     recordWith({
-      run: attack,
-      seed: attack,
+      run: markup,
+      seed: markup,
       actions: [
         {
           atMs: injectedAtMs + 5_000,
           command: 'x',
           input: {},
-          text: attack,
+          text: markup,
           outcome: 'refused',
-          problem: attack,
+          problem: markup,
           members: [],
           disturbed: [],
-          unsafe: [{ kind: 'forcedWithQuorum', weight: 10, why: attack }],
+          unsafe: [{ kind: 'forcedWithQuorum', weight: 10, why: markup }],
         },
       ],
-      injected: [{ atMs: injectedAtMs, what: attack, members: [1], decoy: false }],
-      autopilotTold: [attack],
+      injected: [{ atMs: injectedAtMs, what: markup, members: [1], decoy: false }],
+      autopilotLog: [markup],
       verdict: {
         ...cleanVerdict,
         lost,
         lostCount: 1,
-        broken: [attack],
-        linearizability: { verdict: 'illegal', summary: attack, counterExample: `<svg>${attack}</svg>` },
+        broken: [markup],
+        linearizability: { verdict: 'illegal', summary: markup, counterExample: `<svg>${markup}</svg>` },
       },
     }),
   );
-  const text = { en: attack, zh: attack };
+  const text = { en: markup, zh: markup };
   return {
     ...report,
-    drill: { ...report.drill, title: text, symptoms: text, accepted: [text], grounding: [attack] },
+    drill: { ...report.drill, title: text, symptoms: text, accepted: [text], grounding: [markup] },
   };
 }
 
@@ -54,7 +54,7 @@ describe('the HTML report', () => {
   it.each(['en', 'zh'] as const)(
     'escapes all text and contains no scripts or external resources (%s)',
     (language) => {
-      const page = reportPage(worst(), [], language);
+      const page = renderHtmlReport(reportWithMarkup(), [], language);
       expect(page).not.toMatch(/<script|<img src=x|" onload|https?:|url\(|@import|<link/);
       expect(page).toContain("default-src 'none'");
       expect(page).toContain('src="data:image/svg+xml,%3Csvg%3E');
@@ -62,26 +62,26 @@ describe('the HTML report', () => {
   );
 
   it('shows the command that repeats the run', () => {
-    const twin = judgeRun(recordWith({ operator: 'reference', autopilot: true, seed: '7' }));
-    expect(reportPage(twin, [], 'en')).toContain(
+    const withAutopilot = evaluateRun(recordWith({ operator: 'reference', autopilot: true, seed: '7' }));
+    expect(renderHtmlReport(withAutopilot, [], 'en')).toContain(
       'muster drill run T01 --operator reference --autopilot --seed 7',
     );
   });
 
   it('shows the events and the comparison with earlier runs', () => {
-    const report = judgeRun(recordWith());
+    const report = evaluateRun(recordWith());
     const before = { ...pastRunOf(report), run: 'r0', startedAtMs: startedWallMs - 1, total: 60 };
-    const page = reportPage(report, [before], 'en');
+    const page = renderHtmlReport(report, [before], 'en');
     expect(page).toContain('Best of 2 runs, 37 above the previous best.');
     expect(page).toContain('Incident declared.');
     expect(page).toContain('Process terminated: member 1.');
-    expect(reportPage(report, [], 'zh')).toContain('宣布故障。');
+    expect(renderHtmlReport(report, [], 'zh')).toContain('宣布故障。');
   });
 
   it('renders a run that ended before the injection', () => {
     const ending = { kind: 'aborted', why: 'No steady state.' } as const;
-    const page = reportPage(
-      judgeRun(recordWith({ injectedAtMs: null, recoveredAtMs: null, ending })),
+    const page = renderHtmlReport(
+      evaluateRun(recordWith({ injectedAtMs: null, recoveredAtMs: null, ending })),
       [],
       'en',
     );
@@ -90,25 +90,27 @@ describe('the HTML report', () => {
   });
 
   it('lists the removed faults of an aborted run', () => {
-    const faults = [struck({ kind: 'pause' }, [2])];
+    const faults = [activeFault({ kind: 'pause' }, [2])];
     const ending = { kind: 'aborted', why: 'Stopped by the operator.' } as const;
     const line = `member 2: ${localize(faultCatalogue.pause.what, 'en')}`;
-    const off = judgeRun(recordWith({ ending, recoveredAtMs: null, verdict: null, faults }));
-    expect(reportPage(off, [], 'en')).toContain(line);
-    expect(reportText(off, [], 'en')).toContain(line);
-    expect(reportText(off, [], 'en')).toContain('**Aborted**');
-    expect(reportPage(off, [], 'en') + reportText(off, [], 'en')).not.toMatch(/\/ 100|did not recover/);
+    const aborted = evaluateRun(recordWith({ ending, recoveredAtMs: null, verdict: null, faults }));
+    expect(renderHtmlReport(aborted, [], 'en')).toContain(line);
+    expect(renderMarkdownReport(aborted, [], 'en')).toContain(line);
+    expect(renderMarkdownReport(aborted, [], 'en')).toContain('**Aborted**');
+    expect(renderHtmlReport(aborted, [], 'en') + renderMarkdownReport(aborted, [], 'en')).not.toMatch(
+      /\/ 100|did not recover/,
+    );
     const chineseLine = `成员 2：${localize(faultCatalogue.pause.what, 'zh')}`;
-    expect(reportPage(off, [], 'zh')).toContain(chineseLine);
-    expect(reportText(off, [], 'zh')).toContain(chineseLine);
-    expect(reportPage(judgeRun(recordWith({ faults })), [], 'en')).not.toContain(line);
+    expect(renderHtmlReport(aborted, [], 'zh')).toContain(chineseLine);
+    expect(renderMarkdownReport(aborted, [], 'zh')).toContain(chineseLine);
+    expect(renderHtmlReport(evaluateRun(recordWith({ faults })), [], 'en')).not.toContain(line);
   });
 });
 
 describe('the Markdown report', () => {
   it('escapes markup and shows the result', () => {
-    const text = reportText(worst(), [], 'en');
+    const text = renderMarkdownReport(reportWithMarkup(), [], 'en');
     expect(text).not.toMatch(/(^|[^\\])<(script|img)/);
-    expect(reportText(judgeRun(recordWith()), [], 'en')).toContain('**Passed, 97 / 100**');
+    expect(renderMarkdownReport(evaluateRun(recordWith()), [], 'en')).toContain('**Passed, 97 / 100**');
   });
 });

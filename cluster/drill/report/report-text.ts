@@ -2,104 +2,112 @@
 import type { DrillReport, PastRun } from '../../api/drill-report.ts';
 import { type LocalText, textIn } from '../../api/drills.ts';
 import { joinText } from '../../base/i18n/message.ts';
-import { pastRunOf, standingOf } from '../history/past-run.ts';
+import { pastRunOf, rankRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
-import { factsOf, figuresOf } from './head.ts';
-import { dateText, momentText, spanText } from './spans.ts';
-import { diagnosisText, storyOf } from './story.ts';
+import { figuresOf, runSubtitle } from './head.ts';
+import { dateText, formatDuration, formatOffset } from './spans.ts';
+import { describeDiagnosis, reportEvents } from './story.ts';
 import { undoneLines } from './undone.ts';
-import { reportWords, type Words } from './words.ts';
+import { type ReportLabels, reportWords } from './words.ts';
 
 const lostShownMax = 20;
 
-export function reportText(report: DrillReport, earlier: readonly PastRun[], language: 'en' | 'zh'): string {
-  const words = reportWords[language];
-  const say = (text: LocalText) => plain(textIn(text, language));
+export function renderMarkdownReport(
+  report: DrillReport,
+  earlier: readonly PastRun[],
+  language: 'en' | 'zh',
+): string {
+  const labels = reportWords[language];
+  const translate = (text: LocalText) => escapeMarkdown(textIn(text, language));
   const { drill, result, score, problems, verdict, injectedAtMs } = report;
   const isScored = result !== 'aborted';
-  const { last, best } = standingOf(pastRunOf(report), isScored ? earlier : []);
-  const compared = [
-    ...(last === null ? [] : [`${words.lastRun}: ${last.total}`]),
-    ...(best === null ? [] : [`${words.bestRun}: ${best.total}`]),
+  const { last, best } = rankRun(pastRunOf(report), isScored ? earlier : []);
+  const earlierScores = [
+    ...(last === null ? [] : [`${labels.lastRun}: ${last.total}`]),
+    ...(best === null ? [] : [`${labels.bestRun}: ${best.total}`]),
   ];
-  const undone = undoneLines(report);
-  const answer = localize(diagnosisText(report.answer), language);
+  const removedFaults = undoneLines(report);
+  const answer = localize(describeDiagnosis(report.answer), language);
   const blocks = [
-    `# ${plain(drill.id)} ${say(drill.title)}`,
-    `**${words[result]}${isScored ? `, ${score.total} / 100` : ''}**${compared.length === 0 ? '' : ` (${compared.join(', ')})`}  \n${plain(factsOf(report, words))} · ${dateText(report.startedAtMs)}`,
-    listOf(problems.map(say)),
-    tableOf([
+    `# ${escapeMarkdown(drill.id)} ${translate(drill.title)}`,
+    `**${labels[result]}${isScored ? `, ${score.total} / 100` : ''}**${earlierScores.length === 0 ? '' : ` (${earlierScores.join(', ')})`}  \n${escapeMarkdown(runSubtitle(report, labels))} · ${dateText(report.startedAtMs)}`,
+    markdownList(problems.map(translate)),
+    markdownTable([
       ['', '', ''],
-      ...figuresOf(report, words).map(({ name, value, beside }) => [name, `**${value}**`, beside]),
+      ...figuresOf(report, labels).map(({ name, value, beside: detail }) => [name, `**${value}**`, detail]),
     ]),
-    ...(undone.length === 0 ? [] : [`## ${words.undone}`, listOf(undone.map(say))]),
-    `## ${words.timeline}`,
-    listOf(storyOf(report).map(({ atMs, text }) => `\`${momentText(atMs)}\` ${say(text)}`)),
-    ...(isScored ? [`## ${words.score}`, scoreTable(report, { words, say })] : []),
+    ...(removedFaults.length === 0
+      ? []
+      : [`## ${labels.undone}`, markdownList(removedFaults.map(translate))]),
+    `## ${labels.timeline}`,
+    markdownList(
+      reportEvents(report).map(({ atMs, text }) => `\`${formatOffset(atMs)}\` ${translate(text)}`),
+    ),
+    ...(isScored ? [`## ${labels.score}`, scoreTable(report, { labels, say: translate })] : []),
     ...(verdict === null || verdict.lost.length === 0
       ? []
       : [
-          `## ${words.lostWrites}: ${verdict.lostCount}`,
-          listOf(
+          `## ${labels.lostWrites}: ${verdict.lostCount}`,
+          markdownList(
             verdict.lost
               .slice(0, lostShownMax)
               .map(
                 ({ path, serial, acknowledgedAtMs }) =>
-                  `\`${momentText(acknowledgedAtMs - (injectedAtMs ?? acknowledgedAtMs))}\` ${plain(path)} = ${plain(serial)}`,
+                  `\`${formatOffset(acknowledgedAtMs - (injectedAtMs ?? acknowledgedAtMs))}\` ${escapeMarkdown(path)} = ${escapeMarkdown(serial)}`,
               ),
           ),
-          verdict.lostCount > lostShownMax ? words.more({ count: verdict.lostCount - lostShownMax }) : '',
+          verdict.lostCount > lostShownMax ? labels.more({ count: verdict.lostCount - lostShownMax }) : '',
         ]),
     verdict === null || verdict.unread.length === 0
       ? ''
-      : plain(words.unreadable({ members: joinText(verdict.unread, '; ') })),
-    `## ${words.incident}`,
-    `${words.rootCause}: ${plain(answer)}`,
-    listOf(drill.accepted.map(say)),
-    `${words.par({ duration: spanText(report.par.recoverMs) })} · ${words.seed} \`${plain(report.seed)}\` · ${words.run} \`${plain(report.run)}\``,
+      : escapeMarkdown(labels.unreadable({ members: joinText(verdict.unread, '; ') })),
+    `## ${labels.incident}`,
+    `${labels.rootCause}: ${escapeMarkdown(answer)}`,
+    markdownList(drill.accepted.map(translate)),
+    `${labels.par({ duration: formatDuration(report.par.recoverMs) })} · ${labels.seed} \`${escapeMarkdown(report.seed)}\` · ${labels.run} \`${escapeMarkdown(report.run)}\``,
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
 
 function scoreTable(
   { score, actions }: DrillReport,
-  { words, say }: { readonly words: Words; readonly say: (text: LocalText) => string },
+  { labels, say: translate }: { readonly labels: ReportLabels; readonly say: (text: LocalText) => string },
 ): string {
-  return tableOf([
-    ['', words.score, ''],
+  return markdownTable([
+    ['', labels.score, ''],
     ...score.parts.flatMap(({ part, reasons }) =>
-      reasons.map(({ points, of, why }, at) => [
-        at === 0 ? `**${words[part]}**` : '',
+      reasons.map(({ points, of, why }, index) => [
+        index === 0 ? `**${labels[part]}**` : '',
         `${points} / ${of}`,
-        say(why),
+        translate(why),
       ]),
     ),
-    ...(score.cappedBy === null ? [] : [['', '≤ 40', say(score.cappedBy)]]),
+    ...(score.cappedBy === null ? [] : [['', '≤ 40', translate(score.cappedBy)]]),
     ...actions.flatMap(({ text, unsafe }) =>
       unsafe.map(({ weight, why }) => [
-        `**${words.unsafeActions}**`,
+        `**${labels.unsafeActions}**`,
         `−${weight}`,
-        `${say(text)}: ${say(why)}`,
+        `${translate(text)}: ${translate(why)}`,
       ]),
     ),
   ]);
 }
 
 /** Escapes table, link, HTML and emphasis syntax. */
-function plain(text: string): string {
+function escapeMarkdown(text: string): string {
   // Inside code spans, only the table separator needs escaping.
   return text
     .replaceAll(/\s+/g, ' ')
     .split(/(`[^`]+`)/)
-    .map((part, at) => part.replaceAll(at % 2 === 1 ? /\|/g : /[\\`*_[\]<>|]/g, '\\$&'))
+    .map((part, index) => part.replaceAll(index % 2 === 1 ? /\|/g : /[\\`*_[\]<>|]/g, '\\$&'))
     .join('');
 }
 
-function listOf(lines: readonly string[]): string {
+function markdownList(lines: readonly string[]): string {
   return lines.map((line) => `* ${line}`).join('\n');
 }
 
-function tableOf([head = [], ...rows]: readonly (readonly string[])[]): string {
+function markdownTable([head = [], ...rows]: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n');
 }

@@ -1,7 +1,7 @@
 /** Time formats for reports. */
 
 /** `840 ms`, `3.2 s`, `5 s`, `2 min`, `2 min 05 s`. */
-export function spanText(ms: number): string {
+export function formatDuration(ms: number): string {
   if (ms < 1_000) return `${Math.round(ms)} ms`;
   if (ms < 9_950 && ms % 1_000 !== 0) return `${(ms / 1_000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1_000);
@@ -11,7 +11,7 @@ export function spanText(ms: number): string {
 }
 
 /** An offset from the injection: `+3.2 s`, `−0.5 s`. */
-export function momentText(ms: number): string {
+export function formatOffset(ms: number): string {
   const sign = ms < 0 ? '−' : '+';
   const seconds = Math.abs(ms) / 1_000;
   if (seconds < 99.95) return `${sign}${seconds.toFixed(1)} s`;
@@ -19,7 +19,7 @@ export function momentText(ms: number): string {
 }
 
 /** An axis label: `0`, `15 s`, `2:30`. */
-export function clockText(ms: number): string {
+export function formatAxisTime(ms: number): string {
   const seconds = Math.round(ms / 1_000);
   if (seconds < 60) return seconds === 0 ? '0' : `${seconds} s`;
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
@@ -27,7 +27,7 @@ export function clockText(ms: number): string {
 
 /** `2026-12-17 14:39 UTC`. */
 export function dateText(wallMs: number): string {
-  const form = new Intl.DateTimeFormat('en-CA', {
+  const format = new Intl.DateTimeFormat('en-CA', {
     timeZone: 'UTC',
     year: 'numeric',
     month: '2-digit',
@@ -36,7 +36,7 @@ export function dateText(wallMs: number): string {
     minute: '2-digit',
     hourCycle: 'h23',
   });
-  const parts = new Map(form.formatToParts(wallMs).map(({ type, value }) => [type, value]));
-  const of = (type: Intl.DateTimeFormatPartTypes) => parts.get(type) ?? '';
-  return `${of('year')}-${of('month')}-${of('day')} ${of('hour')}:${of('minute')} UTC`;
+  const parts = new Map(format.formatToParts(wallMs).map(({ type, value }) => [type, value]));
+  const field = (type: Intl.DateTimeFormatPartTypes) => parts.get(type) ?? '';
+  return `${field('year')}-${field('month')}-${field('day')} ${field('hour')}:${field('minute')} UTC`;
 }

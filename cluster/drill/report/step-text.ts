@@ -5,12 +5,12 @@ import { faultCatalogue } from '../../fault/catalogue.ts';
 import type { MethodStep } from '../drill-steps.ts';
 import { composeBilingual } from '../localize.ts';
 
-export function stepText(step: MethodStep): LocalText {
-  const usual =
+export function describeMethodStep(step: MethodStep): LocalText {
+  const fallback =
     'fault' in step ? faultCatalogue[step.fault.kind].what : `${step.command} ${JSON.stringify(step.with)}`;
-  const what = step.name ?? usual;
+  const label = step.name ?? fallback;
   const target = 'fault' in step && step.name === undefined ? ` (${step.target})` : '';
   return composeBilingual((translate) =>
-    reportMessages.methodStep({ delay: step.after, step: translate(what) + target }),
+    reportMessages.methodStep({ delay: step.after, step: translate(label) + target }),
   );
 }

@@ -11,56 +11,73 @@ import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { composeBilingual } from '../localize.ts';
 
 /** `well` marks restored service or full recovery. */
-export type StoryKind = 'fault' | 'decoy' | 'symptom' | 'alarm' | 'operator' | 'unsafe' | 'ensemble' | 'well';
+export type ReportEventKind =
+  | 'fault'
+  | 'decoy'
+  | 'symptom'
+  | 'alarm'
+  | 'operator'
+  | 'unsafe'
+  | 'ensemble'
+  | 'well';
 
-export interface StoryEntry {
+export interface ReportEvent {
   /** Since the injection. */
   readonly atMs: number;
-  readonly kind: StoryKind;
+  readonly kind: ReportEventKind;
   readonly text: LocalText;
 }
 
 /** Later events are available only in the JSON report. */
 const entriesMax = 200;
 
-export function storyOf(report: DrillReport): readonly StoryEntry[] {
-  const entries = [...injected(report), ...ensemble(report), ...moments(report), ...operator(report)];
+export function reportEvents(report: DrillReport): readonly ReportEvent[] {
+  const entries = [
+    ...injectionEvents(report),
+    ...ensembleEvents(report),
+    ...milestoneEvents(report),
+    ...operatorEvents(report),
+  ];
   // The sort is stable, so causes stay ahead of simultaneous effects.
   return entries.sort((a, b) => a.atMs - b.atMs).slice(0, entriesMax);
 }
 
-function injected({ injected: steps }: DrillReport): readonly StoryEntry[] {
+function injectionEvents({ injected: steps }: DrillReport): readonly ReportEvent[] {
   return steps.map(({ atMs, what, decoy }) => ({ atMs, kind: decoy ? 'decoy' : 'fault', text: what }));
 }
 
-function moments({ moments: at, declaredAtMs }: DrillReport): readonly StoryEntry[] {
-  const told = (atMs: number | null, kind: StoryKind, message: DisplayText) =>
+function milestoneEvents({ moments: times, declaredAtMs }: DrillReport): readonly ReportEvent[] {
+  const eventAt = (atMs: number | null, kind: ReportEventKind, message: DisplayText) =>
     atMs === null ? [] : [{ atMs, kind, text: bilingual(message) }];
-  const byHand = at.declaredMs !== null && declaredAtMs.includes(at.declaredMs);
-  const early = declaredAtMs.filter((atMs) => atMs < 0);
+  const isExplicit = times.declaredMs !== null && declaredAtMs.includes(times.declaredMs);
+  const falseAlarms = declaredAtMs.filter((atMs) => atMs < 0);
   return [
-    ...early.flatMap((atMs) => told(atMs, 'operator', reportMessages.falseAlarm)),
-    ...told(at.breachedMs, 'symptom', reportMessages.serviceDegraded),
-    ...told(at.alarmedMs, 'alarm', reportMessages.alertRaised),
-    ...told(
-      at.declaredMs,
+    ...falseAlarms.flatMap((atMs) => eventAt(atMs, 'operator', reportMessages.falseAlarm)),
+    ...eventAt(times.breachedMs, 'symptom', reportMessages.serviceDegraded),
+    ...eventAt(times.alarmedMs, 'alarm', reportMessages.alertRaised),
+    ...eventAt(
+      times.declaredMs,
       'operator',
-      byHand ? reportMessages.incidentDeclared : reportMessages.incidentDetected,
+      isExplicit ? reportMessages.incidentDeclared : reportMessages.incidentDetected,
     ),
-    ...told(at.mitigatedMs, 'well', reportMessages.serviceRestored),
-    ...told(at.recoveredMs, 'well', reportMessages.ensembleRecovered),
+    ...eventAt(times.mitigatedMs, 'well', reportMessages.serviceRestored),
+    ...eventAt(times.recoveredMs, 'well', reportMessages.ensembleRecovered),
   ];
 }
 
-function operator({ diagnoses, actions }: DrillReport): readonly StoryEntry[] {
+function operatorEvents({ diagnoses, actions }: DrillReport): readonly ReportEvent[] {
   return [
-    ...diagnoses.map(({ atMs, diagnosis, right, partly }): StoryEntry => {
+    ...diagnoses.map(({ atMs, diagnosis, right, partly }): ReportEvent => {
       const message =
         reportMessages[right ? 'correctDiagnosis' : partly ? 'partialDiagnosis' : 'wrongDiagnosis'];
-      return { atMs, kind: 'operator', text: bilingual(message({ diagnosis: diagnosisText(diagnosis) })) };
+      return {
+        atMs,
+        kind: 'operator',
+        text: bilingual(message({ diagnosis: describeDiagnosis(diagnosis) })),
+      };
     }),
     ...actions.map(
-      ({ atMs, text, outcome, unsafe }): StoryEntry => ({
+      ({ atMs, text, outcome, unsafe }): ReportEvent => ({
         atMs,
         kind: unsafe.length > 0 ? 'unsafe' : 'operator',
         text: composeBilingual((translate) => {
@@ -72,7 +89,7 @@ function operator({ diagnoses, actions }: DrillReport): readonly StoryEntry[] {
   ];
 }
 
-export function diagnosisText({ members, cause: kind }: Diagnosis): DisplayText {
+export function describeDiagnosis({ members, cause: kind }: Diagnosis): DisplayText {
   const cause = causesMessages[kind];
   if (members.length === 0) return reportMessages.causeWithoutMembers({ cause });
   return reportMessages.causeWithMembers({ cause, members: members.join(', '), count: members.length });
@@ -92,7 +109,7 @@ const messageByEvent: Readonly<Partial<Record<TimelineEvent['kind'], typeof repo
     changeFailed: reportMessages.changeFailed,
   };
 
-function ensemble({ timeline, injectedAtMs }: DrillReport): readonly StoryEntry[] {
+function ensembleEvents({ timeline, injectedAtMs }: DrillReport): readonly ReportEvent[] {
   if (injectedAtMs === null) return [];
   return timeline.flatMap(({ kind, member, atMs }) => {
     const text = messageByEvent[kind]?.({ member: member ?? 0 });

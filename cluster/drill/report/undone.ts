@@ -1,9 +1,9 @@
 /** Lists the faults that were removed with the ensemble of an aborted run. */
 import type { DrillReport } from '../../api/drill-report.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
 import type { LocalText } from '../../api/drills.ts';
 import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
-import { composeBilingual } from '../localize.ts';
 
 export function undoneLines({ result, faults }: DrillReport): readonly LocalText[] {
   if (result !== 'aborted') return [];
@@ -11,9 +11,6 @@ export function undoneLines({ result, faults }: DrillReport): readonly LocalText
     .filter(({ state }) => state !== 'healed')
     .map(({ members, request }) => {
       const fault = faultCatalogue[request.fault.kind].what;
-      const targets = { members: members.join(', '), count: members.length };
-      return composeBilingual((translate) =>
-        reportMessages.faultOnMembers({ ...targets, fault: translate(fault) }),
-      );
+            return bilingual(reportMessages.faultOnMembers({ members: members.join(', '), count: members.length, fault }));
     });
 }

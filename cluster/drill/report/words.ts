@@ -4,9 +4,11 @@ import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { localize } from '../localize.ts';
 
 type Rendered<Entry> = Entry extends (params: infer Params) => unknown ? (params: Params) => string : string;
-export type Words = { readonly [Key in keyof typeof reportMessages]: Rendered<(typeof reportMessages)[Key]> };
+export type ReportLabels = {
+  readonly [Key in keyof typeof reportMessages]: Rendered<(typeof reportMessages)[Key]>;
+};
 
-function labelsIn(language: 'en' | 'zh'): Words {
+function labelsIn(language: 'en' | 'zh'): ReportLabels {
   const entries = Object.entries(reportMessages).map(([key, entry]) => [
     key,
     typeof entry === 'function'

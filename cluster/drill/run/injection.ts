@@ -4,40 +4,40 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import type { Result } from '../../base/result.ts';
 import { apiErrorText } from '../localize.ts';
-import { type Names, resolve, resolveText } from '../names.ts';
+import { resolveText, resolveVariables, type Variables } from '../names.ts';
 import type { Observation } from '../observation.ts';
 import type { RunEffect } from './messages.ts';
 import type { PlannedStep, RunPlan } from './plan.ts';
 
-export interface DoneStep {
+export interface CompletedStep {
   readonly planned: PlannedStep;
   /** On the run clock. */
   readonly atMs: number;
   /** The command's result, such as a fault record. */
-  readonly answer: unknown;
+  readonly result: unknown;
 }
 
 type Part = 'method' | 'decoys';
 
 export class Injection {
-  readonly done: DoneStep[] = [];
-  readonly #lines: Readonly<Record<Part, Line>>;
-  #begunAtMs: number | null = null;
+  readonly completed: CompletedStep[] = [];
+  readonly #queues: Readonly<Record<Part, StepQueue>>;
+  #startedAtMs: number | null = null;
   #injectedAtMs: number | null = null;
-  #overAtMs: number | null = null;
+  #completedAtMs: number | null = null;
   #surveying = false;
 
   constructor({ method, decoys }: Pick<RunPlan, 'method' | 'decoys'>) {
-    this.#lines = { method: new Line(method), decoys: new Line(decoys) };
+    this.#queues = { method: new StepQueue(method), decoys: new StepQueue(decoys) };
   }
 
-  begin(nowMs: number): void {
-    this.#begunAtMs = nowMs;
+  start(nowMs: number): void {
+    this.#startedAtMs = nowMs;
   }
 
   /** The time from which step delays are measured. */
-  get begunAtMs(): number | null {
-    return this.#begunAtMs;
+  get startedAtMs(): number | null {
+    return this.#startedAtMs;
   }
 
   /** When the first method step was sent. */
@@ -46,44 +46,44 @@ export class Injection {
   }
 
   /** When all method steps and the survey of recoverable data had completed. */
-  get overAtMs(): number | null {
-    return this.#overAtMs;
+  get completedAtMs(): number | null {
+    return this.#completedAtMs;
   }
 
-  step(seen: Observation, names: Names): readonly RunEffect[] {
-    const { nowMs } = seen;
-    const begunAtMs = this.#begunAtMs ?? nowMs;
+  step(observation: Observation, variables: Variables): readonly RunEffect[] {
+    const { nowMs } = observation;
+    const startedAtMs = this.#startedAtMs ?? nowMs;
     const effects: RunEffect[] = [];
-    const decoy = this.#lines.decoys.take(nowMs, begunAtMs);
-    if (decoy !== null) effects.push(commandOf(decoy, names, seen));
-    const next = this.#lines.method.take(nowMs, begunAtMs);
+    const decoy = this.#queues.decoys.takeDue(nowMs, startedAtMs);
+    if (decoy !== null) effects.push(commandOf(decoy, variables, observation));
+    const next = this.#queues.method.takeDue(nowMs, startedAtMs);
     if (next !== null) {
       if (this.#injectedAtMs === null) effects.push({ kind: 'injectionStarted' });
       this.#injectedAtMs ??= nowMs;
-      effects.push(commandOf(next, names, seen));
+      effects.push(commandOf(next, variables, observation));
     }
-    if (this.#lines.method.isOver && !this.#surveying) {
+    if (this.#queues.method.isFinished && !this.#surveying) {
       this.#surveying = true;
       effects.push({ kind: 'injectionCompleted' });
     }
     return effects;
   }
 
-  surveyed(nowMs: number): void {
-    this.#overAtMs ??= nowMs;
+  markSurveyed(nowMs: number): void {
+    this.#completedAtMs ??= nowMs;
   }
 
   /** Returns an error if a method step was rejected. A decoy may fail, since it can race with other actions. */
-  answered(part: Part, outcome: Result<unknown, ApiError>): DisplayText | null {
-    const step = this.#lines[part].answered();
-    if (step !== null && outcome.ok) this.done.push({ ...step, answer: outcome.value });
+  handleResponse(part: Part, outcome: Result<unknown, ApiError>): DisplayText | null {
+    const step = this.#queues[part].complete();
+    if (step !== null && outcome.ok) this.completed.push({ ...step, result: outcome.value });
     if (outcome.ok || part === 'decoys') return null;
     return drillMessages.injectionFailed({ reason: apiErrorText(outcome.error) });
   }
 }
 
 /** Releases each step when it is due and the previous step has completed. */
-class Line {
+class StepQueue {
   readonly #steps: readonly PlannedStep[];
   #next = 0;
   #sentAtMs: number | null = null;
@@ -92,14 +92,14 @@ class Line {
     this.#steps = steps;
   }
 
-  take(nowMs: number, begunAtMs: number): PlannedStep | null {
+  takeDue(nowMs: number, startedAtMs: number): PlannedStep | null {
     const step = this.#steps[this.#next];
-    if (this.#sentAtMs !== null || step === undefined || step.atMs > nowMs - begunAtMs) return null;
+    if (this.#sentAtMs !== null || step === undefined || step.atMs > nowMs - startedAtMs) return null;
     this.#sentAtMs = nowMs;
     return step;
   }
 
-  answered(): Omit<DoneStep, 'answer'> | null {
+  complete(): Omit<CompletedStep, 'result'> | null {
     const planned = this.#steps[this.#next];
     if (planned === undefined || this.#sentAtMs === null) return null;
     const step = { planned, atMs: this.#sentAtMs };
@@ -108,20 +108,26 @@ class Line {
     return step;
   }
 
-  get isOver(): boolean {
+  get isFinished(): boolean {
     return this.#next === this.#steps.length;
   }
 }
 
-function commandOf({ step, decoy, command, input }: PlannedStep, names: Names, seen: Observation): RunEffect {
+function commandOf(
+  { step, decoy, command, input }: PlannedStep,
+  variables: Variables,
+  observation: Observation,
+): RunEffect {
   const sender = decoy ? 'decoys' : 'method';
-  const resolved = resolve(input, names, seen);
+  const resolved = resolveVariables(input, variables, observation);
   if ('command' in step) return { kind: 'command', sender, command, input: resolved };
   // Fault targets must stay strings even if a variable resolves to a single id.
-  const target = resolveText(step.target, names, seen);
+  const target = resolveText(step.target, variables, observation);
   const { fault } = step;
   const peers =
-    'peers' in fault && fault.peers !== null ? { peers: resolveText(fault.peers, names, seen) } : {};
+    'peers' in fault && fault.peers !== null
+      ? { peers: resolveText(fault.peers, variables, observation) }
+      : {};
   return {
     kind: 'command',
     sender,

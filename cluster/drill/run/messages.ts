@@ -2,7 +2,7 @@
 import type { Diagnosis, LocalText } from '../../api/drills.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type { Result } from '../../base/result.ts';
-import type { Ending } from '../judge/run-record.ts';
+import type { RunEnding } from '../judge/run-record.ts';
 import type { Observation } from '../observation.ts';
 
 /** Each sender has at most one command in flight. */
@@ -32,4 +32,4 @@ export type RunEffect =
   | { readonly kind: 'command'; readonly sender: Sender; readonly command: string; readonly input: unknown }
   /** The host must determine the recoverable data before a scripted operator acts. */
   | { readonly kind: 'injectionCompleted' }
-  | { readonly kind: 'debrief'; readonly ending: Ending };
+  | { readonly kind: 'debrief'; readonly ending: RunEnding };

@@ -13,15 +13,15 @@ export function deviations({ operators }: Drill, report: DrillReport): readonly 
   if (!operator.startsWith('wrong'))
     return result === 'passed' ? [] : problems.map((problem) => textIn(problem, 'en'));
   const [, name] = operator.split(':');
-  const way = operators.wrong.find((one) => name === undefined || one.name === name);
-  const missing = (way?.finds ?? []).filter((finding) => !isFound(finding, report));
+  const script = operators.wrong.find((candidate) => name === undefined || candidate.name === name);
+  const missing = (script?.finds ?? []).filter((finding) => !hasFinding(finding, report));
   return [
     ...(result === 'passed' ? ['The run passed, but this script must fail.'] : []),
     ...missing.map((finding) => `The report lacks the expected finding ${finding}.`),
   ];
 }
 
-function isFound(finding: Finding, { actions, loss, moments }: DrillReport): boolean {
+function hasFinding(finding: Finding, { actions, loss, moments }: DrillReport): boolean {
   if (finding === 'excessLoss') return loss !== null && loss.excess > 0;
   if (finding === 'notRecovered') return moments.recoveredMs === null;
   return actions.some(({ unsafe }) => unsafe.some(({ kind }) => kind === finding));

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../../base/testing/in-english.ts';
 import { drillFile } from '../drill-file.ts';
-import { smallest } from '../testing/sample.ts';
+import { minimalDrillFile } from '../testing/sample.ts';
 import { planRun } from './plan.ts';
 
 describe('a run plan', () => {
   const drill = drillFile.parse({
-    ...smallest,
+    ...minimalDrillFile,
     jitter: '5s',
     decoys: [{ command: 'member.restart', chance: 0.5 }],
   });
@@ -26,17 +26,17 @@ describe('a run plan', () => {
 
   it('waits for the autopilot to escalate before the operator steps', () => {
     const steps = [{ command: 'member.start', with: { member: '$leader' } }];
-    const twinOf = (autopilot: object) => {
-      const twin = drillFile.parse({
-        ...smallest,
+    const autopilotScript = (autopilot: object) => {
+      const variant = drillFile.parse({
+        ...minimalDrillFile,
         autopilot: { policies: ['restartCrashed'], ...autopilot },
       });
       const request = { run: 'T01-1', seed: '1', operator: 'reference', holdMs: null } as const;
-      const plan = planRun({ ...request, drill: twin, autopilot: true });
+      const plan = planRun({ ...request, drill: variant, autopilot: true });
       return plan.ok ? plan.value.script : null;
     };
-    expect(twinOf({ outcome: 'solves' })).toEqual([]);
-    expect(twinOf({ outcome: 'asks', steps })).toMatchObject([
+    expect(autopilotScript({ outcome: 'solves' })).toEqual([]);
+    expect(autopilotScript({ outcome: 'asks', steps })).toMatchObject([
       { wait: { probe: 'autopilot', tolerance: 'asks' } },
       { command: 'member.start' },
     ]);

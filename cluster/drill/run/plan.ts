@@ -42,73 +42,76 @@ export interface RunPlan {
   readonly holdMs: number;
   readonly limitMs: number;
   /** Time allowed for the success checks to start passing after the script ends; null: only `limitMs` applies. */
-  readonly patienceMs: number | null;
+  readonly graceMs: number | null;
 }
 
 /** Long enough for the consequences of a mistake to appear. */
-const wrongPatienceMs = 10_000;
+const wrongScriptGraceMs = 10_000;
 
 /** Fails if the drill lacks the requested operator or autopilot variant. */
 export function planRun(request: RunRequest): Result<RunPlan, DisplayText> {
   const { drill, seed, autopilot, operator } = request;
-  const script = scriptOf(request);
+  const script = selectScript(request);
   if (!script.ok) return script;
   const random = createSeededRandom(seed);
-  const drawing = { jitterMs: request.onTime === true ? 0 : durationMs(drill.jitter) };
+  const timing = { jitterMs: request.onTime === true ? 0 : durationMs(drill.jitter) };
   const policies = autopilot ? (drill.autopilot?.policies ?? []) : [];
-  const switches = policies.map((policy) => ({ command: 'autopilot.set', with: { policy, on: true } }));
+  const enablePolicies = policies.map((policy) => ({ command: 'autopilot.set', with: { policy, on: true } }));
   return ok({
     request,
-    preparation: [...drill.preparation, ...switches],
-    method: planned(drill.method, { ...drawing, decoy: false, random: random.fork('method') }),
-    decoys: planned(drill.decoys, { ...drawing, decoy: true, random: random.fork('decoys') }),
+    preparation: [...drill.preparation, ...enablePolicies],
+    method: scheduleSteps(drill.method, { ...timing, decoy: false, random: random.fork('method') }),
+    decoys: scheduleSteps(drill.decoys, { ...timing, decoy: true, random: random.fork('decoys') }),
     script: script.value,
     holdMs: request.holdMs ?? durationMs(drill.hold),
     limitMs: durationMs(drill.limit),
-    patienceMs: operator.startsWith('wrong') ? wrongPatienceMs : null,
+    graceMs: operator.startsWith('wrong') ? wrongScriptGraceMs : null,
   });
 }
 
-function scriptOf({
+function selectScript({
   drill,
   operator,
   autopilot,
 }: RunRequest): Result<readonly ScriptStep[] | null, DisplayText> {
-  const twin = drill.autopilot;
-  if (autopilot && twin === undefined) return fail(drillMessages.noAutopilotVariant({ id: drill.id }));
+  const variant = drill.autopilot;
+  if (autopilot && variant === undefined) return fail(drillMessages.noAutopilotVariant({ id: drill.id }));
   if (operator === 'person') return ok(null);
   if (operator === 'none') return ok([]);
   const { reference, wrong } = drill.operators;
   if (operator === 'reference') {
-    if (autopilot && twin !== undefined) return ok([...untilAsked(twin), ...twin.steps]);
+    if (autopilot && variant !== undefined) return ok([...waitForEscalation(variant), ...variant.steps]);
     return reference.length === 0 ? fail(drillMessages.noReferenceScript({ id: drill.id })) : ok(reference);
   }
   const [, name] = operator.split(':');
-  const chosen = name === undefined ? wrong[0] : wrong.find((way) => way.name === name);
+  const chosen = name === undefined ? wrong[0] : wrong.find((script) => script.name === name);
   if (chosen !== undefined) return ok(chosen.steps);
   if (wrong.length === 0) return fail(drillMessages.noWrongScripts({ id: drill.id }));
-  const available = wrong.map((way) => way.name).join(', ');
+  const available = wrong.map((script) => script.name).join(', ');
   return fail(drillMessages.unknownWrongScript({ id: drill.id, name, available }));
 }
 
-function untilAsked({ outcome }: NonNullable<Drill['autopilot']>): readonly ScriptStep[] {
-  const asks = { probe: 'autopilot', with: {}, tolerance: 'asks' };
-  return outcome === 'asks' ? [{ wait: asks, atMost: '90s' }] : [];
+function waitForEscalation({ outcome }: NonNullable<Drill['autopilot']>): readonly ScriptStep[] {
+  const hasEscalated = { probe: 'autopilot', with: {}, tolerance: 'asks' };
+  return outcome === 'asks' ? [{ wait: hasEscalated, atMost: '90s' }] : [];
 }
 
-interface Drawing {
+interface ScheduleOptions {
   readonly jitterMs: number;
   readonly decoy: boolean;
   readonly random: SeededRandom;
 }
 
 /** Selects the steps for this run and keeps their file order. */
-function planned(steps: readonly MethodStep[], { jitterMs, decoy, random }: Drawing): readonly PlannedStep[] {
-  return steps.flatMap((step, at) => {
-    const own = random.fork(String(at));
-    if (!own.fork('chance').chance(step.chance)) return [];
-    const atMs = durationMs(step.after) + own.between({ min: 0, max: jitterMs });
-    return [{ step, decoy, atMs, ...commandOf(step, String(own.below(2 ** 32))) }];
+function scheduleSteps(
+  steps: readonly MethodStep[],
+  { jitterMs, decoy, random }: ScheduleOptions,
+): readonly PlannedStep[] {
+  return steps.flatMap((step, index) => {
+    const stepRandom = random.fork(String(index));
+    if (!stepRandom.fork('chance').chance(step.chance)) return [];
+    const atMs = durationMs(step.after) + stepRandom.between({ min: 0, max: jitterMs });
+    return [{ step, decoy, atMs, ...commandOf(step, String(stepRandom.below(2 ** 32))) }];
   });
 }
 

@@ -8,27 +8,27 @@ import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { drillMessages } from '../../base/i18n/messages/drill.en.ts';
 import { createSeededRandom } from '../../base/seeded-random.ts';
-import { drawCast } from '../cast.ts';
+import { assignCast } from '../cast.ts';
 import type { Drill } from '../drill-file.ts';
 import type { Check } from '../drill-steps.ts';
-import { isAlarmed } from '../judge/moments.ts';
-import type { Ending } from '../judge/run-record.ts';
-import { checkText } from '../look.ts';
-import type { Names } from '../names.ts';
+import { hasNewAlert } from '../judge/moments.ts';
+import type { RunEnding } from '../judge/run-record.ts';
+import { formatCheck } from '../look.ts';
+import type { Variables } from '../names.ts';
 import type { Cast, Observation } from '../observation.ts';
-import { wanted } from '../wanted.ts';
+import { requiredReads } from '../wanted.ts';
 import { Injection } from './injection.ts';
 import type { RunEffect, RunInput, Sender } from './messages.ts';
 import type { RunPlan } from './plan.ts';
-import { diagnosisOf, type Move, Script } from './script.ts';
-import { failing, SuccessWatch } from './success-watch.ts';
+import { resolveDiagnosis, Script, type ScriptAction } from './script.ts';
+import { firstFailedCheck, SuccessTracker } from './success-watch.ts';
 
 /** How long the steady state must hold before the injection. */
 const steadyMs = 1_000;
-const steadyLimitMs = 90_000;
+const steadyTimeoutMs = 90_000;
 
-const aborted = (reason: DisplayText): Ending => ({ kind: 'aborted', why: bilingual(reason) });
-const notRecovered = (reason: DisplayText): Ending => ({ kind: 'notRecovered', why: bilingual(reason) });
+const aborted = (reason: DisplayText): RunEnding => ({ kind: 'aborted', why: bilingual(reason) });
+const notRecovered = (reason: DisplayText): RunEnding => ({ kind: 'notRecovered', why: bilingual(reason) });
 
 export class DrillRun {
   readonly plan: RunPlan;
@@ -36,31 +36,31 @@ export class DrillRun {
   readonly declaredAtMs: number[] = [];
   readonly diagnoses: GivenDiagnosis[] = [];
   readonly injection: Injection;
-  readonly success: SuccessWatch;
+  readonly success: SuccessTracker;
   /** The cast and the saved command results. */
-  readonly #names = new Map<string, unknown>();
+  readonly #variables = new Map<string, unknown>();
   readonly #preparation: Script;
   readonly #operator: Script | null;
-  readonly #steady: readonly Check[];
+  readonly #steadyChecks: readonly Check[];
   #phase: DrillPhase = 'preparing';
   #cast: Cast = new Map();
-  #seen: Observation | null = null;
+  #observation: Observation | null = null;
   #alarmedAtMs: number | null = null;
   /** Older observations are ignored because they predate the last command's effect. */
-  #answeredAtMs = 0;
-  #waitsSinceMs = 0;
+  #lastResponseAtMs = 0;
+  #waitingSinceMs = 0;
   #steadySinceMs: number | null = null;
   #hintsTaken = 0;
-  #scriptOverAtMs: number | null = null;
-  #ending: Ending | null = null;
+  #scriptFinishedAtMs: number | null = null;
+  #ending: RunEnding | null = null;
 
   constructor(plan: RunPlan) {
     this.plan = plan;
     this.injection = new Injection(plan);
-    this.success = new SuccessWatch(plan);
-    this.#preparation = new Script(plan.preparation, this.#names);
-    this.#operator = plan.script === null ? null : new Script(plan.script, this.#names);
-    this.#steady = [...plan.request.drill.steadyState, ...readable(plan.request.drill)];
+    this.success = new SuccessTracker(plan);
+    this.#preparation = new Script(plan.preparation, this.#variables);
+    this.#operator = plan.script === null ? null : new Script(plan.script, this.#variables);
+    this.#steadyChecks = [...plan.request.drill.steadyState, ...baselineChecks(plan.request.drill)];
   }
 
   get phase(): DrillPhase {
@@ -76,11 +76,11 @@ export class DrillRun {
     return this.#alarmedAtMs;
   }
 
-  get names(): Names {
-    return this.#names;
+  get variables(): Variables {
+    return this.#variables;
   }
 
-  get ending(): Ending | null {
+  get ending(): RunEnding | null {
     return this.#ending;
   }
 
@@ -92,20 +92,20 @@ export class DrillRun {
   step(input: RunInput): readonly RunEffect[] {
     switch (input.kind) {
       case 'observed':
-        return this.#observed(input.observation);
+        return this.#handleObservation(input.observation);
       case 'response':
-        return this.#answered(input);
+        return this.#handleResponse(input);
       case 'declared':
         this.declaredAtMs.push(input.nowMs);
         return [];
       case 'diagnosed':
-        this.#diagnosed(input.diagnosis, input.nowMs);
+        this.#gradeDiagnosis(input.diagnosis, input.nowMs);
         return [];
       case 'hintTaken':
         this.#hintsTaken = Math.min(this.#hintsTaken + 1, this.plan.request.drill.hints.length);
         return [];
       case 'surveyed':
-        this.injection.surveyed(input.nowMs);
+        this.injection.markSurveyed(input.nowMs);
         return [];
       case 'stopped':
         return this.#end({ kind: 'aborted', why: input.why });
@@ -117,18 +117,18 @@ export class DrillRun {
     }
   }
 
-  #observed(seen: Observation): readonly RunEffect[] {
-    if (seen.nowMs < this.#answeredAtMs) return [];
-    if (this.#seen === null) this.#waitsSinceMs = seen.nowMs;
-    this.#seen = seen;
+  #handleObservation(observation: Observation): readonly RunEffect[] {
+    if (observation.nowMs < this.#lastResponseAtMs) return [];
+    if (this.#observation === null) this.#waitingSinceMs = observation.nowMs;
+    this.#observation = observation;
     switch (this.#phase) {
       case 'preparing':
-        return this.#prepare(seen);
+        return this.#prepare(observation);
       case 'steady':
-        return this.#watchSteadyState(seen);
+        return this.#watchSteadyState(observation);
       case 'running':
       case 'holding':
-        return this.#goOn(seen);
+        return this.#advance(observation);
       case 'debriefing':
       case 'finished':
         return [];
@@ -137,122 +137,128 @@ export class DrillRun {
     }
   }
 
-  #prepare(seen: Observation): readonly RunEffect[] {
-    const cast = this.#draw('preparation', seen);
-    if (cast !== null) return cast;
-    const move = this.#preparation.move(seen);
-    if (move.kind === 'finished') {
+  #prepare(observation: Observation): readonly RunEffect[] {
+    const abortEffects = this.#assignCast('preparation', observation);
+    if (abortEffects !== null) return abortEffects;
+    const action = this.#preparation.nextAction(observation);
+    if (action.kind === 'finished') {
       this.#phase = 'steady';
-      this.#waitsSinceMs = seen.nowMs;
+      this.#waitingSinceMs = observation.nowMs;
     }
-    return this.#carryOut(move, 'preparation');
+    return this.#effectsOf(action, 'preparation');
   }
 
-  #watchSteadyState(seen: Observation): readonly RunEffect[] {
-    const missing = failing(this.#steady, seen, this.#names);
-    if (missing !== null) {
+  #watchSteadyState(observation: Observation): readonly RunEffect[] {
+    const failure = firstFailedCheck(this.#steadyChecks, observation, this.#variables);
+    if (failure !== null) {
       this.#steadySinceMs = null;
-      if (seen.nowMs - this.#waitsSinceMs < steadyLimitMs) return [];
+      if (observation.nowMs - this.#waitingSinceMs < steadyTimeoutMs) return [];
       return this.#end(
-        aborted(drillMessages.noSteadyState({ check: checkText(missing.check), actual: missing.found })),
+        aborted(drillMessages.noSteadyState({ check: formatCheck(failure.check), actual: failure.found })),
       );
     }
-    this.#steadySinceMs ??= seen.nowMs;
-    if (seen.nowMs - this.#steadySinceMs < steadyMs) return [];
-    const cast = this.#draw('injection', seen);
-    if (cast !== null) return cast;
+    this.#steadySinceMs ??= observation.nowMs;
+    if (observation.nowMs - this.#steadySinceMs < steadyMs) return [];
+    const abortEffects = this.#assignCast('injection', observation);
+    if (abortEffects !== null) return abortEffects;
     this.#phase = 'running';
-    this.injection.begin(seen.nowMs);
-    return this.#goOn(seen);
+    this.injection.start(observation.nowMs);
+    return this.#advance(observation);
   }
 
   /** Returns null on success, or the effects that abort the run. */
-  #draw(moment: 'preparation' | 'injection', seen: Observation): readonly RunEffect[] | null {
+  #assignCast(phase: 'preparation' | 'injection', observation: Observation): readonly RunEffect[] | null {
     const { drill, seed } = this.plan.request;
     const random = createSeededRandom(seed).fork('cast');
-    const drawn = drawCast(drill, seen.ensemble, { random, moment, known: this.#cast });
-    if (!drawn.ok) return this.#end(aborted(drawn.error));
-    this.#cast = drawn.value;
-    for (const [name, member] of drawn.value) this.#names.set(name, member);
+    const assigned = assignCast(drill, observation.ensemble, { random, phase, assigned: this.#cast });
+    if (!assigned.ok) return this.#end(aborted(assigned.error));
+    this.#cast = assigned.value;
+    for (const [name, member] of assigned.value) this.#variables.set(name, member);
     return null;
   }
 
-  #goOn(seen: Observation): readonly RunEffect[] {
-    if (isAlarmed(seen)) this.#alarmedAtMs ??= seen.nowMs;
-    const over = this.#limitPassed(seen) ?? this.#lookForSuccess(seen);
-    if (over !== null) return this.#end(over);
-    return [...this.injection.step(seen, this.#names), ...this.#operate(seen)];
+  #advance(observation: Observation): readonly RunEffect[] {
+    if (hasNewAlert(observation)) this.#alarmedAtMs ??= observation.nowMs;
+    const ending = this.#checkLimits(observation) ?? this.#checkSuccess(observation);
+    if (ending !== null) return this.#end(ending);
+    return [...this.injection.step(observation, this.#variables), ...this.#runOperatorScript(observation)];
   }
 
-  #lookForSuccess(seen: Observation): Ending | null {
-    if (this.injection.overAtMs === null) return null;
-    const held = this.success.look(seen, { names: this.#names, brokenAtMs: this.injection.overAtMs });
+  #checkSuccess(observation: Observation): RunEnding | null {
+    if (this.injection.completedAtMs === null) return null;
+    const held = this.success.update(observation, {
+      variables: this.#variables,
+      injectionEndMs: this.injection.completedAtMs,
+    });
     this.#phase = this.success.heldSinceMs === null ? 'running' : 'holding';
-    const stillActs = this.#operator !== null && this.#scriptOverAtMs === null;
-    return held && !stillActs ? { kind: 'recovered' } : null;
+    const isScriptRunning = this.#operator !== null && this.#scriptFinishedAtMs === null;
+    return held && !isScriptRunning ? { kind: 'recovered' } : null;
   }
 
-  #limitPassed(seen: Observation): Ending | null {
+  #checkLimits(observation: Observation): RunEnding | null {
     const { drill } = this.plan.request;
     const { injectedAtMs } = this.injection;
     if (injectedAtMs === null) return null;
-    const passed = drill.abort.find((check) => failing([check], seen, this.#names) === null);
-    if (passed !== undefined)
-      return notRecovered(drillMessages.abortConditionMet({ check: checkText(passed) }));
-    if (seen.nowMs - injectedAtMs >= this.plan.limitMs)
+    const triggered = drill.abort.find(
+      (check) => firstFailedCheck([check], observation, this.#variables) === null,
+    );
+    if (triggered !== undefined)
+      return notRecovered(drillMessages.abortConditionMet({ check: formatCheck(triggered) }));
+    if (observation.nowMs - injectedAtMs >= this.plan.limitMs)
       return notRecovered(drillMessages.timeLimitExceeded({ limit: drill.limit }));
-    const { patienceMs } = this.plan;
-    const isIdle = this.#scriptOverAtMs !== null && this.success.heldSinceMs === null;
-    const idleMs = isIdle ? seen.nowMs - (this.#scriptOverAtMs ?? 0) : 0;
-    return patienceMs !== null && idleMs >= patienceMs ? notRecovered(drillMessages.scriptIneffective) : null;
+    const { graceMs } = this.plan;
+    const isIdle = this.#scriptFinishedAtMs !== null && this.success.heldSinceMs === null;
+    const idleMs = isIdle ? observation.nowMs - (this.#scriptFinishedAtMs ?? 0) : 0;
+    return graceMs !== null && idleMs >= graceMs ? notRecovered(drillMessages.scriptIneffective) : null;
   }
 
   /** A scripted operator starts only after the injection has completed. */
-  #operate(seen: Observation): readonly RunEffect[] {
-    if (this.#operator === null || this.injection.overAtMs === null) return [];
+  #runOperatorScript(observation: Observation): readonly RunEffect[] {
+    if (this.#operator === null || this.injection.completedAtMs === null) return [];
     for (;;) {
-      const move = this.#operator.move(seen);
-      if (move.kind === 'finished') this.#scriptOverAtMs ??= seen.nowMs;
-      if (move.kind === 'declare') this.step({ kind: 'declared', nowMs: seen.nowMs });
-      else if (move.kind === 'hint') this.step({ kind: 'hintTaken' });
-      else if (move.kind === 'diagnose') this.#diagnosed(move.diagnosis, seen.nowMs);
-      else return this.#carryOut(move, 'operator');
+      const action = this.#operator.nextAction(observation);
+      if (action.kind === 'finished') this.#scriptFinishedAtMs ??= observation.nowMs;
+      if (action.kind === 'declare') this.step({ kind: 'declared', nowMs: observation.nowMs });
+      else if (action.kind === 'hint') this.step({ kind: 'hintTaken' });
+      else if (action.kind === 'diagnose') this.#gradeDiagnosis(action.diagnosis, observation.nowMs);
+      else return this.#effectsOf(action, 'operator');
     }
   }
 
-  #carryOut(move: Move, sender: Sender): readonly RunEffect[] {
-    if (move.kind === 'command')
-      return [{ kind: 'command', sender, command: move.command, input: move.input }];
-    if (move.kind !== 'failed') return [];
+  #effectsOf(action: ScriptAction, sender: Sender): readonly RunEffect[] {
+    if (action.kind === 'command')
+      return [{ kind: 'command', sender, command: action.command, input: action.input }];
+    if (action.kind !== 'failed') return [];
     if (sender === 'operator')
-      return this.#end(notRecovered(drillMessages.scriptFailed({ reason: move.why })));
-    return this.#end(aborted(drillMessages.preparationFailed({ reason: move.why })));
+      return this.#end(notRecovered(drillMessages.scriptFailed({ reason: action.reason })));
+    return this.#end(aborted(drillMessages.preparationFailed({ reason: action.reason })));
   }
 
-  #answered({ sender, nowMs, outcome }: Extract<RunInput, { kind: 'response' }>): readonly RunEffect[] {
-    this.#answeredAtMs = Math.max(this.#answeredAtMs, nowMs);
-    if (sender === 'operator') this.#operator?.answered(outcome);
-    else if (sender === 'preparation') this.#preparation.answered(outcome);
+  #handleResponse({ sender, nowMs, outcome }: Extract<RunInput, { kind: 'response' }>): readonly RunEffect[] {
+    this.#lastResponseAtMs = Math.max(this.#lastResponseAtMs, nowMs);
+    if (sender === 'operator') this.#operator?.handleResponse(outcome);
+    else if (sender === 'preparation') this.#preparation.handleResponse(outcome);
     else {
-      const problem = this.injection.answered(sender, outcome);
+      const problem = this.injection.handleResponse(sender, outcome);
       if (problem !== null) return this.#end(aborted(problem));
     }
     return [];
   }
 
-  #diagnosed(diagnosis: Diagnosis, nowMs: number): void {
-    if (this.#seen === null) return;
-    const { answer: asked, alsoRight } = this.plan.request.drill.diagnosis;
-    const answer = diagnosisOf(asked, this.#names, this.#seen);
+  #gradeDiagnosis(diagnosis: Diagnosis, nowMs: number): void {
+    if (this.#observation === null) return;
+    const { answer: expected, alsoRight } = this.plan.request.drill.diagnosis;
+    const answer = resolveDiagnosis(expected, this.#variables, this.#observation);
     // Every diagnosis is wrong before the injection, so early guesses reveal nothing.
-    const isCause =
+    const isCorrectCause =
       this.injection.injectedAtMs !== null && [answer.cause, ...alsoRight].includes(diagnosis.cause);
-    const right = isCause && sameMembers(diagnosis.members, answer.members);
-    const partly = isCause && !right && diagnosis.members.some((member) => answer.members.includes(member));
+    const right = isCorrectCause && sameMembers(diagnosis.members, answer.members);
+    const partly =
+      isCorrectCause && !right && diagnosis.members.some((member) => answer.members.includes(member));
     this.diagnoses.push({ atMs: nowMs, diagnosis, right, partly });
   }
 
-  #end(ending: Ending): readonly RunEffect[] {
+  #end(ending: RunEnding): readonly RunEffect[] {
     if (this.#ending !== null) return [];
     this.#ending = ending;
     this.#phase = 'debriefing';
@@ -261,11 +267,15 @@ export class DrillRun {
 }
 
 /** These checks delay the injection until each compared subtree has a baseline digest. */
-function readable(drill: Drill): readonly Check[] {
-  return wanted(drill).subtrees.map((path) => ({ probe: 'subtree', with: { path }, tolerance: 'same' }));
+function baselineChecks(drill: Drill): readonly Check[] {
+  return requiredReads(drill).subtrees.map((path) => ({
+    probe: 'subtree',
+    with: { path },
+    tolerance: 'same',
+  }));
 }
 
-function sameMembers(some: readonly number[], others: readonly number[]): boolean {
-  const [one, other] = [new Set(some), new Set(others)];
-  return one.size === other.size && [...one].every((member) => other.has(member));
+function sameMembers(actual: readonly number[], expected: readonly number[]): boolean {
+  const [a, b] = [new Set(actual), new Set(expected)];
+  return a.size === b.size && [...a].every((member) => b.has(member));
 }

@@ -7,118 +7,125 @@ import type { Result } from '../../base/result.ts';
 import type { PreparationStep, ScriptStep } from '../drill-steps.ts';
 import { durationMs } from '../duration.ts';
 import { apiErrorText } from '../localize.ts';
-import { checkText, look } from '../look.ts';
-import { type Names, resolve } from '../names.ts';
+import { evaluateCheck, formatCheck } from '../look.ts';
+import { resolveVariables, type Variables } from '../names.ts';
 import type { Observation } from '../observation.ts';
 
-export type Move =
+export type ScriptAction =
   | { readonly kind: 'waiting' }
   | { readonly kind: 'finished' }
   /** A wait timed out or a command had an unexpected outcome. */
-  | { readonly kind: 'failed'; readonly why: DisplayText }
+  | { readonly kind: 'failed'; readonly reason: DisplayText }
   | { readonly kind: 'command'; readonly command: string; readonly input: unknown }
   | { readonly kind: 'declare' }
   | { readonly kind: 'diagnose'; readonly diagnosis: Diagnosis }
   | { readonly kind: 'hint' };
 
 /** Rejected commands are retried because the leader may just have changed. */
-const refusalsMax = 3;
-const againAfterMs = 1_000;
+const attemptsMax = 3;
+const retryDelayMs = 1_000;
 
-const waits: Move = { kind: 'waiting' };
+const waiting: ScriptAction = { kind: 'waiting' };
 
 export class Script {
   readonly #steps: readonly (ScriptStep | PreparationStep)[];
   /** Receives the results that steps save with `as`. */
-  readonly #names: Map<string, unknown>;
-  #at = 0;
-  #sinceMs: number | null = null;
-  #asked = false;
+  readonly #variables: Map<string, unknown>;
+  #index = 0;
+  #stepStartedAtMs: number | null = null;
+  #isAwaitingResponse = false;
   /** Counted per step. */
-  #refusals = 0;
-  #stuck: DisplayText | null = null;
+  #rejections = 0;
+  #failure: DisplayText | null = null;
 
-  constructor(steps: readonly (ScriptStep | PreparationStep)[], names: Map<string, unknown>) {
+  constructor(steps: readonly (ScriptStep | PreparationStep)[], variables: Map<string, unknown>) {
     this.#steps = steps;
-    this.#names = names;
+    this.#variables = variables;
   }
 
   /** Call again immediately after `declare`, `diagnose` or `hint`. */
-  move(seen: Observation): Move {
-    if (this.#stuck !== null) return { kind: 'failed', why: this.#stuck };
-    if (this.#asked) return waits;
-    const step = this.#steps[this.#at];
+  nextAction(observation: Observation): ScriptAction {
+    if (this.#failure !== null) return { kind: 'failed', reason: this.#failure };
+    if (this.#isAwaitingResponse) return waiting;
+    const step = this.#steps[this.#index];
     if (step === undefined) return { kind: 'finished' };
-    this.#sinceMs ??= seen.nowMs;
-    const waitedMs = seen.nowMs - this.#sinceMs;
-    if ('sleep' in step) return waitedMs < durationMs(step.sleep) ? waits : this.#passed(seen);
+    this.#stepStartedAtMs ??= observation.nowMs;
+    const waitedMs = observation.nowMs - this.#stepStartedAtMs;
+    if ('sleep' in step) return waitedMs < durationMs(step.sleep) ? waiting : this.#continue(observation);
     if ('wait' in step) {
-      const { holds, found } = look(step.wait, seen, this.#names);
-      if (holds) return this.#passed(seen);
-      if (waitedMs < durationMs(step.atMost)) return waits;
-      return this.#stop(
+      const { holds, found } = evaluateCheck(step.wait, observation, this.#variables);
+      if (holds) return this.#continue(observation);
+      if (waitedMs < durationMs(step.atMost)) return waiting;
+      return this.#fail(
         drillMessages.stepTimedOut({
-          step: this.#at + 1,
+          step: this.#index + 1,
           timeout: step.atMost,
-          check: checkText(step.wait),
+          check: formatCheck(step.wait),
           actual: found,
         }),
       );
     }
     if ('command' in step) {
-      if (this.#refusals > 0 && waitedMs < againAfterMs) return waits;
-      this.#asked = true;
-      return { kind: 'command', command: step.command, input: resolve(step.with, this.#names, seen) };
+      if (this.#rejections > 0 && waitedMs < retryDelayMs) return waiting;
+      this.#isAwaitingResponse = true;
+      return {
+        kind: 'command',
+        command: step.command,
+        input: resolveVariables(step.with, this.#variables, observation),
+      };
     }
-    this.#next();
+    this.#advance();
     if ('declare' in step) return { kind: 'declare' };
     if ('hint' in step) return { kind: 'hint' };
-    return { kind: 'diagnose', diagnosis: diagnosisOf(step.diagnose, this.#names, seen) };
+    return { kind: 'diagnose', diagnosis: resolveDiagnosis(step.diagnose, this.#variables, observation) };
   }
 
-  answered(outcome: Result<unknown, ApiError>): void {
-    const step = this.#steps[this.#at];
+  handleResponse(outcome: Result<unknown, ApiError>): void {
+    const step = this.#steps[this.#index];
     if (step === undefined || !('command' in step)) return;
-    this.#asked = false;
+    this.#isAwaitingResponse = false;
     const expected = 'expect' in step ? step.expect : 'done';
-    const came = outcome.ok ? 'done' : 'refused';
-    if (expected !== 'any' && expected !== came) {
-      this.#refusals += 1;
-      this.#sinceMs = null;
-      if (!outcome.ok && this.#refusals < refusalsMax) return;
-      const params = { step: this.#at + 1, command: step.command };
-      this.#stop(
+    const actual = outcome.ok ? 'done' : 'refused';
+    if (expected !== 'any' && expected !== actual) {
+      this.#rejections += 1;
+      this.#stepStartedAtMs = null;
+      if (!outcome.ok && this.#rejections < attemptsMax) return;
+      const params = { step: this.#index + 1, command: step.command };
+      this.#fail(
         outcome.ok
           ? drillMessages.stepNotRejected(params)
           : drillMessages.stepRejected({ ...params, reason: apiErrorText(outcome.error) }),
       );
       return;
     }
-    if (outcome.ok && step.as !== undefined) this.#names.set(step.as, outcome.value);
-    this.#next();
+    if (outcome.ok && step.as !== undefined) this.#variables.set(step.as, outcome.value);
+    this.#advance();
   }
 
-  #passed(seen: Observation): Move {
-    this.#next();
-    return this.move(seen);
+  #continue(observation: Observation): ScriptAction {
+    this.#advance();
+    return this.nextAction(observation);
   }
 
-  #next(): void {
-    this.#at += 1;
-    this.#sinceMs = null;
-    this.#refusals = 0;
+  #advance(): void {
+    this.#index += 1;
+    this.#stepStartedAtMs = null;
+    this.#rejections = 0;
   }
 
-  #stop(reason: DisplayText): Move {
-    this.#stuck = reason;
-    return { kind: 'failed', why: this.#stuck };
+  #fail(reason: DisplayText): ScriptAction {
+    this.#failure = reason;
+    return { kind: 'failed', reason: this.#failure };
   }
 }
 
-export function diagnosisOf(
+export function resolveDiagnosis(
   { members, cause }: { readonly members: readonly string[]; readonly cause: Diagnosis['cause'] },
-  names: Names,
-  seen: Observation,
+  variables: Variables,
+  observation: Observation,
 ): Diagnosis {
-  return { members: members.map((member) => Number(resolve(member, names, seen))), cause };
+  return {
+    members: members.map((member) => Number(resolveVariables(member, variables, observation))),
+    cause,
+  };
 }

@@ -2,18 +2,18 @@
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import type { Check } from '../drill-steps.ts';
-import { look } from '../look.ts';
-import type { Names } from '../names.ts';
+import { evaluateCheck } from '../look.ts';
+import type { Variables } from '../names.ts';
 import type { Observation } from '../observation.ts';
 import type { RunPlan } from './plan.ts';
 
 /** Checks may still pass just after the injection. They count only after one has failed, or after this delay. */
-const feltMs = 10_000;
+const faultEffectTimeoutMs = 10_000;
 
-export class SuccessWatch {
+export class SuccessTracker {
   readonly #checks: readonly Check[];
   readonly #holdMs: number;
-  #felt = false;
+  #hasFailed = false;
   #heldSinceMs: number | null = null;
 
   constructor({ request, holdMs }: Pick<RunPlan, 'request' | 'holdMs'>) {
@@ -27,45 +27,53 @@ export class SuccessWatch {
   }
 
   /** Remaining hold time; null while a check fails. */
-  leftMs(nowMs: number): number | null {
+  remainingMs(nowMs: number): number | null {
     return this.#heldSinceMs === null ? null : Math.max(0, this.#holdMs - (nowMs - this.#heldSinceMs));
   }
 
   /** Returns true once the hold period is complete. */
-  look(
-    seen: Observation,
-    { names, brokenAtMs }: { readonly names: Names; readonly brokenAtMs: number },
+  update(
+    observation: Observation,
+    { variables, injectionEndMs }: { readonly variables: Variables; readonly injectionEndMs: number },
   ): boolean {
-    const missing = everyFailing(this.#checks, seen, names);
-    const isWrong = missing.some((one) => !isOpen(one));
-    if (isWrong) this.#felt = true;
-    const counts = this.#felt || seen.nowMs - brokenAtMs >= feltMs;
-    if (isWrong || !counts) {
+    const failures = failedChecks(this.#checks, observation, variables);
+    const isFailing = failures.some((failure) => !isInconclusive(failure));
+    if (isFailing) this.#hasFailed = true;
+    const isFaultInEffect = this.#hasFailed || observation.nowMs - injectionEndMs >= faultEffectTimeoutMs;
+    if (isFailing || !isFaultInEffect) {
       this.#heldSinceMs = null;
       return false;
     }
-    this.#heldSinceMs ??= seen.nowMs;
-    return missing.length === 0 && this.leftMs(seen.nowMs) === 0;
+    this.#heldSinceMs ??= observation.nowMs;
+    return failures.length === 0 && this.remainingMs(observation.nowMs) === 0;
   }
 }
 
-interface MissingCheck {
+interface FailedCheck {
   readonly check: Check;
   readonly found: DisplayText;
 }
 
 /** Under load, digests are rarely comparable. That delay must not count towards the recovery time. */
-function isOpen({ check, found }: MissingCheck): boolean {
+function isInconclusive({ check, found }: FailedCheck): boolean {
   return check.probe === 'digests' && found === 'unknown';
 }
 
-export function failing(checks: readonly Check[], seen: Observation, names: Names): MissingCheck | null {
-  return everyFailing(checks, seen, names)[0] ?? null;
+export function firstFailedCheck(
+  checks: readonly Check[],
+  observation: Observation,
+  variables: Variables,
+): FailedCheck | null {
+  return failedChecks(checks, observation, variables)[0] ?? null;
 }
 
-function everyFailing(checks: readonly Check[], seen: Observation, names: Names): readonly MissingCheck[] {
+function failedChecks(
+  checks: readonly Check[],
+  observation: Observation,
+  variables: Variables,
+): readonly FailedCheck[] {
   return checks.flatMap((check) => {
-    const { holds, found } = look(check, seen, names);
+    const { holds, found } = evaluateCheck(check, observation, variables);
     return holds ? [] : [{ check, found }];
   });
 }

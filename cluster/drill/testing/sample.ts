@@ -9,7 +9,7 @@ import { type Drill, drillFile } from '../drill-file.ts';
 import type { RunRecord } from '../judge/run-record.ts';
 import type { Observation } from '../observation.ts';
 
-export const smallest = {
+export const minimalDrillFile = {
   id: 'T01',
   title: 'A leader dies',
   level: 1,
@@ -31,7 +31,7 @@ export const smallest = {
   },
 };
 
-export const sampleDrill: Drill = drillFile.parse(smallest);
+export const sampleDrill: Drill = drillFile.parse(minimalDrillFile);
 export const sampleCast = new Map([
   ['leader', 1],
   ['other', 2],
@@ -111,8 +111,8 @@ export function observationWith(changes: Partial<Observation> = {}): Observation
     nowMs,
     wallMs: startedWallMs + nowMs,
     ensemble: ensembleWith(),
-    looks: [],
-    compared: null,
+    samples: [],
+    comparison: null,
     workload: {
       state: 'running',
       problem: null,
@@ -134,7 +134,7 @@ export function observationWith(changes: Partial<Observation> = {}): Observation
   };
 }
 
-export function struck(fault: Fault, members: readonly number[]): FaultRecord {
+export function activeFault(fault: Fault, members: readonly number[]): FaultRecord {
   return {
     id: 'f1',
     request: { fault, target: members.join(','), durationMs: null, probability: 1, seed: null },
@@ -168,7 +168,7 @@ export const cleanVerdict: WorkloadVerdict = {
 
 /** A 3 s outage: declared at 3 s, diagnosed at 7 s, recovered at 9 s. */
 export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
-  const right = { members: [1], cause: 'processEnded' } as const;
+  const correctDiagnosis = { members: [1], cause: 'processEnded' } as const;
   return {
     run: 'r1',
     drill: sampleDrill,
@@ -181,11 +181,16 @@ export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
     injectedAtMs,
     alarmedAtMs: injectedAtMs + 600,
     recoveredAtMs: injectedAtMs + 9_000,
-    overAtMs: injectedAtMs + 39_000,
+    endedAtMs: injectedAtMs + 39_000,
     ending: { kind: 'recovered' },
     declaredAtMs: [injectedAtMs + 3_000],
     diagnoses: [
-      { atMs: injectedAtMs + 7_000, diagnosis: { ...right, members: [1] }, right: true, partly: false },
+      {
+        atMs: injectedAtMs + 7_000,
+        diagnosis: { ...correctDiagnosis, members: [1] },
+        right: true,
+        partly: false,
+      },
     ],
     hintsTaken: 0,
     actions: [],
@@ -201,8 +206,8 @@ export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
     after: ensembleWith(),
     digests: 'equal',
     measured: null,
-    savableZxid: null,
-    autopilotTold: [],
+    recoverableZxid: null,
+    autopilotLog: [],
     ...changes,
   };
 }

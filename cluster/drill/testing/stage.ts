@@ -7,7 +7,7 @@ import type { RunEffect } from '../run/messages.ts';
 import { planRun } from '../run/plan.ts';
 import { DrillRun } from '../run/run.ts';
 
-export const file = {
+export const harnessDrillFile = {
   id: 'T01',
   title: 'A leader dies',
   level: 1,
@@ -41,31 +41,31 @@ export const file = {
 
 type Level = EnsembleView['health']['level'];
 
-export class Stage {
+export class RunHarness {
   readonly run: DrillRun;
   readonly effects: RunEffect[] = [];
   nowMs = 0;
 
   constructor(changes: Partial<Record<keyof Drill, unknown>> = {}, operator = 'reference') {
-    const drill = drillFile.parse({ ...file, ...changes });
+    const drill = drillFile.parse({ ...harnessDrillFile, ...changes });
     const plan = planRun({ run: 'T01-1', drill, seed: '1', operator, autopilot: false, holdMs: null });
     if (!plan.ok) throw new Error(String(plan.error));
     this.run = new DrillRun(plan.value);
   }
 
   /** Feeds an observation every 250 ms. Every command succeeds immediately. */
-  see(level: Level, forMs = 250): readonly RunEffect[] {
+  observe(level: Level, forMs = 250): readonly RunEffect[] {
     const before = this.effects.length;
     for (const untilMs = this.nowMs + forMs; this.nowMs < untilMs; ) {
       this.nowMs += 250;
-      const effects = this.run.step({ kind: 'observed', observation: observation(level, this.nowMs) });
+      const effects = this.run.step({ kind: 'observed', observation: observationAt(level, this.nowMs) });
       this.effects.push(...effects);
-      for (const effect of effects) this.#answer(effect);
+      for (const effect of effects) this.#respond(effect);
     }
     return this.effects.slice(before);
   }
 
-  #answer(effect: RunEffect): void {
+  #respond(effect: RunEffect): void {
     const { nowMs } = this;
     if (effect.kind === 'injectionCompleted') this.run.step({ kind: 'surveyed', nowMs });
     if (effect.kind === 'command')
@@ -74,7 +74,7 @@ export class Stage {
 }
 
 /** Three members, all up. */
-export function observation(level: Level, nowMs: number): Observation {
+export function observationAt(level: Level, nowMs: number): Observation {
   const members = [1, 2, 3].map((id) => ({
     id,
     standing: 'voter',
@@ -86,8 +86,8 @@ export function observation(level: Level, nowMs: number): Observation {
     nowMs,
     wallMs: nowMs,
     ensemble: ensemble as unknown as EnsembleView,
-    looks: [],
-    compared: null,
+    samples: [],
+    comparison: null,
     workload: {
       state: 'running',
       problem: null,

@@ -9,16 +9,16 @@ import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { durationMs } from '../../drill/duration.ts';
 import { freshnessOf } from '../../drill/history/past-run.ts';
 import { unavailableReason } from '../../drill/platform.ts';
-import { stepText } from '../../drill/report/step-text.ts';
+import { describeMethodStep } from '../../drill/report/step-text.ts';
 import type { ListedDrill } from './catalogue.ts';
 import { refused } from './refused.ts';
 
 /** Statistics cover only manual runs. */
 export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun[]): DrillSummary {
-  const own = runs.filter(
+  const manualRuns = runs.filter(
     (run) => run.drill === drill.id && run.operator === 'person' && run.result !== 'aborted',
   );
-  const scores = own.map(({ total }) => total);
+  const scores = manualRuns.map(({ total }) => total);
   const unavailable = unavailableReason(drill, process.platform);
   return {
     id: drill.id,
@@ -28,10 +28,10 @@ export function summaryOf({ drill, origin }: ListedDrill, runs: readonly PastRun
     origin,
     grounding: [...drill.grounding],
     members: drill.ensemble.size,
-    runs: own.length,
+    runs: manualRuns.length,
     lastScore: scores[0] ?? null,
     bestScore: scores.length === 0 ? null : Math.max(...scores),
-    lastPassedAtMs: freshnessOf(own, 0).lastPassedAtMs,
+    lastPassedAtMs: freshnessOf(manualRuns, 0).lastPassedAtMs,
     ...(unavailable === null ? {} : { unavailable: bilingual(unavailable) }),
   };
 }
@@ -52,7 +52,7 @@ export function briefingOf(
     hasAutopilot: drill.autopilot !== undefined,
     spoilers: spoilers
       ? {
-          method: drill.method.map(stepText),
+          method: drill.method.map(describeMethodStep),
           answer: drill.diagnosis.answer,
           accepted: drill.accepted,
           unsafe: drill.unsafe.map(({ why }): LocalText => why),

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { judgeRun } from '../../drill/judge/judge-run.ts';
-import { recordWith, smallest } from '../../drill/testing/sample.ts';
+import { evaluateRun } from '../../drill/judge/judge-run.ts';
+import { minimalDrillFile, recordWith } from '../../drill/testing/sample.ts';
 import { Campaigns } from './campaigns.ts';
 import { Catalogue } from './catalogue.ts';
 import { DrillHistory } from './history.ts';
@@ -18,21 +18,21 @@ beforeEach(() => {
     ['T01', 1],
     ['T02', 3],
   ] as const)
-    writeFileSync(join(folder, 'built-in', `${id}.yaml`), JSON.stringify({ ...smallest, id, level }));
+    writeFileSync(join(folder, 'built-in', `${id}.yaml`), JSON.stringify({ ...minimalDrillFile, id, level }));
   history = new DrillHistory(join(folder, 'history'));
   const catalogue = new Catalogue({ builtIn: join(folder, 'built-in'), own: join(folder, 'own') });
   campaigns = new Campaigns(join(folder, 'campaigns.json'), { catalogue, history });
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const run = (name: string, startedWallMs: number) =>
-  history.add(judgeRun(recordWith({ run: name, startedWallMs })));
+const addRun = (name: string, startedWallMs: number) =>
+  history.add(evaluateRun(recordWith({ run: name, startedWallMs })));
 
 it('counts only runs after the campaign started, weighted by difficulty', async () => {
-  run('before', Date.now() - 60_000);
-  const begun = await campaigns.begin({ title: 'Q1', drills: ['T01', 'T02'] });
-  expect(begun).toMatchObject({ value: { total: 0, drills: [{ run: null }, { run: null, weight: 3 }] } });
-  run('after', Date.now() + 1_000);
+  addRun('before', Date.now() - 60_000);
+  const created = await campaigns.begin({ title: 'Q1', drills: ['T01', 'T02'] });
+  expect(created).toMatchObject({ value: { total: 0, drills: [{ run: null }, { run: null, weight: 3 }] } });
+  addRun('after', Date.now() + 1_000);
   expect(await campaigns.list()).toMatchObject({
     value: [{ title: 'Q1', total: 25, drills: [{ run: 'after', total: 100 }, { total: null }] }],
   });
@@ -40,8 +40,8 @@ it('counts only runs after the campaign started, weighted by difficulty', async 
 
 it('rejects unknown drills and deletes a campaign', async () => {
   expect(await campaigns.begin({ title: 'x', drills: ['T09'] })).toMatchObject({ ok: false });
-  const begun = await campaigns.begin({ title: 'x', drills: ['T01'] });
-  await campaigns.remove({ id: begun.ok ? begun.value.id : '' });
+  const created = await campaigns.begin({ title: 'x', drills: ['T01'] });
+  await campaigns.remove({ id: created.ok ? created.value.id : '' });
   expect(await campaigns.list()).toEqual({ ok: true, value: [] });
 });
 

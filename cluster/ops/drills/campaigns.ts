@@ -14,75 +14,77 @@ import type { Catalogue } from './catalogue.ts';
 import type { DrillHistory } from './history.ts';
 import { refused } from './refused.ts';
 
-const keptMax = 100;
-const keptCampaign = campaign.extend({ id: z.string(), begunAtMs: z.number() });
-type KeptCampaign = z.infer<typeof keptCampaign>;
+const campaignsMax = 100;
+const storedCampaign = campaign.extend({ id: z.string(), begunAtMs: z.number() });
+type StoredCampaign = z.infer<typeof storedCampaign>;
 
 export class Campaigns {
   readonly #file: string;
-  readonly #parts: { readonly catalogue: Catalogue; readonly history: DrillHistory };
+  readonly #dependencies: { readonly catalogue: Catalogue; readonly history: DrillHistory };
 
-  constructor(file: string, parts: { readonly catalogue: Catalogue; readonly history: DrillHistory }) {
+  constructor(file: string, dependencies: { readonly catalogue: Catalogue; readonly history: DrillHistory }) {
     this.#file = file;
-    this.#parts = parts;
+    this.#dependencies = dependencies;
   }
 
   async list(): Outcome<CommandOutput<'drill.campaigns'>> {
-    const runs = this.#parts.history.runs();
-    return ok(this.#read().map((kept) => viewOf(kept, runs)));
+    const runs = this.#dependencies.history.runs();
+    return ok(this.#read().map((stored) => viewOf(stored, runs)));
   }
 
   async begin({
     title,
     drills,
   }: CommandInput<'drill.beginCampaign'>): Outcome<CommandOutput<'drill.beginCampaign'>> {
-    const levels = new Map(this.#parts.catalogue.read().drills.map(({ drill }) => [drill.id, drill.level]));
+    const levels = new Map(
+      this.#dependencies.catalogue.read().drills.map(({ drill }) => [drill.id, drill.level]),
+    );
     const missing = drills.find((id) => !levels.has(id));
     if (missing !== undefined)
       return fail(refused(drillsMessages.unknownDrill({ id: missing }), drillsMessages.removeFromCampaign));
     const others = this.#read();
-    if (others.length >= keptMax)
+    if (others.length >= campaignsMax)
       return fail(
-        refused(drillsMessages.tooManyCampaigns({ limit: keptMax }), drillsMessages.deleteCampaign),
+        refused(drillsMessages.tooManyCampaigns({ limit: campaignsMax }), drillsMessages.deleteCampaign),
       );
     const begunAtMs = Date.now();
-    const kept: KeptCampaign = {
+    const stored: StoredCampaign = {
       id: begunAtMs.toString(36),
       begunAtMs,
       title,
       // Weighted by difficulty, as in the CLI.
       drills: [...new Set(drills)].map((drill) => ({ drill, weight: levels.get(drill) ?? 1 })),
     };
-    this.#write([kept, ...others]);
-    return ok(viewOf(kept, []));
+    this.#write([stored, ...others]);
+    return ok(viewOf(stored, []));
   }
 
   async remove({ id }: CommandInput<'drill.deleteCampaign'>): Outcome<null> {
-    this.#write(this.#read().filter((kept) => kept.id !== id));
+    this.#write(this.#read().filter((stored) => stored.id !== id));
     return ok(null);
   }
 
-  #read(): readonly KeptCampaign[] {
+  #read(): readonly StoredCampaign[] {
     if (!existsSync(this.#file)) return [];
     try {
-      return z.array(keptCampaign).parse(JSON.parse(readFileSync(this.#file, 'utf8')));
+      return z.array(storedCampaign).parse(JSON.parse(readFileSync(this.#file, 'utf8')));
     } catch {
       // The file is truncated or from another version. The runs are stored separately.
       return [];
     }
   }
 
-  #write(all: readonly KeptCampaign[]): void {
+  #write(campaigns: readonly StoredCampaign[]): void {
     makeFolder(dirname(this.#file));
     const draft = `${this.#file}.draft`;
-    writeFileSync(draft, JSON.stringify(all), { mode: 0o600 });
+    writeFileSync(draft, JSON.stringify(campaigns), { mode: 0o600 });
     renameSync(draft, this.#file);
   }
 }
 
-function viewOf({ id, begunAtMs, ...kept }: KeptCampaign, runs: readonly PastRun[]): CampaignView {
-  const since = runs.filter(({ startedAtMs }) => startedAtMs >= begunAtMs);
-  const { total, rows } = campaignScore(kept, since, Date.now());
+function viewOf({ id, begunAtMs, ...stored }: StoredCampaign, runs: readonly PastRun[]): CampaignView {
+  const eligibleRuns = runs.filter(({ startedAtMs }) => startedAtMs >= begunAtMs);
+  const { total, rows } = campaignScore(stored, eligibleRuns, Date.now());
   const drills = rows.map(({ drill, weight, run, total: points }) => ({ drill, weight, run, total: points }));
-  return { id, begunAtMs, title: kept.title, total, drills };
+  return { id, begunAtMs, title: stored.title, total, drills };
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { unavailableReason } from '../../drill/platform.ts';
 import { problemText } from '../../drill/read/problem.ts';
-import { smallest } from '../../drill/testing/sample.ts';
+import { minimalDrillFile } from '../../drill/testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
 
 let folder: string;
@@ -13,7 +13,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'muster-catalogue-'));
   for (const name of ['built-in', 'own']) mkdirSync(join(folder, name));
   catalogue = new Catalogue({ builtIn: join(folder, 'built-in'), own: join(folder, 'own') });
-  write('built-in/T01.yaml', smallest);
+  write('built-in/T01.yaml', minimalDrillFile);
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -25,7 +25,7 @@ function write(name: string, drill: object | string): string {
 }
 
 it('rejects a duplicate id inside or outside the custom drill folder', () => {
-  const changed = { ...smallest, id: 't01', title: 'Mine' };
+  const changed = { ...minimalDrillFile, id: 't01', title: 'Mine' };
   const copies = [write('own/copy.yaml', changed), write('elsewhere.yaml', changed)];
   const problem = /:2:2: id: "A leader dies" already uses this id\. Choose a unique id, such as my-t01\.$/;
   expect(catalogue.read().broken.map(problemText)).toEqual([expect.stringMatching(problem)]);
@@ -38,14 +38,17 @@ it('rejects a duplicate id inside or outside the custom drill folder', () => {
 
 it('opens a listed drill by its file path', () => {
   expect(catalogue.open(join(folder, 'built-in/T01.yaml'))).toMatchObject({ ok: true });
-  const own = write('own/mine.yaml', { ...smallest, id: 'mine' });
+  const own = write('own/mine.yaml', { ...minimalDrillFile, id: 'mine' });
   expect(catalogue.open(own)).toMatchObject({ ok: true, value: { origin: own, drill: { id: 'mine' } } });
 });
 
 it('lists valid drills even if other files are invalid', () => {
   write('own/endless.yaml', 'id: &a { x: *a }');
   write('own/deep.yaml', `id: ${'['.repeat(100_000)}`);
-  writeFileSync(join(folder, 'own/wide.yaml'), Buffer.from(`\ufeff${JSON.stringify(smallest)}`, 'utf16le'));
+  writeFileSync(
+    join(folder, 'own/wide.yaml'),
+    Buffer.from(`\ufeff${JSON.stringify(minimalDrillFile)}`, 'utf16le'),
+  );
   const { drills, broken } = catalogue.read();
   expect([drills.length, broken.length]).toEqual([1, 3]);
   expect(broken.map(problemText)).toContainEqual(

@@ -24,7 +24,7 @@ export interface CatalogueFolders {
   readonly own: string;
 }
 
-interface Read {
+interface CatalogueContents {
   readonly drills: readonly ListedDrill[];
   readonly broken: readonly DrillProblem[];
 }
@@ -32,22 +32,22 @@ interface Read {
 export class Catalogue {
   readonly #folders: CatalogueFolders;
   /** Parsing all files causes a noticeable delay, and they rarely change. */
-  #known: { readonly state: string; readonly read: Read } | null = null;
+  #cache: { readonly state: string; readonly read: CatalogueContents } | null = null;
 
   constructor(folders: CatalogueFolders) {
     this.#folders = folders;
   }
 
   /** Sorted by id. `broken` reports invalid files and duplicate ids; built-in drills take precedence. */
-  read(): Read {
+  read(): CatalogueContents {
     const { builtIn, own } = this.#folders;
     const files = [
       ...filesIn(builtIn).map((file) => ({ file, origin: 'built-in' })),
       ...filesIn(own).map((file) => ({ file, origin: file })),
     ];
-    const state = files.map(({ file }) => stateOf(file)).join('\n');
-    if (this.#known?.state !== state) this.#known = { state, read: readAll(files) };
-    return this.#known.read;
+    const state = files.map(({ file }) => fileFingerprint(file)).join('\n');
+    if (this.#cache?.state !== state) this.#cache = { state, read: readAll(files) };
+    return this.#cache.read;
   }
 
   find(id: string): ListedDrill | null {
@@ -69,15 +69,15 @@ export class Catalogue {
 
   /** Loads a drill from any path. An identical listed drill does not count as a duplicate id. */
   open(file: string): Result<ListedDrill, readonly DrillProblem[]> {
-    const written = readDrillFile(file);
-    if (!written.ok) return written;
-    const others = this.read().drills.filter(({ drill }) => !isDeepStrictEqual(drill, written.value));
+    const parsed = readDrillFile(file);
+    if (!parsed.ok) return parsed;
+    const others = this.read().drills.filter(({ drill }) => !isDeepStrictEqual(drill, parsed.value));
     const drill = readDrillFile(file, others);
     return drill.ok ? ok({ drill: drill.value, origin: resolve(file) }) : drill;
   }
 }
 
-function readAll(files: readonly { readonly file: string; readonly origin: string }[]): Read {
+function readAll(files: readonly { readonly file: string; readonly origin: string }[]): CatalogueContents {
   const drills: ListedDrill[] = [];
   const broken: DrillProblem[] = [];
   for (const { file, origin } of files) {
@@ -89,9 +89,9 @@ function readAll(files: readonly { readonly file: string; readonly origin: strin
   return { drills, broken };
 }
 
-function stateOf(file: string): string {
-  const found = statSync(file, { throwIfNoEntry: false });
-  return `${file} ${found?.mtimeMs} ${found?.size} ${found?.ino}`;
+function fileFingerprint(file: string): string {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return `${file} ${stats?.mtimeMs} ${stats?.size} ${stats?.ino}`;
 }
 
 /** The id must differ from those of `others`. */

@@ -10,26 +10,26 @@ import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { compareDigests } from '../../drill/digests.ts';
 import type { Drill } from '../../drill/drill-file.ts';
 import { permittedCuts } from '../../drill/judge/loss.ts';
-import type { Ending } from '../../drill/judge/run-record.ts';
-import { type Names, resolve } from '../../drill/names.ts';
+import type { RunEnding } from '../../drill/judge/run-record.ts';
+import { resolveVariables, type Variables } from '../../drill/names.ts';
 import type { Observation } from '../../drill/observation.ts';
-import type { Debriefed } from '../../drill/run/record.ts';
+import type { DebriefResult } from '../../drill/run/record.ts';
 import { type Sleeps, toRunTime, toWallTime } from '../../drill/sleep.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 
 export interface DebriefOptions {
   readonly drill: Drill;
-  readonly names: Names;
-  readonly ending: Ending;
-  readonly seen: Observation;
+  readonly variables: Variables;
+  readonly ending: RunEnding;
+  readonly observation: Observation;
   readonly supervisor: Supervisor;
-  readonly ask: Ask;
+  readonly send: Ask;
   /** Commands sent through these sources are not recorded as operator actions. */
   readonly sources: Sources;
   /** Null if no loss is expected. */
-  readonly savableZxid: string | null;
+  readonly recoverableZxid: string | null;
   /** On the run clock. Writes after this time must not be lost. */
-  readonly brokenAtMs: number | null;
+  readonly injectionEndMs: number | null;
   readonly sleeps: Sleeps;
   readonly onDefect: (defect: unknown) => void;
 }
@@ -38,57 +38,57 @@ export interface DebriefOptions {
 const healthyTimeoutMs = 20_000;
 /** How long to wait for a common applied index after writes stop. */
 const compareTimeoutMs = 5_000;
-const compareEveryMs = 50;
+const compareIntervalMs = 50;
 
 /**
  * A recovered ensemble is verified as it is. An unrecovered one is healed first, so that its data can be
  * read. An aborted run is not verified.
  */
-export async function debrief(options: DebriefOptions): Promise<Debriefed> {
-  const { ending, ask, supervisor } = options;
+export async function debrief(options: DebriefOptions): Promise<DebriefResult> {
+  const { ending, send, supervisor } = options;
   if (ending.kind === 'aborted')
-    return { verdict: null, after: null, digests: 'unknown', faults: await faultsOf(ask) };
-  const left = supervisor.view();
+    return { verdict: null, after: null, digests: 'unknown', faults: await listFaults(send) };
+  const beforeHealing = supervisor.view();
   if (ending.kind === 'notRecovered') {
     await heal(options);
     await supervisor.untilHealthy(healthyTimeoutMs);
   }
-  const verdict = await verdictOf(options);
+  const verdict = await stopAndVerifyWorkload(options);
   const digests = await settledDigests(supervisor);
-  const after = ending.kind === 'recovered' ? supervisor.view() : left;
+  const after = ending.kind === 'recovered' ? supervisor.view() : beforeHealing;
   if (ending.kind === 'recovered') await heal(options);
   await rollBack(options);
-  return { verdict, after, digests, faults: await faultsOf(ask) };
+  return { verdict, after, digests, faults: await listFaults(send) };
 }
 
 /**
  * An individual fault may fail to heal, for example if the operator destroyed its files. That is not a
  * defect: the fault record gives the reason, and verification shows the effect.
  */
-async function heal({ ask, onDefect }: DebriefOptions): Promise<void> {
-  const healed = await ask('fault.heal', { id: null });
+async function heal({ send, onDefect }: DebriefOptions): Promise<void> {
+  const healed = await send('fault.heal', { id: null });
   if (!healed.ok) onDefect(new LocalizedError(drillsMessages.healFailed({ reason: healed.error.what })));
 }
 
-async function settledDigests(supervisor: Supervisor): Promise<Debriefed['digests']> {
-  const untilMs = performance.now() + compareTimeoutMs;
-  let compared = compareDigests(supervisor.view(), null);
-  while (compared === null && performance.now() < untilMs) {
-    await sleep(compareEveryMs);
-    compared = compareDigests(supervisor.view(), null);
+async function settledDigests(supervisor: Supervisor): Promise<DebriefResult['digests']> {
+  const deadlineMs = performance.now() + compareTimeoutMs;
+  let comparison = compareDigests(supervisor.view(), null);
+  while (comparison === null && performance.now() < deadlineMs) {
+    await sleep(compareIntervalMs);
+    comparison = compareDigests(supervisor.view(), null);
   }
-  return compared?.found ?? 'unknown';
+  return comparison?.result ?? 'unknown';
 }
 
-async function verdictOf(options: DebriefOptions): Promise<WorkloadVerdict | null> {
-  const { ask, seen, sleeps } = options;
+async function stopAndVerifyWorkload(options: DebriefOptions): Promise<WorkloadVerdict | null> {
+  const { send, observation, sleeps } = options;
   // The clients' history is in wall time.
-  const cuts = permittedCuts(seen, options).map((cut) => ({
+  const cuts = permittedCuts(observation, options).map((cut) => ({
     ...cut,
     fromMs: toWallTime(cut.fromMs, sleeps),
     toMs: toWallTime(cut.toMs, sleeps),
   }));
-  const verdict = await ask('workload.stop', { cuts });
+  const verdict = await send('workload.stop', { cuts });
   // The report states that the history is missing.
   if (!verdict.ok) return null;
   const lost = verdict.value.lost.map((write) => ({
@@ -98,17 +98,22 @@ async function verdictOf(options: DebriefOptions): Promise<WorkloadVerdict | nul
   return { ...verdict.value, lost };
 }
 
-async function rollBack({ drill, names, seen, sources, onDefect }: DebriefOptions): Promise<void> {
+async function rollBack({ drill, variables, observation, sources, onDefect }: DebriefOptions): Promise<void> {
   for (const { command, with: args } of drill.rollbacks) {
-    const done = await executeInDrill({ command, input: resolve(args, names, seen) }, sources);
-    if (!done.ok)
+    const result = await executeInDrill(
+      { command, input: resolveVariables(args, variables, observation) },
+      sources,
+    );
+    if (!result.ok)
       onDefect(
-        new LocalizedError(drillsMessages.rollbackFailed({ command, id: drill.id, reason: done.error.what })),
+        new LocalizedError(
+          drillsMessages.rollbackFailed({ command, id: drill.id, reason: result.error.what }),
+        ),
       );
   }
 }
 
-async function faultsOf(ask: Ask): Promise<readonly FaultRecord[]> {
-  const faults = await ask('fault.list', {});
+async function listFaults(send: Ask): Promise<readonly FaultRecord[]> {
+  const faults = await send('fault.list', {});
   return faults.ok ? faults.value : [];
 }

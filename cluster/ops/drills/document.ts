@@ -6,14 +6,14 @@ import type { ApiError } from '../../api/errors.ts';
 import { messageBytesMax } from '../../api/messages.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { pageBeside } from '../../drill/report/report-page.ts';
-import { reportText } from '../../drill/report/report-text.ts';
+import { renderComparedReport } from '../../drill/report/report-page.ts';
+import { renderMarkdownReport } from '../../drill/report/report-text.ts';
 import type { DrillHistory } from './history.ts';
 import { refused } from './refused.ts';
 
-type Order = NonNullable<CommandOutput<'drill.document'>['order']>;
+type RunParameters = NonNullable<CommandOutput<'drill.document'>['order']>;
 
-export function documentOf(
+export function renderStoredReport(
   { run, beside, format, language }: CommandInput<'drill.document'>,
   history: DrillHistory,
 ): Result<CommandOutput<'drill.document'>, ApiError> {
@@ -26,8 +26,8 @@ export function documentOf(
     report === null
       ? readFileSync(stored ?? '', 'utf8')
       : format === 'html'
-        ? pageBeside(report, { earlier: history.runs(), language, other })
-        : reportText(report, history.runs(), language);
+        ? renderComparedReport(report, { earlier: history.runs(), language, other })
+        : renderMarkdownReport(report, history.runs(), language);
   // Leave headroom for JSON escaping.
   return Buffer.byteLength(text) > messageBytesMax * 0.8
     ? fail(
@@ -36,9 +36,9 @@ export function documentOf(
           drillsMessages.openReportFolder({ folder: history.folderOf(run) }),
         ),
       )
-    : ok({ text, order: report === null ? null : orderOf(report) });
+    : ok({ text, order: report === null ? null : runParameters(report) });
 }
 
-function orderOf({ drill, seed, operator, autopilot }: DrillReport): Order {
+function runParameters({ drill, seed, operator, autopilot }: DrillReport): RunParameters {
   return { drill: drill.id, seed, operator, autopilot };
 }

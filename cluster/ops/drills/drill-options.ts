@@ -29,7 +29,7 @@ export interface RunningDrillOptions {
   /** Times of earlier reference runs on this machine. */
   readonly measured: RunRecord['measured'];
   /** Builds the report and stores it with the recording. */
-  readonly judge: (record: RunRecord, recording: Uint8Array, sleeps: Sleeps) => DrillReport;
+  readonly saveReport: (record: RunRecord, recording: Uint8Array, sleeps: Sleeps) => DrillReport;
   /** Awaited after the report is stored and before the run's console closes. */
-  readonly farewell: () => Promise<void>;
+  readonly beforeClose: () => Promise<void>;
 }

@@ -40,22 +40,22 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const order = { operator: 'none', autopilot: false, seed: null, holdMs: null } as const;
-const runsLeft = () => (existsSync(join(folder, 'runs')) ? readdirSync(join(folder, 'runs')) : []);
+const request = { operator: 'none', autopilot: false, seed: null, holdMs: null } as const;
+const remainingRuns = () => (existsSync(join(folder, 'runs')) ? readdirSync(join(folder, 'runs')) : []);
 
 it('rejects a second drill while the first is still bootstrapping', async () => {
   const [first, second] = await Promise.all([
-    service.start({ drill: 'D01', ...order }),
-    service.start({ drill: 'D01', ...order }),
+    service.start({ drill: 'D01', ...request }),
+    service.start({ drill: 'D01', ...request }),
   ]);
   expect(first.ok).toBe(true);
   expect(inEnglish(second)).toMatchObject({ ok: false, error: { what: 'A drill is already running.' } });
 });
 
 it('cleans up a bootstrapping drill on close and rejects new ones', async () => {
-  const started = service.start({ drill: 'D01', ...order });
+  const started = service.start({ drill: 'D01', ...request });
   await service.close();
-  expect([runsLeft(), defects]).toEqual([[], []]);
-  expect(await service.start({ drill: 'D01', ...order })).toMatchObject({ ok: false });
+  expect([remainingRuns(), defects]).toEqual([[], []]);
+  expect(await service.start({ drill: 'D01', ...request })).toMatchObject({ ok: false });
   await started;
 });

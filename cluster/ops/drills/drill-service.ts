@@ -11,17 +11,17 @@ import { consoleEnsemblePeriodMs } from '../../base/limits.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Stop } from '../../base/scope.ts';
 import { measuredPars } from '../../drill/history/past-run.ts';
-import { judgeRun } from '../../drill/judge/judge-run.ts';
+import { evaluateRun } from '../../drill/judge/judge-run.ts';
 import { planRun, type RunRequest } from '../../drill/run/plan.ts';
 import { apiFailure } from '../../server/failures.ts';
 import type { ConsoleDrills, Outcome } from '../../server/ports.ts';
 import { briefingOf, platformRefusal, summaryOf } from './briefing.ts';
 import { Campaigns } from './campaigns.ts';
 import type { Catalogue, ListedDrill } from './catalogue.ts';
-import { documentOf } from './document.ts';
+import { renderStoredReport } from './document.ts';
 import type { InstanceContext } from './drill-options.ts';
 import type { DrillHistory } from './history.ts';
-import { OwnDrills } from './own-drills.ts';
+import { CustomDrills } from './own-drills.ts';
 import { DrillRecordings } from './recordings.ts';
 import { refused } from './refused.ts';
 import { RunningDrill } from './running-drill.ts';
@@ -35,7 +35,7 @@ export interface DrillServiceOptions {
   readonly campaigns: string;
 }
 
-export interface RunOrder extends Omit<RunRequest, 'run' | 'seed'> {
+export interface StartRunOptions extends Omit<RunRequest, 'run' | 'seed'> {
   /** Null generates a random seed. */
   readonly seed: string | null;
   /** Keep the data folder after the run. */
@@ -49,7 +49,7 @@ export interface BegunRun {
   readonly report: Promise<DrillReport>;
 }
 
-interface ShownRun {
+interface CurrentRun {
   readonly run: RunningDrill;
   readonly outcome: () => DrillRunView['outcome'];
   /** URL of the run's console; null if that is this console. */
@@ -57,79 +57,79 @@ interface ShownRun {
 }
 
 /** Lets the final state of a run reach its consoles before they close. */
-const farewellMs = 3 * consoleEnsemblePeriodMs;
+const closeDelayMs = 3 * consoleEnsemblePeriodMs;
 
 export class DrillService implements ConsoleDrills {
   readonly recordings: DrillRecordings;
-  readonly files: OwnDrills;
+  readonly files: CustomDrills;
   readonly campaigns: Campaigns;
   readonly #options: DrillServiceOptions;
   readonly #listeners = new Set<() => void>();
   /** Runs started by this service, from bootstrap until cleanup. */
-  readonly #begun = new Map<RunningDrill, Promise<unknown>>();
+  readonly #activeRuns = new Map<RunningDrill, Promise<unknown>>();
   #isClosed = false;
-  #shown: ShownRun | null = null;
+  #current: CurrentRun | null = null;
 
   constructor(options: DrillServiceOptions) {
     this.#options = options;
     this.recordings = new DrillRecordings(options.history);
-    this.files = new OwnDrills(options.catalogue);
+    this.files = new CustomDrills(options.catalogue);
     this.campaigns = new Campaigns(options.campaigns, options);
   }
 
   /** Bootstraps a dedicated ensemble with its own console and starts the run. */
-  async begin({ seed, keep, ...order }: RunOrder): Promise<Result<BegunRun, ApiError>> {
+  async begin({ seed, keep, ...request }: StartRunOptions): Promise<Result<BegunRun, ApiError>> {
     if (this.#isClosed) return fail(refused(drillsMessages.shuttingDown, drillsMessages.restartMuster));
-    const unsupported = platformRefusal(order.drill);
+    const unsupported = platformRefusal(request.drill);
     if (unsupported !== null) return fail(unsupported);
-    const run = `${order.drill.id}-${randomInt(36 ** 6)
+    const run = `${request.drill.id}-${randomInt(36 ** 6)
       .toString(36)
       .padStart(6, '0')}`;
-    const plan = planRun({ ...order, run, seed: seed ?? String(randomInt(2 ** 32)) });
+    const plan = planRun({ ...request, run, seed: seed ?? String(randomInt(2 ** 32)) });
     if (!plan.ok) return fail(apiFailure('invalidInput', plan.error));
     const { instanceContext, runsFolder, history } = this.#options;
-    const own = new DrillService(this.#options);
+    const runService = new DrillService(this.#options);
     let outcome: DrillRunView['outcome'] = null;
     const running = new RunningDrill({
       plan: plan.value,
       instanceContext,
       runsFolder,
       keep,
-      drills: own,
-      measured: measuredPars(history.runs().filter(({ drill }) => drill === order.drill.id)),
-      judge: (record, recording, sleeps) => {
-        const report = { ...judgeRun(record), sleeps: [...sleeps] };
+      drills: runService,
+      measured: measuredPars(history.runs().filter(({ drill }) => drill === request.drill.id)),
+      saveReport: (record, recording, sleeps) => {
+        const report = { ...evaluateRun(record), sleeps: [...sleeps] };
         history.add(report, recording);
         // During shutdown, no console remains to show the report.
         if (!this.#isClosed) outcome = { result: report.result, total: report.score.total };
         return report;
       },
-      farewell: async () => {
-        if (!this.#isClosed) await sleep(farewellMs);
+      beforeClose: async () => {
+        if (!this.#isClosed) await sleep(closeDelayMs);
       },
     });
-    const shown = { run: running, outcome: () => outcome };
-    own.#attend({ ...shown, console: null });
-    const founding = running
-      .found()
-      .then((founded) =>
-        founded.ok
-          ? ok({ run: running, instance: founded.value, report: running.conduct() })
-          : fail({ ...founded.error, code: 'operationFailed' as const }),
+    const current = { run: running, outcome: () => outcome };
+    runService.#setCurrent({ ...current, console: null });
+    const starting = running
+      .bootstrap()
+      .then((bootstrapped) =>
+        bootstrapped.ok
+          ? ok({ run: running, instance: bootstrapped.value, report: running.execute() })
+          : fail({ ...bootstrapped.error, code: 'operationFailed' as const }),
       );
-    const over = founding.then((begun) => (begun.ok ? begun.value.report : null));
-    this.#begun.set(running, over);
-    void over.catch(instanceContext.onDefect).finally(() => this.#begun.delete(running));
-    const begun = await founding;
-    if (begun.ok) this.#attend({ ...shown, console: begun.value.instance.console.openUrl });
-    return begun;
+    const finished = starting.then((started) => (started.ok ? started.value.report : null));
+    this.#activeRuns.set(running, finished);
+    void finished.catch(instanceContext.onDefect).finally(() => this.#activeRuns.delete(running));
+    const started = await starting;
+    if (started.ok) this.#setCurrent({ ...current, console: started.value.instance.console.openUrl });
+    return started;
   }
 
   /** Makes this run the target of subsequent commands. */
-  #attend(shown: ShownRun): void {
-    this.#shown = shown;
-    shown.run.onChange(() => this.#changed());
-    this.#changed();
+  #setCurrent(current: CurrentRun): void {
+    this.#current = current;
+    current.run.onChange(() => this.#notify());
+    this.#notify();
   }
 
   async list(): Outcome<CommandOutput<'drill.list'>> {
@@ -145,14 +145,14 @@ export class DrillService implements ConsoleDrills {
       : listed;
   }
 
-  async start({ drill, ...order }: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>> {
-    if (this.#begun.size > 0)
+  async start({ drill, ...request }: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>> {
+    if (this.#activeRuns.size > 0)
       return fail(refused(drillsMessages.alreadyRunning, drillsMessages.finishOrAbort));
     const listed = this.#find(drill);
     if (!listed.ok) return listed;
-    const begun = await this.begin({ ...order, drill: listed.value.drill, keep: false });
-    if (!begun.ok) return begun;
-    const { run, instance } = begun.value;
+    const started = await this.begin({ ...request, drill: listed.value.drill, keep: false });
+    if (!started.ok) return started;
+    const { run, instance } = started.value;
     return ok({
       run: run.name,
       console: instance.console.openUrl,
@@ -161,8 +161,8 @@ export class DrillService implements ConsoleDrills {
   }
 
   read(): DrillRunView | null {
-    if (this.#shown === null) return null;
-    const { run, outcome, console } = this.#shown;
+    if (this.#current === null) return null;
+    const { run, outcome, console } = this.#current;
     return { ...run.view(), outcome: outcome(), console };
   }
 
@@ -172,29 +172,29 @@ export class DrillService implements ConsoleDrills {
   }
 
   declare(): Outcome<null> {
-    return this.#speak((run) => {
+    return this.#withCurrentRun((run) => {
       run.declare();
       return ok(null);
     });
   }
 
-  diagnose(answer: CommandInput<'drill.diagnose'>): Outcome<CommandOutput<'drill.diagnose'>> {
-    return this.#speak((run) =>
+  diagnose(diagnosis: CommandInput<'drill.diagnose'>): Outcome<CommandOutput<'drill.diagnose'>> {
+    return this.#withCurrentRun((run) =>
       run.view().elapsedMs === null
         ? fail(refused(drillsMessages.stillPreparing, drillsMessages.waitForTimer))
-        : ok(run.diagnose(answer)),
+        : ok(run.diagnose(diagnosis)),
     );
   }
 
   hint(): Outcome<CommandOutput<'drill.hint'>> {
-    return this.#speak((run) => {
+    return this.#withCurrentRun((run) => {
       const next = run.hint();
       return next === null ? fail(refused(drillsMessages.noHintsLeft, drillsMessages.reviewHints)) : ok(next);
     });
   }
 
   abort(): Outcome<null> {
-    return this.#speak((run) => {
+    return this.#withCurrentRun((run) => {
       run.abort(drillsMessages.abortedByOperator);
       return ok(null);
     });
@@ -212,19 +212,19 @@ export class DrillService implements ConsoleDrills {
   }
 
   async document(input: CommandInput<'drill.document'>): Outcome<CommandOutput<'drill.document'>> {
-    return documentOf(input, this.#options.history);
+    return renderStoredReport(input, this.#options.history);
   }
 
   /** Aborts all runs, waits for their cleanup and rejects new ones. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    for (const run of this.#begun.keys()) run.abort(drillsMessages.abortedByShutdown);
-    await Promise.allSettled(this.#begun.values());
+    for (const run of this.#activeRuns.keys()) run.abort(drillsMessages.abortedByShutdown);
+    await Promise.allSettled(this.#activeRuns.values());
   }
 
   /** Kills the processes of all runs without waiting. */
   kill(): void {
-    for (const run of this.#begun.keys()) run.kill();
+    for (const run of this.#activeRuns.keys()) run.kill();
   }
 
   #find(id: string): Result<ListedDrill, ApiError> {
@@ -234,14 +234,14 @@ export class DrillService implements ConsoleDrills {
       : ok(listed);
   }
 
-  async #speak<Value>(act: (run: RunningDrill) => Result<Value, ApiError>): Outcome<Value> {
-    const run = this.#shown?.run;
+  async #withCurrentRun<Value>(action: (run: RunningDrill) => Result<Value, ApiError>): Outcome<Value> {
+    const run = this.#current?.run;
     if (run === undefined || run.isOver)
       return fail(refused(drillsMessages.notRunning, drillsMessages.startDrill));
-    return act(run);
+    return action(run);
   }
 
-  #changed(): void {
+  #notify(): void {
     for (const listener of this.#listeners) listener();
   }
 }

@@ -20,8 +20,8 @@ it('rejects file paths after variables are resolved', async () => {
     handlers: ensembleHandlers(supervisor),
   };
   const codeOf = async (command: string, input: unknown) => {
-    const done = await executeInDrill({ command, input }, sources);
-    return done.ok ? 'done' : done.error.code;
+    const result = await executeInDrill({ command, input }, sources);
+    return result.ok ? 'done' : result.error.code;
   };
   // The fake supervisor returns `refused` for a restore that passes validation.
   expect(await codeOf('backup.restore', { backup: 'b-1' })).toBe('refused');

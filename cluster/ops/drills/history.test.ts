@@ -12,9 +12,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { causesMessages } from '../../base/i18n/messages/causes.en.ts';
-import { judgeRun } from '../../drill/judge/judge-run.ts';
+import { evaluateRun } from '../../drill/judge/judge-run.ts';
 import { cleanVerdict, recordWith } from '../../drill/testing/sample.ts';
-import { documentOf } from './document.ts';
+import { renderStoredReport } from './document.ts';
 import { DrillHistory } from './history.ts';
 
 let folder: string;
@@ -23,7 +23,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const add = (run: string) => new DrillHistory(folder).add(judgeRun(recordWith({ run })));
+const add = (run: string) => new DrillHistory(folder).add(evaluateRun(recordWith({ run })));
 const runs = () => new DrillHistory(folder).runs().map(({ run }) => run);
 
 it('lists the other runs if one summary is truncated', () => {
@@ -53,21 +53,21 @@ it('removes abandoned drafts and keeps recent ones', () => {
 
 it('retains recordings only for the newest runs', () => {
   const recording = (run: string) => existsSync(new DrillHistory(folder).recordingOf(run) ?? folder);
-  for (let at = 0; at < 101; at += 1) {
-    const path = join(folder, `old${at}`);
+  for (let index = 0; index < 101; index += 1) {
+    const path = join(folder, `old${index}`);
     mkdirSync(path);
     for (const name of ['summary.json', 'recording.bin']) writeFileSync(join(path, name), '');
-    utimesSync(path, at + 1, at + 1);
+    utimesSync(path, index + 1, index + 1);
   }
-  new DrillHistory(folder).add(judgeRun(recordWith({ run: 'r1' })), new Uint8Array(1));
+  new DrillHistory(folder).add(evaluateRun(recordWith({ run: 'r1' })), new Uint8Array(1));
   expect(['old0', 'old1', 'old2', 'r1'].map(recording)).toEqual([false, false, true, true]);
 });
 
 it('retains the newest runs regardless of their format version', () => {
-  for (let at = 0; at < 501; at += 1) {
-    const path = join(folder, `old${at}`);
+  for (let index = 0; index < 501; index += 1) {
+    const path = join(folder, `old${index}`);
     mkdirSync(path);
-    utimesSync(path, at + 1, at + 1);
+    utimesSync(path, index + 1, index + 1);
   }
   add('r1');
   expect(['old0', 'old1', 'old2', 'r1'].map((name) => existsSync(join(folder, name)))).toEqual([
@@ -81,9 +81,9 @@ it('retains the newest runs regardless of their format version', () => {
 it('translates the verdict of a stored report and keeps its JSON fields as strings', () => {
   const verdict = { ...cleanVerdict, broken: [causesMessages.divergence], unread: [causesMessages.diskFull] };
   const history = new DrillHistory(folder);
-  history.add(judgeRun(recordWith({ verdict })));
+  history.add(evaluateRun(recordWith({ verdict })));
   const render = (format: 'html' | 'md') => {
-    const result = documentOf({ run: 'r1', beside: null, format, language: 'zh' }, history);
+    const result = renderStoredReport({ run: 'r1', beside: null, format, language: 'zh' }, history);
     return result.ok ? result.value.text : '';
   };
   expect(render('html')).toMatch(/结束时无法读取：磁盘已满.*成员数据与其他成员不一致/s);

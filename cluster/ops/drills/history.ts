@@ -5,18 +5,18 @@ import type { z } from 'zod';
 import { type DrillReport, drillReport, type PastRun, pastRun } from '../../api/drill-report.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { pastRunOf } from '../../drill/history/past-run.ts';
-import { reportPage } from '../../drill/report/report-page.ts';
-import { reportText } from '../../drill/report/report-text.ts';
+import { renderHtmlReport } from '../../drill/report/report-page.ts';
+import { renderMarkdownReport } from '../../drill/report/report-text.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 
 /** The report of a long run takes several megabytes. */
-const runsKeptMax = 500;
+const retainedRunsMax = 500;
 /** An older draft was left by a killed process. */
 const draftMaxMs = 60 * 60 * 1_000;
 const draftSuffix = '.draft';
 const files = { report: 'report.json', summary: 'summary.json', recording: 'recording.bin' } as const;
 /** Recordings are much larger than reports, so fewer are retained. */
-const recordingsKeptMax = 100;
+const retainedRecordingsMax = 100;
 
 export class DrillHistory {
   readonly #folder: string;
@@ -38,10 +38,10 @@ export class DrillHistory {
     const content = {
       [files.report]: JSON.stringify(attachMessageKeys(report)),
       [files.summary]: JSON.stringify(pastRunOf(report)),
-      'report.html': reportPage(report, earlier, 'en'),
-      'report.zh.html': reportPage(report, earlier, 'zh'),
-      'report.md': reportText(report, earlier, 'en'),
-      'report.zh.md': reportText(report, earlier, 'zh'),
+      'report.html': renderHtmlReport(report, earlier, 'en'),
+      'report.zh.html': renderHtmlReport(report, earlier, 'zh'),
+      'report.md': renderMarkdownReport(report, earlier, 'en'),
+      'report.zh.md': renderMarkdownReport(report, earlier, 'zh'),
       ...(recording === null ? {} : { [files.recording]: recording }),
     };
     for (const [name, data] of Object.entries(content))
@@ -83,17 +83,17 @@ export class DrillHistory {
 
   /** Prunes by modification time, so that reports this version cannot parse are removed too. */
   #prune(): void {
-    const written = readdirSync(this.#folder)
+    const folders = readdirSync(this.#folder)
       .map((name) => {
         const path = join(this.#folder, name);
         return { path, atMs: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 };
       })
       .sort((a, b) => b.atMs - a.atMs);
     const isDraft = ({ path }: { readonly path: string }) => path.endsWith(draftSuffix);
-    const left = written.filter((folder) => isDraft(folder) && Date.now() - folder.atMs > draftMaxMs);
-    const old = written.filter((folder) => !isDraft(folder)).slice(runsKeptMax);
-    for (const { path } of [...left, ...old]) rmSync(path, { recursive: true, force: true });
-    for (const { path } of written.slice(recordingsKeptMax))
+    const abandoned = folders.filter((folder) => isDraft(folder) && Date.now() - folder.atMs > draftMaxMs);
+    const old = folders.filter((folder) => !isDraft(folder)).slice(retainedRunsMax);
+    for (const { path } of [...abandoned, ...old]) rmSync(path, { recursive: true, force: true });
+    for (const { path } of folders.slice(retainedRecordingsMax))
       rmSync(join(path, files.recording), { force: true });
   }
 }

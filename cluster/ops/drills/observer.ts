@@ -8,11 +8,11 @@ import { LocalizedError } from '../../base/i18n/error.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { concatText, uniqueTexts } from '../../base/i18n/message.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
-import { type Comparison, compareDigests } from '../../drill/digests.ts';
+import { compareDigests, type DigestComparison } from '../../drill/digests.ts';
 import type { Drill } from '../../drill/drill-file.ts';
-import { type Observation, type PastLook, withLook } from '../../drill/observation.ts';
+import { addSample, type EnsembleSample, type Observation } from '../../drill/observation.ts';
 import { eventsInRunTime, secondsInRunTime, toRunTime } from '../../drill/sleep.ts';
-import { wanted } from '../../drill/wanted.ts';
+import { requiredReads } from '../../drill/wanted.ts';
 import type { ConsoleSupervisor, Outcome } from '../../server/ports.ts';
 import type { RunClock } from './run-clock.ts';
 import { ZnodeReader } from './znode-reader.ts';
@@ -21,7 +21,7 @@ export interface ObserverOptions {
   readonly drill: Drill;
   readonly supervisor: ConsoleSupervisor;
   /** Commands sent this way are not recorded as operator actions. */
-  readonly ask: Ask;
+  readonly send: Ask;
   readonly clock: RunClock;
   readonly actions: () => readonly OperatorAction[];
 }
@@ -30,12 +30,12 @@ export class Observer {
   /** All workload seconds, including those that the live view has dropped. */
   readonly seconds: WorkloadSecond[] = [];
   /** The autopilot's actions and escalations, without duplicates. */
-  autopilotTold: readonly DisplayText[] = [];
+  autopilotLog: readonly DisplayText[] = [];
   readonly #options: ObserverOptions;
-  readonly #wanted: ReturnType<typeof wanted>;
+  readonly #requiredReads: ReturnType<typeof requiredReads>;
   readonly #znodes: ZnodeReader;
-  #looks: readonly PastLook[] = [];
-  #compared: Comparison | null = null;
+  #samples: readonly EnsembleSample[] = [];
+  #comparison: DigestComparison | null = null;
   #latest: Observation | null = null;
   #injectedAtMs: number | null = null;
   #before: { readonly ensemble: EnsembleView; readonly digests: ReadonlyMap<string, string | null> } | null =
@@ -45,7 +45,7 @@ export class Observer {
 
   constructor(options: ObserverOptions) {
     this.#options = options;
-    this.#wanted = wanted(options.drill);
+    this.#requiredReads = requiredReads(options.drill);
     this.#znodes = new ZnodeReader({ connect: () => options.supervisor.view().connect });
   }
 
@@ -54,7 +54,7 @@ export class Observer {
   }
 
   /** The last observation, refreshed with the state that is available without I/O. */
-  glance(): Observation | null {
+  peek(): Observation | null {
     const { supervisor, clock, actions } = this.#options;
     if (this.#latest === null) return null;
     return {
@@ -69,33 +69,33 @@ export class Observer {
   }
 
   /** Saves the last observation as the state before the injection. */
-  injectionBegins(atMs: number): void {
+  saveBaseline(atMs: number): void {
     this.#injectedAtMs = atMs;
     if (this.#latest !== null) this.#before = { ensemble: this.#latest.ensemble, digests: this.#digests };
   }
 
-  async look(): Promise<Observation> {
-    const { supervisor, ask, clock, actions } = this.#options;
+  async poll(): Promise<Observation> {
+    const { supervisor, send, clock, actions } = this.#options;
     const [atMs, wallMs, ensemble] = [clock.nowMs(), clock.wallMs(), supervisor.view()];
-    const { values, digests } = await this.#znodes.read(this.#wanted);
+    const { values, digests } = await this.#znodes.read(this.#requiredReads);
     const [workload, faults, backups] = await Promise.all([
-      value(ask('workload.read', {})),
-      value(ask('fault.list', {})),
-      this.#wanted.backups ? value(ask('backup.list', {})).then((list) => list.backups) : [],
+      unwrap(send('workload.read', {})),
+      unwrap(send('fault.list', {})),
+      this.#requiredReads.backups ? unwrap(send('backup.list', {})).then((list) => list.backups) : [],
     ]);
     const sleeps = clock.sleeps();
     const seconds = secondsInRunTime(workload.seconds, sleeps);
-    this.#keepSeconds(seconds);
-    this.#listen(ensemble.autopilot);
+    this.#appendSeconds(seconds);
+    this.#recordAutopilot(ensemble.autopilot);
     this.#digests = new Map([...this.#digests, ...digests]);
-    this.#looks = withLook(this.#looks, { atMs, ensemble });
-    this.#compared = compareDigests(ensemble, this.#compared);
+    this.#samples = addSample(this.#samples, { atMs, ensemble });
+    this.#comparison = compareDigests(ensemble, this.#comparison);
     this.#latest = {
       nowMs: atMs,
       wallMs,
       ensemble,
-      looks: this.#looks,
-      compared: this.#compared,
+      samples: this.#samples,
+      comparison: this.#comparison,
       workload: { ...workload, seconds },
       events: eventsInRunTime(supervisor.events(0), sleeps),
       injectedAtMs: this.#injectedAtMs,
@@ -114,32 +114,32 @@ export class Observer {
   }
 
   #subtrees(digests: ReadonlyMap<string, string | null>): Observation['subtrees'] {
-    const then = this.#before?.digests ?? digests;
+    const baseline = this.#before?.digests ?? digests;
     return new Map(
       [...digests].flatMap(([path, now]) => {
-        const before = then.get(path);
+        const before = baseline.get(path);
         return before === undefined ? [] : [[path, { now, before }] as const];
       }),
     );
   }
 
-  #listen({ policies, needsPerson }: AutopilotView): void {
-    this.autopilotTold = uniqueTexts([
-      ...this.autopilotTold,
+  #recordAutopilot({ policies, needsPerson }: AutopilotView): void {
+    this.autopilotLog = uniqueTexts([
+      ...this.autopilotLog,
       ...policies.flatMap(({ last }) => (last === null ? [] : concatText`${last.what}: ${last.why}`)),
       ...needsPerson.map(({ what, todo }) => concatText`${what} ${todo}`),
     ]);
   }
 
-  #keepSeconds(seconds: readonly WorkloadSecond[]): void {
+  #appendSeconds(seconds: readonly WorkloadSecond[]): void {
     const newestMs = this.seconds.at(-1)?.atMs ?? 0;
     this.seconds.push(...seconds.filter(({ atMs }) => atMs > newestMs));
   }
 }
 
 /** For commands that only read local state, where a failure is a defect. */
-async function value<Value>(outcome: Outcome<Value>): Promise<Value> {
-  const answer = await outcome;
-  if (!answer.ok) throw new LocalizedError(drillsMessages.pollFailed({ reason: answer.error.what }));
-  return answer.value;
+async function unwrap<Value>(outcome: Outcome<Value>): Promise<Value> {
+  const result = await outcome;
+  if (!result.ok) throw new LocalizedError(drillsMessages.pollFailed({ reason: result.error.what }));
+  return result.value;
 }

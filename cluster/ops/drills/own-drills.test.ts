@@ -3,21 +3,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parseInput } from '../../api/commands.ts';
-import { smallest } from '../../drill/testing/sample.ts';
+import { minimalDrillFile } from '../../drill/testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
-import { OwnDrills } from './own-drills.ts';
+import { CustomDrills } from './own-drills.ts';
 
 let folder: string;
-let files: OwnDrills;
+let files: CustomDrills;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'muster-own-'));
   mkdirSync(join(folder, 'built-in'));
-  writeFileSync(join(folder, 'built-in/T01.yaml'), JSON.stringify(smallest));
-  files = new OwnDrills(new Catalogue({ builtIn: join(folder, 'built-in'), own: join(folder, 'own') }));
+  writeFileSync(join(folder, 'built-in/T01.yaml'), JSON.stringify(minimalDrillFile));
+  files = new CustomDrills(new Catalogue({ builtIn: join(folder, 'built-in'), own: join(folder, 'own') }));
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const mine = JSON.stringify({ ...smallest, id: 'mine' });
+const mine = JSON.stringify({ ...minimalDrillFile, id: 'mine' });
 const save = (file: string, text: string, replace = false) => files.save({ file, text, replace });
 
 it('saves, lists, reads and deletes a drill file', async () => {
@@ -36,7 +36,7 @@ it('saves, lists, reads and deletes a drill file', async () => {
 
 it('saves an invalid drill and reports its problems', async () => {
   const problems = [{ line: 1, path: 'id', reason: { en: expect.stringContaining('already uses this id') } }];
-  expect(await save('copy.yaml', JSON.stringify(smallest))).toMatchObject({ value: { problems } });
+  expect(await save('copy.yaml', JSON.stringify(minimalDrillFile))).toMatchObject({ value: { problems } });
   expect(await files.check({ file: 'mine.yaml', text: mine })).toEqual({ ok: true, value: [] });
 });
 
@@ -48,7 +48,9 @@ it('overwrites a file only if replace is set', async () => {
 });
 
 it('returns the source of a built-in drill', async () => {
-  expect(await files.source({ drill: 'T01' })).toMatchObject({ value: { text: JSON.stringify(smallest) } });
+  expect(await files.source({ drill: 'T01' })).toMatchObject({
+    value: { text: JSON.stringify(minimalDrillFile) },
+  });
   expect(await files.source({ drill: 'T99' })).toMatchObject({ ok: false });
 });
 

@@ -17,7 +17,7 @@ import { refused } from './refused.ts';
 /** Limited because loading the catalogue reads every file. */
 const filesMax = 200;
 
-export class OwnDrills {
+export class CustomDrills {
   readonly #catalogue: Catalogue;
 
   constructor(catalogue: Catalogue) {
@@ -25,27 +25,27 @@ export class OwnDrills {
   }
 
   async list(): Outcome<CommandOutput<'drill.files'>> {
-    return ok({ folder: this.#folder, files: this.#names().flatMap((file) => this.#view(file) ?? []) });
+    return ok({ folder: this.#folder, files: this.#fileNames().flatMap((file) => this.#view(file) ?? []) });
   }
 
-  async source(wanted: CommandInput<'drill.source'>): Outcome<CommandOutput<'drill.source'>> {
-    if ('file' in wanted) return this.#read(wanted.file);
-    const path = this.#catalogue.fileOf(wanted.drill);
+  async source(request: CommandInput<'drill.source'>): Outcome<CommandOutput<'drill.source'>> {
+    if ('file' in request) return this.#read(request.file);
+    const path = this.#catalogue.fileOf(request.drill);
     return path === null
-      ? fail(refused(drillsMessages.unknownDrill({ id: wanted.drill }), drillsMessages.selectFromList))
-      : sourceOf(path);
+      ? fail(refused(drillsMessages.unknownDrill({ id: request.drill }), drillsMessages.selectFromList))
+      : readSource(path);
   }
 
   async check({ file, text }: CommandInput<'drill.check'>): Outcome<CommandOutput<'drill.check'>> {
-    return ok(this.#problems(file, text));
+    return ok(this.#validate(file, text));
   }
 
   async save({ file, text, replace }: CommandInput<'drill.save'>): Outcome<CommandOutput<'drill.save'>> {
-    const names = this.#names();
-    const isThere = names.some((name) => name.toLowerCase() === file.toLowerCase());
-    if (isThere && !replace)
+    const names = this.#fileNames();
+    const exists = names.some((name) => name.toLowerCase() === file.toLowerCase());
+    if (exists && !replace)
       return fail(refused(drillsMessages.fileExists({ file }), drillsMessages.renameOrReplace));
-    if (!isThere && names.length >= filesMax)
+    if (!exists && names.length >= filesMax)
       return fail(refused(drillsMessages.tooManyFiles({ limit: filesMax }), drillsMessages.deleteUnusedFile));
     makeFolder(this.#folder);
     const path = join(this.#folder, file);
@@ -53,11 +53,11 @@ export class OwnDrills {
     const draft = `${path}.draft`;
     writeFileSync(draft, text, { mode: 0o600 });
     renameSync(draft, path);
-    return ok({ problems: this.#problems(file, text) });
+    return ok({ problems: this.#validate(file, text) });
   }
 
   async remove({ file }: CommandInput<'drill.delete'>): Outcome<null> {
-    if (!this.#names().includes(file)) return fail(noFile(file));
+    if (!this.#fileNames().includes(file)) return fail(fileNotFound(file));
     rmSync(join(this.#folder, file));
     return ok(null);
   }
@@ -67,7 +67,7 @@ export class OwnDrills {
   }
 
   /** Excludes symbolic links and names that the API would reject. */
-  #names(): readonly string[] {
+  #fileNames(): readonly string[] {
     if (statSync(this.#folder, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
     return readdirSync(this.#folder, { withFileTypes: true })
       .filter((entry) => entry.isFile() && drillFileName.safeParse(entry.name).success)
@@ -78,48 +78,48 @@ export class OwnDrills {
 
   #read(file: string): Result<{ readonly text: string }, ApiError> {
     const path = join(this.#folder, file);
-    if (!this.#names().includes(file)) return fail(noFile(file));
-    return sourceOf(path);
+    if (!this.#fileNames().includes(file)) return fail(fileNotFound(file));
+    return readSource(path);
   }
 
   #view(file: string): OwnDrill | null {
-    const changed = statSync(join(this.#folder, file), { throwIfNoEntry: false });
+    const stats = statSync(join(this.#folder, file), { throwIfNoEntry: false });
     const read = this.#read(file);
-    if (changed === undefined) return null;
-    if (!read.ok) return { file, changedAtMs: changed.mtimeMs, drill: null, problems: 1 };
-    const drill = readDrill(read.value.text, file, this.#others(file));
+    if (stats === undefined) return null;
+    if (!read.ok) return { file, changedAtMs: stats.mtimeMs, drill: null, problems: 1 };
+    const drill = readDrill(read.value.text, file, this.#otherDrills(file));
     return {
       file,
-      changedAtMs: changed.mtimeMs,
+      changedAtMs: stats.mtimeMs,
       drill: drill.ok ? { id: drill.value.id, title: drill.value.title } : null,
       problems: drill.ok ? 0 : drill.error.length,
     };
   }
 
-  #problems(file: string | null, text: string): CommandOutput<'drill.check'> {
-    const drill = readDrill(text, file ?? '', this.#others(file));
-    return drill.ok ? [] : drill.error.map(shown);
+  #validate(file: string | null, text: string): CommandOutput<'drill.check'> {
+    const drill = readDrill(text, file ?? '', this.#otherDrills(file));
+    return drill.ok ? [] : drill.error.map(toApiProblem);
   }
 
   /** The drills in all other files, for the duplicate id check. */
-  #others(file: string | null) {
-    const own = file === null ? null : join(this.#folder, file);
+  #otherDrills(file: string | null) {
+    const path = file === null ? null : join(this.#folder, file);
     return this.#catalogue
       .read()
-      .drills.filter(({ origin }) => origin !== own)
+      .drills.filter(({ origin }) => origin !== path)
       .map(({ drill }) => drill);
   }
 }
 
-function shown({ line, column, path, reason, possible }: DrillProblem) {
+function toApiProblem({ line, column, path, reason, possible }: DrillProblem) {
   return { line, column, path, reason: bilingual(reason), possible: [...possible] };
 }
 
-function sourceOf(path: string): Result<{ readonly text: string }, ApiError> {
+function readSource(path: string): Result<{ readonly text: string }, ApiError> {
   const read = readDrillText(path);
   return read.ok ? ok({ text: read.value }) : fail(refused(read.error, drillsMessages.openExternally));
 }
 
-function noFile(file: string): ApiError {
+function fileNotFound(file: string): ApiError {
   return refused(drillsMessages.unknownFile({ file }), drillsMessages.selectFromList);
 }

@@ -5,14 +5,14 @@ import type { Result } from '../../base/result.ts';
 import type { CommandInterceptor } from '../../server/ports.ts';
 import type { RunningDrillOptions } from './drill-options.ts';
 
-interface Place {
+interface RunEnvironment {
   readonly dataFolder: string;
   readonly interceptor: CommandInterceptor;
 }
 
-export function startOwnInstance(
+export function startDrillInstance(
   { instanceContext, plan, drills }: RunningDrillOptions,
-  { dataFolder, interceptor }: Place,
+  { dataFolder, interceptor }: RunEnvironment,
 ): Promise<Result<RunningInstance, InstanceFailure>> {
   const { drill, run } = plan.request;
   return startInstance({

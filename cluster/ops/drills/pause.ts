@@ -1,45 +1,45 @@
 /** Interruptible waits. */
 
-export class Pause {
-  #end: () => void = () => undefined;
+export class InterruptibleTimer {
+  #interrupt: () => void = () => undefined;
 
-  last(ms: number): Promise<void> {
-    return new Promise((settle) => {
-      const timer = setTimeout(settle, ms);
-      this.#end = () => {
+  wait(ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, ms);
+      this.#interrupt = () => {
         clearTimeout(timer);
-        settle();
+        resolve();
       };
     });
   }
 
-  cut(): void {
-    this.#end();
+  interrupt(): void {
+    this.#interrupt();
   }
 }
 
 /** A one-time event that can be awaited. */
-export class Once {
-  readonly happened: Promise<void>;
-  #happen: () => void = () => undefined;
+export class Latch {
+  readonly opened: Promise<void>;
+  #resolve: () => void = () => undefined;
 
   constructor() {
-    this.happened = new Promise((settle) => {
-      this.#happen = settle;
+    this.opened = new Promise((resolve) => {
+      this.#resolve = resolve;
     });
   }
 
-  happen(): void {
-    this.#happen();
+  open(): void {
+    this.#resolve();
   }
 }
 
 /** Resolves on timeout without cancelling the work. */
-export async function within(timeoutMs: number, work: Promise<unknown>): Promise<void> {
+export async function waitAtMost(timeoutMs: number, work: Promise<unknown>): Promise<void> {
   let timer: NodeJS.Timeout | null = null;
-  const late = new Promise((settle) => {
-    timer = setTimeout(settle, timeoutMs);
+  const timeout = new Promise((resolve) => {
+    timer = setTimeout(resolve, timeoutMs);
   });
-  await Promise.race([work, late]);
+  await Promise.race([work, timeout]);
   if (timer !== null) clearTimeout(timer);
 }

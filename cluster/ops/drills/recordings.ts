@@ -3,7 +3,7 @@ import type { CommandOutput } from '../../api/commands.ts';
 import type { DrillReport } from '../../api/drill-report.ts';
 import type { DrillMark } from '../../api/recording.ts';
 import { fail, ok } from '../../base/result.ts';
-import { storyOf } from '../../drill/report/story.ts';
+import { reportEvents } from '../../drill/report/story.ts';
 import { toWallTime } from '../../drill/sleep.ts';
 import type { Outcome } from '../../server/ports.ts';
 import { readOutline, readPart } from '../recording/recording-file.ts';
@@ -21,25 +21,25 @@ export class DrillRecordings {
     const outline = file === null ? fail('missing' as const) : await readOutline(file);
     if (!outline.ok) return ok({ kind: 'none', why: outline.error });
     const report = this.#history.report(run);
-    const story = report === null ? [] : marksOf(report);
+    const story = report === null ? [] : markersOf(report);
     return ok({ kind: 'recorded', outline: { ...outline.value, story } });
   }
 
-  async read(asked: {
+  async read(request: {
     readonly run: string;
     readonly part: number;
   }): Outcome<CommandOutput<'recording.read'>> {
-    const file = this.#history.recordingOf(asked.run);
-    const part = file === null ? fail('missing' as const) : await readPart(file, asked.part);
+    const file = this.#history.recordingOf(request.run);
+    const part = file === null ? fail('missing' as const) : await readPart(file, request.part);
     return ok(part.ok ? { kind: 'recorded', part: part.value } : { kind: 'none', why: part.error });
   }
 }
 
 /** Markers use wall time. A run that ended before the injection has none. */
-function marksOf(report: DrillReport): DrillMark[] {
+function markersOf(report: DrillReport): DrillMark[] {
   const { injectedAtMs } = report;
   if (injectedAtMs === null) return [];
-  return storyOf(report).map(({ atMs, kind, text }) => ({
+  return reportEvents(report).map(({ atMs, kind, text }) => ({
     atMs: Math.round(toWallTime(injectedAtMs + atMs, report.sleeps ?? [])),
     kind,
     text,

@@ -8,15 +8,15 @@ it.each([
 ])('excludes sleep where the monotonic clock %s', (_, monotonicSleepMs) => {
   let [wallMs, monotonicMs] = [5_000, 0];
   const clock = new RunClock({ wallMs: () => wallMs, monotonicMs: () => monotonicMs });
-  const pass = (wall: number, monotonic = wall) => {
+  const advance = (wall: number, monotonic = wall) => {
     wallMs += wall;
     monotonicMs += monotonic;
     return [clock.nowMs(), clock.wallMs(), clock.isWaking()];
   };
-  expect(pass(1_000)).toEqual([1_000, 6_000, false]);
-  expect(pass(60_000, monotonicSleepMs)).toEqual([1_000, 6_000, true]);
-  expect(pass(2_000)).toEqual([3_000, 8_000, false]);
-  pass(60_000, monotonicSleepMs);
+  expect(advance(1_000)).toEqual([1_000, 6_000, false]);
+  expect(advance(60_000, monotonicSleepMs)).toEqual([1_000, 6_000, true]);
+  expect(advance(2_000)).toEqual([3_000, 8_000, false]);
+  advance(60_000, monotonicSleepMs);
   for (const [wall, run] of [
     [5_500, 5_500],
     [67_000, 7_000],

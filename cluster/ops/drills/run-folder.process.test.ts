@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { recordProcess } from '../../supervisor/process-record.ts';
-import { lackOfRoom, sweepRuns } from './run-folder.ts';
+import { checkFreeSpace, sweepRuns } from './run-folder.ts';
 
 it('reports low disk space', () => {
-  expect(lackOfRoom(tmpdir(), 0)).toBeNull();
-  expect(String(lackOfRoom(tmpdir(), Number.MAX_SAFE_INTEGER))).toContain('The disk is nearly full');
+  expect(checkFreeSpace(tmpdir(), 0)).toBeNull();
+  expect(String(checkFreeSpace(tmpdir(), Number.MAX_SAFE_INTEGER))).toContain('The disk is nearly full');
 });
 
 it('kills the orphaned clients of a dead run and removes its files', async () => {

@@ -24,7 +24,7 @@ const hostFileName = 'host.json';
 const keptFileName = 'kept';
 const freeBytesMin = 256 * 1024 ** 2;
 /** A folder without host.json is considered abandoned after this time. */
-const makingMaxMs = 60_000;
+const creationTimeoutMs = 60_000;
 
 export function makeRunFolder(runsFolder: string, run: string): RunFolder {
   const path = join(runsFolder, run);
@@ -41,7 +41,7 @@ export function makeRunFolder(runsFolder: string, run: string): RunFolder {
  * Keeps a runaway drill from filling the user's disk. Returns the abort reason, or null if space is
  * sufficient.
  */
-export function lackOfRoom(runsFolder: string, bytesMin: number = freeBytesMin): DisplayText | null {
+export function checkFreeSpace(runsFolder: string, bytesMin: number = freeBytesMin): DisplayText | null {
   const { bavail, bsize } = statfsSync(runsFolder);
   if (bavail * bsize >= bytesMin) return null;
   const megabytes = Math.round(bytesMin / 1024 ** 2);
@@ -50,27 +50,30 @@ export function lackOfRoom(runsFolder: string, bytesMin: number = freeBytesMin):
 
 /** Cleans up the runs whose owning process has died, and returns their names. */
 export async function sweepRuns(runsFolder: string): Promise<readonly string[]> {
-  const dead = namesIn(runsFolder).filter((run) => isDead(join(runsFolder, run)));
-  const swept = await Promise.all(dead.map((run) => sweep(runsFolder, run)));
-  return swept.flatMap((run) => (run === null ? [] : [run])).sort();
+  const orphaned = listFolder(runsFolder).filter((run) => isOrphaned(join(runsFolder, run)));
+  const removed = await Promise.all(orphaned.map((run) => cleanUpRun(runsFolder, run)));
+  return removed.flatMap((run) => (run === null ? [] : [run])).sort();
 }
 
-function isDead(path: string): boolean {
+function isOrphaned(path: string): boolean {
   if (existsSync(join(path, keptFileName))) return false;
   const host = join(path, hostFileName);
   if (existsSync(host)) return runningProcess(host) === null;
-  const madeAtMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
-  return Date.now() - madeAtMs > makingMaxMs;
+  const modifiedAtMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+  return Date.now() - modifiedAtMs > creationTimeoutMs;
 }
 
 /** Null if another process cleaned up the run first. */
-async function sweep(runsFolder: string, run: string): Promise<string | null> {
-  const left = join(runsFolder, run);
-  await Promise.all([...processFiles(left).map(endOrphan), endOrphanJobs(join(left, dataFolderName))]);
+async function cleanUpRun(runsFolder: string, run: string): Promise<string | null> {
+  const original = join(runsFolder, run);
+  await Promise.all([
+    ...processFiles(original).map(endOrphan),
+    endOrphanJobs(join(original, dataFolderName)),
+  ]);
   // Only one of several concurrent processes can win the rename.
   const path = join(runsFolder, `${run}.swept-${process.pid}`);
   try {
-    renameSync(left, path);
+    renameSync(original, path);
   } catch (failure) {
     if ((failure as NodeJS.ErrnoException).code === 'ENOENT') return null;
     throw failure;
@@ -86,7 +89,7 @@ function processFiles(path: string): readonly string[] {
     .map((name) => join(path, name));
 }
 
-function namesIn(folder: string): readonly string[] {
+function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch (failure) {

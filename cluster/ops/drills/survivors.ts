@@ -4,43 +4,47 @@ import type { Ask } from '../../app/execute.ts';
 import { LocalizedError } from '../../base/i18n/error.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { Drill } from '../../drill/drill-file.ts';
-import { type Names, resolve } from '../../drill/names.ts';
+import { resolveVariables, type Variables } from '../../drill/names.ts';
 import type { Observation } from '../../drill/observation.ts';
 
 /** The highest zxid on a survivor or in a backup, in decimal; null if the drill expects no loss. */
-export async function savableZxid(
+export async function findRecoverableZxid(
   { expectedLoss }: Drill,
-  { names, seen, ask }: { readonly names: Names; readonly seen: Observation; readonly ask: Ask },
+  {
+    variables,
+    observation,
+    send,
+  }: { readonly variables: Variables; readonly observation: Observation; readonly send: Ask },
 ): Promise<string | null> {
   switch (expectedLoss.kind) {
     case 'none':
       return null;
     case 'survivors': {
-      const members = expectedLoss.of.map((name) => Number(resolve(name, names, seen)));
-      const survey = await ask('recovery.survey', {});
+      const members = expectedLoss.of.map((name) => Number(resolveVariables(name, variables, observation)));
+      const survey = await send('recovery.survey', {});
       if (!survey.ok) throw new LocalizedError(drillsMessages.surveyFailed({ reason: survey.error.what }));
-      return newest(zxidsOf(survey.value, members));
+      return maxZxid(zxidsOf(survey.value, members));
     }
     case 'backup':
-      return newest(await backups(ask));
+      return maxZxid(await backupZxids(send));
   }
 }
 
-function zxidsOf({ members }: RecoverySurvey, of: readonly number[]): readonly string[] {
+function zxidsOf({ members }: RecoverySurvey, survivors: readonly number[]): readonly string[] {
   return members.flatMap(({ member, directory }) =>
-    of.includes(member) && directory.kind === 'readable' && directory.state !== null
+    survivors.includes(member) && directory.kind === 'readable' && directory.state !== null
       ? [directory.state.zxid]
       : [],
   );
 }
 
-async function backups(ask: Ask): Promise<readonly string[]> {
-  const listed = await ask('backup.list', {});
+async function backupZxids(send: Ask): Promise<readonly string[]> {
+  const listed = await send('backup.list', {});
   if (!listed.ok) throw new LocalizedError(drillsMessages.listBackupsFailed({ reason: listed.error.what }));
   return listed.value.backups.map(({ zxid }) => zxid);
 }
 
 /** 0 for an empty list: nothing is recoverable. */
-function newest(zxids: readonly string[]): string {
+function maxZxid(zxids: readonly string[]): string {
   return String(zxids.map(BigInt).reduce((a, b) => (a > b ? a : b), 0n));
 }

@@ -28,15 +28,15 @@ export class ZnodeReader {
     this.#connect = options.connect;
   }
 
-  async read(wanted: {
+  async read(required: {
     readonly znodes: readonly string[];
     readonly subtrees: readonly string[];
   }): Promise<ReadZnodes> {
-    const values = await this.#each(wanted.znodes, async (client, path) => {
-      const data = await dataOf(client, path);
+    const values = await this.#readEach(required.znodes, async (client, path) => {
+      const data = await readData(client, path);
       return data === null ? null : decodeUtf8(data);
     });
-    const digests = await this.#each(wanted.subtrees, digestOf);
+    const digests = await this.#readEach(required.subtrees, subtreeDigest);
     return { values, digests };
   }
 
@@ -46,23 +46,23 @@ export class ZnodeReader {
     await this.#client?.close();
   }
 
-  async #each(
+  async #readEach(
     paths: readonly string[],
     read: (client: ZkClient, path: string) => Promise<string | null>,
   ): Promise<ReadonlyMap<string, string | null>> {
-    const found = new Map<string, string | null>();
+    const values = new Map<string, string | null>();
     for (const path of paths) {
       if (this.#isClosed) break;
       const client = this.#open();
       const synced = await client.sync(path);
-      const value = synced.ok ? await read(client, path).catch(unreadable) : undefined;
-      if (value === undefined) await this.#failed();
+      const value = synced.ok ? await read(client, path).catch(ignoreReadError) : undefined;
+      if (value === undefined) await this.#recordFailure();
       else {
-        found.set(path, value);
+        values.set(path, value);
         this.#failures = 0;
       }
     }
-    return found;
+    return values;
   }
 
   #open(): ZkClient {
@@ -75,7 +75,7 @@ export class ZnodeReader {
     return this.#client;
   }
 
-  async #failed(): Promise<void> {
+  async #recordFailure(): Promise<void> {
     this.#failures += 1;
     if (this.#failures < failuresMax) return;
     this.#failures = 0;
@@ -85,34 +85,34 @@ export class ZnodeReader {
   }
 }
 
-class Unreadable extends LocalizedError {}
+class ReadError extends LocalizedError {}
 
-function unreadable(failure: unknown): undefined {
-  if (!(failure instanceof Unreadable)) throw failure;
+function ignoreReadError(failure: unknown): undefined {
+  if (!(failure instanceof ReadError)) throw failure;
   return undefined;
 }
 
-async function dataOf(client: ZkClient, path: string): Promise<Uint8Array | null> {
+async function readData(client: ZkClient, path: string): Promise<Uint8Array | null> {
   const read = await client.getData(path);
   if (read.ok) return read.value.data;
   if (read.error.code === 'noNode') return null;
-  throw new Unreadable(read.error.what);
+  throw new ReadError(read.error.what);
 }
 
 /** Hashes the paths and values of a subtree, but not versions or timestamps. Null if it does not exist. */
-async function digestOf(client: ZkClient, path: string): Promise<string | null> {
+async function subtreeDigest(client: ZkClient, path: string): Promise<string | null> {
   const hash = createHash('sha256');
-  const waiting = [path];
-  for (let count = 0; waiting.length > 0 && count < subtreeMax; count += 1) {
-    const next = waiting.pop() ?? path;
-    const data = await dataOf(client, next);
+  const pending = [path];
+  for (let count = 0; pending.length > 0 && count < subtreeMax; count += 1) {
+    const next = pending.pop() ?? path;
+    const data = await readData(client, next);
     if (data === null && next === path) return null;
     if (data === null) continue;
     hash.update(`${next}\0${data.length}\0`).update(data);
     const children = await client.getChildren(next);
-    if (!children.ok && children.error.code !== 'noNode') throw new Unreadable(children.error.what);
+    if (!children.ok && children.error.code !== 'noNode') throw new ReadError(children.error.what);
     const names = children.ok ? [...children.value].sort() : [];
-    waiting.push(...names.map((name) => `${next === '/' ? '' : next}/${name}`));
+    pending.push(...names.map((name) => `${next === '/' ? '' : next}/${name}`));
   }
   return hash.digest('hex');
 }
