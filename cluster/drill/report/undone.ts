@@ -1,7 +1,7 @@
 /** Lists the faults that were removed with the ensemble of an aborted run. */
 import type { DrillReport } from '../../api/drill-report.ts';
-import { bilingual } from '../../base/i18n/chinese.ts';
 import type { LocalText } from '../../api/drills.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
 import { reportMessages } from '../../base/i18n/messages/report.en.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
 
@@ -11,6 +11,8 @@ export function undoneLines({ result, faults }: DrillReport): readonly LocalText
     .filter(({ state }) => state !== 'healed')
     .map(({ members, request }) => {
       const fault = faultCatalogue[request.fault.kind].what;
-            return bilingual(reportMessages.faultOnMembers({ members: members.join(', '), count: members.length, fault }));
+      return bilingual(
+        reportMessages.faultOnMembers({ members: members.join(', '), count: members.length, fault }),
+      );
     });
 }

@@ -1,10 +1,10 @@
 /** Assembles the run record for scoring and for the live view. */
 import type { InjectedStep } from '../../api/drill-report.ts';
-import { bilingual } from '../../base/i18n/chinese.ts';
 import type { LocalText, OperatorAction } from '../../api/drills.ts';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { type FaultRecord, faultRecord } from '../../api/faults.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '../../api/workload.ts';
+import { bilingual } from '../../base/i18n/chinese.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { faultCatalogue } from '../../fault/catalogue.ts';
 import { describeOperatorAction } from '../acts/act.ts';
@@ -14,7 +14,6 @@ import { resolveLocal } from '../names.ts';
 import type { Observation } from '../observation.ts';
 import type { CompletedStep } from './injection.ts';
 import type { DrillRun } from './run.ts';
-
 
 export interface HostData {
   /** Wall time at which the run clock was 0. */
@@ -86,9 +85,7 @@ function injectedStep(
       ? null
       : describeOperatorAction({ command, input, outcome: 'done', problem: null }, observation.ensemble);
   const fallback: LocalText =
-    'fault' in step
-      ? bilingual(faultCatalogue[step.fault.kind].what)
-      : (action?.text ?? command);
+    'fault' in step ? bilingual(faultCatalogue[step.fault.kind].what) : (action?.text ?? command);
   return {
     atMs,
     what: resolveLocal(step.name ?? fallback, run.cast, null),

@@ -12,10 +12,7 @@ const hintPenalty = 1;
 
 export function runView(
   run: DrillRun,
-  {
-    facts: record,
-    nowMs,
-  }: { readonly facts: MilestoneInput; readonly nowMs: number },
+  { facts: record, nowMs }: { readonly facts: MilestoneInput; readonly nowMs: number },
 ): DrillProgress {
   const { drill, ...request } = run.plan.request;
   const { startedAtMs, completedAtMs } = run.injection;

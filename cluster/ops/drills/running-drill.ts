@@ -84,7 +84,10 @@ export class RunningDrill {
 
   async bootstrap(): Promise<Result<RunningInstance, InstanceFailure>> {
     const { dataFolder } = this.#folder;
-const started = await startDrillInstance(this.#options, { dataFolder, interceptor: this.#actionRecorder });
+    const started = await startDrillInstance(this.#options, {
+      dataFolder,
+      interceptor: this.#actionRecorder,
+    });
     if (started.ok) this.#instance = started.value;
     else this.#folder.remove();
     return started;
@@ -235,13 +238,13 @@ const started = await startDrillInstance(this.#options, { dataFolder, intercepto
     const observation = this.#observer?.peek() ?? null;
     assert(observation !== null, 'the injection completed without an observation');
     const context = { variables: this.#run.variables, observation, send: asking(this.#directSources()) };
-this.#recoverableZxid = await findRecoverableZxid(this.#options.plan.request.drill, context);
+    this.#recoverableZxid = await findRecoverableZxid(this.#options.plan.request.drill, context);
     this.#dispatch({ kind: 'surveyed', nowMs: this.#clock.nowMs() });
     this.#timer.interrupt();
   }
 
   async #debrief(instance: RunningInstance, ending: RunEnding): Promise<RunRecord> {
-        await waitAtMost(drainTimeoutMs[ending.kind], Promise.all(this.#inFlight));
+    await waitAtMost(drainTimeoutMs[ending.kind], Promise.all(this.#inFlight));
     const observation = this.#observer?.peek() ?? null;
     const sources = this.#directSources();
     const result: DebriefResult =
