@@ -1,4 +1,4 @@
-/** Backups of the ensemble that this supervisor runs. What reads or writes trees is done by processes of their own. */
+/** Backup operations for the supervised ensemble. Trees are read and written by job processes. */
 import { basename, join } from 'node:path';
 import type {
   BackupCheck,
@@ -41,14 +41,12 @@ type PastValue = CommandOutput<'znode.past'>;
 export interface BackupServiceOptions extends ChangeEnvironment {
   readonly offline: OfflineWork;
   readonly event: (event: NewEvent) => void;
-  /** The ensemble went back to an earlier transaction. */
+  /** Reports that a restore rolled the ensemble back. */
   readonly forgot: (cut: PermittedCut) => void;
 }
 
 export class BackupService {
-  /** Trees and parts of them on their way back. */
   readonly restorer: Restorer;
-  /** The tree as it is, for who looks through it. */
   readonly tree: TreeService;
   readonly #options: BackupServiceOptions;
   readonly #backupStore: BackupStore;
@@ -97,9 +95,9 @@ export class BackupService {
   }
 
   /**
-   * Everything that was acknowledged before the call is in it, and it has been read again. Members go on
-   * meanwhile; without any that runs, what their directories hold is taken. `to`: a copy goes there as well.
-   * `upTo`: the tree as it was after that transaction, and nothing else.
+   * Takes and verifies an online backup with every write acknowledged before the call. If no member is
+   * running, it uses what the data directories hold. `to` receives a copy. `upTo` saves only the tree as of
+   * that zxid.
    */
   async take({
     why,
@@ -136,14 +134,14 @@ export class BackupService {
     return copied.ok ? added : copied;
   }
 
-  /** It counts also when the disk has no room left for the note that it was read again. */
+  /** The backup is valid even if the disk is too full to record its verification. */
   async #added(name: string, title: BackupTitle): Outcome<BackupView> {
     const noted = await onFiles(() => this.#backupStore.noteVerified(name, null));
     if (!noted.ok) this.#tell('backupFailed', { reason: noted.error.what, why: title.why });
     return onFiles(() => this.#backupStore.view(name, title, noted.ok ? noted.value : null));
   }
 
-  /** The log was compacted past the backup before: what lies between the two is gone. */
+  /** Warns that the log was compacted past the previous backup, so the entries between the two are lost. */
   async #tellGap(name: string): Promise<void> {
     const { backups } = await this.#backupStore.list();
     const cluster = clusterOf(this.#options.ensembleStore.record);
@@ -193,7 +191,6 @@ export class BackupService {
     return this.#sources.run('compareTrees', { from: before.value, to: after.value, path });
   }
 
-  /** What was done to a part of the tree. */
   async actsIn(request: PastActsRequest): Outcome<PastActs> {
     return this.#sources.run('listActs', { ...request, live: await this.#sources.now() });
   }
@@ -205,7 +202,7 @@ export class BackupService {
     return after.ok ? this.#sources.run('readZnode', { from: before.value, to: after.value, path }) : after;
   }
 
-  /** Makes a backup of what a real ZooKeeper server has on disk. */
+  /** Converts an Apache ZooKeeper data directory into a backup. */
   async import(files: ServerFiles): Outcome<ServerImport> {
     const folder = await onFiles(() => this.#backupStore.open());
     if (!folder.ok) return folder;
@@ -224,7 +221,7 @@ export class BackupService {
     return this.#sources.run('exportTree', { source: source.value, path, file, ensemble });
   }
 
-  /** Into a file that a browser can fetch, and no other. */
+  /** Exports to a temporary file that the browser can download. */
   async pack({ name, ...what }: PackRequest): Outcome<PackOutcome> {
     const opened = await this.tree.files.open(name);
     if (!opened.ok) return opened;
@@ -232,18 +229,18 @@ export class BackupService {
     return exported.ok ? ok({ ...exported.value, ...opened.value }) : exported;
   }
 
-  /** What changed a znode, as far as logs and backups reach back. */
+  /** Lists the changes to a znode that logs and backups still cover. */
   async history({ path, count }: HistoryRequest): Outcome<ZnodeHistory> {
     return this.#sources.run('readHistory', { moment: await this.#sources.now(), path, count });
   }
 
-  /** What a znode held right after a transaction; null: it was not there. */
+  /** Reads a znode as of a zxid. The result is null if it did not exist. */
   async past({ path, zxid }: PastRequest): Outcome<PastValue> {
     const source = await this.#sources.of({ backup: null, upTo: zxid });
     return source.ok ? this.#sources.run('readPast', { source: source.value, path }) : source;
   }
 
-  /** Null: it stays as it is. */
+  /** Sets and returns the schedule. Pass null to only read it. */
   async schedule(wish: BackupSchedule | null): Outcome<BackupSchedule> {
     return onFiles(() => {
       if (wish !== null) this.#schedule.change(wish);

@@ -1,4 +1,4 @@
-/** The folder `backups` of an ensemble: its files, what was found out about them, and when the next one is due. */
+/** An ensemble's `backups` folder: backup files, verification results and the schedule. */
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
@@ -27,7 +27,7 @@ const notesFile = 'notes.json';
 
 const notes = z.object({
   schedule: backupSchedule,
-  /** By name. */
+  /** Verification results by backup name. */
   verified: z.record(z.string(), backupView.shape.verified.unwrap()),
 });
 type Notes = z.infer<typeof notes>;
@@ -42,30 +42,30 @@ export class BackupStore {
     this.folder = join(dataFolder, 'backups');
   }
 
-  /** Paths of all backups, oldest first: their names say when they were taken. */
+  /** Paths of all backups, oldest first. */
   get files(): readonly string[] {
     return this.#names.map((name) => join(this.folder, name));
   }
 
-  /** Wall time; 0: there is none. */
+  /** Modification time of the newest backup, or 0 if there is none. */
   get newestAtMs(): number {
     const newest = this.files.at(-1);
     return newest === undefined ? 0 : (statSync(newest, { throwIfNoEntry: false })?.mtimeMs ?? 0);
   }
 
-  /** Makes the folder, and clears away what killed jobs left there. */
+  /** Creates the folder and removes drafts left by killed jobs. */
   open(): string {
     makeFolder(this.folder);
     for (const name of readdirSync(this.folder).filter((one) => one.endsWith(draftSuffix))) {
       const file = join(this.folder, name);
       const writtenAtMs = statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Number.POSITIVE_INFINITY;
-      // No job runs so long.
+      // A draft older than the job timeout cannot belong to a running job.
       if (writtenAtMs < Date.now() - jobTimeoutMs) rmSync(file, { force: true });
     }
     return this.folder;
   }
 
-  /** The file that is meant by a name or an absolute path; null: there is none. */
+  /** Resolves a backup name or an absolute path to an existing file. */
   find(place: string): string | null {
     const file = isAbsolute(place) ? place : join(this.folder, place);
     return statSync(file, { throwIfNoEntry: false }) === undefined ? null : file;
@@ -87,7 +87,7 @@ export class BackupStore {
     return { backups, unreadable };
   }
 
-  /** Notes what a look into every byte came to. Notes that cannot be read stay: the schedule is in them. */
+  /** Does not overwrite unreadable metadata, because that file also holds the schedule. */
   noteVerified(name: string, problem: DisplayText | null): NonNullable<BackupView['verified']> {
     const verified = { atMs: Date.now(), problem };
     const { found, problem: unread } = this.#readNotes();
@@ -99,13 +99,13 @@ export class BackupStore {
     return verified;
   }
 
-  /** The name of a backup in this folder; null: the file is none, or elsewhere. */
+  /** Returns null unless `file` is a backup in this folder. */
   nameOf(file: string): string | null {
     const name = basename(file);
     return dirname(resolve(file)) === resolve(this.folder) && this.#names.includes(name) ? name : null;
   }
 
-  /** Returns whether there was such a backup. */
+  /** Returns whether the backup existed. */
   remove(name: string): boolean {
     if (!this.#names.includes(name)) return false;
     rmSync(join(this.folder, name), { force: true });
@@ -122,12 +122,11 @@ export class BackupStore {
     return this.#readNotes().found.schedule;
   }
 
-  /** Also in the place of notes that cannot be read: it says all that is lost with them. */
+  /** Also replaces unreadable metadata: the schedule is the only part that cannot be recomputed. */
   set schedule(schedule: BackupSchedule) {
     this.#write({ ...this.#readNotes().found, schedule });
   }
 
-  /** `verified` null: nobody has noted it. */
   view(name: string, title: BackupTitle, verified: BackupView['verified']): BackupView {
     const { size: sizeBytes } = statSync(join(this.folder, name));
     return { ...title, name, sizeBytes, verified };
@@ -140,7 +139,7 @@ export class BackupStore {
       .sort();
   }
 
-  /** If they cannot be read, what was known last holds. */
+  /** Falls back to the last known metadata if the file is unreadable. */
   #readNotes(): { readonly found: Notes; readonly problem: DisplayText | null } {
     const file = join(this.folder, notesFile);
     try {
@@ -161,7 +160,7 @@ export class BackupStore {
   }
 }
 
-/** Sorts by time, and tells the zxid as ZooKeeper's own snapshots do. */
+/** Names sort by time and end with the hexadecimal zxid, like ZooKeeper's snapshot names. */
 export function backupFileName({ takenAtMs, zxid }: Pick<BackupTitle, 'takenAtMs' | 'zxid'>): string {
   const time = new Date(takenAtMs).toISOString().replaceAll(':', '');
   return `${time}-${BigInt(zxid).toString(16)}${suffix}`;

@@ -1,27 +1,27 @@
 /**
- * Bytes that ride along in a gzip file: each piece in the extra field of a member that is empty (RFC 1952,
- * 2.3.1.1), where whoever unpacks the file passes over them.
+ * Stores a backup's extra sections in the extra fields of empty gzip members (RFC 1952, 2.3.1.1), which gzip
+ * tools skip.
  */
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { MalformedInput } from '../../base/bytes.ts';
 import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 
 export interface Extras {
-  /** The replicated state but for its znodes, as an image of the store; null: the tree is from elsewhere. */
+  /** Store image of the replicated state without its znodes. Null in a tree-only backup. */
   readonly state: Uint8Array | null;
-  /** Log entries, one after the other; null: none. */
+  /** Encoded log entries since the previous backup. */
   readonly journal: Uint8Array | null;
 }
 
-/** Subfields `Ms` and `Mj`. */
+/** Second byte of the subfield IDs `Ms` and `Mj`. */
 const marks = { state: 0x73, journal: 0x6a } as const;
 const ours = 0x4d;
-/** An extra field has 16 bits for its length, and a head of its own. */
+/** An extra field has a 16-bit length, which includes the subfield header. */
 const pieceBytesMax = 65_000;
-/** Magic, deflate, an extra field; no time, no system. */
+/** Magic, deflate, FEXTRA, no timestamp, unknown OS. */
 const head = Buffer.from([0x1f, 0x8b, 8, 4, 0, 0, 0, 0, 0, 255]);
 const empty = Buffer.from([3, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
-/** Length of the field, mark, length of the subfield. */
+/** Field length, subfield ID, subfield length. */
 const fieldHeadBytes = 2 + 2 + 2;
 
 export function encodeExtras({ state, journal }: Extras): Uint8Array {

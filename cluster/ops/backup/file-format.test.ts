@@ -1,4 +1,3 @@
-/** Backups on a real disk: written, read by others too, damaged. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,7 +21,7 @@ const title: BackupTitle = {
   why: 'asked',
 };
 const snapshot = Buffer.from('all znodes, one after the other '.repeat(500));
-/** Longer than fits into one piece, and not to be compressed. */
+/** Large enough to exceed one extra field before compression. */
 const journal = Buffer.from(Array.from({ length: 150_000 }, (_, at) => Math.imul(at, 0x9e37_79b1) >>> 24));
 const extras = { state: Buffer.from('sessions'), journal };
 
@@ -45,7 +44,7 @@ async function contentOf(file: string): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-it('gives back what was written, to any gzip tool as well', async () => {
+it('reads back what was written and remains a valid gzip file', async () => {
   await writeBackup(path, content());
   expect(await readBackupTitle(path)).toEqual(title);
   expect(Buffer.compare(await contentOf(path), snapshot)).toBe(0);
@@ -58,7 +57,7 @@ it('gives back what was written, to any gzip tool as well', async () => {
   if (process.platform !== 'win32') expect(statSync(path).mode & 0o777).toBe(0o600);
 });
 
-it('is refused with words when a byte differs, or the end is missing', async () => {
+it('rejects a corrupt or truncated file', async () => {
   await writeBackup(path, content());
   const whole = readFileSync(path);
   const title = Array.from({ length: 110 }, (_, at) => at * 19);
@@ -70,7 +69,7 @@ it('is refused with words when a byte differs, or the end is missing', async () 
     const damaged = Buffer.from(whole);
     damaged[at] = (damaged[at] ?? 0) ^ 0x10;
     writeFileSync(path, damaged);
-    // The empty member behind the title holds nothing, and nobody but `gunzip` looks at it.
+    // Only `gunzip` reads the empty body of the header member.
     if (at >= 2_061 && at < 2_071) continue;
     await expect(contentOf(path), `byte ${at}`).rejects.toThrow(MalformedInput);
   }
@@ -80,12 +79,12 @@ it('is refused with words when a byte differs, or the end is missing', async () 
   }
 });
 
-it('has no name when it was not finished', async () => {
+it('leaves no file after a failed write', async () => {
   async function* breakingOff(): AsyncGenerator<Uint8Array> {
     yield snapshot;
-    throw new Error('the member is gone');
+    throw new Error('member disconnected');
   }
   const written = writeBackup(path, { ...content(), snapshot: breakingOff() });
-  await expect(written).rejects.toThrow('the member is gone');
+  await expect(written).rejects.toThrow('member disconnected');
   expect(readdirSync(folder)).toEqual([]);
 });

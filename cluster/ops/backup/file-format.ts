@@ -1,11 +1,11 @@
 /**
- * A backup's file: ZooKeeper's own snapshot, compressed, between things that every gzip tool skips.
+ * The backup file format: a gzipped ZooKeeper snapshot between sections that gzip tools skip.
  *
- *   gzip member, empty:   its comment is the title, JSON of a fixed length
- *   gzip member:          the snapshot
- *   gzip members, empty:  in extra fields, what ZooKeeper has no place for (extra-fields.ts)
+ *   empty gzip member:   the header, as fixed-length JSON in the comment field
+ *   gzip member:         the snapshot
+ *   empty gzip members:  Muster's own state and log entries (extra-fields.ts)
  *
- * `gunzip` gives the snapshot back, and a real server starts on the file itself, named `snapshot.ZXID.gz`.
+ * `gunzip` yields the snapshot. Apache ZooKeeper can start from the file if it is named `snapshot.ZXID.gz`.
  */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
@@ -25,37 +25,33 @@ import { decodeExtras, type Extras, encodeExtras } from './extra-fields.ts';
 
 const fileTitle = backupTitle.extend({
   format: z.literal(1),
-  /** Compressed. */
+  /** Compressed size. */
   snapshotBytes: z.number().int().nonnegative(),
-  /** Of everything behind the title. */
+  /** Covers everything after the header. */
   sha256: z.string().regex(/^[0-9a-f]{64}$/),
 });
 type FileTitle = z.infer<typeof fileTitle>;
 
-/** Magic, deflate, a comment and a checksum of the header follow; no time, no system (RFC 1952). */
+/** Magic, deflate, FCOMMENT and FHCRC, no timestamp, unknown OS (RFC 1952). */
 const gzipHead = Buffer.from([0x1f, 0x8b, 8, 0x12, 0, 0, 0, 0, 0, 255]);
-/** An empty last block, then checksum and length of nothing. */
+/** An empty final block, followed by a zero CRC and length. */
 const gzipEmpty = Buffer.from([3, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
 const commentBytes = 2_048;
-/** The comment ends with a zero. */
+/** Bytes covered by the header CRC, including the comment's NUL terminator. */
 const checkedBytes = gzipHead.length + commentBytes + 1;
 const titleBytes = checkedBytes + 2 + gzipEmpty.length;
 
-/** Whether a file that begins so is meant to be a backup. */
 export function beginsAsBackup(start: Uint8Array): boolean {
   return gzipHead.equals(start.subarray(0, gzipHead.length));
 }
 
-/** The title of a file. Throws `MalformedInput` when it is no backup, and what the system says when it cannot be read. */
+/** Throws `MalformedInput` if the file is not a backup, or a system error if it is unreadable. */
 export async function readBackupTitle(path: string): Promise<BackupTitle> {
   const { format, snapshotBytes, sha256, ...title } = await readTitle(path);
   return title;
 }
 
-/**
- * The snapshot in a file, as it comes off the disk. Throws as `readBackupTitle`, at the end also when what
- * came is not what was written.
- */
+/** Streams the snapshot. A checksum mismatch throws `MalformedInput` only after the last chunk. */
 export async function* readSnapshot(path: string): AsyncGenerator<Uint8Array, void> {
   const { sha256 } = await readTitle(path);
   const hash = createHash('sha256');
@@ -73,7 +69,7 @@ export async function* readSnapshot(path: string): AsyncGenerator<Uint8Array, vo
   if (hash.digest('hex') !== sha256) throw damaged(backupMessages.checksumDoesNot);
 }
 
-/** What ZooKeeper has no place for. Throws as `readBackupTitle`. */
+/** Throws `MalformedInput` or a system error. */
 export async function readExtras(path: string): Promise<Extras> {
   const { snapshotBytes } = await readTitle(path);
   const parts: Uint8Array[] = [];
@@ -88,7 +84,7 @@ export interface BackupContent {
   readonly title: BackupTitle;
 }
 
-/** Writes a backup that only its owner can read. It has its name when it is whole and durable, not before. */
+/** Writes atomically and durably. Only the owner can read the file. */
 export async function writeBackup(path: string, content: BackupContent): Promise<void> {
   const draft = `${path}.draft`;
   const file = await open(draft, 'w', 0o600);
@@ -107,7 +103,7 @@ export async function writeBackup(path: string, content: BackupContent): Promise
   syncFolder(dirname(path));
 }
 
-/** Behind the room for the title. */
+/** Leaves space for the header, which is written last. */
 async function writeBody(
   file: FileHandle,
   { snapshot, extras }: BackupContent,
@@ -129,7 +125,7 @@ async function writeBody(
 
 function encodeTitle(title: FileTitle): Uint8Array {
   const json = JSON.stringify(title).replace(/[^ -~]/g, escaped);
-  assert(json.length <= commentBytes, 'a title that is too long', { length: json.length });
+  assert(json.length <= commentBytes, 'backup header is too long', { length: json.length });
   const checked = Buffer.concat([gzipHead, Buffer.from(json.padEnd(commentBytes), 'latin1'), Buffer.of(0)]);
   const sum = Buffer.alloc(2);
   sum.writeUInt16LE(crc32(checked) & 0xffff);

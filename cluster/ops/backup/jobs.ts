@@ -1,4 +1,4 @@
-/** Work on backups and trees that a process of its own does: what each job is asked, and what it answers. */
+/** Input and output schemas of the backup and restore jobs. */
 import { z } from 'zod';
 import {
   backupName,
@@ -15,47 +15,43 @@ import { pastActs, pastActsRequest, znodeThen } from '../../api/moments.ts';
 import { znodeCommands, znodeHistory } from '../../api/znode-commands.ts';
 
 const occasion = backupTitle.pick({ takenAtMs: true, ensemble: true, cluster: true, why: true, early: true });
-/** A backup that was written. */
 const stored = z.object({ name: backupName, title: backupTitle });
 
-/** The ensemble's own state, now or earlier. */
+/** Identifies the ensemble's current or past state, and the files to rebuild it from. */
 export const ownMoment = z.object({
   kind: z.literal('own'),
-  /** The ensemble's id, hexadecimal: logs and backups of another one have the same places. */
+  /** Hexadecimal cluster ID. Index and term alone do not distinguish the logs of two ensembles. */
   cluster: z.string(),
-  /** Data directories, the best one first. */
+  /** Data directories in order of preference. */
   directories: z.array(z.string()),
-  /** The last entry known to be committed; null: no member runs, and whatever is there counts. */
+  /** The last entry known to be committed. Null if no member is running: the entire log is used. */
   settled: z.object({ index: z.number(), term: z.number() }).nullable(),
-  /** Null: at `settled`. */
+  /** Target zxid, or null for the state at `settled`. */
   upTo: decimalId.nullable(),
-  /** Where the members' files do not reach back so far. */
+  /** Backup files, used for entries that the members have compacted. */
   backups: z.array(z.string()),
-  /** With `upTo`: the backup to go on from, whatever ensemble it is of; null: whatever leads there. */
+  /** With `upTo`: the backup to replay from, possibly of another ensemble. Null selects one automatically. */
   from: z.string().nullable(),
 });
 export type OwnMoment = z.infer<typeof ownMoment>;
 
-/** `file`: a backup, a bundle, or files of a real server. */
+/** `file` is a backup, a text export or Apache ZooKeeper data. */
 export const jobSource = z.discriminatedUnion('kind', [
   ownMoment,
   z.object({ kind: z.literal('file'), file: z.string() }),
 ]);
 export type JobSource = z.infer<typeof jobSource>;
 
-/** A million znodes take some seconds; a disk may be slow, and the machine busy. */
+/** A million znodes take seconds; the rest is margin for slow disks and busy machines. */
 export const jobTimeoutMs = 10 * 60_000;
 
-/** How a job proves to running members that it acts for their owner. */
+/** The digest credential with which a job authenticates as the ensemble's owner. */
 export const ownersAccess = z.object({ credential: z.string() });
 
 export const backupJobs = {
-  /**
-   * `folder`: where it is written, under a name of its own. Of an earlier moment than the present only the tree is
-   * kept: nothing goes on from there.
-   */
+  /** Writes a backup into `folder`. A backup of a past state holds only the tree and cannot be replayed from. */
   takeBackup: { input: z.object({ moment: ownMoment, folder: z.string(), occasion }), output: stored },
-  /** Reads it to its end, and into a store of its own. Fails when it cannot be relied on. */
+  /** Loads the entire backup into a temporary store and checks its digest. */
   verifyBackup: {
     input: z.object({ file: z.string() }),
     output: z.object({ title: backupTitle, partsOnly: z.boolean() }),
@@ -68,27 +64,25 @@ export const backupJobs = {
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
     output: treeDifference,
   },
-  /** What was done to a part of the tree, in the stretch before the transaction `before`. */
   listActs: { input: pastActsRequest.extend({ live: ownMoment }), output: pastActs },
-  /** The same znode in two trees. */
   readZnode: {
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
     output: znodeThen,
   },
-  /** What putting the source in the place of the whole tree would do. */
+  /** Previews a full restore. */
   planReplacement: {
     input: z.object({ source: jobSource, live: ownMoment }),
-    /** The last transaction that the source knows. */
+    /** `zxid` is the source's last transaction. */
     output: restorePlan.extend({ zxid: decimalId }),
   },
-  /** Does it, through the admin port of one of these. */
+  /** Performs a full restore through one of these admin ports. */
   replaceTree: {
     input: ownersAccess.extend({ source: jobSource, ports: z.array(z.number()) }),
     output: z.object({ zxid: decimalId }),
   },
   /**
-   * Brings a part of a tree into the ensemble's by ordinary writes, or only says what that would do. `from` null:
-   * the whole source, which is a part itself; `to` null: where it came from.
+   * Merges a subtree into the live tree using client writes. By default (null), `from` is the root of the
+   * source and `to` is its original path.
    */
   mergeTree: {
     input: z.object({
@@ -97,13 +91,12 @@ export const backupJobs = {
       live: ownMoment,
       to: z.string().nullable(),
       existing: existingRule,
-      /** Null: a plan only. What overwrites or deletes something is written only under the id of its plan. */
+      /** Null for a dry run. Overwriting or deleting requires `confirm` to match the plan ID. */
       write: ownersAccess.extend({ servers: z.string(), confirm: z.string().nullable() }).nullable(),
     }),
-    /** `path`: where it went, or would go. */
+    /** `path` is the destination. */
     output: restorePlan.extend({ written: z.boolean(), path: z.string() }),
   },
-  /** What changed one znode, by replaying the log from the earliest moment that files lead on from. */
   readHistory: {
     input: z.object({ moment: ownMoment, path: z.string(), count: z.number() }),
     output: znodeHistory,

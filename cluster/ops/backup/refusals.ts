@@ -1,4 +1,4 @@
-/** What speaks against something with backups, in words. */
+/** API errors for backup and restore operations. */
 import type { BackupView, RestorePlan } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { concatText } from '../../base/i18n/message.ts';
@@ -15,7 +15,7 @@ export function noSuchBackup(backup: string): ApiError {
   };
 }
 
-/** `confirmed`: the id that was given, of another plan; null: none was. */
+/** `confirmed` is the mismatching plan ID, or null if none was supplied. */
 export function notConfirmed({ id, difference }: RestorePlan, confirmed: string | null): ApiError {
   return {
     code: 'refused',
@@ -39,20 +39,20 @@ export function nobodyTakesIt(): ApiError {
   };
 }
 
-/** A restore by ordinary writes that stopped: so many znodes, or some fewer, were written, and nothing undoes that. */
+/** Adds that up to `written` znodes were written and are not rolled back. */
 export function stoppedHalfway(error: ApiError, written: number): ApiError {
   const done = backupMessages.onlyPartCame({ written });
   return { ...error, meaning: concatText`${error.meaning} ${done}`, facts: { ...error.facts, written } };
 }
 
-/** `before`: the backup that was taken first; null: none was. */
+/** Adds the name of the backup taken before the restore, if any. */
 export function withWayBack(error: ApiError, before: Pick<BackupView, 'name'> | null): ApiError {
   if (before === null) return error;
   const meaning = backupMessages.asBeforeBackup({ meaning: error.meaning, name: before.name });
   return { ...error, meaning, facts: { ...error.facts, before: before.name } };
 }
 
-/** Does something to files; what the operating system says against it is an answer. */
+/** Converts system errors into API errors and rethrows anything else. */
 export async function onFiles<Value>(work: () => Value | Promise<Value>): Promise<Result<Value, ApiError>> {
   try {
     return ok(await work());

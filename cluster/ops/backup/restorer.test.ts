@@ -1,4 +1,4 @@
-/** What is said of restores that do not come to their end. Their jobs answer as told; real ones are in bin/. */
+/** Failed restores, with scripted jobs. The end-to-end tests use real jobs. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
-/** Each job says what comes next in `script`, and ends. */
+/** Each job sends the next list of messages in `script` and exits. */
 function restorerWith(script: (readonly JobMessage[])[]) {
   const spawn: SpawnPort = {
     spawn: async (_request, listener) =>
@@ -65,16 +65,16 @@ function restorerWith(script: (readonly JobMessage[])[]) {
 
 const changed: ApiError = {
   code: 'refused',
-  what: 'Somebody changed /queue.',
-  meaning: 'What they wrote was not overwritten.',
-  todo: 'Repeat.',
+  what: 'Another client changed /queue.',
+  meaning: 'Its write was not overwritten.',
+  todo: 'Retry.',
   facts: { reason: 'changedMeanwhile' },
 };
 const difference = { added: 0, changed: 1, removed: 0, unchanged: 0, kept: 0, skipped: 0, listed: [] };
 const notWritten = { id: 'b', difference, destroys: true, written: false, path: '/queue' };
 const request = { backup: null, upTo: '7', path: '/queue', existing: 'replace', confirm: null } as const;
 
-it('a part that came back is told when something in the way of the rest has to be confirmed', async () => {
+it('reports a partial restore when the remainder needs confirmation', async () => {
   const { restorer, events } = restorerWith([
     [
       { kind: 'progress', done: 500, total: 900 },
@@ -87,11 +87,11 @@ it('a part that came back is told when something in the way of the rest has to b
     ok: false,
     error: { facts: { reason: 'notConfirmed', plan: 'b', written: 500 } },
   });
-  expect(stopped.ok ? '' : stopped.error.meaning).toContain('up to 500 znodes were written before');
+  expect(stopped.ok ? '' : stopped.error.meaning).toContain('up to 500 znodes were written');
   expect(events).toMatchObject([{ kind: 'restoreStopped', facts: { written: 500 } }]);
 });
 
-it('a part that came back is told when the job ends without an answer', async () => {
+it('reports a partial restore when the job exits without a result', async () => {
   const { restorer } = restorerWith([[{ kind: 'progress', done: 500, total: 900 }]]);
   expect(await restorer.restore(request)).toMatchObject({
     ok: false,
@@ -99,7 +99,7 @@ it('a part that came back is told when the job ends without an answer', async ()
   });
 });
 
-it('nothing is said to have been written when nothing was', async () => {
+it('reports no partial restore when nothing was written', async () => {
   const { restorer, events } = restorerWith([[{ kind: 'done', output: notWritten }]]);
   expect(await restorer.restore(request)).toMatchObject({
     ok: false,
@@ -108,7 +108,7 @@ it('nothing is said to have been written when nothing was', async () => {
   expect(events).toEqual([]);
 });
 
-it('a whole tree is confirmed by an id under which about as much was seen to go', async () => {
+it('confirms a full restore only with a plan ID of similar impact', async () => {
   const answers = async (confirm: string) => {
     const plan = { id: 'a-5', difference, destroys: true, zxid: '7' };
     const { restorer } = restorerWith([[{ kind: 'done', output: plan }]]);
@@ -116,5 +116,5 @@ it('a whole tree is confirmed by an id under which about as much was seen to go'
     return answer.ok ? null : answer.error.facts['reason'];
   };
   expect(await answers('a-2')).toBe('notConfirmed');
-  expect(await answers('a-4'), 'it goes on, and the backup fails').toBe('changedMeanwhile');
+  expect(await answers('a-4'), 'the restore proceeds to the failing backup').toBe('changedMeanwhile');
 });

@@ -1,6 +1,6 @@
 /**
- * Brings trees back into the ensemble: the whole at one moment, or a part by ordinary writes. What would overwrite
- * or delete something has to be confirmed by the id of its plan, and a backup is taken before.
+ * Restores the full tree atomically, or a subtree using client writes. A destructive restore must be
+ * confirmed with its plan ID and is preceded by a backup.
  */
 import type {
   BackupView,
@@ -26,34 +26,32 @@ import { confirmsWhole } from './whole-plan.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 
-/** Nobody knows whether the tree was replaced. */
+/** Error codes after which the tree may or may not have been replaced. */
 const mayHaveHappened = new Set<string>(['outcomeUnknown', 'deadline']);
 
-/** A znode that changed since the plan was made: with nothing at stake it is planned anew. */
+/** A merge is planned again if a znode changes concurrently. */
 const attemptsMax = 5;
 
 export interface RestorerOptions extends ChangeEnvironment {
   readonly sources: Sources;
-  /** Takes a backup of the way back: of the present, or of the tree as it was after this transaction. */
+  /** Takes a safety backup of the current tree, or of the tree as of `upTo`. */
   readonly takeBefore: (upTo: string | null) => Outcome<BackupView>;
   readonly event: (event: NewEvent) => void;
-  /** The ensemble went back to an earlier transaction. */
+  /** Reports that a restore rolled the ensemble back. */
   readonly forgot: (cut: PermittedCut) => void;
 }
 
-/** With the last transaction that a whole tree knows. */
+/** Full restores include the source's last zxid. */
 type Plan = RestorePlan & { readonly zxid?: string };
 
-/** The backup that was taken before anything was touched; null: nothing that is there goes. */
 type Before = BackupView | null;
 
-/** `part` null: the whole tree. */
+/** `part` is null for a full restore. */
 interface Wish {
   readonly source: JobSource;
   readonly part: Part | null;
 }
 
-/** For who looks on, and may call it off. */
 export type Watched = Pick<JobOptions, 'progress' | 'signal'>;
 
 interface Part {
@@ -87,7 +85,6 @@ export class Restorer {
     return this.#carryOut(bundleOf(request), request, watched);
   }
 
-  /** What copying a part of the tree to another place in it would do. */
   async planCopy(request: CopyRequest): Outcome<RestorePlan> {
     return this.#plan({ source: await this.#options.sources.now(), part: request });
   }
@@ -122,7 +119,7 @@ export class Restorer {
     watched: Watched = {},
   ): Outcome<RestoreOutcome> {
     const { part } = wish;
-    // Most parts come back to where nothing is: that takes one look, and no confirmation.
+    // Most subtree restores overwrite nothing, so one job can both plan and write.
     if (part !== null && confirm === null)
       return this.#merge({ ...wish, part }, { confirm, before: null, watched });
     const planned = await this.#plan(wish);
@@ -155,7 +152,7 @@ export class Restorer {
       this.#options.forgot({ zxid: plan.zxid ?? '0', fromMs, toMs: Date.now() });
     if (!replaced.ok) return replaced;
     const { zxid } = replaced.value;
-    // Clients went on until the tree was in place, and a backup takes a while: the last moment is in the log.
+    // Clients kept writing after the first safety backup, so save the state just before the restore too.
     const last = await this.#options.takeBefore(String(Number(zxid) - 1));
     return ok(this.#told('/', { ...plan, zxid, ...wayBack(last.ok ? last.value : before) }));
   }
@@ -195,7 +192,7 @@ export class Restorer {
     }
   }
 
-  /** What was written stays, and whoever looks at the tree later must find out why. */
+  /** Partial writes are not rolled back, so the timeline must record them. */
   #stopped(error: ApiError, written: number): Result<never, ApiError> {
     if (written === 0) return fail(error);
     const facts = { written, reason: error.what };
@@ -223,7 +220,10 @@ function wayBack(before: Before): Pick<RestoreOutcome, 'before' | 'beforeZxid'> 
   return { before: before?.name ?? null, beforeZxid: before?.zxid ?? null };
 }
 
-/** Only who runs holds its port, and may be shown the owner's key. The leader first: it is nearest to the log. */
+/**
+ * Returns the leader first. Send credentials only to these members: another process may own a stopped
+ * member's port.
+ */
 function servingMembers({ leader, members }: ReturnType<ChangeEnvironment['view']>) {
   return members
     .filter(({ process, report }) => process.kind === 'up' && report?.serving === true)

@@ -1,6 +1,6 @@
 /**
- * A tree that comes in names transactions of its own past. Clients take them for moments of this ensemble, so its
- * zxids have to lie above: the leader begins a term that is higher than any of them.
+ * Advances the term before a full restore. Restored znodes keep their zxids, so the ensemble's new zxids must
+ * be higher than all of them.
  */
 import type { ApiError } from '../../api/errors.ts';
 import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
@@ -10,12 +10,12 @@ import { requestOf } from '../../supervisor/member-asks.ts';
 import { type ChangeEnvironment, nextLook } from '../membership/environment.ts';
 import { mayPass, noLeader, refusedByMember } from '../membership/refusals.ts';
 
-/** An election takes some milliseconds; one that nobody wins is repeated after its timeout. */
+/** Allows for several election timeouts. */
 const timeoutMs = 15_000;
-/** Terms have 21 bits. A tree that has seen as many elections keeps its znodes, and not their zxids. */
+/** Terms have 21 bits. A tree from a higher epoch is restored without its original zxids. */
 const termsMax = 2 ** 21 - 1_000;
 
-/** Settles when a leader works in a higher term than the one of this zxid, and than the present one. */
+/** Resolves when a leader serves in a term above both the current term and the epoch of `zxid`. */
 export async function riseAbove(
   environment: ChangeEnvironment,
   zxid: number,
@@ -41,7 +41,7 @@ export async function riseAbove(
       const asked = await requestOf(member, { kind: 'newTerm', above });
       if (asked.ok && asked.value !== null) {
         const refusal = refusedByMember({ asked: leader, about: leader }, asked.value);
-        // Who just lost its place is asked no more: whoever leads now is next.
+        // After `notLeader`, retry with the next leader.
         if (asked.value !== 'notLeader' && !mayPass(refusal)) return fail(refusal);
       }
     }

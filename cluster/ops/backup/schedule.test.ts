@@ -1,4 +1,3 @@
-/** Backups that are taken by themselves, on a real disk. */
 import { existsSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -38,23 +37,23 @@ afterEach(() => {
   rmSync(join(backupStore.folder, '..'), { recursive: true, force: true });
 });
 
-/** As if the newest were older than any period. */
+/** Makes every backup older than any schedule interval. */
 const age = (): void => {
   for (const file of backupStore.files) utimesSync(file, 1, 1);
 };
 const zxids = async () => (await backupStore.list()).backups.map(({ zxid }) => zxid);
 
-it('keeps the newest of those it took, and all that somebody asked for', async () => {
+it('retains the newest scheduled backups and all manual backups', async () => {
   await take('asked');
   for (const _ of [2, 3, 4]) await take();
-  // The newest is older than the period: the next one is due at once.
+  // The next backup becomes due immediately.
   age();
   schedule.change({ everyMs: 3_600_000, kept: 2 });
   await expect.poll(zxids, { timeout: 30_000 }).toEqual(['1', '4', '5']);
   expect((await backupStore.list()).backups.every(({ verified }) => verified?.problem === null)).toBe(true);
 });
 
-it('is remembered by the next supervisor', () => {
+it('persists across supervisor restarts', () => {
   expect(schedule.current.everyMs).toBeNull();
   schedule.change({ everyMs: 3_600_000, kept: 7 });
   const next = new Schedule({
@@ -67,17 +66,17 @@ it('is remembered by the next supervisor', () => {
   next.close();
 });
 
-it('goes by transactions, whatever the clock said, and lets no damaged one push out a good one', async () => {
+it('retains by zxid rather than time and does not count corrupt backups', async () => {
   const nextYear = 40_000_000_000;
   for (const _ of [1, 2, 3]) await take('scheduled', nextYear + taken);
   const damaged = (await backupStore.list()).backups.find(({ zxid }) => zxid === '3');
-  backupStore.noteVerified(damaged?.name ?? '', 'a byte differs');
+  backupStore.noteVerified(damaged?.name ?? '', 'checksum mismatch');
   age();
   schedule.change({ everyMs: 3_600_000, kept: 2 });
   await expect.poll(async () => (await zxids()).toSorted(), { timeout: 30_000 }).toEqual(['2', '3', '4']);
 });
 
-it('goes on after an error, and tells it', async () => {
+it('reports a failure and retries with backoff', async () => {
   let attempts = 0;
   const options = { backupStore, hasLeader: () => true, failed };
   const failing = new Schedule({
@@ -90,7 +89,7 @@ it('goes on after an error, and tells it', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   try {
     failing.change({ everyMs: 3_600_000, kept: 2 });
-    // At once, then after 10 s and 20 s more: not only when the next one is due.
+    // Attempts at 0, 10 and 30 seconds.
     await vi.advanceTimersByTimeAsync(31_000);
     expect([attempts, failures]).toEqual([3, Array(3).fill('no space left')]);
   } finally {
@@ -99,7 +98,7 @@ it('goes on after an error, and tells it', async () => {
   }
 });
 
-it('does not forget the schedule when its notes cannot be read, nor write over them', async () => {
+it('keeps the schedule and does not overwrite unreadable metadata', async () => {
   schedule.change({ everyMs: 3_600_000, kept: 7 });
   const notes = join(backupStore.folder, 'notes.json');
   writeFileSync(notes, 'unreadable');
@@ -115,12 +114,12 @@ it('does not forget the schedule when its notes cannot be read, nor write over t
     failed,
   });
   next.close();
-  expect(failures).toEqual([expect.stringContaining('the schedule cannot be read')]);
+  expect(failures).toEqual([expect.stringContaining('cannot read the backup schedule')]);
   schedule.change({ everyMs: 60_000, kept: 3 });
   expect(new BackupStore(join(backupStore.folder, '..')).schedule).toEqual({ everyMs: 60_000, kept: 3 });
 });
 
-it('knows its own files from those in a folder of a similar name', async () => {
+it('ignores files in a folder with a similar name', async () => {
   const { value } = await take();
   expect(backupStore.nameOf(join(backupStore.folder, value.name))).toBe(value.name);
   expect(backupStore.nameOf(join(`${backupStore.folder}-usb`, value.name))).toBeNull();

@@ -1,4 +1,4 @@
-/** Takes backups by themselves, so often, and lets the oldest of these go. */
+/** Takes periodic backups and applies the retention limit. */
 import type { BackupSchedule, BackupView } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { errorText } from '../../base/i18n/error.ts';
@@ -7,17 +7,17 @@ import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import type { Result } from '../../base/result.ts';
 import type { BackupStore } from './backup-store.ts';
 
-/** Without a leader nobody could say what counts: it is tried again soon. */
+/** Retry delay while there is no leader to provide the commit index. */
 const waitForLeaderMs = 5_000;
-/** After a failure; twice as long after each further one, up to the period. */
+/** Initial delay after a failure. Doubles up to the schedule interval. */
 const retryMsMin = 10_000;
 
 export interface ScheduleOptions {
   readonly backupStore: BackupStore;
   readonly hasLeader: () => boolean;
-  /** Tells by itself what goes wrong with it. */
+  /** Reports its own failures. */
   readonly take: (isEarly: boolean) => Promise<Result<BackupView, ApiError>>;
-  /** Something else went wrong: older backups could not be looked through, or let go. */
+  /** Reports other failures, such as errors while listing or deleting backups. */
   readonly failed: (reason: DisplayText) => void;
 }
 
@@ -25,7 +25,7 @@ export class Schedule {
   readonly #options: ScheduleOptions;
   #timer: NodeJS.Timeout | null = null;
   #closed = false;
-  /** In a row. */
+  /** Consecutive failures. */
   #failures = 0;
   #isTakingEarly = false;
   /** A backup reaches this log index, or an attempt at one has failed and was reported. */
@@ -75,7 +75,6 @@ export class Schedule {
     if (this.#timer !== null) clearTimeout(this.#timer);
   }
 
-  /** Until the next one is due. */
   #wait(): void {
     const { everyMs } = this.current;
     if (everyMs === null) this.#in(null);
@@ -89,7 +88,7 @@ export class Schedule {
     this.#timer = setTimeout(() => void this.#due(), Math.max(0, delayMs));
   }
 
-  /** Never rejects: nobody waits for it. */
+  /** Never rejects, because it runs from a timer. */
   async #due(): Promise<void> {
     const { hasLeader, take, failed } = this.#options;
     if (!hasLeader()) {
@@ -112,8 +111,9 @@ export class Schedule {
   }
 
   /**
-   * By transaction, not by the time in a name: a clock that was wrong would have every new one go at once. One
-   * that is damaged keeps no good one away. Early backups are counted apart, so a burst of writes evicts no regular one.
+   * Orders by zxid, because timestamps from a wrong clock could evict every new backup. Corrupt backups do
+   * not count towards the limit. Early backups are counted separately, so a burst of writes evicts no regular
+   * one.
    */
   async #retain(taken: BackupView): Promise<void> {
     const { backupStore } = this.#options;

@@ -1,4 +1,4 @@
-/** How far the ensemble's log is committed now, and which data directories to read it from. */
+/** Finds the current commit point and the data directories to read the log from. */
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { memberFolders } from '../../supervisor/data-folder.ts';
 import { readLog } from '../../supervisor/member-asks.ts';
@@ -8,8 +8,8 @@ import type { OwnMoment } from './jobs.ts';
 type Environment = Pick<ChangeEnvironment, 'memberProcesses' | 'ensembleStore' | 'view'>;
 
 /**
- * With a leader, everything that was acknowledged before the call counts. Without one, what the furthest member
- * that answers knows to be committed; without any, all that is in the furthest directory.
+ * Uses the leader's commit point, which covers every write acknowledged before the call. Without a leader,
+ * uses the highest one among responding members. `settled` is null if none responds.
  */
 export async function settledLog({
   memberProcesses,
@@ -29,7 +29,7 @@ export async function settledLog({
   return { settled, directories: sound.map((id) => memberFolders(ensembleStore.path, id).data) };
 }
 
-/** Its answer is of a moment after the question, which no report is. */
+/** Queries the member, because its last periodic report may be stale. */
 async function committedAt(
   { memberProcesses }: Pick<Environment, 'memberProcesses'>,
   id: number,
@@ -44,12 +44,12 @@ async function committedAt(
   return entry === undefined ? null : { index: commit, term: entry.term };
 }
 
-/** A member whose store is another one than the majority's: its snapshots are worth nothing. */
+/** The snapshots of a diverged or fenced member must not be used. */
 function wrongStore(reason: EnsembleView['health']['reasons'][number]): readonly number[] {
   return reason.kind === 'diverged' || reason.kind === 'memberFenced' ? [reason.member] : [];
 }
 
-/** Followers first: the leader has enough to do. Then those that do not run, the furthest first. */
+/** Followers first, to spare the leader; stopped members last. Ties go to the longest log. */
 function order(members: EnsembleView['members'], leader: number | null): readonly number[] {
   const rank = ({ id, process }: EnsembleView['members'][number]): number =>
     process.kind !== 'up' ? 2 : id === leader ? 1 : 0;

@@ -1,4 +1,4 @@
-/** Where jobs find the trees that they are about. */
+/** Resolves the tree sources that jobs read, and runs those jobs. */
 import type { TreeSource } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -11,7 +11,7 @@ import { type JobSource, jobTimeoutMs, type OwnMoment } from './jobs.ts';
 import { noSuchBackup } from './refusals.ts';
 import { settledLog } from './settled-log.ts';
 
-/** As backups tell it. */
+/** The cluster ID as stored in backup headers. */
 export function clusterOf({ clusterId }: Pick<EnsembleRecord, 'clusterId'>): string {
   return clusterId.toString(16);
 }
@@ -29,7 +29,7 @@ export class Sources {
     this.#options = options;
   }
 
-  /** The ensemble's tree with everything that was acknowledged before the call. */
+  /** The current state, including every write acknowledged before the call. */
   async now(): Promise<OwnMoment> {
     const { ensembleStore, backupStore } = this.#options;
     const settled = await settledLog(this.#options);

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import { confirmsWhole, wholePlanId } from './whole-plan.ts';
 
 it.each([
-  ['what was seen', 'a', 100, true],
-  ['a little more, as clients write on', 'a', 180, true],
+  ['the same impact', 'a', 100, true],
+  ['a slightly larger impact', 'a', 180, true],
   ['less', 'a', 3, true],
-  ['far more than was seen', 'a', 201, false],
+  ['more than twice the impact', 'a', 201, false],
   ['another source', 'b', 100, false],
-])('an id confirms %s: %s, %i: %s', (_, source, harmed, confirms) => {
+])('checks a plan ID against %s (source %s, %i znodes): %s', (_, source, harmed, confirms) => {
   expect(confirmsWhole(wholePlanId('a', 100), wholePlanId(source, harmed))).toBe(confirms);
 });
 
-it.each(['', 'a', 'a-', 'a-x'])('%j confirms nothing that would harm', (seen) => {
+it.each(['', 'a', 'a-', 'a-x'])('rejects the malformed plan ID %j', (seen) => {
   expect(confirmsWhole(seen, wholePlanId('a', 1))).toBe(false);
 });

@@ -1,16 +1,15 @@
 /**
- * The id of a plan to replace the whole tree: its source, and how many znodes that are there would go or say
- * something else. Clients write on while somebody looks at the plan, so it cannot name each of them.
+ * Plan IDs for full restores: the source and the number of znodes to be deleted or overwritten. The ID cannot
+ * cover individual znodes, because clients keep writing while the operator reviews the plan.
  */
 
-/** An id is good for up to so many times the znodes that were seen to go. */
+/** An ID stays valid until the number of affected znodes grows by more than this factor. */
 const growthMax = 2;
 
 export function wholePlanId(source: string, harmed: number): string {
   return `${source}-${harmed}`;
 }
 
-/** Whether who confirms by `seen` saw what `id` stands for, or about as much. */
 export function confirmsWhole(seen: string, id: string): boolean {
   const [[source, harmed], [seenSource, seenHarmed]] = [id.split('-'), seen.split('-')];
   return source === seenSource && Number(harmed) <= growthMax * Number(seenHarmed);

@@ -1,4 +1,3 @@
-/** Copies of backups: whole, or nothing of them. */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,7 +19,7 @@ it('replaces an earlier copy', async () => {
   expect(readdirSync(folder).sort()).toEqual(['backup.gz', 'today.gz']);
 });
 
-it('leaves nothing half-written when it fails', async () => {
+it('leaves no partial file on failure', async () => {
   const to = join(folder, 'a-folder');
   mkdirSync(to);
   await expect(copyOut(join(folder, 'backup.gz'), to)).rejects.toThrow();

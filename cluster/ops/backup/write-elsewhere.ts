@@ -1,9 +1,9 @@
-/** A copy of a backup somewhere else: whole and durable, or not at all. */
+/** Copies a file atomically and durably. */
 import { copyFile, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { syncFolder } from '../../supervisor/sync-folder.ts';
 
-/** Throws what the operating system says; a file that was there is then still there. */
+/** Throws system errors, leaving any existing destination file intact. */
 export async function copyOut(from: string, to: string): Promise<void> {
   const draft = `${to}.draft`;
   try {

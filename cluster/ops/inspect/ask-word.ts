@@ -1,4 +1,4 @@
-/** Asks a server a four-letter word, as `echo mntr | nc localhost 2181` does. */
+/** Sends a four-letter word to a server, like `echo mntr | nc localhost 2181`. */
 import type { ReachProblem } from '../../api/connections.ts';
 import { wordAnswerMax } from '../../api/member-words.ts';
 import type { ServerAddress } from '../../base/connect-string.ts';
@@ -8,16 +8,14 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { type ClientTls, openSocket } from '../../client/socket.ts';
 
 interface WordAnswer {
-  /** As the server wrote it. */
   readonly text: string;
-  /** There was more. */
+  /** Whether the response was truncated. */
   readonly isCut: boolean;
   readonly tookMs: number;
 }
 
 export interface WordFailure {
   readonly problem: ReachProblem;
-  /** Of the operating system. */
   readonly words: DisplayText;
 }
 
@@ -58,7 +56,7 @@ export function askWord(
   });
 }
 
-/** By the codes of the operating system, of Node and of OpenSSL. */
+/** Classifies system, Node.js and OpenSSL error codes. */
 const problems: readonly (readonly [RegExp, ReachProblem])[] = [
   [/^ECONNREFUSED$/, 'refused'],
   [/^(ENOTFOUND|EAI_)/, 'noHost'],

@@ -1,4 +1,4 @@
-/** Asks one member about what it holds. */
+/** Sends an inspection query to one member over IPC. */
 import type { MemberView } from '../../api/ensemble.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -9,7 +9,7 @@ import type { ChangeEnvironment } from '../membership/environment.ts';
 export type LookEnvironment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'isClosing'>;
 type QuestionOf<Kind extends MemberQuestion['kind']> = Extract<MemberQuestion, { readonly kind: Kind }>;
 
-/** Null: whoever knows most. */
+/** If `member` is null, queries the most up-to-date member. */
 export async function askMember<Kind extends MemberQuestion['kind']>(
   environment: LookEnvironment,
   member: number | null,
@@ -23,11 +23,11 @@ export async function askMember<Kind extends MemberQuestion['kind']>(
   if (!answer.ok) return answer;
   const { value } = answer;
   if (value.kind !== 'looked' || value.finding.kind !== question.kind) return fail(wrongAnswer(id));
-  // The finding is of the question's kind, which the compiler cannot follow.
+  // The check above guarantees this type, but the compiler cannot narrow it.
   return ok({ member: id, finding: value.finding as FindingOf<Kind> });
 }
 
-/** The leader, or else whoever has applied most; null: nobody runs. */
+/** The leader, or else the running member with the highest applied index. */
 function bestInformed({
   leader,
   members,

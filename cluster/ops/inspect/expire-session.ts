@@ -1,4 +1,4 @@
-/** Ends a session as if its client had been silent for its timeout. */
+/** Expires a client session immediately and waits for the result. */
 import type { ApiError } from '../../api/errors.ts';
 import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -9,7 +9,7 @@ import { askMember, type LookEnvironment } from './ask.ts';
 import { nobodyExpires, noSession } from './refusals.ts';
 
 const timeoutMs = 5_000;
-/** The entry takes a round trip and an fsync. */
+/** Committing the expiry takes one round trip and an fsync. */
 const lookAgainMs = 20;
 
 export async function expireSession(

@@ -1,4 +1,4 @@
-/** Asks members about what they hold: their logs, their clients' sessions and what those wait for. */
+/** Queries members for log entries, sessions, watches and ACLs. */
 import type { CommandInput, CommandName, CommandOutput } from '../../api/commands.ts';
 import type { ApiError } from '../../api/errors.ts';
 import { ok, type Result } from '../../base/result.ts';
@@ -26,7 +26,7 @@ export class InspectionService {
     return found.ok ? ok({ member: found.value.member, index: found.value.finding.index }) : found;
   }
 
-  /** `own`: the session of whoever asks, or null. */
+  /** `own` is the console's session ID. */
   listSessions(input: CommandInput<'session.list'>, own: string | null): Answer<'session.list'> {
     return listSessions(this.#environment, { ...input, own });
   }
@@ -39,13 +39,13 @@ export class InspectionService {
     return expireSession(this.#environment, session);
   }
 
-  /** What znodes go with. The leader is asked first: it hears of every session. */
+  /** Returns znode types and owners. Prefers the leader, which tracks the activity of every session. */
   async describeZnodes(paths: readonly string[]): Answer<'tree.natures'> {
     const described = await askMember(this.#environment, null, { kind: 'describeZnodes', paths: [...paths] });
     return described.ok ? ok(described.value.finding.natures) : described;
   }
 
-  /** Whatever they say: whoever runs the ensemble asks. */
+  /** Bypasses ACL checks, because the caller owns the ensemble. */
   async readAcls({ paths }: CommandInput<'znode.acls'>): Answer<'znode.acls'> {
     const read = await askMember(this.#environment, null, { kind: 'readAcls', paths });
     return read.ok ? ok(read.value.finding.acls) : read;

@@ -1,6 +1,6 @@
 /**
- * The ends of the members' logs, live. A member's log is read again when its report says that it
- * moved; what was committed when it was last sent is final, everything after is sent anew.
+ * Live feed of the members' log tails. A log is read again when its member reports progress. Entries that
+ * were uncommitted when last sent are resent, because they may have been overwritten.
  */
 import type { MemberReport } from '../../api/ensemble.ts';
 import { logTailEntriesMax } from '../../api/views.ts';
@@ -9,10 +9,10 @@ import { createPace } from '../../server/pace.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 
-/** Where a log stood. The term tells an overwritten tail from an unchanged one of the same length. */
+/** The term distinguishes an overwritten tail from an unchanged one of the same length. */
 type Marks = Pick<MemberReport, 'last' | 'commit' | 'applied' | 'term'>;
 
-/** Sends an empty snapshot at once, then each member's page as a delta: a paused one holds up none. */
+/** Sends each member's page as a separate delta, so that a paused member does not delay the others. */
 export function openLogFeed(
   members: readonly number[],
   { supervisor, sink }: { readonly supervisor: ConsoleSupervisor; readonly sink: FeedSink },
@@ -35,9 +35,8 @@ export function openLogFeed(
 }
 
 interface Tail {
-  /** The member may have moved. */
   moved(): void;
-  /** The client knows nothing any more. */
+  /** Resends the entire tail. */
   restart(): void;
   stop(): void;
 }

@@ -17,17 +17,17 @@ async function asking(serve: (socket: Socket) => void) {
   return askMember({ member: 1, word: 'ruok' }, { view });
 }
 
-it('gives the answer as the member wrote it', async () => {
-  const answer = await asking((socket) => socket.once('data', (word) => socket.end(`heard ${word}`)));
-  expect(answer).toMatchObject({ ok: true, value: { text: 'heard ruok', isCut: false } });
+it('returns the response unchanged', async () => {
+  const answer = await asking((socket) => socket.once('data', (word) => socket.end(`received ${word}`)));
+  expect(answer).toMatchObject({ ok: true, value: { text: 'received ruok', isCut: false } });
 });
 
-it('cuts an answer that is longer than a message may be', async () => {
+it('truncates an oversized response', async () => {
   const answer = await asking((socket) => socket.end('x'.repeat(2 * wordAnswerMax)));
   expect(answer.ok && [answer.value.text.length, answer.value.isCut]).toEqual([wordAnswerMax, true]);
 });
 
-it('says so when nobody is there', async () => {
+it('fails for an unreachable or unknown member', async () => {
   const view = () => ({ ...emptyView, members: [{ ...emptyMember, clientPort: 1 }] });
   expect(await askMember({ member: 1, word: 'ruok' }, { view })).toMatchObject({
     ok: false,
@@ -39,7 +39,7 @@ it('says so when nobody is there', async () => {
   });
 });
 
-it('knows every word but those that change something', () => {
+it('allows exactly the read-only four-letter words', () => {
   const changing = new Set(['crst', 'srst', 'stmk', 'csnp', 'rqld', 'ydld']);
   expect([...askingWords].sort()).toEqual(fourLetterWords.filter((word) => !changing.has(word)).sort());
 });

@@ -1,4 +1,4 @@
-/** Four-letter words, asked of a member. */
+/** Sends a four-letter word to a supervised member. */
 import type { CommandInput, CommandOutput } from '../../api/commands.ts';
 import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { consoleOperationMs } from '../../base/limits.ts';

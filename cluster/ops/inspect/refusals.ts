@@ -1,4 +1,4 @@
-/** Why nothing can be said or done about a session, in the words of the console. */
+/** API errors for session operations. */
 import type { ApiError } from '../../api/errors.ts';
 import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 

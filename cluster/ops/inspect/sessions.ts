@@ -1,4 +1,4 @@
-/** Joins what the store says of sessions with what the members that serve them know of their clients. */
+/** Combines replicated session state with connection details from the members serving those sessions. */
 
 import type { ApiError } from '../../api/errors.ts';
 import {
@@ -40,7 +40,7 @@ export async function showSession(
   return ok({ ...from, session: view, ephemerals, watches });
 }
 
-/** Each member is asked once, about the clients that are its own. */
+/** Sends one query per member. */
 async function withClients(
   environment: LookEnvironment,
   { sessions, own }: { readonly sessions: readonly KnownSession[]; readonly own: string | null },

@@ -1,11 +1,10 @@
-/** The timeline, live: resumes after the last event a client saw, and says how many it missed. */
+/** Live timeline feed. Resumes after the last event that a client received and reports how many it missed. */
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { consoleTimelinePeriodMs, timelineEventsMax } from '../../base/limits.ts';
 import { createPace } from '../../server/pace.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 
-/** The newest of the kept events above `after`. */
 export function recentEvents(supervisor: ConsoleSupervisor, after: number): TimelineEvent[] {
   return supervisor.events(after).slice(-timelineEventsMax);
 }
@@ -15,7 +14,7 @@ export function openTimelineFeed(
   { supervisor, sink }: { readonly supervisor: ConsoleSupervisor; readonly sink: FeedSink },
 ): Feed {
   const newest = supervisor.events(0).at(-1)?.sequence ?? 0;
-  // A number that was never given out here is from another run.
+  // A higher sequence number must come from an earlier run.
   let lastSent = after > newest ? 0 : after;
 
   function send(as: 'snapshot' | 'delta'): void {

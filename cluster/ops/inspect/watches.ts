@@ -1,4 +1,4 @@
-/** Joins the watches of all members' clients, by path. */
+/** Lists the watches on all members, grouped by path. */
 
 import type { ApiError } from '../../api/errors.ts';
 import { type WatchedPath, type WatchList, watchersListedMax } from '../../api/sessions.ts';

@@ -1,6 +1,6 @@
 /**
- * Heavy work on files, which a process of its own does (`bin/offline.ts`): what each job is asked, what it
- * answers, and the messages between. Both sides derive their types and their checks from this table.
+ * Schemas for jobs: heavy file operations that run in a child process (`bin/offline.ts`). Both processes
+ * derive their types and validation from this table.
  */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
@@ -15,7 +15,7 @@ export const offlineJobs = {
   ...backupJobs,
   ...recoveryJobs,
   ...treeJobs,
-  /** How files of a stopped member can be damaged; `problem`: why they cannot. Nothing is written. */
+  /** Plans, without writing, the edits that corrupt a stopped member's files. */
   planDamage: {
     input: z.object({ folder: z.string(), damage: fileDamage, seed: z.string() }),
     output: z.object({ edits: z.array(fileEdit), problem: displayText.nullable() }),
@@ -34,34 +34,31 @@ const contract: {
   };
 } = offlineJobs;
 
-/** Sent to the program, once; the name `stop` after that asks it to end at the next good moment. */
+/** The first request starts the job. Only `stopRequest` may follow. */
 const jobRequest = z.object({ name: z.string(), input: z.unknown() });
 export type JobRequest = z.infer<typeof jobRequest>;
 
 const jobMessage = z.discriminatedUnion('kind', [
-  /** `part`: something that was found on the way. */
+  /** `part` carries partial results, such as search hits. */
   z.object({
     kind: z.literal('progress'),
     done: z.number(),
     total: z.number(),
     part: z.unknown().optional(),
   }),
-  /** The last one is one of these. */
+  /** The final message is `done` or `failed`. */
   z.object({ kind: z.literal('done'), output: z.unknown() }),
   z.object({ kind: z.literal('failed'), error: apiError }),
 ]);
 export type JobMessage = z.infer<typeof jobMessage>;
 
-/** How far a job is, in a unit of its own, such as bytes. */
+/** The unit depends on the job. */
 export type JobProgress = Omit<Extract<JobMessage, { readonly kind: 'progress' }>, 'kind'>;
 
-/** Said by the job itself when it was called off. */
+/** Asks the job to stop at the next safe point. */
 export const stopRequest: JobRequest = { name: 'stop', input: null };
 
-/**
- * Tells how far a job is, and answers whether it is to go on. To be awaited: meanwhile the process notices when it
- * must end.
- */
+/** Resolves to false if the job should stop. Await it so that the process can receive a stop request. */
 export type TellProgress = (progress: JobProgress) => Promise<boolean>;
 
 export function parseJobRequest(value: unknown): Result<JobRequest, string> {
@@ -90,7 +87,6 @@ export function isJobName(name: string): name is JobName {
   return Object.hasOwn(offlineJobs, name);
 }
 
-/** What every job answers. */
 export type JobOutcome<Name extends JobName> = Promise<Result<JobOutput<Name>, ApiError>>;
 
 function checked<Value>(schema: z.ZodType<Value>, value: unknown): Result<Value, string> {

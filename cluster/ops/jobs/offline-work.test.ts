@@ -1,4 +1,3 @@
-/** Jobs whose processes misbehave. What a real one answers is tested where it is asked for. */
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
-/** Processes that do what `asked` says when they are sent their job; a signal ends them. */
+/** Uses fake processes that call `onRequest` when sent a job and exit on any signal. */
 function workWith(asked: (listener: ProcessListener) => void): OfflineWork {
   const spawn: SpawnPort = {
     spawn: async (_request, listener) =>
@@ -34,7 +33,7 @@ const recover = (work: OfflineWork, timeoutMs = 60_000) =>
 const silence = (): void => undefined;
 
 describe('a job', () => {
-  it('that answers something else than it was asked, or nothing, has failed', async () => {
+  it('fails if its result is invalid or missing', async () => {
     const wrong = workWith((listener) => {
       listener.message({ kind: 'done', output: { survivor: 'nobody' } });
       listener.exited({ code: 0, signal: null });
@@ -44,19 +43,19 @@ describe('a job', () => {
       expect(await recover(work)).toMatchObject({ ok: false, error: { code: 'operationFailed' } });
   });
 
-  it('is ended when its time is over, and when the supervisor closes', async () => {
+  it('is killed on timeout and on shutdown', async () => {
     expect(await recover(workWith(silence), 1)).toMatchObject({ ok: false, error: { code: 'deadline' } });
     const work = workWith(silence);
     const running = recover(work);
     await expect.poll(() => readdirSync(join(dataFolder, 'jobs'))).toContain('1.json');
     await work.close();
     expect(await running).toMatchObject({ ok: false, error: { code: 'closing' } });
-    // Nobody is left for the next supervisor to end.
+    // No process record remains for the next supervisor.
     expect(existsSync(join(dataFolder, 'jobs/1.json'))).toBe(false);
     expect(await recover(work)).toMatchObject({ ok: false, error: { code: 'closing' } });
   });
 
-  it('waits for no place: more than a few at a time are refused', async () => {
+  it('is rejected rather than queued above the concurrency limit', async () => {
     const work = workWith(silence);
     const running = Array.from({ length: 4 }, () => recover(work));
     expect(await recover(work)).toMatchObject({ ok: false, error: { code: 'tooMany' } });
@@ -65,7 +64,7 @@ describe('a job', () => {
     await Promise.all(running);
   });
 
-  it('shows how far it is, and can be called off unless it puts something in place', async () => {
+  it('reports progress and can be cancelled unless it is uninterruptible', async () => {
     const work = workWith((listener) => listener.message({ kind: 'progress', done: 3, total: 9 }));
     const verifying = work.run('verifyBackup', { file: '/b' }, { timeoutMs: 60_000 });
     const recovering = recover(work);

@@ -1,7 +1,6 @@
 /**
- * Has heavy work on files done by processes of their own, one job each, so that neither the supervisor nor a
- * member waits for it. Every process is on record while it runs: the next supervisor ends what a killed one
- * left, before anybody touches the same files.
+ * Runs each job in a child process so that it blocks neither the supervisor nor a member. Process IDs are
+ * recorded on disk, so the next supervisor can kill orphans before it touches the same files.
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -26,12 +25,12 @@ import {
   stopRequest,
 } from './jobs.ts';
 
-/** Jobs at a time: each reads whole data directories, on the machine that the members work on. */
+/** Concurrency limit: jobs read entire data directories and compete with the members for I/O. */
 const jobsMax = 4;
-/** A job that is called off may finish what it has in hand; then its process is killed. */
+/** Time between a stop request and SIGKILL. */
 const stopPatienceMs = 3_000;
 
-/** Those that put something in place: who could call them off would not know what came of it. */
+/** Cancelling these jobs would leave their outcome unknown. */
 const decisive: ReadonlySet<JobName> = new Set([
   'replaceTree',
   'actOnDirectory',
@@ -45,29 +44,29 @@ interface RunningJob {
   readonly isPreview: boolean;
   readonly startedAtMs: number;
   progress: WorkUnderWay['progress'];
-  /** Null: it is being made. */
+  /** Null while spawning. */
   process: SpawnedProcess | null;
   isCalledOff: boolean;
 }
 
 export interface OfflineWorkOptions {
   readonly spawn: SpawnPort;
-  /** Programs are built into one folder: this one is beside the member's. */
+  /** Path of the member script. The job script is in the same folder. */
   readonly memberModule: string;
   readonly dataFolder: string;
 }
 
 export interface JobOptions {
-  /** Past this the process is killed. */
+  /** The process is killed after this time. */
   readonly timeoutMs: number;
   readonly progress?: (progress: JobProgress) => void;
-  /** Calls it off: its answer says how far it came, if it can. */
+  /** Requests a graceful stop. The job reports a partial result if it can. */
   readonly signal?: AbortSignal | undefined;
 }
 
 export class OfflineWork {
   readonly #options: OfflineWorkOptions;
-  /** By the number of the job. */
+  /** Keyed by slot number. */
   readonly #running = new Map<number, RunningJob>();
   #idle = deferred();
   #closed = false;
@@ -76,7 +75,7 @@ export class OfflineWork {
     this.#options = options;
   }
 
-  /** What is under way, the oldest first. */
+  /** Running jobs, oldest first. */
   list(): WorkUnderWay[] {
     return [...this.#running.values()]
       .map(({ id, kind, isPreview, startedAtMs, progress }) => ({
@@ -86,7 +85,6 @@ export class OfflineWork {
       .sort((one, other) => one.startedAtMs - other.startedAtMs);
   }
 
-  /** Calls a job off: whoever waits for it is told. */
   callOff(id: string): Result<null, ApiError> {
     const job = [...this.#running.values()].find((one) => one.id === id);
     if (job === undefined) return fail(noSuchWork());
@@ -96,7 +94,7 @@ export class OfflineWork {
     return ok(null);
   }
 
-  /** Settles with the job's answer, once its process has ended. */
+  /** Resolves after the job's process has exited. */
   async run<Name extends JobName>(name: Name, input: JobInput<Name>, options: JobOptions): JobOutcome<Name> {
     if (this.#closed) return fail(closing());
     const numbers = Array.from({ length: jobsMax }, (_, at) => at + 1);
@@ -121,7 +119,7 @@ export class OfflineWork {
     }
   }
 
-  /** Ends what is under way; every job can be cut short at any moment. */
+  /** Kills running jobs. Every job is crash-safe. */
   async close(): Promise<void> {
     this.#closed = true;
     for (const { process } of this.#running.values()) process?.signal('SIGKILL');
@@ -175,7 +173,7 @@ export class OfflineWork {
         else process.send({ name, input });
         if (signal?.aborted === true) stop();
       } catch (failure) {
-        // Nobody would find it after us: it is told nothing.
+        // An unrecorded process could become an untraceable orphan, so it must not start work.
         answer = fail(broken(name, errorText(failure)));
         process.signal('SIGKILL');
       }
@@ -193,7 +191,7 @@ export class OfflineWork {
   }
 }
 
-/** Ends the jobs that a killed supervisor left behind. Fails when a process is left that may be one. */
+/** Kills jobs left by a previous supervisor. Fails if one may still be running. */
 export async function endOrphanJobs(dataFolder: string): Promise<Result<null, StartError>> {
   const folder = jobFolder(dataFolder);
   if (!existsSync(folder)) return ok(null);

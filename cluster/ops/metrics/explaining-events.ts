@@ -1,4 +1,4 @@
-/** Which events a curve may need to be understood: who ran, who led, what was broken or changed. */
+/** Selects the timeline events that annotate metric charts. */
 import type { TimelineEvent } from '../../api/timeline.ts';
 
 const kinds: ReadonlySet<TimelineEvent['kind']> = new Set([

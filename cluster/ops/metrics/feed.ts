@@ -1,15 +1,15 @@
 /**
- * The figures, live: the newest minutes at once, then the rest of the past piece by piece, while each new sample
- * follows as it is taken. No message is large, however long the past is.
+ * Live metrics feed. Sends recent samples first, then backfills history in bounded blocks while streaming new
+ * samples.
  */
 import type { MetricBlock, MetricNews } from '../../api/metrics.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 import type { MetricRecorder } from './recorder.ts';
 import type { Series } from './series.ts';
 
-/** Samples in one block: with seven members some hundred kilobytes. */
+/** A block is a few hundred kilobytes with seven members. */
 const blockSamples = 300;
-/** Between two blocks of the past, so that nothing else waits for them. */
+/** Delay between backfill blocks, so that other messages are not held up. */
 const pauseMs = 25;
 
 export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed {
@@ -17,7 +17,6 @@ export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed 
   let timer: NodeJS.Timeout | null = null;
   let sent = { seconds: 0, coarse: 0, sequence: 0 };
 
-  /** What came since the last message. */
   function news(): MetricNews {
     const { seconds, coarse } = recorder;
     const events = [...recorder.events(sent.sequence)];
@@ -59,7 +58,7 @@ export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed 
   };
 }
 
-/** Everything before `to`, in blocks, the newest first. */
+/** Lazy blocks of the samples before `to`, newest first. */
 function pastOf(series: Series, to: number): (() => MetricBlock)[] {
   const blocks: (() => MetricBlock)[] = [];
   for (let end = to; end > series.first; end -= blockSamples) {

@@ -1,25 +1,23 @@
-/** What one second's sample holds, from the members' reports and the clients' last second. */
+/** Derives metric values from member reports and workload statistics. */
 import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.ts';
 import type { ClientMetric, MemberMetric } from '../../api/metrics.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import type { Figure } from './series.ts';
 
-/** A report that is older says nothing about now. Members report five times a second. */
+/** Older reports are stale. Members report five times per second. */
 const freshMs = 2_000;
 
-/** A member's report and when it came, to tell rates from the next one. */
 export interface SeenReport {
   readonly report: MemberReport;
   readonly atMs: number;
 }
 
-/** The report that describes a member now; null: it does not run, or is silent. */
+/** Returns null if the member is not running or its report is stale. */
 export function freshReport({ process, report, reportedAtMs }: MemberView, nowMs: number): SeenReport | null {
   const isFresh = reportedAtMs !== null && nowMs - reportedAtMs < freshMs;
   return process.kind === 'up' && report !== null && isFresh ? { report, atMs: reportedAtMs } : null;
 }
 
-/** The highest commit index that is known: what members lag behind. */
 export function highestCommit({ members }: EnsembleView): number {
   return Math.max(0, ...members.map(({ report }) => report?.commit ?? 0));
 }
@@ -79,7 +77,7 @@ export function clientFigures({ writes, reads }: WorkloadSecond): readonly Figur
   return figures(null, values);
 }
 
-/** How fast a counter rose, per second; null: unknown, or it began anew, as after a restart. */
+/** Per-second rate of a counter. Null without a previous report or after a counter reset. */
 function rate(
   counter: 'applied' | 'receivedBytes' | 'sentBytes' | 'cpuMs',
   now: SeenReport,
@@ -91,7 +89,6 @@ function rate(
   return rise < 0 || spanMs <= 0 ? null : (rise * 1_000) / spanMs;
 }
 
-/** Milliseconds in a second as percent of it. */
 function percentOf(msPerSecond: number | null): number | null {
   return msPerSecond === null ? null : msPerSecond / 10;
 }

@@ -1,4 +1,4 @@
-/** Many samples as one: their mean, but the worst of delays and troubles, which a mean would hide. */
+/** Downsamples metrics to their mean, or to their maximum where a mean would hide spikes. */
 import type { Metric } from '../../api/metrics.ts';
 import type { Figure } from './series.ts';
 
@@ -27,7 +27,6 @@ interface Folded {
 
 export class Fold {
   readonly #folded = new Map<string, Folded>();
-  /** Samples that it holds. */
   count = 0;
 
   add(figures: readonly Figure[]): void {

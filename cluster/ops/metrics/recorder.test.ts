@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => recorder.close());
 
-/** A sample `second` seconds after the beginning, with what member 1 reports then. */
+/** Takes a sample at `second` with this report from member 1. */
 function measure(second: number, change: Partial<MemberReport>, process: ProcessState = emptyMember.process) {
   const member = {
     ...emptyMember,
@@ -32,7 +32,7 @@ function valuesOf(metric: string, series = recorder.seconds) {
   return columns.find((column) => column.metric === metric)?.values;
 }
 
-it('makes rates of counters, and knows none across a restart', () => {
+it('derives rates from counters, except across a restart', () => {
   measure(1, { life: 1, receivedBytes: 1_000, cpuMs: 100 });
   measure(2, { life: 1, receivedBytes: 3_000, cpuMs: 350 });
   measure(3, { life: 2, receivedBytes: 9_000, cpuMs: 9_000 });
@@ -41,7 +41,7 @@ it('makes rates of counters, and knows none across a restart', () => {
   expect(valuesOf('cpu')).toEqual([null, 25, null, 0]);
 });
 
-it('says nothing of a member that does not run or is silent', () => {
+it('records no values for a paused or unresponsive member', () => {
   measure(1, { znodes: 5 });
   measure(2, { znodes: 5 }, { kind: 'paused', pid: 1 });
   measure(3, { znodes: 6 });
@@ -49,7 +49,7 @@ it('says nothing of a member that does not run or is silent', () => {
   expect(valuesOf('znodes')).toEqual([5, null, 6, null, null]);
 });
 
-it('folds half a minute into one sample: means, but the worst of delays', () => {
+it('downsamples 30 seconds to the mean, or the maximum for tail latencies', () => {
   for (let second = 1; second <= 30; second += 1) {
     measure(second, { znodes: second <= 15 ? 10 : 20, fsyncP99Ms: second === 7 ? 900 : 1 });
   }
@@ -57,7 +57,7 @@ it('folds half a minute into one sample: means, but the worst of delays', () => 
   expect(valuesOf('fsyncP99', recorder.coarse)).toEqual([900]);
 });
 
-it('sends the newest at once, the past in pieces, and what is new as it comes', async () => {
+it('sends recent samples first, then backfills and streams new samples', async () => {
   for (let second = 1; second <= 700; second += 1) measure(second, { znodes: second });
   const sent: MetricNews[] = [];
   const take = (content: { readonly view: string; readonly metrics?: MetricNews }) => {

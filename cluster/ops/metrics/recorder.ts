@@ -1,6 +1,6 @@
 /**
- * Remembers what the members and the workload's clients measured: a sample each second for an hour, a coarser one for
- * a day. Its memory is bounded whatever happens: some megabytes with seven members.
+ * Records member and workload metrics: one sample per second for an hour, and downsampled values for a day.
+ * Memory use is fixed at a few megabytes for seven members.
  */
 import {
   metricCoarseSamplesKept,
@@ -17,13 +17,12 @@ import { clientFigures, freshReport, highestCommit, memberFigures, type SeenRepo
 import { Fold } from './fold.ts';
 import { type Figure, Series } from './series.ts';
 
-/** The clients' last second counts for so long: it ends some time before the sample is taken. */
+/** Maximum age of workload statistics, whose intervals are not aligned with sampling. */
 const clientSecondMs = 3_000;
 
-/** Samples further apart have a hole between them. */
+/** A longer interval between samples is recorded as a gap. */
 const holeMs = 5_000;
 
-/** What it listens to. */
 export type Measured = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEvent' | 'workload'>;
 
 export class MetricRecorder {
@@ -33,7 +32,7 @@ export class MetricRecorder {
   readonly #scope = new Scope();
   readonly #listeners = new Set<() => void>();
   readonly #before = new Map<number, SeenReport>();
-  /** The longest delay of each member's event loop since the last sample: every report tells of its own time only. */
+  /** Peak event loop lag per member across all reports since the last sample. */
   readonly #loopLags = new Map<number, number>();
   #sampledMs: number | null = null;
   #fold = new Fold();
@@ -43,7 +42,6 @@ export class MetricRecorder {
     this.#measured = measured;
   }
 
-  /** Listens and takes samples until closed. */
   begin(): void {
     this.#scope.add(this.#measured.onChange(() => this.#lookAtLags()));
     this.#scope.add(this.#measured.onEvent((event) => this.#remember(event)));
@@ -61,22 +59,21 @@ export class MetricRecorder {
     this.#scope.add(() => clearTimeout(timer));
   }
 
-  /** Events that explain the figures, with sequence numbers above `after`, oldest first. */
+  /** Annotation events with sequence numbers above `after`, oldest first. */
   events(after: number): readonly TimelineEvent[] {
     return this.#events.filter(({ sequence }) => sequence > after);
   }
 
-  /** Calls back after each sample. */
   onSample(listener: () => void): Stop {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
   sample(nowMs: number): void {
-    // This machine slept, or the wall clock was set: no line leads across.
+    // After system sleep or a clock jump, an empty sample breaks the chart line.
     if (this.#sampledMs !== null && nowMs - this.#sampledMs > holeMs)
       this.seconds.add(this.#sampledMs + metricStepMs, []);
-    // Times rise, even when the wall clock is set back.
+    // Keep timestamps increasing even if the wall clock is set back.
     const atMs = Math.max(nowMs, (this.#sampledMs ?? 0) + 1);
     this.#sampledMs = atMs;
     const figures = [...this.#ofMembers(nowMs), ...this.#ofClients(nowMs)];

@@ -3,7 +3,7 @@ import { Series } from './series.ts';
 
 const znodes = (value: number, member = 1) => ({ member, metric: 'znodes', value }) as const;
 
-it('keeps the newest samples, with null where a figure had no value', () => {
+it('keeps the newest samples, with null for missing values', () => {
   const series = new Series({ stepMs: 1_000, length: 3 });
   series.add(1_000, [znodes(1)]);
   series.add(2_000, [znodes(2), znodes(20, 2)]);
@@ -19,7 +19,7 @@ it('keeps the newest samples, with null where a figure had no value', () => {
   });
 });
 
-it('forgets a figure without a value in all that is kept', () => {
+it('drops a metric that has no value in the retained samples', () => {
   const series = new Series({ stepMs: 1_000, length: 2 });
   series.add(1_000, [znodes(1)]);
   for (const atMs of [2_000, 3_000, 4_000]) series.add(atMs, [znodes(9, 2)]);

@@ -1,10 +1,10 @@
 /**
- * The newest samples of many figures at one step, in rings of fixed length: adding one costs the same however many
- * there are, and a figure that had no value for the whole length is forgotten.
+ * Fixed-interval time series in ring buffers. A metric is dropped once it has no value in the retained
+ * samples.
  */
 import type { Metric, MetricBlock } from '../../api/metrics.ts';
 
-/** One figure of a member, or of the clients (null), at one moment. */
+/** `member` is null for workload metrics. */
 export interface Figure {
   readonly member: number | null;
   readonly metric: Metric;
@@ -12,7 +12,7 @@ export interface Figure {
 }
 
 interface Ring extends Omit<Figure, 'value'> {
-  /** Not a number: nothing is known. */
+  /** NaN marks a missing value. */
   readonly values: Float32Array;
   /** Number of the newest sample that has a value. */
   newest: number;
@@ -23,7 +23,6 @@ export class Series {
   readonly #length: number;
   readonly #timesMs: Float64Array;
   readonly #rings = new Map<string, Ring>();
-  /** Samples since the beginning. */
   #count = 0;
 
   constructor({ stepMs, length }: { readonly stepMs: number; readonly length: number }) {
@@ -32,12 +31,12 @@ export class Series {
     this.#timesMs = new Float64Array(length);
   }
 
-  /** Samples since the beginning: the number of the next one. */
+  /** Total number of samples added, which is also the number of the next sample. */
   get count(): number {
     return this.#count;
   }
 
-  /** Number of the oldest sample that is kept. */
+  /** Number of the oldest retained sample. */
   get first(): number {
     return Math.max(0, this.#count - this.#length);
   }
@@ -57,7 +56,7 @@ export class Series {
     this.#count += 1;
   }
 
-  /** Samples from number `from` up to before `to`, as far as they are kept. */
+  /** The retained samples in the range [from, to). */
   block({ from, to }: { readonly from: number; readonly to: number }): MetricBlock {
     const numbers: number[] = [];
     for (let number = Math.max(from, this.first); number < Math.min(to, this.#count); number += 1)
@@ -84,7 +83,7 @@ export class Series {
   }
 }
 
-/** Three decimals below a hundred, none above: a long column is sent often. */
+/** Reduces message size: three decimals below 100, integers otherwise. */
 function shortened(value: number): number | null {
   if (Number.isNaN(value)) return null;
   return value >= 100 ? Math.round(value) : Math.round(value * 1_000) / 1_000;

@@ -1,14 +1,14 @@
-/** Texts of a recording take a tenth of their room when they are packed; damage shows when they are unpacked. */
+/** Compresses recording parts to about a tenth of their size. The zlib checksum detects corruption. */
 import { promisify } from 'node:util';
 import { deflate, inflate } from 'node:zlib';
 
-/** A part has some hundred kilobytes: what says that it is larger is damaged. */
+/** A valid part is only a few hundred kilobytes. */
 const unpackedBytesMax = 8 * 1024 * 1024;
 
 const deflated = promisify<string, Buffer>(deflate);
 const inflated = promisify<Uint8Array, { readonly maxOutputLength: number }, Buffer>(inflate);
 
-/** On a thread of its own. Null: there was no memory for it. */
+/** Runs in the thread pool. Returns null if zlib runs out of memory. */
 export async function pack(text: string): Promise<Buffer | null> {
   try {
     return await deflated(text);
@@ -17,7 +17,7 @@ export async function pack(text: string): Promise<Buffer | null> {
   }
 }
 
-/** Null: damaged. */
+/** Returns null for corrupt input. */
 export async function unpack(packed: Uint8Array): Promise<string | null> {
   try {
     return String(await inflated(packed, { maxOutputLength: unpackedBytesMax }));

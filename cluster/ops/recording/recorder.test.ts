@@ -16,7 +16,7 @@ beforeEach(() => {
   recorder = new EnsembleRecorder(supervisor, liveBounds);
 });
 
-/** Member 1 reports this, so long after noon. */
+/** Records a report from member 1 at `atMs` after noon. */
 function report(atMs: number, change: Partial<MemberReport> = {}): void {
   const member = { ...emptyMember, report: { ...emptyReport, ...change }, reportedAtMs: noonMs + atMs };
   supervisor.change({ members: [member] });
@@ -39,8 +39,8 @@ async function partOf(number: number): Promise<RecordingPart> {
 
 const spans = () => recorder.outline().parts.map(({ fromMs, toMs }) => [fromMs - noonMs, toMs - noonMs]);
 
-describe('what is recorded', () => {
-  it('has each step of an election that takes some milliseconds', async () => {
+describe('recorded content', () => {
+  it('includes every step of an election that lasts milliseconds', async () => {
     report(0, { role: 'follower', term: 3 });
     report(1, { role: 'preCandidate', term: 3 });
     report(4, { role: 'candidate', term: 4, votedFor: 1 });
@@ -56,7 +56,7 @@ describe('what is recorded', () => {
     ]);
   });
 
-  it('takes what moves with every report less than once a second, and the log at once', async () => {
+  it('throttles gauges but records log progress immediately', async () => {
     for (let atMs = 0; atMs <= 2_000; atMs += 200) report(atMs, { memoryBytes: atMs, cpuMs: atMs });
     const idle = momentsOf(await partOf(1)).map(([atMs]) => atMs);
     expect(idle).toEqual([800, 1_600]);
@@ -65,14 +65,14 @@ describe('what is recorded', () => {
     expect(last?.ensemble.members[0]?.report).toMatchObject({ commit: 7, memoryBytes: 1_600 });
   });
 
-  it('writes down nothing while nothing changes, and knows that it lasted', async () => {
+  it('extends the time range without adding changes while idle', async () => {
     report(0);
     for (let atMs = 250; atMs <= 10_000; atMs += 250) recorder.look(noonMs + atMs);
     expect((await partOf(1)).changes).toEqual([]);
     expect(spans()).toEqual([[0, 10_000]]);
   });
 
-  it('brings the events of its time along', async () => {
+  it('includes timeline events', async () => {
     const recorded = {
       view: () => supervisor.view(),
       onChange: () => () => undefined,
@@ -90,19 +90,19 @@ describe('what is recorded', () => {
   });
 });
 
-describe('how much is kept', () => {
+describe('retention', () => {
   const passMinutes = (minutes: number) => {
     for (let atMs = 0; atMs <= minutes * 60_000; atMs += 1_000) report(atMs, { commit: atMs });
   };
 
-  it('is half an hour', async () => {
+  it('keeps the last 30 minutes', async () => {
     passMinutes(40);
     await expect.poll(() => spans()[0]?.[0]).toBeGreaterThanOrEqual(9 * 60_000);
     expect(spans()[0]?.[0]).toBeLessThanOrEqual(10 * 60_000);
     expect([recorder.outline().begins, await recorder.read(1)]).toEqual(['room', null]);
   });
 
-  it('is less when it takes too much room', async () => {
+  it('drops the oldest parts above the size limit', async () => {
     recorder = new EnsembleRecorder(supervisor, { ...liveBounds, bytesMax: 20_000 });
     passMinutes(20);
     const { parts } = await recorder.finish();
@@ -111,7 +111,7 @@ describe('how much is kept', () => {
     expect(parts.length).toBeGreaterThan(1);
   });
 
-  it('is cut into parts that fit into a message, however fast everything changes', async () => {
+  it('splits rapid changes into parts that fit in a message', async () => {
     for (let atMs = 0; atMs < 20_000; atMs += 2) report(atMs, { commit: atMs, last: atMs * 3 });
     expect(spans().length).toBeGreaterThan(1);
     for (const { part } of recorder.outline().parts)
@@ -120,7 +120,7 @@ describe('how much is kept', () => {
 });
 
 describe('time', () => {
-  it('leaves a hole where nobody looked: the machine slept', () => {
+  it('leaves a gap after system sleep', () => {
     report(0);
     report(1_000);
     report(61_000);
@@ -131,7 +131,7 @@ describe('time', () => {
     ]);
   });
 
-  it('begins anew when the clock is set back, and says so', () => {
+  it('restarts the recording when the clock is set back', () => {
     report(3_600_000);
     report(3_601_000);
     report(0);
@@ -139,7 +139,7 @@ describe('time', () => {
     expect([spans(), recorder.outline().begins]).toEqual([[[0, 500]], 'clock']);
   });
 
-  it('never goes back for a clock that is kept in time', async () => {
+  it('stays monotonic during small clock corrections', async () => {
     report(1_000);
     report(2_000, { term: 8 });
     report(1_990, { term: 9 });

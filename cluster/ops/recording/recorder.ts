@@ -1,7 +1,4 @@
-/**
- * Records the ensemble as it changes, so that any moment of the last half hour can be looked at again. It only listens:
- * nobody waits for it.
- */
+/** Records the ensemble's state changes for replay in the console. */
 import type { EnsembleView } from '../../api/ensemble.ts';
 import { type RecordingOutline, type RecordingPart, recordingKeptMs } from '../../api/recording.ts';
 import { Scope } from '../../base/scope.ts';
@@ -9,17 +6,16 @@ import type { ConsoleSupervisor } from '../../server/ports.ts';
 import { settled, settleEveryMs } from './settle.ts';
 import { parsePart, Tape, type TapeBounds } from './tape.ts';
 
-/** The ensemble is looked at several times a second; after so long without, nobody knows what happened. */
+/** Updates arrive several times per second, so a longer interval is a gap or a clock jump. */
 const holeMs = 2_000;
 
-/** Packed: hours of an idle ensemble, and the last half hour of a large one under load. */
+/** The size limit holds 30 minutes of a large ensemble under load, compressed. */
 export const liveBounds: TapeBounds = { keptMs: recordingKeptMs, bytesMax: 24 * 1024 * 1024 };
-/** The whole run; of one that is longer than any drill, the end. */
+/** Long enough for any complete drill. */
 export const drillBounds: TapeBounds = { keptMs: 4 * 60 * 60_000, bytesMax: 16 * 1024 * 1024 };
 
 type Recorded = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEvent' | 'workload'>;
 
-/** All of a recording that is over. */
 export interface FinishedRecording {
   readonly outline: RecordingOutline;
   readonly parts: Awaited<ReturnType<Tape['finish']>>;
@@ -37,14 +33,13 @@ export class EnsembleRecorder {
     this.#tape = new Tape(bounds);
   }
 
-  /** Listens until closed. */
   begin(): void {
     this.look(Date.now());
     this.#scope.add(this.#recorded.onChange(() => this.look(Date.now())));
     this.#scope.add(
       this.#recorded.onEvent((event) => {
         this.#tape.addEvent(event);
-        // Who goes to an event sees what it says.
+        // Capture now, so that seeking to the event shows its effect.
         this.look(event.atMs);
       }),
     );
@@ -54,7 +49,7 @@ export class EnsembleRecorder {
     const lastMs = this.#tape.endsAtMs ?? wallMs;
     if (wallMs < lastMs - holeMs) this.#tape.forget();
     else if (wallMs > lastMs + holeMs) this.#tape.interrupt();
-    // A clock that is kept in time goes back by a little now and then.
+    // Clock synchronization causes small backward steps.
     const nowMs = Math.max(wallMs, this.#tape.endsAtMs ?? 0);
     const { seconds, ...workload } = this.#recorded.workload.view();
     this.#tape.add({ ensemble: this.#settled(nowMs), workload }, nowMs);
@@ -67,13 +62,12 @@ export class EnsembleRecorder {
     return this.#tape.outline();
   }
 
-  /** Null: it is not kept, or no more. */
+  /** Returns null for an unknown or evicted part. */
   async read(part: number): Promise<RecordingPart | null> {
     const text = await this.#tape.read(part);
     return text === null ? null : parsePart(text);
   }
 
-  /** Ends it; answers all of it. */
   async finish(): Promise<FinishedRecording> {
     await this.#scope.close();
     const parts = await this.#tape.finish();

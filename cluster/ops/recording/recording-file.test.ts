@@ -21,14 +21,14 @@ beforeEach(async () => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-it('brings back every part by itself', async () => {
+it('reads each part independently', async () => {
   const outline = await readOutline(file);
   expect(outline).toMatchObject({ ok: true, value: { begins: 'start', parts: [{}, {}, { toMs: 70_000 }] } });
   expect(await readPart(file, 3)).toMatchObject({ ok: true, value: { part: 3, fromMs: 60_000 } });
   expect(await readPart(file, 4)).toEqual({ ok: false, error: 'missing' });
 });
 
-it('says that there is none, and that it is damaged, or of another version', async () => {
+it('distinguishes missing, corrupt and incompatible files', async () => {
   expect(await readOutline(join(folder, 'none'))).toEqual({ ok: false, error: 'missing' });
   const whole = readFileSync(file);
 

@@ -1,6 +1,6 @@
 /**
- * A recording as a file: a line of JSON that says what there is, then the parts, packed as they were kept. One part is
- * read without the others.
+ * The recording file format: a length-prefixed JSON header, then compressed parts that can be read
+ * individually. The error `foreign` means an incompatible version.
  */
 import { open, stat } from 'node:fs/promises';
 import { z } from 'zod';
@@ -23,7 +23,6 @@ const head = z.object({
   parts: z.array(z.object({ part: z.number(), bytes: z.number().int().nonnegative() })),
 });
 
-/** The first bytes say how long the line is. */
 const lengthBytes = 4;
 const headBytesMax = 4 * 1024 * 1024;
 
@@ -68,7 +67,7 @@ async function readHead(
   return known.success ? ok({ ...known.data, endsAt: lengthBytes + lineBytes }) : fail('foreign');
 }
 
-/** Null: there are not so many, or the file cannot be read. */
+/** Returns null on a short read or an I/O error. */
 async function bytesOf(
   file: string,
   { at, length }: { readonly at: number; readonly length: number },

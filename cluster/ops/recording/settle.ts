@@ -1,14 +1,14 @@
 /**
- * What is recorded of an ensemble: what tells a story as soon as it changes, and what moves with each report (memory,
- * round trips, counters) less than once a second. So an idle ensemble is recorded in a few bytes.
+ * Keeps recordings small. Consensus state is recorded immediately, but values that change with every report
+ * (memory, latencies, counters) are throttled.
  */
 import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.ts';
 import { type Health, reasonKey } from '../../api/health.ts';
 
-/** With the time between two reports it stays below a second: an age that is shown is still "now". */
+/** Adding the report interval gives less than a second, so replay still shows a report's age as "now". */
 export const settleEveryMs = 750;
 
-/** `before` was recorded last. `isDue`: that was long enough ago for what belongs to no member. */
+/** `before` is the last recorded view. `isDue` also updates the throttled ensemble-wide fields. */
 export function settled(
   before: EnsembleView,
   now: EnsembleView,
@@ -32,7 +32,7 @@ function settledMember(before: MemberView | undefined, now: MemberView): MemberV
   };
 }
 
-/** Elections, the log as it grows, and what keeps a member from its work. */
+/** Fields that are never throttled: elections, log progress and availability. */
 function storyOf(report: MemberReport): Partial<MemberReport> {
   const { role, term, leader, votedFor, last, persisted, commit, applied, serving } = report;
   const { transferTo, repairing, fenced, disk, membership, membershipIndex, clientsAway } = report;
@@ -42,7 +42,7 @@ function storyOf(report: MemberReport): Partial<MemberReport> {
   };
 }
 
-/** How far each has come and how it is served; for how long it said nothing moves all the time. */
+/** Updates replication progress but throttles `silentMs`, which changes constantly. */
 function followersOf(before: MemberReport, now: MemberReport): MemberReport['followers'] {
   const known = new Map(before.followers.map(({ id, silentMs }) => [id, silentMs]));
   return now.followers.map((follower) => ({

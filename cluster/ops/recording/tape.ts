@@ -1,6 +1,6 @@
 /**
- * Moments one after the other, in parts: a part begins with everything and goes on with what changed. What is over is
- * packed; the oldest parts go when they are too old or take too much room.
+ * In-memory storage for a recording. Each part holds a full state followed by deltas. Closed parts are
+ * compressed, and the oldest are evicted by age and total size.
  */
 import type { RecordedMoment, RecordingOutline, RecordingPart } from '../../api/recording.ts';
 import type { TimelineEvent } from '../../api/timeline.ts';
@@ -10,15 +10,15 @@ import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts'
 import { explains } from '../metrics/explaining-events.ts';
 import { pack, unpack } from './packing.ts';
 
-/** A part is as long as this, or as large, whatever comes first: it fits into a message several times. */
+/** A part closes at either limit, well below the maximum message size. */
 const partMs = 30_000;
 const partBytesMax = 384 * 1024;
-/** Events in an outline; the newest are kept. */
+/** An outline lists only the newest events. */
 const outlineEventsMax = 1_000;
 
 export interface TapeBounds {
   readonly keptMs: number;
-  /** Of parts that are over, as they are kept. */
+  /** Limit on the compressed size of closed parts. */
   readonly bytesMax: number;
 }
 
@@ -29,7 +29,7 @@ interface Span {
   readonly events: readonly TimelineEvent[];
 }
 
-/** Over, and packed as soon as that is done. */
+/** `content` is a string until compression finishes. */
 interface KeptPart extends Span {
   content: string | Uint8Array;
 }
@@ -39,7 +39,7 @@ interface OpenPart {
   readonly fromMs: number;
   toMs: number;
   readonly first: string;
-  /** Each a piece of JSON. */
+  /** Serialized JSON values. */
   readonly changes: string[];
   readonly seconds: string[];
   readonly events: TimelineEvent[];
@@ -59,17 +59,15 @@ export class Tape {
     this.#bounds = bounds;
   }
 
-  /** When the last moment was; null: there is none yet. */
   get endsAtMs(): number | null {
     return this.#open?.toMs ?? this.#kept.at(-1)?.toMs ?? null;
   }
 
-  /** What was recorded last. */
   get latest(): RecordedMoment | null {
     return this.#latest;
   }
 
-  /** Times must not fall. The same moment again only says that it lasts. */
+  /** `atMs` must not decrease. An unchanged state only extends the time range. */
   add(moment: RecordedMoment, atMs: number): void {
     const before = this.#open === null ? null : this.#latest;
     this.#latest = moment;
@@ -77,7 +75,7 @@ export class Tape {
       this.#begin(moment, atMs);
       return;
     }
-    // A part begins as the one before it ended, so that no change falls between two.
+    // A new part starts from the previous state, so that no delta is lost at the boundary.
     const open = this.#roomFor(atMs) ?? this.#begin(before, atMs);
     open.toMs = atMs;
     const change = differenceOf(before, moment);
@@ -95,12 +93,12 @@ export class Tape {
     this.#open.bytes += JSON.stringify(event).length;
   }
 
-  /** The next moment does not follow this one: what happened in between, nobody saw. */
+  /** Marks a gap before the next state. */
   interrupt(): void {
     this.#end();
   }
 
-  /** All that was recorded lies in a time that is yet to come: the clock was set back. */
+  /** Discards the recording after the clock was set back. */
   forget(): void {
     this.#open = null;
     this.#kept = [];
@@ -117,21 +115,21 @@ export class Tape {
     };
   }
 
-  /** As text, in the form of `RecordingPart`; null: it is not kept, or no more. */
+  /** Returns a `RecordingPart` as JSON, or null for an unknown or evicted part. */
   async read(number: number): Promise<string | null> {
     if (this.#open?.part === number) return textOf(this.#open);
     const content = this.#kept.find(({ part }) => part === number)?.content ?? null;
     return content === null || typeof content === 'string' ? content : unpack(content);
   }
 
-  /** All parts, packed. Nothing is added any more. */
+  /** Closes the recording and returns all parts, compressed. */
   async finish(): Promise<readonly { readonly part: number; readonly content: Uint8Array }[]> {
     this.#end();
     await Promise.all(this.#packing);
     return this.#kept.map(({ part, content }) => ({ part, content: Buffer.from(content) }));
   }
 
-  /** The part that goes on; null: another one has to begin. */
+  /** Returns the open part, or closes it and returns null if it is full. */
   #roomFor(atMs: number): OpenPart | null {
     const open = this.#open;
     if (open === null) return null;

@@ -1,12 +1,9 @@
-/** Brings the ensemble's record in step with the log of a forced recovery's survivor. */
+/** Updates the ensemble record to match the survivor's log after a forced recovery. */
 import type { RecoveryOutcome } from '../../api/recovery.ts';
 import type { EnsembleRecord, Tombstone } from '../../supervisor/ensemble-file.ts';
 import { withTombstones } from '../membership/standings.ts';
 
-/**
- * The record as it must be saved. What counts is the log: if the record cannot be saved, it follows when the
- * survivor leads.
- */
+/** The log is authoritative: if saving the result fails, the record is reconciled once the survivor leads. */
 export function afterForcedRecovery(
   record: EnsembleRecord,
   { outcome, nowMs }: { readonly outcome: RecoveryOutcome; readonly nowMs: number },
@@ -24,7 +21,7 @@ export function afterForcedRecovery(
     ...member,
     standing: member.id === survivor ? ('voter' as const) : ('lost' as const),
   }));
-  // A change that was under way is void: its member is lost, or the survivor.
+  // Any pending membership change is obsolete.
   return {
     ...record,
     members,

@@ -1,4 +1,4 @@
-/** What recovery operations work with. */
+/** Dependencies of recovery operations. */
 import type { PermittedCut } from '../../api/workload.ts';
 import type { DrillOptions } from '../../supervisor/supervisor-options.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
@@ -9,9 +9,9 @@ import type { ChangeEnvironment } from '../membership/environment.ts';
 export interface RecoveryEnvironment extends ChangeEnvironment {
   readonly changes: Changes;
   readonly offline: OfflineWork;
-  /** Null: the ensemble is somebody's own. */
+  /** Null outside drills. */
   readonly drill: DrillOptions | null;
   readonly event: (event: NewEvent) => void;
-  /** The ensemble went back to an earlier transaction. */
+  /** Reports that a recovery rolled the ensemble back. */
   readonly forgot: (cut: PermittedCut) => void;
 }

@@ -1,7 +1,7 @@
 /**
- * Forced recovery of an ensemble that runs. The one moment at which it happens is an entry in the survivor's
- * log: killed before it, everything is as it was; killed after it, the next start finds the survivor as the only
- * voter, and the record follows its log.
+ * Forces quorum recovery of a supervised ensemble. The commit point is one entry in the survivor's log. A
+ * crash before it changes nothing; after it, the survivor restarts as the only voter and the ensemble record
+ * is reconciled with its log.
  */
 import type { ApiError } from '../../api/errors.ts';
 import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '../../api/recovery.ts';
@@ -15,12 +15,12 @@ import type { RecoveryEnvironment } from './environment.ts';
 import { planChanged, refusedRecovery } from './refusals.ts';
 import { untilLeading } from './until-leading.ts';
 
-/** Every directory is read again, and the survivor's is copied. */
+/** Allows for reading every data directory and copying the survivor's. */
 const recoverTimeoutMs = 600_000;
 
 type Outcome = Promise<Result<RecoveryOutcome, ApiError>>;
 
-/** Carries out the plan `id`, if `preview` still finds it. */
+/** Checks that plan `id` is still current before stopping any member. */
 export async function recoverByForce(
   environment: RecoveryEnvironment,
   {
@@ -28,7 +28,6 @@ export async function recoverByForce(
     preview,
   }: { readonly id: string; readonly preview: () => Promise<Result<RecoveryPreview, ApiError>> },
 ): Outcome {
-  // Looked at before anybody is stopped: a plan for another situation costs nothing.
   const looked = await preview();
   if (!looked.ok) return looked;
   const { plan, refusals } = looked.value;
@@ -46,7 +45,7 @@ export async function recoverByForce(
   return outcome;
 }
 
-/** The transactions in a member's log. */
+/** Describes the zxids that the member's log contains. */
 function keptBy({ survey }: RecoveryPreview, member: number): Pick<PermittedCut, 'zxid' | 'termEnds'> {
   const directory = survey.members.find((one) => one.member === member)?.directory;
   return directory?.kind === 'readable'
@@ -69,7 +68,7 @@ async function carryOut(environment: RecoveryEnvironment, { id, survivor }: Reco
     return written;
   }
   told('written');
-  // The plan took the directory as it is, be it an older copy.
+  // Reset the boot count, because the plan accepted this directory even if it is an older copy.
   forgetLife(memberFolders(ensembleStore.path, survivor).lifeFile);
   const saved = ensembleStore.update(
     afterForcedRecovery(ensembleStore.record, { outcome: written.value, nowMs: Date.now() }),

@@ -1,4 +1,4 @@
-/** What recovery has done on files by the offline program. */
+/** Input and output schemas of the recovery jobs. */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
 import { directoryAct } from '../../api/faults.ts';
@@ -8,23 +8,23 @@ import { rebuildSource, recoveryOutcome, recoveryPreview, refounding } from '../
 const dataFolder = z.string();
 
 export const recoveryJobs = {
-  /** What every directory holds, and what going on from one of them would mean. Members may run meanwhile. */
+  /** Surveys the data directories and previews a forced recovery. Members may be running. */
   planRecovery: {
     input: z.object({ dataFolder, survivor: z.union([member, z.literal('recommended')]).nullable() }),
     output: recoveryPreview,
   },
-  /** What an operator could do by hand to the directory of a member that does not run. */
+  /** Simulates a manual edit of a stopped member's data directory. */
   actOnDirectory: {
     input: z.object({ dataFolder, act: directoryAct }),
     output: z.object({ what: displayText }),
   },
-  /** Prepares a new founding from a backup, under the id of its plan. Null: only plans it, and members may run. */
+  /** Stages a rebuild from a backup. With a null `plan` it only previews, and members may be running. */
   prepareRefounding: {
     input: rebuildSource
       .omit({ backup: true })
       .extend({ dataFolder, file: z.string(), termSeen: z.number(), plan: z.string().nullable() }),
     output: refounding,
   },
-  /** Carries out a forced recovery, under the id of its plan. No member may run. */
+  /** Executes a forced recovery plan. All members must be stopped. */
   recover: { input: z.object({ dataFolder, plan: z.string() }), output: recoveryOutcome },
 } as const;

@@ -1,4 +1,4 @@
-/** Recovery operations on the ensemble that this supervisor runs. One at a time; every step shows on the timeline. */
+/** Recovery operations for the supervised ensemble. They run one at a time and are logged to the timeline. */
 import type { ApiError } from '../../api/errors.ts';
 import type { DirectoryAct } from '../../api/faults.ts';
 import {
@@ -24,46 +24,45 @@ import { recoverByForce } from './forced-recovery.ts';
 import { type FoundingSource, prepareRefounding, refound } from './refound.ts';
 import { alreadyRecovering, backInTime, onlyInDrills } from './refusals.ts';
 
-/** Every byte of every directory is read, and every store rebuilt: some seconds for a million znodes. */
+/** Planning rebuilds every member's store, which takes seconds per million znodes. */
 const planTimeoutMs = 120_000;
 
-/** Copying a large directory. */
+/** Allows for copying a large data directory. */
 const directoryTimeoutMs = 600_000;
 
 export class RecoveryService {
   readonly #environment: RecoveryEnvironment;
   #isUnderWay = false;
-  /** What operators answer for, oldest first. */
+  /** Manual checks confirmed by the operator, oldest first. */
   #words: readonly GivenWord[] = [];
 
   constructor(environment: RecoveryEnvironment) {
     this.#environment = environment;
   }
 
-  /** What every data directory holds, of members that run as well. */
+  /** Inspects every data directory, including those of running members. */
   async survey(): Promise<Result<RecoverySurvey, ApiError>> {
     const preview = await this.#plan(null);
     return preview.ok ? ok(preview.value.survey) : preview;
   }
 
-  /** What going on from this survivor would keep, lose and commit, or what speaks against it. Null: the survey alone. */
   plan(survivor: number | null): Promise<Result<RecoveryPreview, ApiError>> {
     return this.#plan(survivor);
   }
 
-  /** Carries out the plan of this id. Settles when the survivor leads, or is ready to with manual elections. */
+  /** Executes a forced recovery plan. Waits for the survivor to lead unless elections are manual. */
   run(plan: string): Promise<Result<RecoveryOutcome, ApiError>> {
     const wish = { id: plan, preview: () => this.#plan('recommended') };
     return this.#alone(() => recoverByForce(this.#environment, wish));
   }
 
-  /** What founding the ensemble anew from a backup would mean, or what speaks against it. */
+  /** Previews a rebuild from a backup. */
   async planRefounding(wish: RebuildSource): Promise<Result<Refounding, ApiError>> {
     const source = this.#foundingSource(wish);
     return source.ok ? prepareRefounding(this.#environment, { ...source.value, plan: null }) : source;
   }
 
-  /** Carries out that plan. Settles when somebody leads, or can with manual elections. */
+  /** Executes a rebuild plan. Waits for a leader unless elections are manual. */
   async refound({ plan, ...wish }: RefoundRequest): Promise<Result<Refounding, ApiError>> {
     const source = this.#foundingSource(wish);
     if (!source.ok) return source;
@@ -81,20 +80,20 @@ export class RecoveryService {
     return this.#words;
   }
 
-  /** Notes what somebody answers for, or takes it back. */
+  /** Records or withdraws the confirmation of a manual check. */
   vouch({ about, given }: { readonly about: string; readonly given: boolean }): null {
     const others = this.#words.filter((word) => word.about !== about);
     this.#words = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(-givenWordsMax);
     return null;
   }
 
-  /** Says on the timeline that a founding which a supervisor before this one had begun was completed. */
+  /** Reports that startup completed a rebuild left unfinished by the previous supervisor. */
   announce(): void {
     const facts = { interrupted: true };
     this.#environment.event({ kind: 'refoundingFinished', level: 'warn', member: null, facts });
   }
 
-  /** In the ensemble of a drill: what an operator with a shell could do to a member's files, wise or not. */
+  /** Drills only: simulates a manual, possibly destructive, edit of a member's files. */
   async actOnDirectory(act: DirectoryAct): Promise<Result<{ readonly what: DisplayText }, ApiError>> {
     const { isClosing, drill, memberProcesses, offline, ensembleStore, event } = this.#environment;
     const { member, act: kind } = act;

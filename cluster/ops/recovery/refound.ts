@@ -1,4 +1,4 @@
-/** Founds the ensemble anew from a backup, when all its data directories are lost (`refounding.ts`). */
+/** Rebuilds the ensemble from a backup after all data directories are lost. */
 import type { ApiError } from '../../api/errors.ts';
 import type { RebuildSource, Refounding } from '../../api/recovery.ts';
 import { fail, type Result } from '../../base/result.ts';
@@ -8,13 +8,12 @@ import { finishRefounding } from './refounding.ts';
 import { refoundingChanged, refusedRecovery } from './refusals.ts';
 import { untilLeading } from './until-leading.ts';
 
-/** The backup is read, and written into every directory. */
+/** Allows for writing the backup into every data directory. */
 const prepareTimeoutMs = 900_000;
 
 type Outcome = Promise<Result<Refounding, ApiError>>;
 
 export interface FoundingSource extends Pick<RebuildSource, 'epoch'> {
-  /** The backup. */
   readonly file: string;
 }
 
@@ -22,9 +21,8 @@ interface PlannedFounding extends FoundingSource {
   readonly plan: string;
 }
 
-/** Carries out a plan, if it is still the one for the situation and the backup. */
 export async function refound(environment: RecoveryEnvironment, wish: PlannedFounding): Outcome {
-  // Looked at before anybody is stopped: what is refused costs nothing.
+  // Validate the plan before stopping any member.
   const looked = await prepareRefounding(environment, { ...wish, plan: null });
   if (!looked.ok) return looked;
   if (looked.value.plan !== wish.plan) return fail(refusedRecovery(refoundingChanged(wish.plan)));
@@ -63,7 +61,7 @@ async function carryOut(environment: RecoveryEnvironment, wish: PlannedFounding)
   return started.find((one) => !one.ok) ?? leads;
 }
 
-/** `plan` null: nothing is prepared, and members may run. */
+/** With a null `plan`, this only previews and members may be running. */
 export function prepareRefounding(
   { offline, ensembleStore, view }: RecoveryEnvironment,
   wish: FoundingSource & { readonly plan: string | null },

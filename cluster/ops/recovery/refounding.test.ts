@@ -1,4 +1,3 @@
-/** A new founding that was decided on happens, however often its supervisor is killed meanwhile. */
 import {
   existsSync,
   mkdirSync,
@@ -35,17 +34,17 @@ afterEach(() => rmSync(path, { recursive: true, force: true }));
 const identities = () =>
   [1, 2, 3].map((id) => readFileSync(join(memberFolders(path, id).data, 'identity'), 'utf8'));
 
-it('is of no meaning before it is decided on', () => {
+it('discards an uncommitted rebuild', () => {
   expect(finishRefounding(path)).toEqual({ ok: true, value: null });
   expect([identities(), existsSync(refoundingFolders(path).draft)]).toEqual([['old', 'old', 'old'], false]);
 });
 
-it('goes on where it was interrupted, and keeps what was there', () => {
+it('resumes an interrupted rebuild and archives the old data', () => {
   const old = newRecord({ name: null, members: 3 });
   expect(saveRecord(path, old).ok).toBe(true);
   const record = newRecord({ name: null, members: 3 });
   decideRefounding(path, record);
-  // Killed when the first directory was in place, and the second one's place was made.
+  // Simulate a crash after installing member 1's directory and archiving member 2's.
   const { ready } = refoundingFolders(path);
   mkdirSync(join(path, 'archive'));
   renameSync(memberFolders(path, 1).data, join(path, 'archive/one'));

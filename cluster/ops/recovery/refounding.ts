@@ -1,11 +1,11 @@
 /**
- * A new founding on its way into the data folder. The offline program prepares it aside, complete; giving the
- * folder its name is the one moment at which it happens:
+ * Crash-safe installation of a rebuilt ensemble. A job stages all files, and renaming the folder commits
+ * them.
  *
- *   refounding.draft/        being prepared: of no meaning
- *   refounding/              to be put in place, also by the next supervisor, however often it takes
- *     ensemble.json          the record from then on
- *     <id>/                  the data directory of a member
+ *   refounding.draft/    incomplete; discarded at startup
+ *   refounding/          committed; installation resumes after a crash
+ *     ensemble.json      the new ensemble record
+ *     <id>/              a member's new data directory
  */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -30,7 +30,6 @@ export function refoundingFolders(path: string): RefoundingFolders {
   return { draft: join(path, 'refounding.draft'), ready: join(path, 'refounding') };
 }
 
-/** A founding that is prepared, under the draft's name, becomes one that happens. */
 export function decideRefounding(path: string, record: EnsembleRecord): void {
   const { draft, ready } = refoundingFolders(path);
   writeJson(join(draft, recordFile), record);
@@ -39,8 +38,8 @@ export function decideRefounding(path: string, record: EnsembleRecord): void {
 }
 
 /**
- * Puts a founding in place that was decided on: old directories go to the archive. Nothing may be at work in the
- * folder. Null: there is none. `path`: the data folder.
+ * Installs a committed rebuild in the data folder `path` and archives the old directories. No member or job
+ * may be running. The result is null if no rebuild is pending.
  */
 export function finishRefounding(path: string): Result<EnsembleRecord | null, StartError> {
   const { draft, ready } = refoundingFolders(path);
@@ -51,7 +50,7 @@ export function finishRefounding(path: string): Result<EnsembleRecord | null, St
     if (!record.ok) return fail(folderUnusable(path, record.error.problem));
     for (const { id } of record.value.members) installDirectory(path, { id, from: join(ready, String(id)) });
     replaceRecord(path, record.value);
-    // Half removed under this name, it would have to be put in place once more.
+    // Rename first: a partly deleted folder must not look like a pending rebuild.
     renameSync(ready, draft);
     rmSync(draft, { recursive: true });
     return ok(record.value);
@@ -60,7 +59,7 @@ export function finishRefounding(path: string): Result<EnsembleRecord | null, St
   }
 }
 
-/** The old one goes where the old directories are: it says whose they were, and holds their secret. */
+/** Archives the old record, which holds the identities and secret of the archived directories. */
 function replaceRecord(path: string, record: EnsembleRecord): void {
   const file = join(path, recordFile);
   const old = readEnsembleFile(file);
@@ -72,7 +71,7 @@ function replaceRecord(path: string, record: EnsembleRecord): void {
   writeJson(file, record);
 }
 
-/** Does nothing when it was done before. */
+/** Idempotent. */
 function installDirectory(path: string, { id, from }: { readonly id: number; readonly from: string }): void {
   if (!existsSync(from)) return;
   const { data, lifeFile } = memberFolders(path, id);

@@ -1,4 +1,4 @@
-/** Why a recovery is not begun, in words (promise 10). */
+/** API errors for rejected recovery requests. */
 import type { ApiError } from '../../api/errors.ts';
 import type { RecoveryRefusal } from '../../api/recovery.ts';
 import { recoveryMessages } from '../../base/i18n/messages/recovery.en.ts';
@@ -8,7 +8,6 @@ export function refusedRecovery({ code, what, meaning, todo }: RecoveryRefusal):
   return { code: 'refused', what, meaning, todo, facts: { reason: code } };
 }
 
-/** A plan's id that does not hold (any more). */
 export function planChanged(id: string): RecoveryRefusal {
   return {
     code: 'planChanged',
@@ -18,7 +17,6 @@ export function planChanged(id: string): RecoveryRefusal {
   };
 }
 
-/** As `planChanged`, of a new founding. */
 export function refoundingChanged(id: string): RecoveryRefusal {
   return {
     ...planChanged(id),

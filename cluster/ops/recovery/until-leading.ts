@@ -6,10 +6,10 @@ import { actionLate, closing } from '../../supervisor/failures.ts';
 import { nextLook } from '../membership/environment.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 
-/** Members that load a large tree take a while before they vote. */
+/** Members cannot vote until they have loaded their tree, which may be large. */
 const leadTimeoutMs = 60_000;
 
-/** `member` null: whoever it is. With manual elections the operator says when, and nobody is waited for. */
+/** A null `member` accepts any leader. Returns immediately if elections are manual. */
 export async function untilLeading(
   environment: RecoveryEnvironment,
   member: number | null,

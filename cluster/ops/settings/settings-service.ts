@@ -1,4 +1,4 @@
-/** Changes the ensemble's settings while it runs: on record first, then every member is told. */
+/** Changes ensemble settings at runtime: persists them, then sends them to every member. */
 import type { ApiError } from '../../api/errors.ts';
 import {
   type EnsembleSettings,
@@ -31,12 +31,12 @@ export class SettingsService {
     this.#options = options;
   }
 
-  /** For the scheme `digest`: proves to the members that their owner asks. */
+  /** The `digest` credential that authenticates the ensemble's owner. */
   get ownerCredential(): string {
     return ownerCredential(this.#options.ensembleStore.record.secret);
   }
 
-  /** What a member reads only at its start holds from its next one on (`api/settings`, `needsRestart`). */
+  /** Settings that members read only at startup take effect after a restart. */
   async change(wish: SettingsUpdate): Promise<Result<null, ApiError>> {
     const { ensembleStore, memberProcesses, event, changed, isClosing } = this.#options;
     if (isClosing()) return fail(closing());
@@ -50,7 +50,7 @@ export class SettingsService {
     if (problem !== null) return fail(invalidInput(asSentence(problem)));
     const prepared = await preparedFor(ensembleStore.path, settings);
     if (!prepared.ok) return fail(notRecorded(prepared.error));
-    // Making certificates takes a moment: after another change this one starts from what that one left.
+    // Start over if the settings changed while certificates were being generated.
     if (isClosing() || ensembleStore.record.settings !== before) return this.change(wish);
     const saved = ensembleStore.update({ settings });
     if (!saved.ok) return fail(notRecorded(saved.error));

@@ -1,6 +1,6 @@
 /**
- * A process of clients. It ends when it is told to, or when its supervisor is gone; while it runs it is on record,
- * so that the next supervisor ends one that outlived this one.
+ * Manages a child process that runs ZooKeeper clients. It exits on request or with its supervisor. Its ID is
+ * recorded on disk so that the next supervisor can kill it if it is orphaned.
  */
 import { mkdirSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -13,35 +13,32 @@ import { endAllOrphans, forgetProcess, recordProcess } from '../../supervisor/pr
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
 import { type ClientsOrder, type ClientsWord, parseClientsWord } from './messages.ts';
 
-/** It takes some seconds at most, to take away what it made. */
+/** Time for the process to delete its znodes before SIGKILL. */
 const endTimeoutMs = 12_000;
 const recordSuffix = '.process.json';
 
 export interface ClientsHost {
   readonly spawn: SpawnPort;
-  /** The script of a member; that of the clients is beside it. */
+  /** Path of the member script. The workload script is in the same folder. */
   readonly memberModule: string;
   readonly dataFolder: string;
 }
 
 export interface ClientsListener {
   said(word: ClientsWord): void;
-  /** Nothing follows. */
   ended(how: DisplayText): void;
 }
 
 export interface ClientsProcess {
   tell(order: ClientsOrder): void;
-  /** Ends the process; settles when it is gone. */
   end(): Promise<void>;
 }
 
-/** Where the files of such processes are. */
 export function clientsFolder(dataFolder: string): string {
   return join(dataFolder, 'workload');
 }
 
-/** Starts one. `name` is that of its files; the failure says why the operating system did not. */
+/** `name` is the base name of the process's log and record files. */
 export async function launchClients(
   { spawn, memberModule, dataFolder }: ClientsHost,
   name: string,
@@ -83,7 +80,7 @@ export async function launchClients(
   });
 }
 
-/** Ends what an earlier supervisor left running on this folder. Fails when a process is left that may be of clients. */
+/** Kills client processes left by a previous supervisor. Fails if one may still be running. */
 export async function endLeftClients(dataFolder: string): Promise<Result<null, StartError>> {
   const folder = clientsFolder(dataFolder);
   const records = listed(folder).filter((name) => name.endsWith(recordSuffix));

@@ -1,10 +1,10 @@
-/** The workload, live: what is known at first, then second by second. */
+/** Live workload feed: a snapshot, then one delta per second. */
 import type { WorkloadView } from '../../api/workload.ts';
 import type { ConsoleWorkload } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 
 export function openWorkloadFeed(workload: ConsoleWorkload, sink: FeedSink): Feed {
-  /** Beginning of the last second that was sent. */
+  /** Start time of the last interval sent. */
   let sentMs = 0;
 
   function send(as: 'snapshot' | 'delta'): void {
@@ -17,7 +17,7 @@ export function openWorkloadFeed(workload: ConsoleWorkload, sink: FeedSink): Fee
   let request = workload.view().request;
   send('snapshot');
   const stop = workload.onChange(() => {
-    // Another workload has begun: the seconds known are not its own.
+    // A new workload needs a snapshot to replace the previous statistics.
     const isSame = workload.view().request === request;
     request = workload.view().request;
     send(isSame ? 'delta' : 'snapshot');

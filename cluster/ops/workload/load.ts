@@ -1,4 +1,4 @@
-/** Fault F25: clients that do harm, in a process of their own. */
+/** Starts the abusive client load of fault F25 in a child process. */
 import type { LoadFault } from '../../api/faults.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
@@ -9,17 +9,14 @@ import { type ClientsHost, launchClients } from './clients-process.ts';
 const beginTimeoutMs = 30_000;
 
 export interface LoadTarget {
-  /** Names the files of its process: unique among the loads of an ensemble. */
+  /** Base name of the process's files. Must be unique within the ensemble. */
   readonly name: string;
   readonly load: LoadFault;
-  /** `host:port,host:port`: those that are to suffer. */
+  /** Connect string of the target members. */
   readonly servers: string;
 }
 
-/**
- * Begins a load. What comes back ends it; what it made stays (`znodesOfLoad`), and so does what it deleted. The
- * failure says why it did not begin.
- */
+/** Returns a function that stops the load. Stopping does not undo its writes or deletions. */
 export async function startLoad(
   host: ClientsHost,
   { name, load, servers }: LoadTarget,

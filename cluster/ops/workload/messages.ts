@@ -1,9 +1,8 @@
 /**
- * The contract between the supervisor and a process of clients (`bin/workload.ts`): a workload that is measured and
- * judged, or a load that does harm (fault F25).
+ * IPC messages between the supervisor and a client process (`bin/workload.ts`).
  *
- *   workload:  begin ──► begun, second … ; judge ──► verdict ; end
- *   load:      beginLoad ──► begun ; end
+ *   workload:      begin → begun, second…;  judge → verdict;  end
+ *   fault F25:     beginLoad → begun;  end
  */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
@@ -28,13 +27,13 @@ const clientsOrder = z.discriminatedUnion('kind', [
     historyFile: z.string(),
   }),
   z.object({ kind: z.literal('beginLoad'), load: loadFault, servers }),
-  /** Where clients connect from now on; connections that stand are kept. */
+  /** Updates the connect string without closing existing connections. */
   z.object({ kind: z.literal('setServers'), servers }),
-  /** The clients stop; then every running member is read, and the verdict is made. */
+  /** Stops the clients, reads every running member and checks the history. */
   z.object({
     kind: z.literal('judge'),
     members: z.array(z.object({ name: z.string(), server: z.string() })),
-    /** What the ensemble forgot meanwhile, and what it was allowed to. */
+    /** Rollbacks that occurred, and rollbacks whose data loss is acceptable. */
     forgotten: z.array(permittedCut),
     permitted: z.array(permittedCut),
   }),
@@ -43,7 +42,7 @@ const clientsOrder = z.discriminatedUnion('kind', [
 export type ClientsOrder = z.infer<typeof clientsOrder>;
 
 const clientsWord = z.discriminatedUnion('kind', [
-  /** The ensemble takes their writes. */
+  /** The ensemble is accepting the clients' writes. */
   z.object({ kind: z.literal('begun') }),
   z.object({
     kind: z.literal('second'),
@@ -56,13 +55,11 @@ const clientsWord = z.discriminatedUnion('kind', [
 ]);
 export type ClientsWord = z.infer<typeof clientsWord>;
 
-/** Checks what came from the supervisor; the failure says what is wrong with it. */
 export function parseClientsOrder(value: unknown): Result<ClientsOrder, string> {
   const parsed = clientsOrder.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));
 }
 
-/** Checks what came from the clients' process. */
 export function parseClientsWord(value: unknown): Result<ClientsWord, string> {
   const parsed = clientsWord.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));

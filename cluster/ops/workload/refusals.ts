@@ -1,4 +1,4 @@
-/** Why a workload cannot be started, stopped or judged, in the three sentences of promise 10. */
+/** API errors for starting, stopping and checking a workload. */
 import type { ApiError } from '../../api/errors.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';

@@ -1,4 +1,4 @@
-/** The ensemble's live workload: starts its process, keeps what it tells each second, and has it judged. */
+/** Controls the workload process and collects its statistics and verdict. */
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import type { EnsembleView } from '../../api/ensemble.ts';
@@ -21,9 +21,9 @@ import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } f
 import type { ClientsWord } from './messages.ts';
 import { alreadyRuns, noneRuns, notBegun, notJudged } from './refusals.ts';
 
-/** A process, an election and a first write, on a busy machine. */
+/** Allows for process startup, an election and the first write on a busy machine. */
 const beginTimeoutMs = 30_000;
-/** Beyond the deadline of the operations under way: members are read, and the history is judged. */
+/** Time to read the members and check the history, in addition to the operation deadline. */
 const judgeTimeoutMs = 120_000;
 
 export interface WorkloadServiceOptions extends ClientsHost {
@@ -33,7 +33,7 @@ export interface WorkloadServiceOptions extends ClientsHost {
   event(event: NewEvent): void;
 }
 
-/** What is waited for: a word of the process, or its end. */
+/** Receives the process's response, or an error on exit or timeout. */
 type Awaited = (said: Result<ClientsWord, DisplayText>) => void;
 
 const off: WorkloadView = {
@@ -58,7 +58,7 @@ export class WorkloadService {
     this.#options = options;
   }
 
-  /** After a workload has ended: its last figures. */
+  /** Keeps the final statistics after a workload stops. */
   view(): WorkloadView {
     return this.#view;
   }
@@ -69,7 +69,7 @@ export class WorkloadService {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Settles when the ensemble takes its writes. */
+  /** Resolves once the ensemble accepts the workload's writes. */
   async start(request: WorkloadRequest): Promise<Result<null, ApiError>> {
     if (this.#options.isClosing()) return fail(closing());
     if (this.#view.state !== 'off' && this.#view.state !== 'failed') return fail(alreadyRuns());
@@ -100,19 +100,19 @@ export class WorkloadService {
     return ok(null);
   }
 
-  /** Tells the clients who belongs to the ensemble now. */
+  /** Sends the current connect string to the clients. */
   refresh(): Result<null, ApiError> {
     if (this.#process === null) return fail(noneRuns());
     this.#tellServers(this.#options.view().connect);
     return ok(null);
   }
 
-  /** A recovery or a restore took the ensemble back to an earlier transaction. */
+  /** Records a rollback caused by a recovery or restore. */
   forgot(cut: PermittedCut): void {
     this.#forgotten.push(cut);
   }
 
-  /** Ends the workload and judges it. `permitted`: what may be lost; none: whatever recoveries and restores gave up. */
+  /** Stops and checks the workload. `permitted` is the acceptable data loss; if empty, all recorded rollbacks. */
   async stop(permitted: readonly PermittedCut[] = []): Promise<Result<WorkloadVerdict, ApiError>> {
     const process = this.#process;
     if (process === null || this.#view.state !== 'running') return fail(noneRuns());
@@ -139,14 +139,13 @@ export class WorkloadService {
     }
     const { verdict } = said.value;
     const { acknowledged, unknown, refused, failed, lostCount } = verdict;
-    // Some answers came after the last second that was told.
+    // The verdict includes responses received after the last periodic report.
     const totals = { ...this.#view.totals, acknowledged, unknown, refused, failed };
     this.#enter({ ...this.#view, state: 'off', totals });
     this.#tell('workloadStopped', { acknowledged, lost: lostCount });
     return ok(verdict);
   }
 
-  /** Ends it without a verdict. */
   async close(): Promise<void> {
     await this.#end();
     this.#listeners.clear();
@@ -190,7 +189,7 @@ export class WorkloadService {
     this.#process = null;
   }
 
-  /** Tells the clients of members that come and go, until the process has ended. */
+  /** Forwards connect string changes until the process exits. */
   #followServers(first: string): Stop {
     let known = first;
     const unlisten = this.#options.onChange(() => {
@@ -208,7 +207,7 @@ export class WorkloadService {
     this.#enter({ ...this.#view, servers });
   }
 
-  /** The next word that is no figure. */
+  /** Waits for the next message other than periodic statistics. */
   #next(timeoutMs: number): Promise<Result<ClientsWord, DisplayText>> {
     return new Promise((settle) => {
       const timer = setTimeout(

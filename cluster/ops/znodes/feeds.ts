@@ -30,7 +30,7 @@ export function openZnodesFeed(
   }
 }
 
-/** Views whose every value is whole: each is a snapshot's content and a delta's alike. */
+/** Views that always send their complete value, so snapshots and deltas have the same shape. */
 type WatchedContent = Extract<ViewSnapshot, { readonly view: 'znode' | 'children' }>;
 
 function openWatchFeed<Value>(

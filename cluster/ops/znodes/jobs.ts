@@ -1,26 +1,26 @@
-/** Work on the whole tree that a process of its own does: what each job is asked, and what it answers. */
+/** Input and output schemas of the subtree jobs. */
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
 import { deletion, searchHit, searchRequest, subtreeSurvey } from '../../api/tree-work.ts';
 import { jobSource, ownersAccess, ownMoment } from '../backup/jobs.ts';
 
-/** What a search tells on its way, beside how many znodes it looked at. */
+/** Partial search results: the total number of matches so far, and the new hits. */
 export const searchPart = z.object({ found: z.number(), hits: z.array(searchHit) });
 
 export const treeJobs = {
-  /** Hits come on the way, as parts. */
+  /** Hits are streamed in progress messages. `looked` counts the znodes scanned. */
   searchTree: {
     input: z.object({ source: jobSource, query: searchRequest.omit({ from: true }) }),
     output: z.object({ zxid: decimalId, found: z.number(), looked: z.number() }),
   },
   surveyTree: { input: z.object({ live: ownMoment, paths: z.array(z.string()) }), output: subtreeSurvey },
-  /** Deletes what is there since before `seen` or at it, from the bottom up. */
+  /** Deletes subtrees, except for znodes modified after the zxid `seen`. */
   deleteTrees: {
     input: ownersAccess.extend({
       live: ownMoment,
       paths: z.array(z.string()),
       seen: decimalId,
-      /** Ephemeral znodes stay, and what is above them. */
+      /** Keeps ephemeral znodes and their ancestors. */
       sparesEphemerals: z.boolean(),
       servers: z.string(),
     }),

@@ -12,14 +12,14 @@ function look(data: Uint8Array, wish: Partial<Query>) {
   return matcherOf({ ...query, ...wish })({ ...facts, data, dataLength: data.length });
 }
 
-it('shows what was found with a little around it', () => {
+it('returns a match with its surrounding text', () => {
   const hit = look(encodeUtf8(`${'x'.repeat(100)}a.b${'y'.repeat(200)}`), { text: 'A.B' });
   expect(hit?.inValue).toEqual({ before: 'x'.repeat(40), found: 'a.b', after: 'y'.repeat(120) });
   expect(look(encodeUtf8('a-b'), { text: 'a.b' })).toBeNull();
   expect(look(encodeUtf8('a-b'), { text: 'a.b', syntax: 'pattern' })?.inValue?.found).toBe('a-b');
 });
 
-it('says where in the path it was, and looks into compressed values', () => {
+it('locates matches in paths and searches gzipped values', () => {
   expect(look(encodeUtf8(''), { text: 'pp' })?.inPath).toEqual({ from: 2, to: 4 });
   expect(look(gzipSync('timeout=30'), { text: 'timeout' })?.inValue?.after).toBe('=30');
 });

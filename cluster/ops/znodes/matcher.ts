@@ -1,24 +1,22 @@
-/** Finds what a search asks for in a path or a value. */
+/** Matches a search query against a znode's path and value. */
 
 import { createContext, Script } from 'node:vm';
 import { gunzipSync } from 'node:zlib';
 import type { SearchHit, SearchRequest } from '../../api/tree-work.ts';
 
-/** Characters shown around what was found. */
+/** Excerpt lengths, in characters. */
 const beforeMax = 40;
 const foundMax = 160;
 const afterMax = 120;
-/** What a compressed value may become. */
 const unpackedBytesMax = 4 * 1024 * 1024;
 
 export type Query = Omit<SearchRequest, 'from' | 'path'>;
-/** A znode as it is looked at. */
 export interface Subject extends Pick<SearchHit, 'path' | 'kind' | 'owner' | 'dataLength' | 'mtimeMs'> {
   readonly data: Uint8Array | null;
 }
 export type Match = (znode: Subject) => SearchHit | null;
 
-/** Throws a `SyntaxError` for a pattern that is none. */
+/** Throws `SyntaxError` for an invalid regular expression. */
 export function matcherOf(query: Query): Match {
   const { where, text, kinds, owner } = query;
   const pattern = text === '' ? null : patternOf(query);
@@ -55,19 +53,19 @@ function excerptOf(data: Uint8Array | null, pattern: RegExp): SearchHit['inValue
   };
 }
 
-/** Half a surrogate pair at an end would not survive the way to the screen. */
+/** Slicing can split a surrogate pair, leaving a half that cannot be displayed. */
 function whole(text: string): string {
   return text.replace(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '');
 }
 
-/** Compressed values say what they say when they are unpacked. */
+/** Decompresses gzipped values. */
 function textOf(data: Uint8Array): string {
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes.toString('utf8');
   try {
     return gunzipSync(bytes, { maxOutputLength: unpackedBytesMax }).toString('utf8');
   } catch {
-    // It only began like one, or is too large: searched as it is.
+    // Invalid gzip data or too large: search the raw bytes.
     return bytes.toString('utf8');
   }
 }

@@ -1,4 +1,4 @@
-/** What speaks against work on the tree, in words. */
+/** API errors for subtree operations. */
 import type { ApiError } from '../../api/errors.ts';
 import type { CopyRequest } from '../../api/tree-work.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';

@@ -1,6 +1,6 @@
 /**
- * Files of trees on their way to and from a browser: in a folder of their own, in parts that fit a message, and gone
- * after a while. No other file can be read or written this way.
+ * Temporary files for browser uploads and downloads, transferred in chunks. Only files created by `open` are
+ * accessible.
  */
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, closeSync, openSync, readSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { fail, type Result } from '../../base/result.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { onFiles } from '../backup/refusals.ts';
 
-/** A file that nobody touched for so long is given up. */
+/** Files expire after this time without access. */
 const keptMs = 3_600_000;
 const filesMax = 32;
 
@@ -20,14 +20,14 @@ type Outcome<Value> = Promise<Result<Value, ApiError>>;
 
 export class TravelFiles {
   readonly #folder: string;
-  /** When each was last asked for, the oldest first. */
+  /** Last access time by path, least recent first. */
   readonly #touched = new Map<string, number>();
 
   constructor(dataFolder: string) {
     this.#folder = join(dataFolder, 'travelling');
   }
 
-  /** `name`: for who looks into the folder. */
+  /** `name` only makes the random file name recognizable. */
   open(name: string): Outcome<{ readonly file: string }> {
     this.#forget(Date.now() - keptMs);
     return onFiles(() => {
@@ -66,7 +66,6 @@ export class TravelFiles {
     });
   }
 
-  /** None outlives the instance. */
   close(): void {
     this.#touched.clear();
     rmSync(this.#folder, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-/** The whole tree for who looks through it: searches, and work on many znodes at once. */
+/** Subtree operations: search, recursive delete, copy, move and import. */
 import type { RestorePlan } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
 import type {
@@ -29,7 +29,6 @@ type WorkOf<Kind extends TreeWork['kind']> = Extract<TreeWork, { readonly kind: 
 export interface TreeServiceOptions extends ChangeEnvironment {
   readonly sources: Sources;
   readonly restorer: Restorer;
-  /** Takes a backup, and answers its name. */
   readonly backUp: () => Outcome<{ readonly name: string }>;
   readonly event: (event: NewEvent) => void;
 }
@@ -113,7 +112,7 @@ export class TreeService {
   ): Outcome<WorkOutcome> {
     const { restorer } = this.#options;
     const request = { from, to, existing };
-    // What is written after this moment may not be in the copy: a move leaves it where it is.
+    // A move must not delete znodes written after this point, because the copy may lack those writes.
     const seen = move ? await this.survey([from]) : null;
     if (seen?.ok === false) return seen;
     reporter.step('writing');
@@ -171,13 +170,12 @@ export class TreeService {
   }
 }
 
-/** A plan made once more after it was carried out: there should be nothing left to do. */
+/** Evaluates a plan computed after the merge, which should find no remaining differences. */
 function judge({ difference }: RestorePlan): { readonly differing: number; readonly isWhole: boolean } {
   const differing = difference.added + difference.changed + difference.removed;
   return { differing, isWhole: differing === 0 && difference.kept === 0 };
 }
 
-/** Nothing can be copied to where it is, or into itself. */
 function isWithin({ from, to }: Pick<CopyRequest, 'from' | 'to'>): boolean {
   return to === from || to.startsWith(from === '/' ? '/' : `${from}/`);
 }

@@ -1,17 +1,16 @@
-/** Work that goes on in the background: what is under way, how far it is, and what came of it. */
+/** Tracks the progress and results of background tree operations. */
 import type { ApiError } from '../../api/errors.ts';
 import { hitsListedMax, type SearchHit, type WorkOutcome, type WorkView } from '../../api/tree-work.ts';
 import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobProgress } from '../jobs/jobs.ts';
 
-/** What came of the last ones stays to be read. */
+/** Finished tasks remain readable until this limit evicts them. */
 const worksKeptMax = 32;
-/** Who searches asks several times a second: without that nobody waits for it any more. */
+/** The console polls a search several times per second. Without polls, it is considered abandoned. */
 const unreadMs = 15_000;
 const lookPeriodMs = 2_000;
 
-/** What a work tells as it goes on. */
 export interface Reporter {
   readonly signal: AbortSignal;
   step(step: WorkView['step']): void;
@@ -23,18 +22,16 @@ interface Work {
   view: Omit<WorkView, 'hits'>;
   readonly hits: SearchHit[];
   readonly abort: AbortController;
-  /** Ends when nobody looks. */
   readonly isIdle: boolean;
   readAtMs: number;
 }
 
 export class Works {
-  /** The oldest first. */
+  /** In creation order. */
   readonly #works = new Map<number, Work>();
   #next = 1;
   #timer: NodeJS.Timeout | null = null;
 
-  /** `endsUnread`: it ends when nobody asks how far it is. */
   begin(
     run: (reporter: Reporter) => Promise<Result<WorkOutcome, ApiError>>,
     { endsUnread = false }: { readonly endsUnread?: boolean } = {},

@@ -15,7 +15,7 @@ export function aclText({ scheme, id, permissions: granted }: Acl): string {
   return `${scheme}:${id}:${held.join('')}`;
 }
 
-/** What is no ACL has a scheme that nobody knows: whoever keeps ACLs refuses it. */
+/** Malformed text yields an empty scheme, which ACL validation rejects. */
 export function parseAcl(text: string): Acl {
   const [, scheme = '', id = '', held = ''] = /^([^:]*):(.*):([cdrwa]*)$/s.exec(text) ?? [];
   const bits = letters.filter(([letter]) => held.includes(letter)).map(([, bit]) => bit);

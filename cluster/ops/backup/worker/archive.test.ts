@@ -6,7 +6,7 @@ import { type Archived, waysFrom } from './archive.ts';
 
 const pointAt = (index: number) => ({ index: logIndex(index), term: term(1) });
 
-/** One transaction an entry. */
+/** Each entry's zxid equals its index. */
 function backup(file: string, follows: number, index: number): Archived {
   const counts = { znodes: 1, ephemerals: 0, digest: '' };
   const occasion = { takenAtMs: 1, ensemble: 'test', cluster: 'a', why: 'asked' } as const;
@@ -19,7 +19,6 @@ function backup(file: string, follows: number, index: number): Archived {
   return { file, title: { ...occasion, ...counts, ...place }, point: pointAt(index) };
 }
 
-/** Of a member that has these entries. */
 function log(first: number, last: number): EntrySource {
   const entry = (index: number) =>
     ({ index: logIndex(index), term: term(1), kind: 'noop', payload: new Uint8Array(0) }) as const;
@@ -36,11 +35,11 @@ const waysTo = (upTo: number, logs: readonly EntrySource[]) =>
     way.map(({ file }) => file).join(),
   );
 
-it('goes on by backups where the log of a member may end too early', () => {
+it('also offers a longer backup chain in case the member log ends too early', () => {
   expect(waysTo(25, [log(11, 15)])).toEqual(['a', 'a,b,c']);
 });
 
-it('tries no place twice, and leads nowhere when nothing goes so far', () => {
+it('skips duplicate backups and yields no chain for an unreachable zxid', () => {
   expect(waysTo(25, [])).toEqual(['a,b,c']);
   expect(waysTo(35, [])).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Backups of one ensemble as places in its log, and the ways that lead from them to a later moment. */
+/** Finds chains of backups whose log entries lead to a target zxid. */
 import type { BackupTitle } from '../../../api/backups.ts';
 import { logIndex, term, type Zxid } from '../../../base/ids.ts';
 import { type LogPoint, origin } from '../../../wal/point.ts';
@@ -13,7 +13,6 @@ export interface Archived {
   readonly point: LogPoint;
 }
 
-/** What may lead to a moment. */
 export interface Leads {
   readonly upTo: Zxid;
   readonly archived: readonly Archived[];
@@ -21,8 +20,8 @@ export interface Leads {
 }
 
 /**
- * Those of this ensemble, oldest first: every one begins with the same places in its log, so another's would fit
- * as well, and lead elsewhere. `unusable`: files that cannot be read.
+ * Lists this cluster's backups, oldest first. Backups of other clusters are excluded because they can have
+ * the same index and term with different content.
  */
 export async function readArchive(
   files: readonly string[],
@@ -36,7 +35,7 @@ export async function readArchive(
       const point = pointOf(title);
       if (point !== null && title.cluster === cluster) found.push({ file, title, point });
     } catch (failure) {
-      // One that is damaged must not keep the others from helping.
+      // One corrupt backup must not prevent the use of the others.
       if (!(failure instanceof UnusableFile)) throw failure;
       unusable.push(failure);
     }
@@ -44,15 +43,15 @@ export async function readArchive(
   return { found: found.sort((one, other) => one.point.index - other.point.index), unusable };
 }
 
-/** Null: it has no place in a log. */
+/** Returns null for a tree-only backup. */
 export function pointOf({ index, term: at }: BackupTitle): LogPoint | null {
   return index === null || at === null ? null : { index: logIndex(index), term: term(at) };
 }
 
 /**
- * The ways from a place in the log to a moment, the best one first: backups whose entries lead on, one after the
- * other, until a log of a member has the place, or the moment is reached. As far as titles tell: which of them lead
- * there shows when they are gone. Of an ensemble that was forced to recover, two backups may follow the same one.
+ * Yields chains of consecutive backups, best first. A chain ends at `upTo` or where a member's log continues
+ * it. Only headers are checked, so replay may still fail. After a forced recovery, two backups can have the
+ * same predecessor.
  */
 export function* waysFrom(
   at: LogPoint,
@@ -61,7 +60,7 @@ export function* waysFrom(
 ): Generator<readonly Archived[], void> {
   const isInLog = logs.some((log) => termAt(log, at.index) === at.term);
   if (isInLog) yield [];
-  // The log may end before the moment. What it has further on, it was asked for already.
+  // The log may end before the target. It has been tried, so continue with backups only.
   const leads = { upTo, archived, logs: isInLog ? [] : logs };
   for (const next of archived) {
     const { title, point } = next;
@@ -74,7 +73,7 @@ export function* waysFrom(
   }
 }
 
-/** The entries in a backup. Throws `UnusableFile`. */
+/** Throws `UnusableFile`. */
 export async function journalIn({ file, title, point }: Archived): Promise<EntrySource> {
   const entries = await loadJournal(file);
   const { index, term: at } = title.follows ?? origin;

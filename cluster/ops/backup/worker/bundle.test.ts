@@ -1,4 +1,3 @@
-/** Parts of trees as text: written and read again, and refused by line when they are no longer what was written. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -72,8 +71,8 @@ const write = () =>
     zxid: zxid(3),
   });
 
-describe('a bundle', () => {
-  it('gives back every znode with data, ACL, kind and version, but for those of sessions', async () => {
+describe('a text export', () => {
+  it('preserves data, ACLs, types and versions, and omits ephemeral znodes', async () => {
     expect(await write()).toMatchObject({ znodes: 6, skipped: 1 });
     const { foreign, path } = await readBundle(file);
     expect(path).toBe('/config');
@@ -91,7 +90,7 @@ describe('a bundle', () => {
     ]);
   });
 
-  it('can be read by people', async () => {
+  it('is human-readable', async () => {
     await write();
     const lines = readFileSync(file, 'utf8').split('\n');
     expect(lines[1]).toBe('{"path":"/","text":"größer\\n\\"群\\"","versions":[7,0],"sequence":9}');
@@ -100,39 +99,39 @@ describe('a bundle', () => {
     );
   });
 
-  it('is refused by line when it is cut short or says what cannot be', async () => {
+  it('reports the line number of truncated or invalid input', async () => {
     await write();
     const lines = readFileSync(file, 'utf8').split('\n');
     const refusal = (changed: readonly string[]) => {
       writeFileSync(file, changed.join('\n'));
       return expect(readBundle(file)).rejects;
     };
-    await refusal(lines.slice(0, 4)).toThrow('line 4: the bundle is cut short');
-    await refusal([...lines.slice(0, 4), '']).toThrow('line 4: the bundle is cut short');
+    await refusal(lines.slice(0, 4)).toThrow('line 4: the export is truncated');
+    await refusal([...lines.slice(0, 4), '']).toThrow('line 4: the export is truncated');
     await refusal(lines.with(2, '{"path":"/a","text":"x","base64":"eA=="}')).toThrow('line 3: both text and');
     await refusal(lines.toSpliced(3, 1)).toThrow(/line 7: the file has 5 znodes, but its last line says 6/);
     await refusal(lines.with(2, '{"path":"/a/b"}')).toThrow(
       'line 3: /a/b is there twice, or without its parent',
     );
-    await refusal(lines.with(2, '{"path":"/a","acl":["nobody"]}')).toThrow('line 3: an ACL');
+    await refusal(lines.with(2, '{"path":"/a","acl":["nobody"]}')).toThrow('line 3: invalid or unsupported ACL');
     await refusal(lines.with(2, '{"path":"/a","txt":"x"}')).toThrow(/line 3: .*txt/);
     await refusal(lines.with(2, '{"path":')).toThrow('line 3: not JSON');
   });
 });
 
-it('bytes that are no text do not become other data', async () => {
+it('rejects invalid UTF-8', async () => {
   writeFileSync(file, Buffer.from('/app=name=Zürich', 'latin1'));
   await expect(readBundle(file)).rejects.toThrow('is not UTF-8 text');
 });
 
-it('a file without a line that says anything is refused', async () => {
+it('rejects a blank file', async () => {
   for (const text of ['', '\n \n']) {
     writeFileSync(file, text);
-    await expect(readBundle(file)).rejects.toThrow('it is empty');
+    await expect(readBundle(file)).rejects.toThrow('the file is empty');
   }
 });
 
-it('lines of zkui are znodes below their paths', async () => {
+it('imports zkui properties as children of their paths', async () => {
   writeFileSync(file, '# settings\n/app/web=color=red=ish\r\n\n/=top=1\n');
   const { foreign, path } = await readBundle(file);
   const told = ['/app', '/app/web', '/app/web/color', '/top'].map((one) => [
@@ -149,10 +148,10 @@ it('lines of zkui are znodes below their paths', async () => {
     ],
   ]);
   writeFileSync(file, '/app=a=1\n-/app/a\n');
-  await expect(readBundle(file)).rejects.toThrow('line 2: not `/path=name=value`');
+  await expect(readBundle(file)).rejects.toThrow('line 2: expected `/path=name=value`');
 });
 
-it('lines of zkui change nothing that they do not tell: no ACL, and no znode above', async () => {
+it('leaves ACLs and parent data unchanged in a zkui import', async () => {
   const live = tree().tree;
   writeFileSync(file, '/config/secret=new=1\n/config=secret=changed\n');
   const { foreign, told } = await readBundle(file);

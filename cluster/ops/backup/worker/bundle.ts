@@ -1,5 +1,5 @@
 /**
- * A part of a tree as text, one JSON object per line: made to be read, compared and kept under version control.
+ * The text export format ("bundle"): one JSON object per line, suitable for diffs and version control.
  *
  *   {"format":"muster-tree","version":1,"path":"/config",…}
  *   {"path":"/","text":"on"}
@@ -27,30 +27,30 @@ const version = z.number().int().min(-1).max(versionsMax);
 const head = z.object({
   format: z.literal('muster-tree'),
   version: z.literal(1),
-  /** Where its top was. */
+  /** Original path of the exported subtree. */
   path: z.string().refine(isValidPath, backupMessages.notPath),
   ensemble: z.string(),
   zxid: z.string(),
 });
 type Head = z.infer<typeof head>;
 
-/** `text` or `base64`; neither: empty. */
+/** A znode with neither `text` nor `base64` has empty data. */
 const line = z
   .strictObject({
-    /** From the top on, which is `/`. */
+    /** Relative to the exported subtree, whose root is `/`. */
     path: z.string().refine(isValidPath, backupMessages.notPath),
-    /** Null: no data at all, which clients can tell from none. */
+    /** ZooKeeper distinguishes null data from empty data. */
     text: z.string().nullable().optional(),
     base64: z.base64().optional(),
-    /** Absent: open to everyone. */
+    /** Defaults to the open ACL. */
     acl: z.array(z.string()).min(1).optional(),
-    /** Absent: persistent. */
+    /** Defaults to persistent. */
     kind: z
       .union([z.literal('container'), z.strictObject({ ttlMs: z.number().int().min(1).max(ttlMsMax) })])
       .optional(),
-    /** Of data and ACL; absent: both 0. */
+    /** Data version and ACL version. Both default to 0. */
     versions: z.tuple([version, version]).optional(),
-    /** The next sequence number; absent: the number of its children in this file. */
+    /** The next sequence number. Defaults to the number of children in this file. */
     sequence: version.min(0).optional(),
   })
   .refine(({ text, base64 }) => text === undefined || base64 === undefined, backupMessages.bothTextAnd);
@@ -60,7 +60,7 @@ export function bundleHead(content: Pick<Head, 'path' | 'ensemble' | 'zxid'>): s
   return JSON.stringify({ format: 'muster-tree', version: 1, ...content } satisfies Head);
 }
 
-/** `path`: from the top on. */
+/** `path` is relative to the exported subtree. */
 export function bundleLine(
   path: string,
   { data, acl, owner, version: ofData, aversion, childrenCreated }: Znode,
@@ -80,7 +80,6 @@ export function bundleEnd(znodes: number): string {
   return JSON.stringify({ end: true, znodes } satisfies z.infer<typeof end>);
 }
 
-/** Takes the lines of a bundle, from 1 on. Throws `MalformedInput` that names the line. */
 export class BundleReader {
   readonly #foreign = new ForeignTree();
   #head: Head | null = null;
@@ -93,7 +92,6 @@ export class BundleReader {
     else if (!this.#isWhole) this.#znode(text, at);
   }
 
-  /** `lines`: how many there were. */
   finish(lines: number): { readonly foreign: ForeignTree; readonly path: string; readonly told: null } {
     if (this.#head === null || !this.#isWhole) throw wrong(lines, backupMessages.bundleCutShort);
     return { foreign: this.#foreign, path: this.#head.path, told: null };
@@ -149,7 +147,7 @@ function add(foreign: ForeignTree, at: number, { path, data, acl, owner, version
 
 const openKey = JSON.stringify(openAcl.map(({ permissions, scheme, id }) => [permissions, scheme, id]));
 
-/** Text where the bytes are text, and come back from it as they were. */
+/** Uses text only if the bytes survive a UTF-8 round trip. */
 function dataFields(data: Uint8Array | null): Pick<z.infer<typeof line>, 'text' | 'base64'> {
   if (data === null) return { text: null };
   if (data.length === 0) return {};
@@ -179,7 +177,6 @@ function parse<Value>(schema: z.ZodType<Value>, text: string, at: number): Value
   }
 }
 
-/** What is wrong with a line. */
 export function wrong(at: number, what: DisplayText): MalformedInput {
   return new MalformedInput(backupMessages.line({ at, what }));
 }

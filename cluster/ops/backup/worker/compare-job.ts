@@ -1,4 +1,4 @@
-/** Compares two trees, and counts what a restore would do to one. */
+/** Jobs that compare two trees or preview a full restore. */
 import { createHash } from 'node:crypto';
 import { differencesListedMax, type TreeDifference } from '../../../api/backups.ts';
 import { fail, ok } from '../../../base/result.ts';
@@ -30,7 +30,7 @@ export function compareJob({ from, to, path }: JobInput<'compareTrees'>): JobOut
   });
 }
 
-/** The whole tree: whatever is there goes, with all sessions. */
+/** A full restore is always destructive, because it also closes all sessions. */
 export function planReplacementJob({
   source,
   live,
@@ -54,7 +54,6 @@ export function planReplacementJob({
   });
 }
 
-/** Twelve hexadecimal digits of a hash over all that a plan rests on. */
 export function planId(facts: Iterable<string>): string {
   const hash = createHash('sha256');
   for (const fact of facts) hash.update(fact).update('\n');

@@ -1,4 +1,4 @@
-/** Writes a part of a tree as a bundle. */
+/** Job that exports a subtree as text. */
 import type { ApiError } from '../../../api/errors.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, ok } from '../../../base/result.ts';

@@ -1,4 +1,4 @@
-/** Identifies a file by its first bytes, so that a wrong file is refused at once and with the next step. */
+/** Identifies a file by its first bytes, so that the wrong type is rejected early with specific advice. */
 
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { encodingOf } from '../../../base/text-format.ts';

@@ -1,4 +1,3 @@
-/** The past of a znode, from backups alone and from whatever else is there. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,13 +16,13 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const text = (value: string) => new TextEncoder().encode(value);
 
-it('tells each change with who made it and what it left, the newest first', async () => {
+it('lists each change with its session and value, newest first', async () => {
   const state = foundedState();
   const log = new TestLog(state);
   const session = log.openSession();
   log.write(session, create('/a'));
   log.write(session, { kind: 'setData', path: '/a', data: text('one'), version: 0 });
-  // Refused: it left nothing.
+  // Fails with a version mismatch and must not be listed.
   log.write(session, { kind: 'setData', path: '/a', data: text('two'), version: 0 });
   log.write(session, create('/b'));
   log.write(session, { kind: 'delete', path: '/a', version: -1 });

@@ -1,4 +1,4 @@
-/** What changed one znode: the log is replayed from the earliest moment that files lead on from. */
+/** Jobs that read the history and past values of a znode by replaying the log. */
 import { fail, ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { momentOf, notFound } from './moments.ts';

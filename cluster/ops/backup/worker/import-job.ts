@@ -1,4 +1,4 @@
-/** Makes a backup of what a real ZooKeeper server has on disk. */
+/** Job that converts an Apache ZooKeeper data directory into a backup. */
 import { join } from 'node:path';
 import { ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';

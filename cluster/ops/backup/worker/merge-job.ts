@@ -1,4 +1,4 @@
-/** Brings a part of a tree into the ensemble's by ordinary writes, or says what that would do. */
+/** Job that plans a subtree merge and optionally applies it using client writes. */
 import { isDeepStrictEqual } from 'node:util';
 import type { RestorePlan } from '../../../api/backups.ts';
 import { fail, ok } from '../../../base/result.ts';
@@ -16,7 +16,7 @@ export function mergeJob(input: JobInput<'mergeTree'>, tell: TellProgress): JobO
   return answering(async () => {
     const source = await openSource(input.source);
     if (!source.ok) return source;
-    // Within one tree, as it was at one moment, there is nothing to be read twice.
+    // A copy within the live tree needs to load it only once.
     const isOneTree = input.source.kind === 'own' && isDeepStrictEqual(input.source, input.live);
     const live = isOneTree ? source : await openOwn(input.live);
     if (!live.ok) return live;
@@ -47,7 +47,7 @@ export function mergeJob(input: JobInput<'mergeTree'>, tell: TellProgress): JobO
   });
 }
 
-/** Its id names the source, and every znode that would be overwritten or deleted as it is now. */
+/** The plan ID covers the source and the current version of every znode to be overwritten or deleted. */
 function planOf(
   steps: Iterable<MergeStep>,
   source: string,

@@ -1,4 +1,4 @@
-/** What was done to a part of the tree, and how a znode looked then: from members' files, and from backups. */
+/** Jobs for choosing a restore point: list past changes to a subtree and compare two versions of a znode. */
 import type { ApiError } from '../../../api/errors.ts';
 import {
   type PastActs as ActsView,
@@ -33,7 +33,7 @@ export function actsJob({ live, before, ...watched }: JobInput<'listActs'>): Job
   );
 }
 
-/** From the oldest snapshot that a sound log goes on from. */
+/** Replays from the oldest snapshot that a usable log continues. */
 async function actsInLogs(live: OwnMoment, watched: Watched): Promise<Result<ActsView, ApiError>> {
   const moment = momentOf(live);
   const problems = new Set<DisplayText>();
@@ -62,7 +62,7 @@ function oldestState(log: Inspection, settled: number): Result<StoreState, Displ
     : loadSnapshot(log, oldest);
 }
 
-/** The entries that lead from one backup to the next; the stretch is the one that ends with, or has, that moment. */
+/** Replays the entries of the backup that contains the last transaction before `before`. */
 async function actsInBackups(
   { live, before }: { readonly live: OwnMoment; readonly before: Zxid },
   watched: Watched,
@@ -80,7 +80,7 @@ async function actsInBackups(
   return ok({ acts: [], more: false, since: null });
 }
 
-/** Null: the backup that it follows is gone. */
+/** Returns null if the preceding backup is missing. */
 async function stateBefore(
   { title: { follows } }: Archived,
   found: readonly Archived[],

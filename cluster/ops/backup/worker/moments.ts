@@ -1,4 +1,4 @@
-/** Moments of the ensemble's own log, as jobs are asked for them. */
+/** Converts job input into a replay target, and reports unreachable targets. */
 import type { ApiError } from '../../../api/errors.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';

@@ -1,4 +1,4 @@
-/** Opens whatever a job is about as a tree: the ensemble's own, a backup, a bundle, a real server's files. */
+/** Loads a job's source as a tree: the ensemble, a backup, a text export or Apache ZooKeeper data. */
 import { open, stat } from 'node:fs/promises';
 import type { ApiError } from '../../../api/errors.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
@@ -24,11 +24,11 @@ import type { ToldParts } from './zkui-lines.ts';
 export interface OpenTree {
   readonly tree: Tree;
   readonly zxid: Zxid;
-  /** Null: a whole tree. Else only a part came, to be found at the root; it was taken from here. */
+  /** For a subtree export, the original path of its root. Null for a complete tree. */
   readonly partOf: string | null;
-  /** Null: everything is told of every znode. */
+  /** Null if the source specifies every field of every znode. */
   readonly told: ToldParts | null;
-  /** For a snapshot file of it. */
+  /** Starts a store image, from which a snapshot file can be written. */
   readonly beginImage: () => StoreImage;
   readonly nameOf?: SessionName;
 }
@@ -38,7 +38,7 @@ export async function openSource(source: JobSource): Promise<Result<OpenTree, Ap
   return source.kind === 'own' ? openOwn(source) : ok(await openFile(source.file));
 }
 
-/** The ensemble's own tree at a moment. Throws `UnusableFile`. */
+/** Throws `UnusableFile`. */
 export async function openOwn(moment: OwnMoment): Promise<Result<OpenTree, ApiError>> {
   const found = await stateAt(momentOf(moment), moment);
   if (!found.ok) return fail(notFound(found.error));
@@ -47,12 +47,12 @@ export async function openOwn(moment: OwnMoment): Promise<Result<OpenTree, ApiEr
   return ok({ tree, zxid: at, partOf: null, told: null, beginImage: () => beginStoreImage(state) });
 }
 
-/** Equal for trees with the same content and the same past. */
+/** Equal for trees with the same content and last zxid. */
 export function identityOf({ tree, zxid: at }: OpenTree): string {
   return `${hex(at)} ${DigestSum.hex([tree.digest])}`;
 }
 
-/** A backup, a bundle, or a real server's files. Throws `UnusableFile`. */
+/** Throws `UnusableFile`. */
 export async function openFile(file: string): Promise<OpenTree> {
   const start = await reading(file, () => startOf(file));
   if (start !== null && beginsAsBackup(start)) {
@@ -71,11 +71,11 @@ function opened({ tree, beginImage, nameOf }: ForeignTree, at: Zxid): OpenTree {
   return { tree, zxid: at, partOf: null, told: null, beginImage, nameOf };
 }
 
-/** Null for a folder. */
+/** Returns null for a directory. */
 async function startOf(path: string): Promise<Uint8Array | null> {
   const found = await stat(path);
   if (found.isDirectory()) return null;
-  // A pipe would be waited for without end.
+  // Reading a pipe could block forever.
   if (!found.isFile()) throw new MalformedInput(backupMessages.neitherFileNor);
   const file = await open(path, 'r');
   try {

@@ -1,4 +1,3 @@
-/** What was done to a tree, told from its log. */
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../base/entry.ts';
 import { ok } from '../../../base/result.ts';
@@ -8,7 +7,7 @@ import { create, remove, setAcl, setData, TestLog } from '../../../zk/testing/lo
 import { replayTo } from '../../recovery/worker/replay.ts';
 import { PastActs, type Watched } from './past-acts.ts';
 
-/** Replays a log and tells its acts, each in a line. */
+/** Replays the entries and formats each change group as a line. */
 function actsIn(entries: readonly Entry[], watched: Watched): readonly string[] {
   const state = foundedState();
   const witness = new PastActs(watched, () => state.tree);
@@ -22,7 +21,7 @@ function actsIn(entries: readonly Entry[], watched: Watched): readonly string[] 
   return witness.acts.map(({ what, path, znodes }) => `${what} ${path} ${znodes}`);
 }
 
-describe('acts of clients', () => {
+describe('change groups', () => {
   const log = new TestLog();
   const session = log.openSession();
   for (const path of ['/config', '/config/a', '/config/b', '/other']) log.write(session, create(path));
@@ -33,7 +32,7 @@ describe('acts of clients', () => {
   log.sleep(10_000);
   for (const path of ['/config/alive', '/config/b', '/config/a', '/config']) log.write(session, remove(path));
 
-  it('belong together when they follow each other; what was refused, and what belongs to sessions, is none', () => {
+  it('combine consecutive changes and omit failed requests and ephemeral znodes', () => {
     expect(actsIn(log.entries, { path: '/', what: 'any' })).toEqual([
       'created /config 3',
       'created /other 1',
@@ -43,7 +42,7 @@ describe('acts of clients', () => {
     ]);
   });
 
-  it('are told of one part of the tree, and of deletions alone', () => {
+  it('can be filtered by subtree or to deletions', () => {
     expect(actsIn(log.entries, { path: '/config/a', what: 'any' })).toEqual([
       'created /config/a 1',
       'changed /config/a 1',

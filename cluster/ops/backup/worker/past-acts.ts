@@ -1,6 +1,6 @@
 /**
- * What clients did to a part of the tree, seen while entries are replayed: by its effects, since a log also holds
- * requests that were refused. Transactions that belong together are told as one act: a subtree is deleted znode by znode.
+ * Groups related changes during log replay, so that a recursive delete appears as one action. It observes the
+ * effects of entries, because the log also contains requests that failed.
  */
 import { type PastAct, pastActPathsMax, pastActsMax } from '../../../api/moments.ts';
 import type { Entry } from '../../../base/entry.ts';
@@ -11,7 +11,7 @@ import { isSession } from '../../../zk/owner.ts';
 import type { Applied } from '../../../zk/store.ts';
 import type { Tree } from '../../../zk/tree.ts';
 
-/** Transactions further apart are two acts, and none goes on for longer than that (own choices). */
+/** Heuristic limits on the gap between the transactions of a group, and on its duration. */
 const apartMs = 3_000;
 const actMsMax = 60_000;
 
@@ -23,7 +23,7 @@ interface OpenAct {
 }
 
 export interface Watched {
-  /** This znode, and all below it. */
+  /** Root of the subtree. */
   readonly path: string;
   readonly what: 'deleted' | 'any';
 }
@@ -31,16 +31,16 @@ export interface Watched {
 export class PastActs {
   readonly #watched: Watched;
   readonly #tree: () => Tree;
-  /** Oldest first, by their first transactions. */
+  /** Ordered by first transaction. */
   #acts: PastAct[] = [];
-  /** The newest acts, by what they do and where. */
+  /** The latest group for each kind of change and top-level child. */
   readonly #open = new Map<string, OpenAct>();
   #dropped = 0;
   #command: StampedCommand | null = null;
   /** Paths of ephemeral znodes that the entry may delete or change. */
   #ephemeral: ReadonlySet<string> = new Set();
 
-  /** `tree`: what the entries are applied to; a restore puts another one in its place. */
+  /** `tree` is a getter because replaying a restore replaces the tree. */
   constructor(watched: Watched, tree: () => Tree) {
     this.#watched = watched;
     this.#tree = tree;
@@ -50,19 +50,17 @@ export class PastActs {
     return this.#acts;
   }
 
-  /** Older ones were forgotten. */
+  /** Whether older groups were dropped. */
   get more(): boolean {
     return this.#dropped > 0;
   }
 
-  /** Right before an entry is applied. */
   before(entry: Entry): void {
     this.#command = entry.kind === 'command' ? commandIn(entry.payload) : null;
     const paths = this.#command === null ? [] : pathsOf(this.#command);
     this.#ephemeral = new Set(paths.filter((path) => this.#isEphemeral(path)));
   }
 
-  /** Right after it. */
   after({ index }: Entry, { zxid, events, command: applied }: Applied): void {
     const command = this.#command;
     if (command === null || applied === null) return;
@@ -135,7 +133,7 @@ function pathsOf({ body }: StampedCommand): readonly string[] {
   return parts.flatMap(({ kind, path }) => (kind === 'delete' || kind === 'setData' ? [path] : []));
 }
 
-/** Nobody who watches is told of these. */
+/** ACL changes trigger no watch events, so they are taken from the request. */
 function newAcls({ body }: StampedCommand, answer: AppliedAnswer): readonly string[] {
   if (body.kind !== 'write') return [];
   const { request } = body;
@@ -150,7 +148,7 @@ function follows({ first, last }: PastAct, { atMs }: PastAct['last']): boolean {
   return atMs - last.atMs <= apartMs && atMs - first.atMs <= actMsMax;
 }
 
-/** The name right below `top` that a path leads through; the finer somebody asks, the finer acts are told apart. */
+/** The first path segment below `root`. A narrower filter therefore gives finer groups. */
 function partBelow(top: string, path: string): string {
   return (
     path
@@ -164,7 +162,6 @@ function isWithin(path: string, top: string): boolean {
   return top === '/' || path === top || path.startsWith(`${top}/`);
 }
 
-/** The lowest znode that both are, or are below of. */
 function commonTop(one: string, other: string): string {
   const [left, right] = [one.split('/'), other.split('/')];
   const parting = left.findIndex((name, at) => name !== right[at]);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { placeIn } from './place-in.ts';
 
-it('a part of a tree is where it was, and nothing else is in it', () => {
+it('maps paths into an exported subtree and rejects paths outside it', () => {
   const part = { partOf: '/config' };
   expect(placeIn(part, '/config')).toEqual({ ok: true, value: '/' });
   expect(placeIn(part, '/config/a/b')).toEqual({ ok: true, value: '/a/b' });
@@ -9,6 +9,6 @@ it('a part of a tree is where it was, and nothing else is in it', () => {
     expect(placeIn(part, path)).toMatchObject({ ok: false, error: { facts: { reason: 'onlyPart' } } });
 });
 
-it('a whole tree has everything where it was', () => {
+it('leaves paths unchanged for a complete tree', () => {
   for (const partOf of [null, '/']) expect(placeIn({ partOf }, '/a')).toEqual({ ok: true, value: '/a' });
 });

@@ -1,10 +1,10 @@
-/** A bundle holds a part of a tree only, with its top at the root. */
+/** Maps ensemble paths into a subtree export, whose root is stored as `/`. */
 import type { ApiError } from '../../../api/errors.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { OpenTree } from './open-source.ts';
 
-/** Where the znode that was at `path` is in an open tree. Fails when it lies outside the part that is there. */
+/** Fails if `path` is outside the exported subtree. */
 export function placeIn({ partOf }: Pick<OpenTree, 'partOf'>, path: string): Result<string, ApiError> {
   if (partOf === null || partOf === '/') return ok(path);
   if (path === partOf) return ok('/');

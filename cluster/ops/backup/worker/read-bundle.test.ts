@@ -17,7 +17,7 @@ it.each([
     'reformatted JSON lines',
     ` ${head}\n\n{"path":"/"}\n{ "text": "1\\n2", "path": "/a" }\n{ "znodes": 2, "end": true }`,
   ],
-])('reads a value of two lines from %s', async (_, content) => {
+])('reads a two-line value from %s', async (_, content) => {
   writeFileSync(join(folder, 'tree'), content);
   const { tree } = await openFile(join(folder, 'tree'));
   expect(decodeUtf8(tree.get('/a')?.data ?? null)).toBe('1\n2');

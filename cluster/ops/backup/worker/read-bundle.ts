@@ -1,4 +1,4 @@
-/** Reads a part of a tree as text, line by line: a bundle (`bundle.ts`), or properties (`zkui-lines.ts`). */
+/** Reads a text file as a subtree: a Muster export (`bundle.ts`) or zkui properties (`zkui-lines.ts`). */
 import { MalformedInput } from '../../../base/bytes.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { readLines } from '../../../node/text-file.ts';
@@ -12,13 +12,13 @@ const unpackedBytesMax = 64 * 1024 * 1024;
 
 export interface ReadBundle {
   readonly foreign: ForeignTree;
-  /** Where its top was. */
+  /** Original path of the subtree. */
   readonly path: string;
-  /** Null: everything is told of every znode. */
+  /** Null if the file specifies every field of every znode. */
   readonly told: ToldParts | null;
 }
 
-/** Throws `MalformedInput` that names the line. */
+/** Throws `MalformedInput` with the line number. */
 export async function readBundle(file: string): Promise<ReadBundle> {
   const found: { reader?: BundleReader | ZkuiReader } = {};
   const lastLine = await readLines(file, { lineLengthMax, unpackedBytesMax }, (line, at) => {

@@ -1,4 +1,3 @@
-/** Whom a tree is sent to when a member does not say what came of it. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -19,7 +18,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The port of a member that reads a whole tree, then does this. */
+/** Starts a fake admin server that responds after reading the request. Returns its port. */
 async function member(act: (response: ServerResponse) => void): Promise<number> {
   const server = createServer((request, response) => {
     request.resume().on('end', () => act(response));
@@ -34,13 +33,13 @@ const replace = (...ports: number[]) =>
 
 const takesIt = () => member((response) => response.end('{"last_zxid":7,"error":null}'));
 
-it('another member is asked when nobody was there', async () => {
+it('tries the next member when the connection is refused', async () => {
   const gone = await takesIt();
   await new Promise((closed) => servers.pop()?.close(closed));
   expect(await replace(gone, await takesIt())).toEqual({ ok: true, value: { zxid: '7' } });
 });
 
-it('members are asked again when none takes it before a new leader is elected', async () => {
+it('retries when no member accepts the upload in the first round', async () => {
   let asked = 0;
   const server = createServer((request, response) => {
     asked += 1;
@@ -59,8 +58,8 @@ it('members are asked again when none takes it before a new leader is elected', 
 
 it.each([
   ['ended', (response: ServerResponse) => void response.destroy()],
-  ['gave up waiting', (response: ServerResponse) => void response.writeHead(504).end('{"error":"late"}')],
-])('no other member is asked when one %s after it had the whole tree', async (_, act) => {
+  ['timed out', (response: ServerResponse) => void response.writeHead(504).end('{"error":"late"}')],
+])('does not try another member when the first %s after the complete upload', async (_, act) => {
   let asked = 0;
   const other = await member((response) => {
     asked += 1;

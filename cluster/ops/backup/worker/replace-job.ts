@@ -1,4 +1,4 @@
-/** Puts a tree in the place of the ensemble's, through the admin port of a member that works. */
+/** Job that performs a full restore by uploading a snapshot to a member's admin port. */
 import { request } from 'node:http';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
@@ -17,20 +17,20 @@ import { type OpenTree, openSource } from './open-source.ts';
 import { answering } from './unusable-file.ts';
 
 const answerTimeoutMs = 5 * 60_000;
-/** Whoever took it may have been the leader, and have died: the others elect another, and are asked again. */
+/** Several rounds allow for an election if the leader fails during the upload. */
 const roundsMax = 5;
 const betweenRoundsMs = 2_000;
-/** Another transfer may just have begun. */
+/** Attempts per member while it rate-limits transfers. */
 const attemptsMax = 3;
 const tooSoon = 429;
-/** The member gave up waiting for the ensemble's answer (`restoreCommand`). */
+/** The member timed out waiting for the restore to commit. */
 const gatewayTimeout = 504;
 
 const restored = z.object({ last_zxid: z.number().optional(), error: z.string().nullable() });
 
 type Sent =
   | { readonly kind: 'answered'; readonly status: number; readonly body: string }
-  /** Nobody was there, or the tree did not arrive to its end: without that it is not put in place. */
+  /** The upload was incomplete, so it cannot have been applied. */
   | { readonly kind: 'nothingDone'; readonly problem: DisplayText }
   | { readonly kind: 'unknown'; readonly problem: DisplayText };
 
@@ -48,7 +48,7 @@ export function replaceJob({
       for (const port of ports) {
         const sent = await send(opened.value, { port, credential });
         if (sent.kind === 'answered') return understood(sent);
-        // Put in place a second time, it would undo what clients wrote since the first.
+        // A second restore would undo client writes made since the first.
         if (sent.kind === 'unknown') return fail(notKnown(sent.problem));
         problem = sent.problem;
       }
@@ -79,7 +79,7 @@ async function post(
       ...{ host: '127.0.0.1', port, method: 'POST', path: '/commands/restore' },
       headers: { Authorization: `digest ${credential}` },
       timeout: answerTimeoutMs,
-      // A connection that is kept may end just when it is used again.
+      // A keep-alive connection could close just as it is reused.
       agent: false,
     });
     sent.on('response', (response) => {
@@ -97,10 +97,10 @@ async function post(
       const isWhole = failure.code !== 'ECONNREFUSED' && sent.writableEnded;
       settle({ kind: isWhole ? 'unknown' : 'nothingDone', problem: errorText(failure) });
     });
-    // A member that refuses answers before it has read everything; `error` tells of the rest.
+    // A member may reject the upload before reading all of it. The `error` handler covers other failures.
     piped = pipeline(snapshot, sent).catch(() => undefined);
   });
-  // The next one begins an image of the same tree.
+  // Release the image, because a retry starts another one on the same tree.
   snapshot.destroy();
   await piped;
   return outcome;

@@ -1,7 +1,4 @@
-/**
- * Replays the ensemble's log up to a moment, from as far back as its members' files and its backups lead on without
- * a gap, and not from further than a bound.
- */
+/** Replays the log from the earliest state that members' files and backups connect to the target. */
 
 import { errorText } from '../../../base/i18n/error.ts';
 import { type DisplayText, joinText, uniqueTexts } from '../../../base/i18n/message.ts';
@@ -18,20 +15,19 @@ import { type Places, soundLogs } from './state-at.ts';
 import { loadBackup } from './stored-tree.ts';
 import { UnusableFile } from './unusable-file.ts';
 
-/** Entries that are replayed at most (own choice: some ten seconds of a process of its own). */
+/** Limits a replay to tens of seconds. */
 const entriesMax = 2_000_000;
-/** Ways end in a log: it goes on to the moment, which no backup needs to reach. */
+/** A zxid that no backup reaches, which forces every chain to end in a member's log. */
 const endless = zxid(Number.MAX_SAFE_INTEGER);
 
-/** Where a replay can begin. */
 interface Start {
   readonly index: number;
   readonly state: () => Promise<Result<StoreState, DisplayText>>;
-  /** Backups whose entries lead on to what the logs hold. */
+  /** Backups that connect this state to the members' logs. */
   readonly by: readonly Archived[];
 }
 
-/** `watch` is asked at each attempt, with the state it begins from. The failure says what is in the way. */
+/** `createObserver` is called for each attempt with its initial state. */
 export async function replayFromEarliest(
   moment: Moment,
   { directories, backups, cluster }: Omit<Places, 'from'>,
@@ -97,7 +93,7 @@ async function replay(
     const reached = replayTo(begun.value, options.logs, moment);
     return reached.ok ? begun : reached;
   } catch (failure) {
-    // Another way may lead there without this file.
+    // Another chain may not need this file.
     if (failure instanceof UnusableFile)
       return fail(backupMessages.cannotUsed({ file: failure.file, message: errorText(failure) }));
     throw failure;

@@ -6,7 +6,7 @@ import { snappyBlocks, unpackSnappy } from './snappy.ts';
 
 export interface DataFile {
   readonly path: string;
-  /** In its name: of a snapshot, the last transaction before it was begun; of a log, the first in it. */
+  /** From the file name: the last zxid before a snapshot started, or the first zxid in a log. */
   readonly zxid: number;
 }
 
@@ -26,7 +26,7 @@ export function dataFiles(folder: string, kind: 'snapshot' | 'log'): readonly Da
     .sort((one, other) => one.zxid - other.zxid);
 }
 
-/** Decompressed while it is read, so that a damaged file is refused early. Throws `MalformedInput`. */
+/** Decompresses incrementally, so a corrupt file fails early. Throws `MalformedInput`. */
 export function snapshotChunks(path: string): Iterable<Uint8Array> | AsyncIterable<Uint8Array> {
   return path.endsWith('.snappy') ? snappyBlocks(readFileSync(regularFile(path))) : readChunks(path);
 }
@@ -37,7 +37,7 @@ export function readLogFile(path: string): Uint8Array {
   return path.endsWith('.snappy') ? unpackSnappy(bytes) : decompress(bytes, unpackedLogBytesMax);
 }
 
-/** The zxid that a snapshot's name tells, or null: files are renamed. */
+/** Returns null if the snapshot file was renamed. */
 export function zxidInName(path: string): number | null {
   const [, kind, zxid = ''] = name.exec(basename(path)) ?? [];
   return kind === 'snapshot' ? Number.parseInt(zxid, 16) : null;

@@ -1,4 +1,3 @@
-/** A real server's files as they are found: copied while it worked, without their logs, after a crash. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,11 +19,11 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 interface Written {
   readonly path: string;
   readonly zxid: number;
-  /** -1: the open list; any other is not in the file. */
+  /** ACL reference. -1 is the open ACL; other references are undefined in the file. */
   readonly acl?: number;
 }
 
-/** As servers before 3.6 write it: nothing tells how long they went on meanwhile. */
+/** Uses the format before ZooKeeper 3.6, which does not record the zxid at which the snapshot finished. */
 function snapshot(...znodes: readonly Written[]): Uint8Array {
   const writer = new ByteWriter();
   writer.writeInt32(magic);
@@ -67,16 +66,16 @@ const log = txnLog(
 const dataOf = ({ foreign }: Awaited<ReturnType<typeof read>>, path: string): string =>
   Buffer.from(foreign.tree.get(path)?.data ?? []).toString();
 
-describe("a server's snapshot", () => {
-  it('is taken alone when it shows one moment, and refused when the server went on meanwhile', async () => {
+describe("an Apache ZooKeeper snapshot", () => {
+  it('is accepted without logs only if it is not fuzzy', async () => {
     expect((await read(put('snapshot.1', snapshot({ path: '/a', zxid: 1 })))).zxid).toBe(1);
     const fuzzy = put('snapshot.1', snapshot({ path: '/a', zxid: 2 }));
-    await expect(() => read(fuzzy)).rejects.toThrow('it was written while the server worked');
+    await expect(() => read(fuzzy)).rejects.toThrow('the snapshot is fuzzy');
   });
 
-  it('is not taken from a folder without the logs that follow it, unless it is named itself', async () => {
+  it('requires transaction logs when a directory is specified', async () => {
     const file = put('snapshot.1', snapshot({ path: '/a', zxid: 1 }));
-    await expect(() => read()).rejects.toThrow('there are no transaction logs in it');
+    await expect(() => read()).rejects.toThrow('no transaction logs found');
     expect((await read(file)).transactions).toBe(0);
     mkdirSync(join(folder, 'logs'));
     put('logs/log.2', log);
@@ -85,24 +84,24 @@ describe("a server's snapshot", () => {
     ).toBe(2);
   });
 
-  it('may name an ACL that only the log behind it tells', async () => {
+  it('may reference an ACL that only the transaction log defines', async () => {
     const file = put('snapshot.1', snapshot({ path: '/a', zxid: 2, acl: 7 }));
     put('log.2', log);
     expect((await read()).foreign.tree.get('/a')?.acl.acl).toEqual(openAcl);
     put('snapshot.1', snapshot({ path: '/b', zxid: 1, acl: 7 }));
-    await expect(() => read()).rejects.toThrow('/b has an ACL that no file tells');
+    await expect(() => read()).rejects.toThrow('the ACL of /b is missing');
     await expect(() => read(file)).rejects.toThrow();
   });
 });
 
-it('a crash may have left the newest log empty, or its last write unfinished', async () => {
+it('tolerates an empty log and a torn final write', async () => {
   put('snapshot.1', snapshot());
   put('log.2', log);
   const empty = put('log.4', new Uint8Array(0));
   const whole = await read();
   expect([dataOf(whole, '/a'), whole.passedOver]).toEqual([
     'second',
-    [`${empty}: its last write, at byte 0, was cut short`],
+    [`${empty}: incomplete final write at byte 0`],
   ]);
   rmSync(empty);
   put('log.2', log.subarray(0, log.findLastIndex((byte) => byte !== 0) - 5));

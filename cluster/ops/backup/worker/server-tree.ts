@@ -1,6 +1,6 @@
 /**
- * The tree that a real ZooKeeper server would serve if it started on its files now, or as it was at an earlier
- * transaction: the newest snapshot that is whole, and the transactions behind it.
+ * Rebuilds an Apache ZooKeeper server's tree from its newest valid snapshot and the following transactions,
+ * optionally up to a given zxid.
  */
 import { statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
@@ -21,23 +21,23 @@ import { reading, UnusableFile } from './unusable-file.ts';
 
 export interface ServerTree {
   readonly foreign: ForeignTree;
-  /** Of the last transaction in it. */
+  /** The last transaction applied. */
   readonly zxid: Zxid;
   readonly snapshot: string;
-  /** Replayed on top of the snapshot. */
+  /** Number of transactions replayed after the snapshot. */
   readonly transactions: number;
-  /** Whether the tree is the one that the server added up when it wrote its last transaction. */
+  /** Comparison with the digest that the server logged with its last transaction. */
   readonly digest: 'matches' | 'differs' | 'absent';
-  /** Snapshots, and ends of logs, that were passed over, and why. */
+  /** Reasons for each skipped snapshot or log tail. */
   readonly passedOver: readonly DisplayText[];
 }
 
 export interface ServerFiles {
   /** `dataDir`, its folder `version-2`, or one snapshot file. */
   readonly place: string;
-  /** `dataLogDir`, when that is another folder. */
+  /** `dataLogDir`, if different. */
   readonly logs: string | null;
-  /** Null: up to the last transaction. */
+  /** Target zxid, or null for the last transaction. */
   readonly upTo: number | null;
 }
 
@@ -45,12 +45,12 @@ interface Base {
   readonly foreign: ForeignTree;
   readonly file: string;
   readonly zxid: number;
-  /** While the snapshot was written the server went on, at most up to here. */
+  /** Snapshots are fuzzy: this one may include transactions up to this zxid. */
   readonly settledAt: number;
   readonly digest: SnapshotDigest | null;
 }
 
-/** Throws `UnusableFile` when there is nothing to go on from, or something is missing on the way. */
+/** Throws `UnusableFile` if there is no usable snapshot or transactions are missing. */
 export async function readServerTree({ place, logs, upTo }: ServerFiles): Promise<ServerTree> {
   if (statSync(place).isFile()) return readLoneSnapshot(place);
   const passedOver: DisplayText[] = [];
@@ -75,7 +75,7 @@ export async function readServerTree({ place, logs, upTo }: ServerFiles): Promis
   return { foreign, zxid: last.zxid, snapshot: base.file, transactions, digest, passedOver };
 }
 
-/** Without logs: it must hold the tree of one moment, as the digest in it shows, or that the server stood still. */
+/** Without logs, a snapshot must be consistent: its digest matches, or nothing was written while it was taken. */
 async function readLoneSnapshot(file: string): Promise<ServerTree> {
   const type = await reading(file, () => fileTypeOf(file));
   if (type !== 'snapshot') throw new UnusableFile(file, notASnapshot[type]);
@@ -89,7 +89,7 @@ async function readLoneSnapshot(file: string): Promise<ServerTree> {
   return { foreign, zxid: at, snapshot: file, transactions: 0, digest, passedOver: [] };
 }
 
-/** The newest snapshot that is whole and shows nothing later than wanted. */
+/** Finds the newest valid snapshot with no transaction after `upTo`. */
 async function newestBase(
   place: string,
   { upTo, passedOver }: { readonly upTo: number; readonly passedOver: DisplayText[] },
@@ -109,7 +109,7 @@ async function newestBase(
   throw new UnusableFile(place, problem);
 }
 
-/** Throws `MalformedInput` that names the offset. */
+/** Throws `MalformedInput` with the byte offset. */
 async function readBase(file: string): Promise<Base> {
   const foreign = new ForeignTree();
   const reader = new SnapshotFileReader(foreign, foreign.missingAcls);
@@ -125,7 +125,7 @@ async function readBase(file: string): Promise<Base> {
   return { foreign, file, zxid: named, settledAt, digest: reader.digest };
 }
 
-/** Every transaction behind `last`, without a gap. Throws `UnusableFile`. */
+/** Throws `UnusableFile` on a gap in the zxids. */
 function* transactionsBehind(
   after: number,
   { files, passedOver }: { readonly files: readonly DataFile[]; readonly passedOver: DisplayText[] },
@@ -152,7 +152,7 @@ function* transactionsBehind(
   }
 }
 
-/** A new leader begins to count at 1. */
+/** The zxid counter restarts at 1 in each epoch. */
 function follows(before: number, next: number): boolean {
   const isNewEpoch = Math.floor(next / 2 ** 32) > Math.floor(before / 2 ** 32);
   return next === before + 1 || (isNewEpoch && next % 2 ** 32 === 1);

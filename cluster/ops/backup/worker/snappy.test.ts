@@ -1,4 +1,4 @@
-/** What snappy-java 1.1.8 packed, and what is left of it when it is damaged. */
+/** The fixture was compressed by snappy-java 1.1.8. */
 import { expect, it } from 'vitest';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { unpackSnappy } from './snappy.ts';
@@ -9,13 +9,13 @@ const packed = Buffer.from(
 );
 const text = 'ZooKeeper ZooKeeper ZooKeeper: /config/app/one /config/app/two /config/app/three';
 
-it('comes out as it went in', () => {
+it('decompresses snappy-java output', () => {
   expect(Buffer.from(unpackSnappy(packed)).toString()).toBe(text);
 });
 
-it('is refused with words when it is cut short or says what cannot be', () => {
+it('throws MalformedInput for truncated or malformed input', () => {
   for (let length = 0; length < packed.length; length += 1) {
-    if (length === 16) continue; // nothing at all, packed
+    if (length === 16) continue; // A bare header is a valid empty stream.
     expect(() => unpackSnappy(packed.subarray(0, length)), String(length)).toThrow(MalformedInput);
   }
   for (let at = 20; at < packed.length; at += 1) {

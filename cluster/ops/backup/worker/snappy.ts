@@ -1,14 +1,15 @@
 /**
- * Unpacks what Java's `SnappyOutputStream` writes, and ZooKeeper where `zookeeper.snapshot.compression.method` says
- * `snappy`: a header, then blocks, each with its length before it (google/snappy, format_description.txt).
+ * Decodes Java's `SnappyOutputStream` format (`zookeeper.snapshot.compression.method=snappy`): a header, then
+ * length-prefixed blocks (google/snappy, format_description.txt).
+ * snappyjs 0.7 is unsuitable: it does not check the output length and loops forever on some corrupt blocks.
  */
 import { MalformedInput } from '../../../base/bytes.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 
 const magic = Buffer.from('\x82SNAPPY\0', 'latin1');
-/** The magic and two versions. */
+/** The magic and two version numbers. */
 const headerBytes = 16;
-/** Three bytes stand for 64 at most. */
+/** Three compressed bytes expand to at most 64. */
 const growthMax = 22;
 
 /** Throws `MalformedInput`. */
@@ -39,7 +40,7 @@ function unpackBlock(packed: Buffer): Uint8Array {
     const source = isCopy ? unpacked : packed;
     const isThere = start >= 0 && (isCopy ? start < filled : after <= packed.length);
     if (!isThere || filled + count > length) throw damaged();
-    // Byte by byte: a copy may go on into what it has just written.
+    // Copy byte by byte, because a back-reference may overlap its own output.
     for (let done = 0; done < count; done += 1) unpacked[filled + done] = source[start + done] as number;
     filled += count;
     at = after;
@@ -49,11 +50,11 @@ function unpackBlock(packed: Buffer): Uint8Array {
 }
 
 interface Element {
-  /** `from`: so far back in what is unpacked. Otherwise the bytes follow, at `from`. */
+  /** For a copy, `from` is the distance back in the output. For a literal, it is the input offset. */
   readonly isCopy: boolean;
   readonly from: number;
   readonly count: number;
-  /** Where the next element begins. */
+  /** Input offset of the next element. */
   readonly after: number;
 }
 
@@ -82,7 +83,6 @@ function copy(element: Omit<Element, 'isCopy'>): Element {
   return { isCopy: true, ...element };
 }
 
-/** Seven bits in a byte, the lowest first; the highest bit says that more follow. */
 function readLength(packed: Buffer): { readonly value: number; readonly next: number } {
   let value = 0;
   for (let at = 0; at < 5; at += 1) {

@@ -1,4 +1,4 @@
-/** The way to an earlier moment by backups, when no member's directory is left. */
+/** Point-in-time restore from backups alone. */
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const at = (name: string) => join(folder, name);
 
-/** One that creates a znode before each of its backups; all ensembles have the same places in their logs. */
+/** Creates one znode before each backup. All instances produce the same indexes and terms. */
 class Ensemble {
   readonly cluster: string;
   readonly #state = foundedState();
@@ -30,7 +30,7 @@ class Ensemble {
     this.cluster = cluster;
   }
 
-  /** Answers with the transaction that is the last one in it. */
+  /** Returns the backup's last zxid. */
   async backup(name: string): Promise<number> {
     this.#log.write(this.#session, create(`/${name}`));
     const state = this.#state;
@@ -41,7 +41,7 @@ class Ensemble {
     return state.zxid;
   }
 
-  /** Answers with the first transaction of the new term. */
+  /** Returns the first zxid of the new term. */
   recover(): number {
     this.#log.newTerm();
     return this.#state.zxid;
@@ -55,7 +55,7 @@ async function namesAt(upTo: number, options: { cluster: string; backups: string
   return found.ok ? [...(found.value.state.tree.get('/')?.childNames() ?? [])].slice(1) : found.error;
 }
 
-it('goes on from the backup that is named, by what belongs to the same ensemble', async () => {
+it('replays from the specified backup using only backups of the same ensemble', async () => {
   const [one, other] = [new Ensemble('a'), new Ensemble('b')];
   for (const name of ['a1', 'a2']) await one.backup(name);
   for (const name of ['b1', 'b2']) await other.backup(name);
@@ -64,12 +64,12 @@ it('goes on from the backup that is named, by what belongs to the same ensemble'
   const backups = ['b1', 'b2', 'b3', 'a1', 'a2', 'a3'];
   expect(await namesAt(last, { cluster: 'b', backups, from: 'a1' })).toEqual(['a1', 'a2', 'a3']);
   expect(await namesAt(last, { cluster: 'b', backups })).toEqual(['b1', 'b2', 'b3']);
-  // Another ensemble's backup has the right place, and the wrong tree.
-  expect(await namesAt(last - 1, { cluster: 'b', backups: ['a1', 'a2', 'b3'] })).toContain('no backup leads');
-  await expect(namesAt(last - 1, { cluster: 'a', backups, from: 'a3' })).rejects.toThrow('it was taken at');
+  // The other ensemble's backup has a matching index and term but a different tree.
+  expect(await namesAt(last - 1, { cluster: 'b', backups: ['a1', 'a2', 'b3'] })).toContain('no backup covers');
+  await expect(namesAt(last - 1, { cluster: 'a', backups, from: 'a3' })).rejects.toThrow('the backup was taken at');
 });
 
-it('takes another way when a file on the first one is damaged, and tells of it when there is none', async () => {
+it('bypasses a corrupt backup, or reports it if there is no alternative', async () => {
   const ensemble = new Ensemble('a');
   for (const name of ['a1', 'a2']) await ensemble.backup(name);
   const last = await ensemble.backup('a3');
@@ -78,11 +78,11 @@ it('takes another way when a file on the first one is damaged, and tells of it w
   bytes[bytes.length - 20] = 1 + (bytes.at(-20) ?? 0);
   writeFileSync(at('a2'), bytes);
   const lost = await namesAt(last - 1, { cluster: 'a', backups: ['a2', 'a3'] });
-  expect(lost).toContain('a2 cannot be used: the backup is damaged');
+  expect(lost).toContain('a2 cannot be used: the backup is corrupt');
   expect(await namesAt(last - 1, { cluster: 'a', backups: ['copy', 'a2', 'a3'] })).toEqual(['a1', 'a2']);
 });
 
-it('finds the way that goes on after a forced recovery beside the one that was given up', async () => {
+it('distinguishes the branches of the log after a forced recovery', async () => {
   const [lost, ensemble] = [new Ensemble('a'), new Ensemble('a')];
   for (const one of [lost, ensemble]) await one.backup('a1');
   const givenUp = await lost.backup('lost');
@@ -91,7 +91,7 @@ it('finds the way that goes on after a forced recovery beside the one that was g
   await ensemble.backup('a2');
   const backups = ['a1', 'further', 'a2'];
   expect(await namesAt(recovered, { cluster: 'a', backups: [...backups, 'lost'] })).toEqual(['a1']);
-  // What the ensemble went on without is another moment than the one before it.
+  // A zxid on the discarded branch must not resolve to an earlier state of the surviving branch.
   expect(await namesAt(givenUp, { cluster: 'a', backups: [...backups, 'lost'] })).toEqual(['a1', 'lost']);
-  expect(await namesAt(givenUp, { cluster: 'a', backups: ['a1', 'a2'] })).toContain('no backup leads there');
+  expect(await namesAt(givenUp, { cluster: 'a', backups: ['a1', 'a2'] })).toContain('no backup covers');
 });

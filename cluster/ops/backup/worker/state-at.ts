@@ -1,6 +1,6 @@
 /**
- * The ensemble's replicated state as it was at one moment: from the snapshots and logs of its members, and,
- * where they have forgotten, from backups and the entries in them.
+ * Rebuilds the replicated state at a given point from members' snapshots and logs, using backups for entries
+ * that were compacted.
  */
 
 import { type DisplayText, joinText, uniqueTexts } from '../../../base/i18n/message.ts';
@@ -20,28 +20,28 @@ import { loadBackup } from './stored-tree.ts';
 import { reading, UnusableFile } from './unusable-file.ts';
 
 export interface Places {
-  /** The ensemble's id, as backups of it tell. */
+  /** The cluster ID as stored in backup headers. */
   readonly cluster: string;
-  /** Data directories of members, the best one first. They may be at work. */
+  /** Data directories in order of preference. Their members may be running. */
   readonly directories: readonly string[];
-  /** Backups, of other ensembles too. */
+  /** Backup files, possibly including other ensembles. */
   readonly backups: readonly string[];
-  /** The backup to go on from to an earlier moment than the present; null: whatever leads there. */
+  /** The backup to replay from for a past target. Null selects one automatically. */
   readonly from: string | null;
 }
 
 export interface Found {
   readonly state: StoreState;
-  /** What holds the entries before it. */
+  /** Logs that hold the entries leading to this state. */
   readonly sources: readonly EntrySource[];
 }
 
-/** Says who belongs to the ensemble, and nothing else. */
+/** The bootstrap entry contains only the membership. */
 const foundingIndex = 1;
 
 type Inspected = ReturnType<typeof inspectWal>;
 
-/** The failure says what is in the way. Throws `UnusableFile` when it is the backup to go on from. */
+/** Throws `UnusableFile` if the backup in `from` is unsuitable. */
 export async function stateAt(moment: Moment, places: Places): Promise<Result<Found, DisplayText>> {
   const { upTo } = moment;
   if (places.from !== null && upTo !== null) return stateAfter(places.from, { ...moment, upTo }, places);
@@ -64,7 +64,7 @@ export async function stateAt(moment: Moment, places: Places): Promise<Result<Fo
   return fail(joinText(uniqueTexts(problems), '; '));
 }
 
-/** From one backup on, by what belongs to the same ensemble. */
+/** Uses only logs and backups of the ensemble that `file` belongs to. */
 async function stateAfter(
   file: string,
   moment: LaterMoment,
@@ -81,7 +81,7 @@ async function stateAfter(
     );
   const problems = new Set<DisplayText>();
   const isOurs = title.cluster === cluster;
-  // What is settled is a place in this ensemble's log.
+  // The commit point applies only to this ensemble's log.
   const settled = isOurs ? moment.settled : null;
   const logs = isOurs ? [...soundLogs(directories, { settled, problems })] : [];
   const { found: archived } = await readArchive(backups, title.cluster);
@@ -91,7 +91,7 @@ async function stateAfter(
   return fail(joinText([...problems, backupMessages.nothingLeadsThere({ file })], '; '));
 }
 
-/** Logs that have the settled entry. The others go to `problems`. */
+/** Yields logs that contain the commit point, and adds a problem for each other log. */
 export function* soundLogs(
   directories: readonly string[],
   { settled, problems }: { readonly settled: LogPoint | null; readonly problems: Set<DisplayText> },
@@ -103,7 +103,7 @@ export function* soundLogs(
   }
 }
 
-/** One after the other, since each is read whole; where nobody knows what is settled, the furthest log first. */
+/** Lazy, because each directory is read in full. Without a commit point, the most up-to-date log comes first. */
 function* inspections(folders: readonly string[], settled: LogPoint | null): Generator<Inspected, void> {
   const inspect = (folder: string): Inspected => inspectWal(createDisk(folder));
   if (settled !== null) {
@@ -116,7 +116,7 @@ function* inspections(folders: readonly string[], settled: LogPoint | null): Gen
     .sort((one, other) => last(other).term - last(one).term || last(other).index - last(one).index);
 }
 
-/** A directory that does not have the settled entry may hold what was never committed, and lacks what was. */
+/** A log without the commit point lacks committed entries and may hold uncommitted ones. */
 function flawOf(inspection: Inspection, settled: LogPoint | null): DisplayText | null {
   if (settled === null || termAt(inspection, settled.index) === settled.term) return null;
   return backupMessages.logDoesNot({ index: settled.index, term: settled.term });
@@ -141,8 +141,8 @@ function fromDirectory(inspection: Inspection, moment: Moment): Result<StoreStat
 }
 
 /**
- * Before an ensemble's first transaction there was no empty tree: if it was founded anew, there was another ensemble.
- * Its tree comes in pieces.
+ * Rejects a target before bootstrap completed. A rebuilt ensemble loads its tree in chunks, and clients never
+ * saw the empty tree that precedes them.
  */
 function begun(state: StoreState, { upTo }: Moment): Result<StoreState, DisplayText> {
   const { appliedIndex, staging, tree } = state;
@@ -155,14 +155,14 @@ function begun(state: StoreState, { upTo }: Moment): Result<StoreState, DisplayT
 type LaterMoment = Moment & { readonly upTo: Zxid };
 
 interface Means {
-  /** Where to begin, the best one first; null: at the beginning of the log. */
+  /** Starting points in order of preference. Null is the start of the log. */
   readonly bases: readonly (Archived | null)[];
   readonly archived: readonly Archived[];
   readonly logs: readonly EntrySource[];
   readonly problems: Set<DisplayText>;
 }
 
-/** Null: none of them leads there. A file that is damaged is noted, and another way taken. */
+/** Returns null if the target is unreachable. Corrupt backups are added to `problems` and bypassed. */
 async function fromBackups(
   moment: LaterMoment,
   { bases, archived, logs, problems }: Means,
@@ -186,7 +186,7 @@ async function fromBackups(
   return null;
 }
 
-/** Null: no way leads there from it. Throws `UnusableFile`. */
+/** Returns null if no chain from `base` reaches the target. Throws `UnusableFile`. */
 async function fromBase(
   base: Archived | null,
   moment: LaterMoment,
@@ -210,7 +210,7 @@ async function stateIn({ file }: Archived): Promise<StoreState> {
   return state;
 }
 
-/** The entries in a backup may be many: one after the other. */
+/** Loads one journal at a time to limit memory use. */
 async function replayBy(
   by: readonly Archived[],
   {

@@ -1,4 +1,4 @@
-/** Backups of an ensemble's own state, and of trees alone: how they are filled, and read again. */
+/** Saves and loads backups of the full replicated state or of a tree alone. */
 import { rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { BackupTitle } from '../../../api/backups.ts';
@@ -21,10 +21,9 @@ import type { Tree } from '../../../zk/tree.ts';
 import { readBackupTitle, readExtras, readSnapshot, writeBackup } from '../file-format.ts';
 import { reading } from './unusable-file.ts';
 
-/** What nobody but the caller knows. */
 export type BackupOccasion = Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why' | 'early'>;
 
-/** Entries that lead from the backup before it to this one. */
+/** The log entries since the previous backup. */
 export interface Journal {
   readonly follows: NonNullable<BackupTitle['follows']>;
   readonly entries: Iterable<Entry>;
@@ -33,7 +32,7 @@ export interface Journal {
 const znodesPerChunk = 5_000;
 
 /**
- * A backup counts once it was read again, and has its name only then: this process may be killed before. Throws
+ * Renames the draft only after verifying it, so a killed job leaves no unverified backup. Throws
  * `UnusableFile`.
  */
 export async function keepVerified(
@@ -53,7 +52,6 @@ export async function keepVerified(
   }
 }
 
-/** Saves an ensemble's own state. */
 export async function saveState(
   file: string,
   {
@@ -94,7 +92,7 @@ export interface LoneTree {
   readonly occasion: BackupOccasion;
 }
 
-/** Saves a tree without a place in the ensemble's log. */
+/** Saves a tree-only backup, which has no log position. */
 export async function saveTree(
   file: string,
   { tree, beginImage, nameOf, zxid, occasion }: LoneTree,
@@ -111,14 +109,11 @@ export async function saveTree(
 export interface StoredTree {
   readonly title: BackupTitle;
   readonly foreign: ForeignTree;
-  /** Everything that the members had; null: there is only a tree. */
+  /** Null for a tree-only backup. */
   readonly state: StoreState | null;
 }
 
-/**
- * Reads a backup to its end into a store of its own, and compares the digest with the one that was noted when
- * it was taken. Throws `UnusableFile`.
- */
+/** Loads a backup and checks its digest against the header. Throws `UnusableFile`. */
 export function loadBackup(file: string): Promise<StoredTree> {
   return reading(file, async () => {
     const title = await readBackupTitle(file);
@@ -136,7 +131,7 @@ export function loadBackup(file: string): Promise<StoredTree> {
   });
 }
 
-/** The entries in a backup. Throws `UnusableFile`. */
+/** Throws `UnusableFile`. */
 export function loadJournal(file: string): Promise<readonly Entry[]> {
   return reading(file, async () => {
     const { journal } = await readExtras(file);

@@ -1,4 +1,4 @@
-/** Takes a backup of the ensemble's own state, and makes sure that it can be read again. */
+/** Jobs that take and verify backups. */
 import { join } from 'node:path';
 import type { Entry } from '../../../base/entry.ts';
 import { type LogIndex, logIndex, nextIndex } from '../../../base/ids.ts';
@@ -17,7 +17,7 @@ import { isTooLarge } from './too-large.ts';
 import { answering } from './unusable-file.ts';
 
 const sliceEntries = 1_000;
-/** Payload of the entries in one backup: more than members keep of their logs. */
+/** Limit on the entry payloads in one backup; larger than the log that members retain. */
 const journalBytesMax = 256 * 1024 * 1024;
 
 export function takeJob({ moment, folder, occasion }: JobInput<'takeBackup'>): JobOutcome<'takeBackup'> {
@@ -43,7 +43,7 @@ export function verifyJob({ file }: JobInput<'verifyBackup'>): JobOutcome<'verif
   });
 }
 
-/** The entries since the newest backup that a member's log goes on from, or since the log began. */
+/** Collects the entries since the newest backup that a member's log continues, or since the start of the log. */
 async function journalOf({ state, sources }: Found, moment: OwnMoment): Promise<Journal | null> {
   const { found } = await readArchive(moment.backups, moment.cluster);
   const earlier = found.map(({ point }) => point).filter(({ index }) => index <= state.appliedIndex);
@@ -57,13 +57,13 @@ async function journalOf({ state, sources }: Found, moment: OwnMoment): Promise<
   return null;
 }
 
-/** Those that are open first. Another member may remember more than the one that the state is from. */
+/** Yields the open logs, then those of other members, which may reach further back. */
 function* logsOf(sources: readonly EntrySource[], moment: OwnMoment): Generator<EntrySource, void> {
   yield* sources;
   yield* soundLogs(moment.directories, { settled: momentOf(moment).settled, problems: new Set() });
 }
 
-/** Null: too many to be kept. */
+/** Returns null if entries are missing or exceed the size limit. */
 function entriesOf(
   source: EntrySource,
   { after, to }: { readonly after: LogIndex; readonly to: LogIndex },

@@ -1,4 +1,4 @@
-/** Trees that cannot be put in place as a whole, and values that no client can write. */
+/** Size limits for full restores and for individual client writes. */
 import type { ApiError } from '../../../api/errors.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { clientFrameBytesMax, restoreBytesMax } from '../../../base/limits.ts';
@@ -12,10 +12,10 @@ export function isTooLarge(tree: Tree): boolean {
   return recordsBytes(tree) > restoreBytesMax;
 }
 
-/** Of a `setData`: its header, and the lengths of path and data. */
+/** Overhead of a `setData` request: its header and length fields. */
 const setDataBytes = 20;
 
-/** Whether its data fits no packet, however it is sent. */
+/** Whether the data is too large even for a `setData` request of its own. */
 export function fitsNoPacket(write: TreeWrite): boolean {
   if (write.kind !== 'create' && write.kind !== 'setData') return false;
   const { path, data } = write;
@@ -32,7 +32,6 @@ export function valueTooLarge(path: string): ApiError {
   };
 }
 
-/** Every member holds the tree beside its own until it is in place. */
 export function tooLarge(tree: Tree): ApiError {
   const sizeMiB = Math.ceil(recordsBytes(tree) / mebibyte);
   return {

@@ -1,4 +1,4 @@
-/** A file that cannot be gone on from: which, and what is wrong with it. Thrown inside a job, an answer at its edge. */
+/** File errors thrown inside a job, and their conversion to API errors. */
 import type { ApiError } from '../../../api/errors.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { errorText, LocalizedError } from '../../../base/i18n/error.ts';
@@ -15,7 +15,7 @@ export class UnusableFile extends LocalizedError {
   }
 }
 
-/** Reads `file`; what is wrong with it, or what the system says, becomes an `UnusableFile`. */
+/** Rethrows parse and system errors as `UnusableFile`. */
 export async function reading<Value>(file: string, read: () => Promise<Value>): Promise<Value> {
   try {
     return await read();
@@ -26,7 +26,7 @@ export async function reading<Value>(file: string, read: () => Promise<Value>): 
   }
 }
 
-/** The answer of a job on files that came to nothing because of one of them. */
+/** Converts `UnusableFile` and system errors into a failed result. */
 export async function answering<Value>(
   work: () => Promise<Result<Value, ApiError>>,
 ): Promise<Result<Value, ApiError>> {

@@ -1,4 +1,4 @@
-/** Writes a part of a tree as text, whole or not at all, for its owner only: ACLs hold password hashes. */
+/** Writes a text export atomically. Only the owner can read it, because ACLs contain password hashes. */
 import { open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { ExportOutcome } from '../../../api/backups.ts';
@@ -13,7 +13,7 @@ import { bundleEnd, bundleHead, bundleLine } from './bundle.ts';
 const charactersPerWrite = 1024 * 1024;
 
 export interface BundleContent extends Part {
-  /** Where it was in its ensemble's tree. */
+  /** Original path of the subtree. */
   readonly origin: string;
   readonly ensemble: string;
   readonly zxid: Zxid;
@@ -25,7 +25,7 @@ export async function writeBundle(path: string, content: BundleContent): Promise
   try {
     const count = { znodes: 0, skipped: 0 };
     let text = '';
-    // Not `write`, which on a disk that fills up may write a part and say so only by a number.
+    // `writeFile` throws on a full disk, whereas `write` may just return a short count.
     for (const line of linesOf(content, count)) {
       text += `${line}\n`;
       if (text.length < charactersPerWrite) continue;
@@ -51,7 +51,7 @@ function* linesOf(
   count: { znodes: number; skipped: number },
 ): Generator<string, void> {
   yield bundleHead({ path: origin, ensemble, zxid: String(zxid) });
-  // Beside an empty tree everything is new.
+  // Comparing with an empty tree lists every exportable znode as added.
   for (const { below, what, after } of compareTrees({ tree: new Tree(), path }, { tree, path })) {
     if (what === 'added' && after !== undefined) {
       count.znodes += 1;

@@ -1,6 +1,6 @@
 /**
- * Carries out writes as one client would, in their order, those of one znode together. What is to be overwritten
- * or deleted must still be what was planned for.
+ * Applies planned writes in order through a client session. A znode is overwritten or deleted only if it has
+ * not changed since planning.
  */
 import type { ApiError } from '../../../api/errors.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
@@ -14,24 +14,24 @@ import type { TreeWrite } from '../../../zk/requests.ts';
 import type { Znode } from '../../../zk/znode.ts';
 import type { TellProgress } from '../../jobs/jobs.ts';
 
-/** One request: few enough that no other client waits for it. */
+/** Small batches avoid delaying other clients. */
 const partsMax = 500;
 const batchBytesMax = 256 * 1024;
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 60_000;
 
 export interface OwnersClient {
-  /** Members that run: nobody else may be shown the credential. */
+  /** Connect string. Must list only running members, because they receive the credential. */
   readonly servers: string;
   readonly credential: string;
 }
 
-/** The writes of one znode, and what it was when they were planned. */
+/** The writes to one znode, and its state at planning time. */
 export interface ZnodeWrites extends Pick<MergeStep, 'path' | 'writes'> {
   readonly before: Pick<Znode, 'mzxid' | 'aversion'> | undefined;
 }
 
-/** Tells how many znodes are written, a batch before it is sent: this process may end at any moment. */
+/** Reports each batch before sending it, so the count is an upper bound even if the process is killed. */
 export async function write(
   znodes: readonly ZnodeWrites[],
   { servers, credential }: OwnersClient,
@@ -88,8 +88,8 @@ function* batches(znodes: readonly ZnodeWrites[]): Generator<readonly ZnodeWrite
 }
 
 /**
- * A znode that is no longer the one that was planned for, or null. Writes are bound to versions, and one that was
- * deleted and made anew counts them from 0 again: so this looks right before each batch, at what the leader has.
+ * Finds a znode that changed since planning. Conditional writes are not enough, because a recreated znode
+ * restarts at version 0, so this compares `mzxid` after a sync.
  */
 async function findChanged(
   client: ZkClient,
@@ -119,10 +119,7 @@ function sizeOf(part: TreeWrite): number {
   );
 }
 
-/**
- * In as few requests as have room for them, in their order. ACLs come last and each alone: ZooKeeper takes none in a
- * `multi`, and what is created has its own already.
- */
+/** ACL changes are sent last and individually, because ZooKeeper does not allow `setAcl` in a `multi`. */
 async function sendAll(
   client: ZkClient,
   parts: readonly TreeWrite[],
@@ -139,7 +136,7 @@ async function sendAll(
   return ok(null);
 }
 
-/** Clients may have written more than `create` has room for, or have made the ACL longer since. */
+/** Data and ACL can each be set separately to sizes that do not fit in one `create`. */
 function fitted(part: TreeWrite): readonly TreeWrite[] {
   if (part.kind !== 'create' || sizeOf(part) <= clientFrameBytesMax) return [part];
   const { path, data } = part;
@@ -166,8 +163,8 @@ function* requestsOf(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[
 }
 
 /**
- * What nobody may see the half of: a znode with its data and the writes that only count its version up, and a child
- * that is only there to be counted. More than a packet takes has to be sent in parts.
+ * Groups writes that should be atomic: a znode with its version increments, or the creation and deletion of a
+ * child that only advances the sequence counter. Groups larger than a packet are split.
  */
 function* inseparable(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[], void> {
   let together: TreeWrite[] = [];
@@ -190,7 +187,10 @@ function sizeOfAll(parts: readonly TreeWrite[]): number {
   return parts.reduce((sum, part) => sum + sizeOf(part), 0);
 }
 
-/** Alone, a znode may be as large as clients make them: a `multi` around it would be larger than a packet. */
+/**
+ * Sends a single write directly: the overhead of `multi` could push a maximum-size znode over the packet
+ * limit.
+ */
 async function send(client: ZkClient, parts: readonly TreeWrite[]): Promise<Result<unknown, ZkFailure>> {
   const [only] = parts;
   if (parts.length === 1 && only?.kind === 'create' && only.data !== null)

@@ -1,7 +1,4 @@
-/**
- * The lines of zkui, `/path=name=value`. They tell the data of some znodes, and nothing else: no ACLs, and
- * nothing of the znodes above them but that they are there.
- */
+/** Reads zkui exports (`/path=name=value`). They specify znode data, but no ACLs and no data for parents. */
 import { assert } from '../../../base/assert.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { zxid } from '../../../base/ids.ts';
@@ -15,7 +12,7 @@ import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';
 import { wrong } from './bundle.ts';
 
-/** What is told of each znode: its data, or only that there is something below it. */
+/** By path: `data` if the file specifies the data, `place` if the znode is only an implied parent. */
 export type ToldParts = ReadonlyMap<string, 'data' | 'place'>;
 
 const depthMax = 1_000;
@@ -24,7 +21,7 @@ const parentCharactersMax = 32_000_000;
 
 const never = { zxid: zxid(0), timeMs: 0 };
 
-/** Takes the lines, from 1 on. Throws `MalformedInput` that names the line. */
+/** Throws `MalformedInput` with the line number. */
 export class ZkuiReader {
   readonly #foreign = new ForeignTree();
   readonly #told = new Map<string, 'data' | 'place'>();
@@ -55,7 +52,6 @@ export class ZkuiReader {
     return { foreign: this.#foreign, path: rootPath, told: this.#told };
   }
 
-  /** With whatever is missing above it. */
   #place(path: string, at: number): Znode {
     const missing: string[] = [];
     for (let above = path; !this.#told.has(above); above = parentPath(above)) {
@@ -69,12 +65,12 @@ export class ZkuiReader {
     for (const one of missing.reverse())
       this.#foreign.znode({ path: one, data: new Uint8Array(0), acl: openAcl, fields });
     const placed = this.#foreign.tree.get(path);
-    assert(placed !== undefined, 'a znode that was just loaded', { path });
+    assert(placed !== undefined, 'the created znode is missing', { path });
     return placed;
   }
 }
 
-/** What was not told stays as it is in the tree that it goes into. */
+/** Copies unspecified fields from the destination tree, so that the merge leaves them unchanged. */
 export function keepUntold(
   told: ToldParts,
   { tree, into }: { readonly tree: Tree; readonly into: Part },

@@ -1,4 +1,4 @@
-/** Notes each change of one znode while a log is replayed. Keeps the newest ones, and their values within a bound. */
+/** Collects the most recent changes to one znode during log replay, with a size limit on their values. */
 import { historyDataBytesMax, type PastChange, type ZnodeHistory } from '../../../api/znode-commands.ts';
 import type { Entry } from '../../../base/entry.ts';
 import { viewOfEntry } from '../../../replica/log-reader.ts';
@@ -6,10 +6,10 @@ import type { Applied } from '../../../zk/store.ts';
 import type { StoreState } from '../../../zk/store-state.ts';
 import type { Znode } from '../../../zk/znode.ts';
 
-/** By which one moment of a znode is told from the next. */
+/** The stat fields used to detect and describe a change. */
 type Marks = Pick<Znode, 'czxid' | 'mzxid' | 'version' | 'aversion' | 'dataLength'>;
 
-/** With its value as it is: most of them are forgotten again. */
+/** Base64 encoding is deferred, because most changes are evicted. */
 type Noted = Omit<PastChange, 'data'> & { readonly data: Buffer | null };
 
 export class ZnodeChronicle {
@@ -26,13 +26,12 @@ export class ZnodeChronicle {
     this.#countMax = countMax;
   }
 
-  /** The state from which on everything will be told. */
   begin({ tree, appliedIndex, zxid }: StoreState): void {
     this.#reach = { index: appliedIndex, zxid: String(zxid) };
     this.#before = marksOf(tree.get(this.#path));
   }
 
-  /** `state` is as it is after the entry. */
+  /** Call with the state after the entry was applied. */
   applied(
     { tree }: StoreState,
     { entry, applied }: { readonly entry: Entry; readonly applied: Applied },
@@ -45,7 +44,7 @@ export class ZnodeChronicle {
     for (const what of whatChanged(before, znode)) this.#note(what, { entry, applied, znode, before });
   }
 
-  /** `upTo`: where the replay ended. */
+  /** Call with the final state of the replay. */
   history({ zxid }: Pick<StoreState, 'zxid'>): ZnodeHistory {
     return {
       path: this.#path,
@@ -114,7 +113,7 @@ function isSame(one: Marks, other: Marks): boolean {
   return one.czxid === other.czxid && one.mzxid === other.mzxid && one.aversion === other.aversion;
 }
 
-/** A transaction can do several things at once. */
+/** A `multi` can make several changes to the same znode. */
 function whatChanged(before: Marks | null, after: Znode | undefined): readonly PastChange['what'][] {
   if (after === undefined) return ['deleted'];
   if (before === null) return ['created'];

@@ -1,4 +1,4 @@
-/** The jobs of the offline program, by name. */
+/** Validates a job request and dispatches it in the job process. */
 import type { ApiError } from '../../../api/errors.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { jobsMessages } from '../../../base/i18n/messages/jobs.en.ts';
@@ -54,7 +54,6 @@ const handlers: Handlers = {
   deleteTrees: deleteJob,
 };
 
-/** Checks what is asked, and does it. */
 export async function carryOutJob(
   { name, input }: JobRequest,
   tell: TellProgress,
@@ -72,7 +71,6 @@ async function run<Name extends JobName>(
   return parsed.ok ? handlers[name](parsed.value, tell) : fail(misunderstood(parsed.error));
 }
 
-/** The supervisor speaks another language. */
 export function misunderstood(problem: DisplayText): ApiError {
   return {
     code: 'internal',

@@ -1,4 +1,4 @@
-/** A data directory as it is shown to people and scripts, without its entries. */
+/** Summarizes an inspected data directory for the API and the CLI. */
 import type { DirectoryContent } from '../../../api/recovery.ts';
 import type { Seat } from '../../../base/membership.ts';
 import { decodeHardState } from '../../../raft/codec.ts';
@@ -35,7 +35,6 @@ export function contentOf(inspection: Inspection): DirectoryContent {
   };
 }
 
-/** The newest term that a directory knows of. */
 export function termOf({ hardState, last }: Inspection): number {
   const read = hardState === null ? null : decodeHardState(hardState);
   return Math.max(last.term, read?.ok === true ? read.value.term : 0);

@@ -1,4 +1,3 @@
-/** Acts on real files, as an operator with a shell would do them. */
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,7 +24,7 @@ const act = (what: DirectoryAct['act'], from: number | null = null) =>
   directoryJob({ dataFolder, act: { member: 2, act: what, from } });
 const data = () => memberFolders(dataFolder, 2).data;
 
-it('copies a directory as it is, identity and all', async () => {
+it('copies a directory including its identity', async () => {
   expect(await act('copyFrom', 1)).toMatchObject({ ok: true });
   expect(readIdentity(createDisk(data()))).toMatchObject({ ok: true, value: { member: 1 } });
   expect(await act('copyFrom', 2)).toMatchObject({
@@ -34,7 +33,7 @@ it('copies a directory as it is, identity and all', async () => {
   });
 });
 
-it('cuts and deletes files, and says which', async () => {
+it('truncates and deletes log files and names the affected file', async () => {
   const [segment = ''] = readdirSync(join(data(), 'log'));
   const before = statSync(join(data(), 'log', segment)).size;
   expect(await act('truncateLog')).toMatchObject({
@@ -47,7 +46,7 @@ it('cuts and deletes files, and says which', async () => {
   expect(await act('deleteSnapshots')).toMatchObject({ ok: false });
 });
 
-it('archives what another act would destroy', async () => {
+it('moves a directory to the archive', async () => {
   expect(await act('archive')).toMatchObject({
     ok: true,
     value: { what: expect.stringContaining('archive/') },

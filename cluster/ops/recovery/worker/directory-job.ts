@@ -1,4 +1,4 @@
-/** What an operator with a shell could do to the directory of a member that does not run, wise or not. */
+/** Job that simulates manual edits of a stopped member's data directory during a drill. */
 import { cpSync, existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ApiError } from '../../../api/errors.ts';
@@ -12,7 +12,7 @@ import { archiveDirectory, archiveName, memberFolders } from '../../../superviso
 import { verifyWal } from '../../../wal/offline/verify.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 
-/** The failure says what there is not to be changed. */
+/** A description of the change, or the reason why there was nothing to change. */
 type Done = Result<DisplayText, DisplayText>;
 
 export async function directoryJob({
@@ -64,7 +64,7 @@ function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
   }
 }
 
-/** Where the log is damaged; a whole one loses the later half of its newest file that holds anything. */
+/** Truncates at the first corruption, or halves the newest non-empty segment of an intact log. */
 function truncateLog(data: string, member: number): Done {
   const damage = verifyWal(createDisk(data)).findings.find(({ file }) => file.startsWith('log/'));
   const newest = filesIn(data, 'log').findLast((file) => statSync(join(data, file)).size > 0);

@@ -1,7 +1,4 @@
-/**
- * A forced recovery as the operator sees it: planned under an id that names exactly this situation, and
- * carried out only under that id.
- */
+/** Plans and executes a forced quorum recovery. The plan ID ensures that nothing changed in between. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { RecoveryOutcome, RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
@@ -23,16 +20,14 @@ import { againstRecovery, recommended } from './preconditions.ts';
 import { directoryName, type Survey, surveyFolder } from './survey.ts';
 
 export interface PlannedRecovery {
-  /** Names exactly this plan: another situation has another one. */
   readonly id: string;
   readonly survivor: number;
   readonly folder: string;
   readonly plan: RecoveryPlan;
-  /** Members that are given up. */
+  /** Members to be removed. */
   readonly lost: readonly number[];
 }
 
-/** What would be done, or what speaks against it. */
 export function planForced(survivor: number, survey: Survey): Result<PlannedRecovery, readonly Refusal[]> {
   const refusals = againstRecovery(survivor, survey);
   const folder = survey.members.find(({ member }) => member === survivor)?.folder;
@@ -51,8 +46,8 @@ export function planForced(survivor: number, survey: Survey): Result<PlannedReco
 }
 
 /**
- * Carries out the plan of this id, if it is the plan for the situation as it is now. Appends and changes
- * nothing else: the ensemble's record is to be brought in step with `afterForcedRecovery`.
+ * Archives the survivor's directory and appends the recovery entry, if the plan is still current. The caller
+ * must update the ensemble record with `afterForcedRecovery`.
  */
 export async function recoverFolder(
   path: string,
@@ -63,7 +58,7 @@ export async function recoverFolder(
   }: { readonly plan: string; readonly record: EnsembleRecord; readonly nowMs: number },
 ): Promise<Result<RecoveryOutcome, Refusal>> {
   const survey = surveyFolder(path, { record, isSupervised: false });
-  // Nobody else is ever accepted.
+  // Only the recommended member can be the survivor.
   const planned = planForced(recommended(survey) ?? 0, survey);
   if (!planned.ok) return fail(planned.error[0] ?? planChanged(id));
   const { plan, folder, survivor, lost } = planned.value;
@@ -84,9 +79,8 @@ export async function recoverFolder(
 }
 
 /**
- * Directories that cannot be read may have known later terms than any that can, and their clients later
- * zxids: the new term is put above those as well, by more elections than anybody saw while one member
- * was away (own choice; there are 2²¹ terms).
+ * Margin added to the new term, because lost members may have reached higher terms and their clients higher
+ * zxids. A heuristic bound on missed elections, small relative to the 2²¹ available terms.
  */
 export const unseenTerms = 1_000;
 
@@ -95,7 +89,7 @@ function aboveUnseenTerms(plan: RecoveryPlan, { members }: Survey): RecoveryPlan
   return isSeen ? plan : { ...plan, term: term(plan.term + unseenTerms) };
 }
 
-/** Seats that only the record knows of, such as one that was about to join, are given up as well. */
+/** Also fences identities that are only in the ensemble record, such as a member that was about to join. */
 function withRecordedSeats(plan: RecoveryPlan, { members, removed }: EnsembleRecord): RecoveryPlan {
   const recorded: Seat[] = [
     ...removed.map((tombstone) => ({ id: tombstone.member, incarnation: tombstone.incarnation })),
@@ -112,11 +106,11 @@ function withRecordedSeats(plan: RecoveryPlan, { members, removed }: EnsembleRec
 }
 
 function planId({ last, membership, lost, mayCommit }: RecoveryPlan, survey: Survey): string {
-  // Without the term: members that look for a leader go through some, and that changes nothing.
+  // Excludes the term, which failed elections can raise without affecting the plan.
   return idOfPlan({ last, membership, lost, mayCommit }, survey);
 }
 
-/** Twelve hexadecimal digits of a hash over all that a plan rests on: what it is about, and every directory. */
+/** Hashes the plan's content together with the state of every data directory. */
 export function idOfPlan(content: unknown, { members }: Survey): string {
   const facts = members.map(({ member, record, finding }) => {
     if (finding.kind !== 'readable' && finding.kind !== 'foreign')

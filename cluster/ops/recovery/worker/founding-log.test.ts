@@ -1,4 +1,3 @@
-/** A log that begins with a tree: whoever replays it has that tree, in whatever epoch it is brought. */
 import { expect, it } from 'vitest';
 import { incarnation, memberId, term, zxid, zxidOf } from '../../../base/ids.ts';
 import { emptyMembership } from '../../../base/membership.ts';
@@ -20,7 +19,7 @@ function found(from: Store, at: number) {
   return foundingLog({ membership, term: term(at), snapshot, nowMs: 1_000 });
 }
 
-it.each([1, 7, 2_000])('in term %i every replay comes to the same store', (at) => {
+it.each([1, 7, 2_000])('replays to the same store in term %i', (at) => {
   const { entries, store } = found(createStore(), at);
   expect(entries[0]).toMatchObject({ index: 1, term: 1, kind: 'membership' });
   const replayed = createStore();
@@ -30,7 +29,7 @@ it.each([1, 7, 2_000])('in term %i every replay comes to the same store', (at) =
   expect(replayed.zxid).toBeGreaterThan(zxidOf(term(at), 0));
 });
 
-it('a tree of ZooKeeper 3.4, which has no configuration yet, is a whole one', () => {
+it('accepts a ZooKeeper 3.4 tree without /zookeeper/config', () => {
   const old = new ForeignTree();
   const fields = newborn({ zxid: zxid(5), timeMs: 1 }, nobody);
   for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/app'])

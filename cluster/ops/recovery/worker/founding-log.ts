@@ -1,6 +1,6 @@
 /**
- * The log of an ensemble that begins with a tree: who founds it, then the tree as a restore brings it. Every
- * founder's directory holds the same, so whoever is elected first commits it, before any client is served.
+ * Builds the initial log of a rebuilt ensemble: the membership, then the tree as restore entries. Every
+ * member gets the same log, so the first leader commits it before serving clients.
  */
 import { assert } from '../../../base/assert.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
@@ -26,22 +26,21 @@ import { createStore, type Store } from '../../../zk/store.ts';
 
 export interface RebuildOptions {
   readonly membership: Membership;
-  /** Of the entries that bring the tree. */
+  /** Term of the restore entries. */
   readonly term: Term;
-  /** A snapshot file, piece by piece. */
+  /** Chunks of a ZooKeeper snapshot file. */
   readonly snapshot: Iterable<Uint8Array>;
-  /** Wall milliseconds. */
   readonly nowMs: number;
 }
 
 export interface FoundingLog {
-  /** From entry 1, which every founder's directory has already, on. */
+  /** Includes entry 1, which initializing a data directory also writes. */
   readonly entries: readonly Entry[];
-  /** What they come to. */
+  /** The state after applying `entries`. */
   readonly store: Store;
 }
 
-/** Throws `MalformedInput` when the snapshot is none, or too large. */
+/** Throws `MalformedInput` if the snapshot is invalid or too large. */
 export function foundingLog({ membership, term: at, snapshot, nowMs }: RebuildOptions): FoundingLog {
   const writer = new LogWriter({ membership, term: at, nowMs });
   const restore = writer.restoreId;
@@ -75,12 +74,12 @@ class LogWriter implements FoundingLog {
   readonly restoreId: Zxid;
   readonly #term: Term;
   readonly #nowMs: number;
-  /** A life that no process of the member has had: its own begin later. */
+  /** Uses boot count 0, which no member process has. */
   readonly #origin: Origin;
 
   constructor({ membership, term: at, nowMs }: Omit<RebuildOptions, 'snapshot'>) {
     const [first] = membership.voters;
-    assert(first !== undefined, 'an ensemble without voters');
+    assert(first !== undefined, 'the membership has no voters');
     const founder: { readonly id: MemberId; readonly incarnation: Incarnation } = first;
     this.#origin = { member: founder.id, incarnation: founder.incarnation, life: 0 };
     this.#term = at;
@@ -90,7 +89,7 @@ class LogWriter implements FoundingLog {
       kind: 'membership',
       payload: encodeMembershipRecord({ membership, cause: 'founded' }),
     });
-    // Where everything is of term 1, the founding itself had the first zxid.
+    // In term 1, the membership entry has taken the first zxid.
     this.restoreId = zxidOf(at, at === 1 ? 1 : 0);
   }
 

@@ -1,4 +1,3 @@
-/** Whom a forced recovery may go on from, when voters and learners are left. */
 import { describe, expect, it } from 'vitest';
 import type { Standing } from '../../../api/membership.ts';
 import { defaultSettings } from '../../../api/settings.ts';
@@ -21,7 +20,7 @@ const cluster = clusterId(0xc1);
 const seatOf = (id: number): Seat => ({ id: memberId(id), incarnation: incarnation(id) });
 const membership = { ...emptyMembership, voters: [2, 3, 4].map(seatOf), learners: [seatOf(1)] };
 
-/** The directory of a founder whose log ends with entry `last`. */
+/** A data directory whose log ends at index `last`. */
 function diskOf(id: number, last: number) {
   const directory = new TestDirectory(`member ${id}`, {
     cluster,
@@ -41,7 +40,7 @@ function diskOf(id: number, last: number) {
   return directory.disk();
 }
 
-/** Member 1 is a learner, 2 to 4 vote; the logs that are left end there. */
+/** Member 1 is a learner and 2 to 4 are voters. Takes the last log index of each surviving member. */
 function surveyOf(
   lastOf: Readonly<Record<number, number>>,
   { repairing = [] }: { readonly repairing?: readonly number[] } = {},
@@ -95,28 +94,28 @@ function surveyOf(
 const against = (survivor: number, lastOf: Readonly<Record<number, number>>) =>
   againstRecovery(survivor, surveyOf(lastOf)).map(({ code }) => code);
 
-describe('a learner that is left beside a minority of the voters', () => {
-  it('may be the survivor when it is the furthest', () => {
+describe('a learner that survives with a minority of the voters', () => {
+  it('can be the survivor if it is the most up to date', () => {
     expect(against(1, { 1: 5, 2: 3 })).toEqual([]);
     expect(against(2, { 1: 5, 2: 3 })).toEqual(['notFurthest']);
   });
 
-  it('is none when a voter is further', () => {
+  it('is rejected if a voter is more up to date', () => {
     expect(against(1, { 1: 3, 2: 5 })).toEqual(['notVoter']);
     expect(against(2, { 1: 3, 2: 5 })).toEqual([]);
   });
 });
 
-describe('a majority that could be started', () => {
+describe('a quorum that can be started', () => {
   const left = { 2: 5, 3: 5 };
 
-  it('speaks against a recovery', () => {
+  it('prevents forced recovery', () => {
     expect(againstRecovery(2, surveyOf(left)).map(({ code }) => code)).toEqual(['majorityStarts']);
     const survey = surveyOf(left, { repairing: [3] });
     expect(againstRecovery(2, survey).map(({ code }) => code)).toEqual(['majorityStarts']);
   });
 
-  it('does not when nobody in it may lead: a recovery that broke off leaves its survivor like that', () => {
+  it('allows forced recovery if no member can lead, as after an interrupted recovery', () => {
     expect(againstRecovery(2, surveyOf(left, { repairing: [2, 3] }))).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** What speaks against a forced recovery, in words (promise 10). */
+/** Safety checks for forced quorum recovery and for rebuilding from a backup. */
 import type { RecoveryRefusal as Refusal } from '../../../api/recovery.ts';
 import { type DisplayText, termText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
@@ -6,7 +6,7 @@ import { isVoter, type Membership, wasRemoved } from '../../../base/membership.t
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import { directoryName, type Survey, type Surveyed } from './survey.ts';
 
-/** Everything that speaks against going on from this survivor; an empty list: it may be done. */
+/** Returns the reasons to reject this survivor, if any. */
 export function againstRecovery(survivor: number, survey: Survey): readonly Refusal[] {
   const chosen = survey.members.find(({ member }) => member === survivor);
   if (chosen === undefined) return [unknown(survivor, survey)];
@@ -20,7 +20,7 @@ export function againstRecovery(survivor: number, survey: Survey): readonly Refu
   return running;
 }
 
-/** Everything that speaks against founding the ensemble anew: a directory that is left has more than any backup. */
+/** Rejects a rebuild while any data directory is usable, because it has writes that a backup lacks. */
 export function againstRefounding(survey: Survey): readonly Refusal[] {
   const running = survey.isSupervised ? [] : survey.running.map(stillRunning);
   const starting = majorityThatStarts(survey);
@@ -29,12 +29,12 @@ export function againstRefounding(survey: Survey): readonly Refusal[] {
   return furthest === null ? running : [...running, survivorLeft(furthest)];
 }
 
-/** The member whose directory is furthest; of those that are equally far, one that is undamaged. Null: none can be read. */
+/** The most up-to-date readable member. Ties go to an undamaged directory. */
 export function recommended({ comparison, members }: Survey): number | null {
   return members.find(({ member }) => directoryName(member) === comparison.recommended)?.member ?? null;
 }
 
-/** A learner may be the furthest: then its log holds whatever was acknowledged, as far as anybody here does. */
+/** A learner qualifies if it is the most up to date, because it then has every surviving acknowledged write. */
 function unfitness({ member, record, finding }: Surveyed, furthest: number | null): Refusal | null {
   if (record.standing === 'lost') return givenUp(member);
   if (finding.kind === 'absent' || finding.kind === 'empty') return nothingThere(member, finding.kind);
@@ -55,10 +55,7 @@ function unfitness({ member, record, finding }: Surveyed, furthest: number | nul
   return finding.state.ok ? null : notReplayable(member, finding.state.error);
 }
 
-/**
- * The members that would start and are a majority of the voters; null when too few would, or when each of them
- * waits for a leader to bring back what it lost.
- */
+/** Returns the startable members if they form a quorum and at least one can lead without first being repaired. */
 export function majorityThatStarts(survey: Survey): readonly number[] | null {
   const furthest = survey.members.find(({ member }) => member === recommended(survey))?.finding;
   if (furthest?.kind !== 'readable') return null;
@@ -72,7 +69,10 @@ export function majorityThatStarts(survey: Survey): readonly number[] | null {
   return isMajority(membership.voters) && alsoOfTheOld ? starting : null;
 }
 
-/** A member that could vote for the furthest one: it lost nothing that this one does not have. */
+/**
+ * Whether the member can start and vote for the most up-to-date member, whose log must cover any entries it
+ * lost.
+ */
 function starts(
   { member, finding, record, livesSeen }: Surveyed,
   furthest: { readonly membership: Membership; readonly last: Inspection['last'] },
@@ -86,7 +86,7 @@ function starts(
   return isSeat && fenced === null && isReached(votingBound, furthest.last);
 }
 
-/** As consensus decides it (`mayCampaign`): nobody does who has to be repaired first. */
+/** As in Raft's `mayCampaign`, a member that needs repair cannot be a candidate. */
 function mayLead({ finding }: Surveyed): boolean {
   return finding.kind === 'readable' && finding.inspection.votingBound === null;
 }

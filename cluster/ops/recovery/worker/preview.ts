@@ -1,4 +1,4 @@
-/** A survey and a plan as the console and the command line show them. */
+/** Converts a recovery plan into the preview shown by the console and the CLI. */
 import type { RecoveryPlan, RecoveryPrecondition, RecoveryPreview } from '../../../api/recovery.ts';
 import { recoveryEntriesMax } from '../../../api/recovery.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
@@ -13,7 +13,7 @@ import { termAt } from './replay.ts';
 import { directoryName, type Survey } from './survey.ts';
 import { surveyView } from './survey-view.ts';
 
-/** `survivor` null: nobody is named yet, and there is only the survey. */
+/** Without a survivor, returns only the survey. */
 export function previewOf(survivor: number | null, survey: Survey): RecoveryPreview {
   const planned = survivor === null ? null : planForced(survivor, survey);
   return {
@@ -59,7 +59,7 @@ function planView(planned: PlannedRecovery, survey: Survey): RecoveryPlan {
   };
 }
 
-/** Members that an earlier recovery gave up reported on another history. */
+/** Ignores members removed by an earlier recovery, whose reports refer to a discarded history. */
 function compareWithReports(inspection: Inspection, { members }: Survey) {
   const { base, last } = inspection;
   const log = {
@@ -105,7 +105,6 @@ function rangeView(inspection: Inspection | null, { from, to }: EntryRange) {
   return { from, to, entries: held.map((entry) => viewOfEntry(entry, null)) };
 }
 
-/** The inspection behind a name in a comparison. */
 function inspectionOf({ members }: Survey, name: DisplayText): Inspection | null {
   const finding = members.find(({ member }) => directoryName(member) === name)?.finding;
   return finding?.kind === 'readable' ? finding.inspection : null;

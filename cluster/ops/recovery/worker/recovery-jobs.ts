@@ -1,4 +1,4 @@
-/** Recovery for a supervisor: looks into its members' directories, and writes into the survivor's. */
+/** Entry points of the forced recovery and rebuild jobs. */
 import { assert } from '../../../base/assert.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { readRecord } from '../../../supervisor/data-folder.ts';
@@ -48,6 +48,6 @@ export function refoundJob({
 function recordOf(dataFolder: string): Result<EnsembleRecord, StartError> {
   const record = readRecord(dataFolder);
   if (!record.ok) return record;
-  assert(record.value !== null, 'a supervisor without a record', { dataFolder });
+  assert(record.value !== null, 'the ensemble record is missing', { dataFolder });
   return ok(record.value);
 }

@@ -1,4 +1,4 @@
-/** Prepares a new founding from a backup: every member's directory anew, with the same log in each. */
+/** Stages a rebuild from a backup: a new data directory with an identical log for every member. */
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,24 +30,24 @@ import { foundingLog } from './founding-log.ts';
 import { againstRefounding } from './preconditions.ts';
 import type { Finding, Survey } from './survey.ts';
 
-/** Entries in one write: some megabytes. */
+/** Gives writes of a few megabytes. */
 const entriesPerWrite = 100;
-/** An epoch above it is of a server that counts otherwise: there are 2²¹ terms. */
+/** Higher epochs from imported data are not carried over, because terms have only 21 bits. */
 const epochMax = 2 ** 20;
 
 export interface RebuildOptions extends Pick<RebuildSource, 'epoch'> {
   /** The data folder. */
   readonly path: string;
   readonly survey: Survey;
-  /** The newest term that members reported, as far as anybody remembers. */
+  /** The highest term that members reported to the supervisor. */
   readonly termSeen: number;
-  /** It is carried out if this is still its id; null: it is only planned. */
+  /** The confirmed plan ID, or null for a preview. */
   readonly plan: string | null;
 }
 
 /**
- * Once its plan is carried out it is decided on, and `finishRefounding` puts it in place. `file`: a backup, or a
- * real server's snapshot. Throws `UnusableFile`.
+ * Stages and commits the rebuild; `finishRebuild` installs it. `file` is a backup or an Apache ZooKeeper
+ * snapshot. Throws `UnusableFile`.
  */
 export async function refoundFrom(file: string, wish: RebuildOptions): Promise<Result<Refounding, Refusal>> {
   const { path, survey, epoch } = wish;
@@ -55,7 +55,7 @@ export async function refoundFrom(file: string, wish: RebuildOptions): Promise<R
   if (refusal !== undefined) return fail(refusal);
   const tree = await openFile(file);
   if (tree.partOf !== null) return fail(onlyPart(file));
-  // Without the term: members that look for a leader go through some, and that changes nothing.
+  // Excludes the term, which failed elections can raise without affecting the plan.
   const plan = idOfPlan({ from: identityOf(tree), epoch }, survey);
   if (wish.plan !== null && wish.plan !== plan) return fail(refoundingChanged(wish.plan));
   const nowMs = Date.now();
@@ -84,14 +84,14 @@ export async function refoundFrom(file: string, wish: RebuildOptions): Promise<R
   });
 }
 
-/** Above every term that clients can have seen zxids of: those known, and elections that nobody remembers. */
+/** A term above any that clients may have seen, with a margin for unrecorded elections. */
 function termAbove(tree: OpenTree, { survey: { record, members }, termSeen }: RebuildOptions): Term {
   const left = members.map(({ finding }) => (finding.kind === 'foreign' ? termOf(finding.inspection) : 0));
   const epoch = epochOf(tree);
   return term(Math.max(epoch > epochMax ? 0 : epoch, record.recoveredTerm, termSeen, ...left) + unseenTerms);
 }
 
-/** The first election leads back into the backup's own epoch. */
+/** A term from which the first election returns to the backup's epoch. */
 function termBefore(tree: OpenTree): Term {
   return term(Math.max(1, Math.min(epochOf(tree), epochMax) - 1));
 }
@@ -100,10 +100,7 @@ function epochOf({ zxid }: OpenTree): number {
   return Math.floor(zxid / 2 ** 32);
 }
 
-/**
- * A cluster of its own, under a secret of its own: a process on an old directory cannot even connect, whoever
- * still remembers that the directory was given up.
- */
+/** A new cluster ID and secret keep members with old directories from connecting, even without tombstones. */
 function recordAfter(
   record: EnsembleRecord,
   { begun, nowMs }: { readonly begun: Term; readonly nowMs: number },
@@ -146,7 +143,7 @@ interface Founding {
   readonly begun: Term;
 }
 
-/** What an earlier attempt left is in the way, and what this one leaves when it fails takes space. */
+/** Removes the draft of any earlier attempt, and its own draft on failure. */
 async function prepareFolder(path: string, founding: Founding): Promise<Result<null, WalError>> {
   const { draft } = refoundingFolders(path);
   const clear = (): void => rmSync(draft, { recursive: true, force: true });
@@ -181,7 +178,7 @@ async function makeDirectory(
   const opened = openWal(disk, identity);
   if (!opened.ok) return opened;
   const { wal } = opened.value;
-  // The first one is there since the directory was initialised.
+  // Initialization has already written the first entry.
   for (let at = 1; at < entries.length; at += entriesPerWrite) {
     const batch = { hardState: null, entries: entries.slice(at, at + entriesPerWrite) };
     const failure = await new Promise<DiskFailure | null>((done) => wal.append([batch], done));
@@ -200,7 +197,7 @@ function onlyPart(file: string): Refusal {
   };
 }
 
-/** What cannot be read today may be readable tomorrow: whoever confirms has to know why it could not. */
+/** Includes the read error: it may be temporary, which the operator must know before confirming. */
 function stateOf(finding: Finding): DisplayText {
   return finding.kind === 'unreadable'
     ? recoveryMessages.unreadable({ what: finding.error.what })

@@ -1,4 +1,4 @@
-/** Goes from one moment of the replicated state to a later one, by whatever logs hold the entries between. */
+/** Advances a replicated state to a target by replaying entries from one or more logs. */
 import type { Entry } from '../../../base/entry.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
@@ -17,25 +17,24 @@ import type { LogPoint } from '../../../wal/point.ts';
 import { type Applied, createStore } from '../../../zk/store.ts';
 import type { StoreState } from '../../../zk/store-state.ts';
 
-/** Entries without a gap, such as those of a data directory. */
+/** A contiguous range of log entries. */
 export interface EntrySource {
-  /** The entry before the first one held. */
+  /** The position just before the first entry. */
   readonly base: LogPoint;
   readonly last: LogPoint;
   entries(from: LogIndex, count: number): readonly Entry[];
 }
 
 export interface Moment {
-  /** What lies behind it may never have been committed, and does not count. Null: all that is there counts. */
+  /** The commit point; later entries are ignored. Null replays the entire log. */
   readonly settled: LogPoint | null;
   /**
-   * Right after this transaction, or the last one of a term when it is the last that the term could have; null: at
-   * `settled`.
+   * Target zxid, or null for the commit point. The highest possible zxid of a term means the end of that
+   * term.
    */
   readonly upTo: Zxid | null;
 }
 
-/** Looks on while entries are applied. */
 export interface Witness {
   before(entry: Entry): void;
   after(entry: Entry, applied: Applied): void;
@@ -43,7 +42,7 @@ export interface Witness {
 
 const sliceEntries = 1_000;
 
-/** Changes `state`, which must not be later. The failure says where the way ends. */
+/** Mutates `state`, which must not be past the target. */
 export function replayTo(
   state: StoreState,
   sources: readonly EntrySource[],
@@ -73,12 +72,11 @@ function atSettled(state: StoreState, settled: LogPoint, upTo: Zxid | null): Res
   return fail(recoveryMessages.entryTermNot({ index: settled.index, term: settled.term }));
 }
 
-/** A forced recovery may have given up a branch that had it: then what this log has before it is another moment. */
+/** The zxid may be on a branch discarded by a forced recovery, so the preceding state is no substitute. */
 function hasNone({ zxid }: StoreState, upTo: Zxid): DisplayText {
   return recoveryMessages.afterTransactionLog({ zxid: hex(zxid), upTo: hex(upTo) });
 }
 
-/** What comes right before the first one of another term. */
 function isLastOfTerm(upTo: Zxid): boolean {
   return (upTo + 1) % zxidOf(term(1), 0) === 0;
 }
@@ -87,7 +85,7 @@ function endsBefore({ zxid }: StoreState, upTo: Zxid): DisplayText {
   return recoveryMessages.lastTransactionBefore({ zxid: hex(zxid), upTo: hex(upTo) });
 }
 
-/** From a log that has the last entry applied as well: then all before it is the same (thesis §3.5). */
+/** Uses a log that contains the last applied entry, and thus the same prefix (Log Matching, Raft thesis §3.5). */
 function nextEntries(state: StoreState, sources: readonly EntrySource[]): readonly Entry[] {
   const { appliedIndex, term } = state;
   const source = sources.find(
@@ -98,13 +96,13 @@ function nextEntries(state: StoreState, sources: readonly EntrySource[]): readon
   return source?.entries(nextIndex(appliedIndex), sliceEntries) ?? [];
 }
 
-/** Null: it does not have the entry. */
+/** Returns null if the log does not contain `index`. */
 export function termAt(source: EntrySource, index: number): Term | null {
   if (index === source.base.index) return source.base.term;
   return index < source.base.index ? null : (source.entries(logIndex(index), 1)[0]?.term ?? null);
 }
 
-/** What the store will give the entry (`ReplicatedStore.#advance`). */
+/** Predicts the zxid that `ReplicatedStore` will assign to the entry. */
 function zxidAfter({ zxid }: StoreState, { term }: Entry): Zxid {
   const first = zxidOf(term, 0);
   return first > zxid ? first : ((zxid + 1) as Zxid);

@@ -1,4 +1,4 @@
-/** The store that a directory stands for: its snapshot and everything in its log, committed or not. */
+/** Rebuilds a data directory's store from its snapshot and all log entries, including uncommitted ones. */
 import { MalformedInput } from '../../../base/bytes.ts';
 import { errorText } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
@@ -19,7 +19,6 @@ export interface StoreState {
   readonly sessions: number;
 }
 
-/** The failure says why the store cannot be rebuilt. */
 export function rebuildStore(inspection: Inspection): Result<StoreState, DisplayText> {
   const newest = inspection.snapshots.list()[0] ?? null;
   if (newest === null && inspection.base.index !== 0)
@@ -35,7 +34,6 @@ export function rebuildStore(inspection: Inspection): Result<StoreState, Display
   return ok({ zxid: String(zxid), digest: digestOf(state), znodes: tree.count, sessions: sessions.count });
 }
 
-/** The replicated state in one of a directory's snapshots. */
 export function loadSnapshot(
   { snapshots }: Pick<Inspection, 'snapshots'>,
   { index }: Pick<SnapshotInfo, 'index'>,

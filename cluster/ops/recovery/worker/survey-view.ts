@@ -1,4 +1,4 @@
-/** A survey of an ensemble's directories as the console and the command line show it. */
+/** Converts a survey of data directories into the view shown by the console and the CLI. */
 import type { RecoverySurvey, SurveyedDirectory } from '../../../api/recovery.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { zxidOf } from '../../../base/ids.ts';

@@ -1,4 +1,4 @@
-/** Looks into every data directory of an ensemble, whether its members run or not. Changes nothing. */
+/** Read-only inspection of all data directories of an ensemble. Members may be running. */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DisplayText } from '../../../base/i18n/message.ts';
@@ -17,24 +17,23 @@ export type Finding =
   | { readonly kind: 'absent' }
   | { readonly kind: 'empty' }
   | { readonly kind: 'unreadable'; readonly error: WalError }
-  /** Another directory than the one that belongs here. */
+  /** The directory belongs to another cluster, member or incarnation. */
   | { readonly kind: 'foreign'; readonly inspection: Inspection }
   | {
       readonly kind: 'readable';
       readonly inspection: Inspection;
-      /** At its last entry. */
+      /** The store after the last log entry. */
       readonly state: Result<StoreState, DisplayText>;
     };
 
 export interface Surveyed {
   readonly member: number;
   readonly folder: string;
-  /** What the ensemble's record has for it. */
   readonly record: MemberRecord;
-  /** How often its directory was started when it was last at work; 0 when nobody knows. */
+  /** The last boot count that the supervisor recorded, or 0 if unknown. */
   readonly livesSeen: number;
   readonly reported: ReportedCommit | null;
-  /** What lies in its place; null: nothing. */
+  /** Null if the directory is missing or has no files. */
   readonly files: { readonly sizeBytes: number; readonly changedAtMs: number } | null;
   readonly finding: Finding;
 }
@@ -42,18 +41,17 @@ export interface Surveyed {
 export interface Survey {
   readonly record: EnsembleRecord;
   readonly members: readonly Surveyed[];
-  /** Members whose processes still run. */
+  /** IDs of running members. */
   readonly running: readonly number[];
-  /** Their supervisor asks, and stops them before anything is written. */
+  /** Whether a supervisor will stop the running members before anything is written. */
   readonly isSupervised: boolean;
-  /** Of the directories that belong to the ensemble, by `directoryName`. */
+  /** Compares the directories that belong to the ensemble, keyed by `directoryName`. */
   readonly comparison: Comparison;
 }
 
-/** A member that runs may drop an old segment or snapshot while it is read: then it is read again. */
+/** Reads are retried because a running member may delete a segment or snapshot concurrently. */
 const attemptsMax = 3;
 
-/** What a member's directory is called in a comparison. */
 export function directoryName(member: number): string {
   return `member ${member}`;
 }
@@ -88,7 +86,7 @@ export function surveyFolder(
   return { record, members, running, isSupervised, comparison };
 }
 
-/** A member that runs may delete a file meanwhile: it is left out. */
+/** Skips files that a running member deletes concurrently. */
 function filesIn(folder: string): Surveyed['files'] {
   if (statSync(folder, { throwIfNoEntry: false }) === undefined) return null;
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -1,4 +1,4 @@
-/** Wall time that never goes back. It follows the system clock forward, as after system sleep. */
+/** A monotonic wall clock. It follows forward jumps of the system clock, such as after sleep. */
 
 const jumpMinMs = 1_000;
 let originMs = performance.timeOrigin;

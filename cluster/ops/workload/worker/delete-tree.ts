@@ -1,13 +1,12 @@
-/** Deletes a znode and everything below it, as a client can: from the leaves up. */
+/** Recursive delete through a client session, children first. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ZkClient } from '../../../client/client.ts';
 
-/** Requests at once. */
+/** Maximum concurrent requests. */
 const batch = 1_000;
-/** ZooKeeper's own, which nobody can delete. */
 const reserved = '/zookeeper';
 
-/** `perSecond`: znodes deleted a second, at most. Znodes that others add or delete meanwhile are passed over. */
+/** Deletes at most `perSecond` znodes per second. Ignores concurrent creations and deletions. */
 export async function deleteTree(client: ZkClient, path: string, perSecond = 100_000): Promise<void> {
   const found: string[] = [];
   for (let level: readonly string[] = [path]; level.length > 0; ) {

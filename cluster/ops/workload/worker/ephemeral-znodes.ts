@@ -1,4 +1,4 @@
-/** What one client does with ephemeral znodes, its own and those of others, and how it follows them by watches. */
+/** A workload client's operations on ephemeral znodes and child watches. */
 import type { Outcome } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
 import type { Fields, ReadZnode } from './lasting-znodes.ts';
@@ -11,7 +11,7 @@ export class EphemeralZnodes {
     this.#session = session;
   }
 
-  /** Lasts as long as this session. A path that ends with `-` gets a number. */
+  /** A path ending in `-` creates a sequential znode. */
   async register(path: string, fields: Fields): Outcome<{ readonly path: string; readonly stat: Stat }> {
     const mode = path.endsWith('-') ? 'ephemeralSequential' : 'ephemeral';
     const made = await this.#session.measured('wrote', () =>
@@ -32,7 +32,7 @@ export class EphemeralZnodes {
     return this.#session.measured('wrote', () => this.#session.zk.delete({ path }));
   }
 
-  /** Whose it is, behind a sync. */
+  /** Reads after a sync and records the owner session in the history. */
   async look(path: string): Outcome<ReadZnode> {
     const calledAt = this.#session.history.events;
     const answer = await this.#session.measured('read', () => this.#session.latest(path));
@@ -47,7 +47,7 @@ export class EphemeralZnodes {
     return this.#session.measured('read', () => this.#session.zk.getChildren(path));
   }
 
-  /** Lists the children; `changed` is called once, when one comes or goes, or the watch is lost. */
+  /** Lists the children. Calls `changed` once, when they change or the watch is lost. */
   async follow(path: string, changed: () => void): Outcome<readonly string[]> {
     let since: number | null = null;
     const told = (): void => {

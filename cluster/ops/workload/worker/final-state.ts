@@ -1,17 +1,17 @@
-/** What the members hold of a workload's znodes at the end, each asked by itself. */
+/** Reads the workload's final znodes from an individual member. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { FoundZnode } from '../../../check/workload/durability.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 
-/** A member that does not serve by then is given up; one that does may be slow. */
+/** A member must start serving within this time. Later requests may take longer. */
 const serveTimeoutMs = 6_000;
 const requestTimeoutMs = 20_000;
-/** Requests at once: below what a client queues. */
+/** Maximum concurrent requests; below the client's queue limit. */
 const batch = 2_000;
 
-/** Everything from `root` on down, parents first, as the member at `server` has it when it is up to date. */
+/** Syncs, then reads the subtree, parents first. */
 export async function readTree(
   server: string,
   root: string,
@@ -21,7 +21,7 @@ export async function readTree(
   const synced = await Promise.race([client.sync(root), late]);
   const found = synced?.ok
     ? await read(client, root)
-    : fail(synced?.error.what ?? `it does not serve within ${serveTimeoutMs / 1_000} s`);
+    : fail(synced?.error.what ?? `not serving after ${serveTimeoutMs / 1_000} s`);
   void client.close();
   return found;
 }
@@ -44,7 +44,7 @@ async function read(client: ZkClient, root: string): Promise<Result<readonly Fou
   return ok(found);
 }
 
-/** Null: it has gone meanwhile. */
+/** The result is null if the znode was deleted concurrently. */
 async function readOne(
   client: ZkClient,
   path: string,

@@ -1,4 +1,7 @@
-/** The part of the tree that a workload works in: its own, under a name that nobody else uses. */
+/**
+ * Creates the workload's private subtree. A marker znode names the owning process, so that a later workload
+ * can delete the subtree if that process was killed.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import type { ZkClient } from '../../../client/client.ts';
@@ -7,12 +10,11 @@ import { deleteTree } from './delete-tree.ts';
 
 const retryMs = 200;
 
-/** While it is there, everything beside it goes when this process is gone. */
 const ownerName = 'run-by';
 const owner = z.object({ pid: z.number(), start: z.string() });
 
 export class Folders {
-  /** Of the whole workload, such as `/shop`. */
+  /** For example, `/shop`. */
   readonly root: string;
   readonly #client: ZkClient;
   readonly #znodes: ReadonlyMap<string, Uint8Array>;
@@ -32,10 +34,7 @@ export class Folders {
     ]);
   }
 
-  /**
-   * Makes them below `/name`, or `/name-2` … if that is taken; what a workload left that was killed goes first. Goes
-   * on until the ensemble serves.
-   */
+  /** Claims `/name`, or `/name-2` and so on if it is taken. Retries until the ensemble serves. */
   static async make(client: ZkClient, { name, folders }: FolderNames): Promise<Folders> {
     const { pid } = process;
     const mark = Uint8Array.from(Buffer.from(JSON.stringify({ pid, start: processStart(pid) ?? '' })));
@@ -58,7 +57,7 @@ export class Folders {
     return this.#znodes.has(path);
   }
 
-  /** Makes again what an older state of the ensemble does not have. */
+  /** Recreates parent znodes that were lost in a rollback. */
   async mend(): Promise<void> {
     if (this.#mending) return;
     this.#mending = true;
@@ -66,13 +65,13 @@ export class Folders {
     this.#mending = false;
   }
 
-  /** What is left from now on is for people to look at. */
+  /** Removes the marker, so that later workloads leave the subtree for inspection. */
   async disown(): Promise<void> {
     await this.#client.delete({ path: `${this.root}/${ownerName}` });
   }
 
   async #make(): Promise<boolean> {
-    // Parents come first, and one session's requests are carried out in order.
+    // Pipelining is safe: parents come first, and a session's requests execute in order.
     const made = await Promise.all(
       [...this.#znodes].map(([path, data]) => this.#client.create({ path, data })),
     );
@@ -82,7 +81,7 @@ export class Folders {
 
 export interface FolderNames {
   readonly name: string;
-  /** Relative to it, parents first. */
+  /** Paths relative to the workload's root, parents first. */
   readonly folders: readonly string[];
 }
 
@@ -97,7 +96,7 @@ async function isAbandoned(client: ZkClient, root: string): Promise<boolean> {
   try {
     return !isRunning(owner.parse(JSON.parse(Buffer.from(read.value.data).toString('utf8'))));
   } catch {
-    // Somebody else's znode under that name.
+    // An unrelated znode has the marker's name.
     return false;
   }
 }

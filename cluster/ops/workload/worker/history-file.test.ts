@@ -7,7 +7,7 @@ import { HistoryFile } from './history-file.ts';
 const folder = mkdtempSync(join(tmpdir(), 'muster-history-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-it('gives back what was written, in order, and says when it is full', async () => {
+it('reads records back in order and reports when it is full', async () => {
   const history = new HistoryFile(join(folder, 'history.jsonl'), 250);
   const call = { process: 'web-1/1', f: 'getData', key: '/a', value: null };
   history.event({ ...call, type: 'invoke' });

@@ -1,11 +1,11 @@
-/** The history on its way to disk: nothing of it is kept in memory, and it has a bound. */
+/** Streams the workload's operation history to a size-limited file. */
 import { closeSync, createReadStream, openSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { HistoryEvent } from '../../../check/history.ts';
 import { HistoryReader, type Observed, type WrittenNote } from '../../../check/workload/records.ts';
 import { steadyWallMs } from './clock.ts';
 
-/** About half a million operations: past it nothing is begun that would have to be judged. */
+/** About 500,000 operations. Later operations are measured but not checked. */
 const historyBytesMax = 128 * 1024 * 1024;
 const writePeriodMs = 200;
 
@@ -18,7 +18,7 @@ export class HistoryFile {
   #bytes = 0;
   #events = 0;
 
-  /** Replaces an earlier history. */
+  /** Overwrites any existing file. */
   constructor(file: string, bytesMax = historyBytesMax) {
     this.#file = file;
     this.#bytesMax = bytesMax;
@@ -30,7 +30,7 @@ export class HistoryFile {
     return this.#bytes >= this.#bytesMax;
   }
 
-  /** Events so far: a place in the history. */
+  /** The number of events so far, used as a position in the history. */
   get events(): number {
     return this.#events;
   }
@@ -40,7 +40,7 @@ export class HistoryFile {
     this.#take({ ...event, timeMs: steadyWallMs() });
   }
 
-  /** What a client was shown. `calledAt`: the place at which it asked. */
+  /** Records a client's observation. `calledAt` is the history position of its request. */
   note(
     process: string,
     { calledAt, observed }: { readonly calledAt: number; readonly observed: Observed },
@@ -48,7 +48,7 @@ export class HistoryFile {
     this.#take({ type: 'note', process, calledAt, timeMs: steadyWallMs(), observed });
   }
 
-  /** Ends it, and reads it back for the judges. */
+  /** Closes the file and reads it back for the checkers. */
   async finish(): Promise<HistoryReader> {
     clearInterval(this.#timer);
     this.#write();

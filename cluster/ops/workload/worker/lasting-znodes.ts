@@ -1,4 +1,4 @@
-/** What one client does with persistent znodes: each write leaves a serial of its own, and all is written down. */
+/** A workload client's operations on persistent znodes. All are recorded, and each write has a unique serial. */
 import type { HistoryEvent, Value } from '../../../check/history.ts';
 import { serialIn, valueWith } from '../../../check/workload/values.ts';
 import type { Answer, Outcome } from '../../../client/client.ts';
@@ -12,21 +12,21 @@ export interface ReadZnode {
   readonly stat: Stat;
 }
 
-/** A write under a condition; version -1 matches any. */
+/** A conditional write. Version -1 matches any version. */
 export interface Change {
   readonly path: string;
   readonly fields: Fields;
   readonly version: number;
 }
 
-/** An operation as the model `znode` of the checker names it. */
+/** An operation in the checker's `znode` model. */
 type Call = Pick<HistoryEvent, 'f' | 'key' | 'value'>;
 type Told = { readonly [name: string]: Value };
 
 export class LastingZnodes {
   readonly #session: MeasuredSession;
   #serials = 0;
-  /** Several operations are under way at once; in the history each is a process of its own. */
+  /** Free logical process names. Concurrent operations must have different processes in the history. */
   readonly #idle: string[] = [];
   #processes = 0;
 
@@ -34,7 +34,7 @@ export class LastingZnodes {
     this.#session = session;
   }
 
-  /** A path that ends with `-` gets a number. */
+  /** A path ending in `-` creates a sequential znode. */
   create(path: string, fields: Fields): Outcome<{ readonly path: string; readonly stat: Stat }> {
     const serial = this.#nextSerial();
     const mode = path.endsWith('-') ? 'persistentSequential' : 'persistent';
@@ -54,7 +54,7 @@ export class LastingZnodes {
     );
   }
 
-  /** All of them or none. */
+  /** Applies the changes atomically. */
   async setTogether(changes: readonly Change[]): Promise<Answer<unknown>> {
     const parts = changes.map((change) => ({ ...change, serial: this.#nextSerial() }));
     const noted = parts.map(({ path, serial, version }) =>
@@ -70,14 +70,14 @@ export class LastingZnodes {
     for (const [at, end] of noted.entries()) {
       const part = answer.ok ? answer.value[at] : undefined;
       const stat = part?.kind === 'stat' ? part.stat : null;
-      // Which version did not match says nothing of the other accounts: none of them was written.
+      // A version mismatch reveals nothing about the other znodes, so record every part as failed.
       if (answer.ok) end('ok', { version: stat?.version ?? 0, zxid: stat?.mzxid ?? 0 });
       else end(endingOf(answer) === 'unknown' ? 'info' : 'fail', null);
     }
     return answer;
   }
 
-  /** `label`: the name by which it was created, where it got a number. */
+  /** `label` is the history key: the path without its sequence suffix. */
   remove(
     path: string,
     { label = path, version = -1 }: { readonly label?: string; readonly version?: number } = {},
@@ -89,7 +89,7 @@ export class LastingZnodes {
     );
   }
 
-  /** As it is after every earlier write, whoever did it. */
+  /** A linearizable read. */
   readLatest(path: string): Outcome<ReadZnode> {
     return this.#observed(
       { f: 'getData', key: path, value: null },
@@ -101,7 +101,7 @@ export class LastingZnodes {
     );
   }
 
-  /** As the member at hand has it. `label`: as for `remove`. */
+  /** A possibly stale read from the connected member. See `remove` for `label`. */
   async readHere(path: string, label = path): Outcome<ReadZnode> {
     const { known, history } = this.#session;
     const calledAt = history.events;
@@ -138,7 +138,7 @@ export class LastingZnodes {
     return answer;
   }
 
-  /** Writes the call down; what comes back does so with its end. */
+  /** Records an invocation and returns a function that records its completion. */
   #begin({ f, key, value }: Call): (type: HistoryEvent['type'], value: Value) => void {
     const { history } = this.#session;
     const process = this.#idle.pop() ?? this.#nextProcess();

@@ -1,13 +1,13 @@
-/** The session of one client of a workload: renewed when it expires, and everything it asks is measured. */
+/** A workload client's session. Measures every request and is renewed on expiry. */
 import type { WorkloadRequest } from '../../../api/workload.ts';
 import type { Observed } from '../../../check/workload/records.ts';
 import { type Answer, createZkClient, type Outcome, type ZkClient } from '../../../client/client.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Ending, Meter } from './meter.ts';
 
-/** One server may take so long to accept a session before the next is tried. */
+/** Timeout per server before the client tries the next. */
 const connectTimeoutMs = 1_000;
-/** Errors that tell something of the znodes: the service works. */
+/** Errors that reflect znode state rather than an outage. */
 const observations: ReadonlySet<string> = new Set(['noNode', 'nodeExists', 'badVersion', 'notEmpty']);
 
 export interface SessionOptions {
@@ -17,7 +17,7 @@ export interface SessionOptions {
   readonly request: WorkloadRequest;
   readonly history: HistoryFile;
   readonly meter: Meter;
-  /** A parent is not there: an older state came back. */
+  /** Called when a create finds no parent, which indicates a rollback. */
   readonly folderMissing: () => void;
 }
 
@@ -52,22 +52,25 @@ export class MeasuredSession {
     });
   }
 
-  /** 0: there is none, or none yet. */
+  /** 0 while there is no session. */
   get id(): number {
     return this.#id;
   }
 
-  /** The highest transaction that a server has told of. */
+  /** The highest zxid seen in a response. */
   get known(): number {
     return this.#known;
   }
 
-  /** `calledAt`: the place in the history at which the client asked. */
+  /** `calledAt` is the history position of the request. */
   note(observed: Observed, calledAt = this.history.events): void {
     this.history.note(this.name, { calledAt, observed });
   }
 
-  /** What `begin` asks for at once was due `lateMs` ago: its clients have waited since. */
+  /**
+   * Adds `lateMs` to the latency of requests that the callback issues synchronously, to avoid coordinated
+   * omission.
+   */
   belated<Begun>(lateMs: number, begin: () => Begun): Begun {
     this.#lateMs = lateMs;
     const begun = begin();
@@ -85,7 +88,7 @@ export class MeasuredSession {
     return answer;
   }
 
-  /** Reads what every earlier write left, whoever did it: `sync` and a read together are linearizable. */
+  /** A linearizable read: `sync` followed by `getData`. */
   async latest(path: string): ReturnType<ZkClient['getData']> {
     const asked = this.zk.sync(path);
     const answer = await this.zk.getData(path);

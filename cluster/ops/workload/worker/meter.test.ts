@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Meter } from './meter.ts';
 
-it('tells of each second what ended in it, and the longest time without an acknowledged write', () => {
+it('reports outcomes per second and the longest gap between acknowledged writes', () => {
   let nowMs = 1_000;
   const meter = new Meter({ nowMs: () => nowMs, deadlineMs: 1_000 });
   for (const [atMs, tookMs] of [
@@ -29,6 +29,6 @@ it('tells of each second what ended in it, and the longest time without an ackno
   });
   expect(meter.totals).toEqual({ acknowledged: 3, failed: 0, refused: 1, unknown: 1, reads: 1 });
   nowMs = 3_000;
-  // It goes on: the last write was acknowledged in the second before.
+  // The gap extends back to the last write of the previous second.
   expect(meter.nextSecond('bad')).toMatchObject({ atMs: 2_000, gap: { fromMs: 1_800, toMs: 3_000 } });
 });

@@ -1,7 +1,7 @@
-/** What the clients get, second by second: outcomes, latencies, and how long no write was acknowledged. */
+/** Per-second client statistics: outcomes, latencies and gaps between acknowledged writes. */
 import type { WorkloadSecond, WorkloadView } from '../../../api/workload.ts';
 
-/** How an operation ended: `refused` is an answer, such as "another version"; `failed` is none, and nothing was done. */
+/** `refused` is an error response such as BadVersion. `failed` means that the request was not executed. */
 export type Ending = 'done' | 'refused' | 'failed' | 'unknown';
 
 class Tally {
@@ -20,7 +20,7 @@ class Tally {
     else if (ending === 'unknown') this.#unknown += 1;
     else this.#ok += 1;
     const isAnswered = ending === 'done' || ending === 'refused';
-    // Left out, the worst would make a bad second look like a good one.
+    // Failures count as at least the deadline. Omitting them would improve the percentiles during an outage.
     this.#tookMs.push(isAnswered ? tookMs : Math.max(tookMs, this.#deadlineMs));
   }
 
@@ -44,7 +44,7 @@ export class Meter {
   #acknowledgedMs: number;
   #gap: WorkloadSecond['gap'];
 
-  /** Begins now. `nowMs`: wall time that never goes back; `deadlineMs`: of each operation. */
+  /** `nowMs` must be a monotonic wall clock. `deadlineMs` is the timeout per operation. */
   constructor({ nowMs, deadlineMs }: { readonly nowMs: () => number; readonly deadlineMs: number }) {
     this.#nowMs = nowMs;
     this.#deadlineMs = deadlineMs;
@@ -80,12 +80,12 @@ export class Meter {
     this.#expired += 1;
   }
 
-  /** Operations that were due, and not begun. */
+  /** Counts operations that were due but never started. */
   skipped(count: number): void {
     this.#skipped += count;
   }
 
-  /** The figures since the last call; the next second begins. */
+  /** Returns the statistics since the last call and resets them. */
   nextSecond(probe: WorkloadSecond['probe']): WorkloadSecond {
     this.#lookAtGap();
     const second: WorkloadSecond = {

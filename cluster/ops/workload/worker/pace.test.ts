@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { atRate } from './pace.ts';
 
-it('says how late it begins what was due while the process stood still, and what it leaves out', async () => {
+it('reports late and skipped operations after the process stalls', async () => {
   const late: number[] = [];
   let left = 0;
   const stop = await new Promise<() => void>((settle) => {

@@ -1,13 +1,13 @@
-/** Begins things at a set rate, whether the earlier ones are done or not. */
+/** Open-loop scheduler: starts operations at a fixed rate without waiting for earlier ones. */
 import type { Stop } from '../../../base/scope.ts';
 
 const periodMsMin = 5;
 const periodMsMax = 50;
 
 export interface Paced {
-  /** `lateMs`: since when it was due, because this process stood still. */
+  /** `lateMs` is the delay caused by a stall of this process. */
   readonly begin: (lateMs: number) => void;
-  /** A process that stood still for more than a second does not make up for it. */
+  /** Operations more than a second overdue are skipped. */
   readonly skipped?: (count: number) => void;
 }
 
@@ -22,7 +22,7 @@ export function atRate(perSecond: number, { begin, skipped }: Paced): Stop {
     if (first > begun) skipped?.(first - begun);
     for (begun = first; begun < due; begun += 1) {
       const dueMs = startedMs + ((begun + 1) * 1_000) / perSecond;
-      // That this looks only now and then delays nobody.
+      // The timer's granularity does not count as delay.
       begin(Math.max(0, nowMs - dueMs - periodMs));
     }
   }, periodMs);

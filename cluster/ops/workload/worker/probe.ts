@@ -1,4 +1,4 @@
-/** The service as one client feels it: each second a write that a quorum must confirm, and a linearizable read. */
+/** Availability probe: one quorum write and one linearizable read per second. */
 import type { WorkloadSecond } from '../../../api/workload.ts';
 import type { ZkClient } from '../../../client/client.ts';
 
@@ -8,14 +8,14 @@ export class Probe {
   #count = 0;
   #good = false;
 
-  /** Begins the first second. `client` is its own, with a deadline of a second. */
+  /** Starts the first probe. `client` must have a one-second request timeout. */
   constructor(client: ZkClient, path: string) {
     this.#client = client;
     this.#path = path;
     this.next();
   }
 
-  /** What came of the second that is over; the next one begins. */
+  /** Returns the result of the previous probe and starts the next. */
   next(): WorkloadSecond['probe'] {
     const before = this.#good ? 'good' : 'bad';
     this.#good = false;
@@ -30,7 +30,7 @@ export class Probe {
       this.#client.sync(this.#path),
       this.#client.getData(this.#path),
     ]);
-    // Late answers are those of a second that was bad.
+    // Ignore late responses: that probe has already been reported as failed.
     if (count === this.#count) this.#good = written.ok && synced.ok && read.ok;
   }
 }

@@ -1,10 +1,10 @@
-/** One client of a workload, with all that it can do. */
+/** One workload client: its session and znode operations. */
 import { EphemeralZnodes } from './ephemeral-znodes.ts';
 import { LastingZnodes } from './lasting-znodes.ts';
 import { MeasuredSession, type SessionOptions } from './measured-session.ts';
 
 export class Worker {
-  /** From 0. */
+  /** Zero-based. */
   readonly number: number;
   readonly session: MeasuredSession;
   readonly lasting: LastingZnodes;

@@ -1,7 +1,4 @@
-/**
- * A workload: clients that begin operations at a set rate, whether the ensemble keeps up or not (open loop), and the
- * verdict on what they were promised.
- */
+/** Runs clients at a fixed rate (open loop), then checks their history against the consistency guarantees. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type {
   PermittedCut,
@@ -27,11 +24,11 @@ import { Probe } from './probe.ts';
 import { scenes } from './scenes/scenes.ts';
 import { Worker } from './worker.ts';
 
-/** Of the client that probes: the second in which it asks. */
+/** A probe must complete within its one-second interval. */
 const probeTimeoutMs = 1_000;
-/** Operations with a longer deadline are given up when the workload stops. */
+/** How long stopping waits for operations in flight. */
 const lastAnswersMs = 5_000;
-/** Nearly every history is judged within a second; a few take long, and no answer proves nothing. */
+/** Most histories are checked within a second. The budget is generous because a timeout is inconclusive. */
 const judgeBudgetMs = 60_000;
 
 export interface WorkloadOptions {
@@ -42,13 +39,12 @@ export interface WorkloadOptions {
   readonly onSecond: (second: WorkloadSecond, totals: WorkloadView['totals']) => void;
 }
 
-/** Whom the verdict asks. */
 export interface ReadableMember {
   readonly name: string;
   readonly server: string;
 }
 
-/** What the ensemble forgot meanwhile, and what it was allowed to. */
+/** Rollbacks that occurred (`forgotten`), and those whose data loss is acceptable (`permitted`). */
 export interface Cuts {
   readonly forgotten: readonly PermittedCut[];
   readonly permitted: readonly PermittedCut[];
@@ -60,7 +56,7 @@ interface Parts {
   readonly history: HistoryFile;
 }
 
-/** Settles when the ensemble takes writes. */
+/** Resolves once the ensemble accepts writes. */
 export async function beginWorkload(options: WorkloadOptions): Promise<Workload> {
   const { request, servers, historyFile } = options;
   const scene = scenes[request.profile];
@@ -81,11 +77,11 @@ export class Workload {
   readonly #probe: Probe;
   readonly #random: SeededRandom;
   readonly #workers: readonly Worker[];
-  /** As often as their weight says. */
+  /** Each activity is repeated according to its weight. */
   readonly #activities: readonly Activity[];
   readonly #stops: readonly Stop[];
   readonly #underWay = new Set<Promise<unknown>>();
-  /** Acknowledged writes that the history had no room for. */
+  /** Writes acknowledged after the history was full. */
   #unrecorded = 0;
 
   constructor(options: WorkloadOptions, parts: Parts) {
@@ -117,13 +113,12 @@ export class Workload {
     return this.#meter.totals;
   }
 
-  /** For an ensemble whose members change. */
   setServers(servers: string): void {
     this.#parts.client.setServers(servers);
     for (const { session } of this.#workers) session.zk.setServers(servers);
   }
 
-  /** Ends it without a verdict. What was written is removed if the ensemble serves. */
+  /** Stops without checking. Deletes the workload's znodes if the ensemble is reachable. */
   async abandon(): Promise<void> {
     for (const stop of this.#stops) stop();
     await Promise.race([Promise.all(this.#underWay), sleep(probeTimeoutMs)]);
@@ -133,7 +128,7 @@ export class Workload {
     await client.close();
   }
 
-  /** Ends the clients, waits for what is under way, and judges. What was written is removed when all is well. */
+  /** Drains the clients and checks the history. Deletes the workload's znodes if no check fails. */
   async judge(
     members: readonly ReadableMember[],
     { forgotten, permitted }: Cuts = { forgotten: [], permitted: [] },
@@ -165,7 +160,7 @@ export class Workload {
     if (this.#parts.history.isFull) {
       const { linearizability } = verdict;
       if (linearizability.verdict === 'ok') linearizability.verdict = 'unknown';
-      linearizability.summary += ' The history was full: what came later was only measured.';
+      linearizability.summary += ' The history was full, so later operations were not checked.';
     }
     if (isGood(verdict)) await this.#remove(members);
     return verdict;
@@ -188,7 +183,7 @@ export class Workload {
     void turn.finally(() => this.#underWay.delete(turn));
   }
 
-  /** Nothing more can be written down: what is begun now needs no judge. */
+  /** Keeps generating load, without recording it, once the history is full. */
   async #onlyMeasure({ session }: Worker): Promise<void> {
     const { root: path } = this.#parts.folders;
     if (this.#random.chance(0.5)) {
@@ -206,7 +201,7 @@ export class Workload {
   async #read(
     members: readonly ReadableMember[],
   ): Promise<{ readonly trees: readonly MemberTree[]; readonly unread: readonly DisplayText[] }> {
-    if (members.length === 0) return { trees: [], unread: ['no member runs'] };
+    if (members.length === 0) return { trees: [], unread: ['no member is running'] };
     const trees: MemberTree[] = [];
     const unread: DisplayText[] = [];
     await Promise.all(

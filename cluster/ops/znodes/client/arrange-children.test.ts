@@ -8,14 +8,14 @@ const stat = (mzxid: number, dataLength: number) => ({
 });
 const look = async (name: string) => ({ name, stat: stat(name.charCodeAt(0), 200 - name.charCodeAt(0)) });
 
-it('counts numbers in names by their value', () => {
+it('sorts numbers in names by value', () => {
   expect(naturally(['v1', 'v10', 'v2'])).toEqual(['v1', 'v2', 'v10']);
   expect(naturally(['a2b10', 'a2b9', 'a10'])).toEqual(['a2b9', 'a2b10', 'a10']);
   expect(naturally(['n-0000000010', 'n-0000000009'].sort())).toEqual(['n-0000000009', 'n-0000000010']);
   expect(naturally([])).toEqual([]);
 });
 
-it('orders by the last change or by size, and filters whatever the case', async () => {
+it('sorts by modification or size and filters case-insensitively', async () => {
   const names = ['Ab', 'b', 'cB'];
   const sorted = async (order: 'changed' | 'size', filter = '') =>
     (await arrange(names, { order, filter, filterAt: 'anywhere' }, look)).names;
@@ -26,7 +26,7 @@ it('orders by the last change or by size, and filters whatever the case', async 
   expect(start.names).toEqual(['b']);
 });
 
-it('says that very many come by name, whatever was asked', async () => {
+it('falls back to name order when there are too many children', async () => {
   const names = Array.from({ length: childrenOrderedMax + 1 }, (_, at) => `n${at}`);
   expect((await arrange(names, { order: 'size', filter: '', filterAt: 'anywhere' }, look)).order).toBe(
     'name',

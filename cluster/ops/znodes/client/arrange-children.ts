@@ -1,23 +1,22 @@
-/** Names of children in the order, and with the filter, that a person asked for. */
+/** Filters and sorts the children of a znode. */
 import { type ChildOrder, childrenOrderedMax, type ListingRequest } from '../../../api/tree-listing.ts';
 import type { ZnodeStat } from '../../../api/znode.ts';
 
-/** An order by what changes at any moment is made anew after this. */
+/** Cache lifetime for results sorted by size or modification. */
 const orderGoodMs = 3_000;
-/** Digits of a number in a key: ZooKeeper's own have ten. */
+/** Padding width for numbers in sort keys. ZooKeeper's sequence numbers have ten digits. */
 const digitsMax = 20;
 
 type Wish = Pick<ListingRequest, 'order' | 'filter' | 'filterAt'>;
 
 export interface Arranged {
   readonly names: readonly string[];
-  /** The order that it is in. */
+  /** The order applied, which may differ from the one requested. */
   readonly order: ChildOrder;
   readonly wanted: Wish;
   readonly atMs: number;
 }
 
-/** Whether it is still what would come of asking. */
 export function isGood(known: Arranged | null, { order, filter, filterAt }: Wish): known is Arranged {
   if (known === null) return false;
   const { wanted } = known;
@@ -25,7 +24,6 @@ export function isGood(known: Arranged | null, { order, filter, filterAt }: Wish
   return known.order === 'name' || performance.now() - known.atMs < orderGoodMs;
 }
 
-/** `look`: reads one child. */
 export async function arrange(
   names: readonly string[],
   { order, filter, filterAt }: Wish,
@@ -46,7 +44,7 @@ export async function arrange(
   return { names: sorted.map(({ name }) => name), order, wanted, atMs };
 }
 
-/** Numbers in names by their value: 2 comes before 10. `names` are sorted already, which most need not be again. */
+/** Sorts 2 before 10. `names` must already be in lexicographic order, which often needs no change. */
 export function naturally(names: readonly string[]): readonly string[] {
   const isPlain = names.every((name) => !/\d/.test(name)) || hasNumbersOfOneLength(names);
   if (isPlain) return names;
@@ -56,7 +54,7 @@ export function naturally(names: readonly string[]): readonly string[] {
     .map(({ name }) => name);
 }
 
-/** As ZooKeeper numbers its sequential znodes. */
+/** Typical of sequential znodes. */
 function hasNumbersOfOneLength(names: readonly string[]): boolean {
   const shape = (name: string): string => name.replace(/\d/g, '0');
   const first = shape(names[0] ?? '');

@@ -1,4 +1,4 @@
-/** Asks for znodes through the session that the console's clients share, again where a broken connection did no harm. */
+/** Runs requests on the console's shared session and retries them when that is safe. */
 import type { ApiError } from '../../../api/errors.ts';
 import { consoleOperationMs } from '../../../base/limits.ts';
 import { fail, type Result } from '../../../base/result.ts';
@@ -8,10 +8,9 @@ import type { ServingEnsemble } from './quorum.ts';
 import type { SharedSession } from './shared-session.ts';
 import { noQuorum, znodeFailure } from './znode-failures.ts';
 
-/** Whether a write that changed nothing, or a read, is tried again on another connection. */
 const attemptsMax = 3;
 
-/** Runs one operation of the client at `path`, and says its failure in the API's words. */
+/** Runs a client operation on `path` and converts its failure into an API error. */
 export type Ask = <Value>(
   path: string,
   operation: (client: ZkClient) => Promise<Result<Value, ZkFailure>>,
@@ -42,7 +41,6 @@ async function attempt<Value>(
   return outcome;
 }
 
-/** The connection broke, and nothing was done. */
 function mayRepeat(outcome: Result<unknown, ZkFailure>): boolean {
   if (outcome.ok || outcome.error.outcome !== 'notDone') return false;
   return outcome.error.code === 'connectionLoss' || outcome.error.code === 'sessionExpired';

@@ -1,7 +1,6 @@
 /**
- * Watches one znode, or all below it, and tells each change with the values before and after. ZooKeeper tells only
- * that something changed: the values are read then, so of several quick writes the last one is seen. What happens
- * while the connection is away is found by looking at everything again.
+ * Watches a znode or subtree and reports changes with their old and new values. Watch events carry no data,
+ * so rapid writes are coalesced. A rescan finds changes made while the client was disconnected.
  */
 
 import type { ApiError } from '../../../api/errors.ts';
@@ -22,7 +21,7 @@ import type { WatchListener } from '../../../server/ports.ts';
 import type { Ask } from './ask-znodes.ts';
 import { encodeBytes } from './znode-convert.ts';
 
-/** Changes are looked at this often, so many at once; more than the bound in between are only counted. */
+/** Changed znodes are read in periodic batches. Events beyond `pendingMax` are only counted. */
 const lookPeriodMs = 100;
 const readsMax = 32;
 const pendingMax = 1_000;
@@ -41,7 +40,7 @@ export class ChangeWatch {
   #sequence = 0;
   #missed = 0;
   #complete = false;
-  /** Everything was looked at once: what is new from now on came into being. */
+  /** Set after the initial scan, which establishes the baseline and reports no changes. */
   #begun = false;
   #everything = true;
   #looking = false;
@@ -58,13 +57,13 @@ export class ChangeWatch {
     this.#pace.request();
   }
 
-  /** The connection was away, or the session is another one. */
+  /** Call after a reconnect or a lost watch. */
   lookAgain(): void {
     this.#everything = true;
     this.#pace.request();
   }
 
-  /** With everything that is kept. */
+  /** All retained changes. */
   get whole(): ChangesWatch {
     return this.#told(this.#kept);
   }
@@ -107,7 +106,6 @@ export class ChangeWatch {
     if (this.#pending.size > 0 || this.#everything) this.#pace.request();
   }
 
-  /** Null: it went well. */
   async #lookAtEverything(): Promise<ApiError | null> {
     this.#everything = false;
     const { path, below } = this.#scope;
@@ -136,7 +134,7 @@ export class ChangeWatch {
     return null;
   }
 
-  /** Reads a znode; answers with its children, when they are wanted. */
+  /** Reads a znode and, for a recursive watch, returns the paths of its children. */
   async #visit(path: string): Promise<Result<readonly string[], ApiError>> {
     const problem = await this.#read(path, this.#begun);
     if (problem !== null) return { ok: false, error: problem };
@@ -186,7 +184,7 @@ export class ChangeWatch {
   }
 }
 
-/** It went, or its ACL hides it: the others can be looked at all the same. */
+/** A deleted or inaccessible znode does not abort the scan. */
 function mayBePassedOver({ code }: ApiError): boolean {
   return code === 'noNode' || code === 'noAuth';
 }
@@ -207,7 +205,7 @@ function seen({
   };
 }
 
-/** Bytes of base64 in one message; older changes are told without their values. */
+/** Limit on base64 data per message. Older changes are sent without their values. */
 const toldCharactersMax = 1024 * 1024;
 
 function withinBound(changes: readonly SeenChange[]): SeenChange[] {

@@ -1,4 +1,4 @@
-/** Who watches the same part of the tree shares one watch: the server ends all of a path together. */
+/** Shares one watch among the subscribers of a path, because `removeWatches` removes all watches on it. */
 import type { ChangesScope, ChangesWatch } from '../../../api/znode-changes.ts';
 import { ok } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
@@ -19,7 +19,7 @@ export class ChangeWatches {
     this.#ask = ask;
   }
 
-  /** Tells at first everything that is kept, then what is new. */
+  /** The listener receives the retained changes first, then new ones. */
   add(scope: ChangesScope, listener: WatchListener<ChangesWatch>): Stop {
     const key = `${scope.below} ${scope.path}`;
     const shared = this.#shared.get(key) ?? this.#open(key, scope);
@@ -32,7 +32,6 @@ export class ChangeWatches {
     };
   }
 
-  /** The session is connected again. */
   lookAgain(): void {
     for (const { watch } of this.#shared.values()) watch.lookAgain();
   }

@@ -1,4 +1,4 @@
-/** The live view of changes: a snapshot of all that are kept, then those that are new. */
+/** Live feed of znode changes: a snapshot of the retained changes, then deltas. */
 import type { ApiError } from '../../../api/errors.ts';
 import type { ChangesScope, ChangesWatch } from '../../../api/znode-changes.ts';
 import type { Result } from '../../../base/result.ts';
@@ -19,7 +19,7 @@ export function openChangesFeed(
     else hasSnapshot = sink.snapshot({ view: 'changes', watch: told.value });
   }
 
-  /** Whoever comes anew is told everything that is kept. */
+  /** Subscribes before unsubscribing, so that the shared watch keeps its retained changes. */
   function watch(): void {
     hasSnapshot = false;
     const before = stopWatching;

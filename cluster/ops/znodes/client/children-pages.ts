@@ -1,6 +1,6 @@
 /**
- * Pages of a znode's children. ZooKeeper only gives all names at once, so the last few lists are kept
- * and reused while the parent's `cversion` says that nothing came or went.
+ * Paginates a znode's children. ZooKeeper returns all names at once, so recent lists are cached while the
+ * parent's `cversion` is unchanged.
  */
 import type { CommandInput } from '../../../api/commands.ts';
 import type { ListingRequest, PlainListing } from '../../../api/tree-listing.ts';
@@ -12,14 +12,14 @@ import type { Stat } from '../../../zk/records.ts';
 import { type Arranged, arrange, isGood } from './arrange-children.ts';
 import { statView } from './znode-convert.ts';
 
-/** Lists kept, and names in all of them together: about 20 MB of short names. */
+/** Cache limits: about 20 MB with short names. */
 const listsMax = 16;
 const namesMax = 500_000;
 
 interface List {
   readonly stat: Stat;
   readonly names: readonly string[];
-  /** As they were asked for last. */
+  /** The result of the most recent filter and sort. */
   readonly arranged: Arranged | null;
 }
 
@@ -27,7 +27,6 @@ export class ChildrenPages {
   /** Least recently used first. */
   readonly #lists = new Map<string, List>();
 
-  /** One page, as of now. */
   async page(
     client: ZkClient,
     input: CommandInput<'znode.children'>,
@@ -43,7 +42,7 @@ export class ChildrenPages {
     return ok({ path, stat: statView(stat), total: names.length, offset, children });
   }
 
-  /** One page in the order asked for, with stats. */
+  /** A filtered and sorted page, with stats. */
   async listing(client: ZkClient, input: ListingRequest): Promise<Result<PlainListing, ZkFailure>> {
     const { path, limit, around } = input;
     const list = await this.#list(client, path);
@@ -112,7 +111,6 @@ export class ChildrenPages {
   }
 }
 
-/** The same znode, and no child came or went. */
 function sameList(one: Stat, other: Stat): boolean {
   return one.czxid === other.czxid && one.cversion === other.cversion && one.pzxid === other.pzxid;
 }

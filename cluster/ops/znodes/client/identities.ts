@@ -1,7 +1,4 @@
-/**
- * What the console proved to the members, for its one session. Kept in memory alone, and proved again whenever the
- * session is opened anew.
- */
+/** The console session's digest credentials. They are held only in memory and resent for each new session. */
 
 import type { CommandInput } from '../../../api/commands.ts';
 import type { ApiError } from '../../../api/errors.ts';
@@ -12,20 +9,19 @@ import { apiFailure } from '../../../server/failures.ts';
 
 type Wish = CommandInput<'identity.add'>['identity'];
 
-/** Own choice: nobody needs more at a time. */
 const credentialsMax = 16;
 
 export class ConsoleIdentities {
   readonly #ownerCredential: (() => string) | null;
   readonly #credentials: Set<string>;
 
-  /** All for the scheme `digest`. Without an owner's, nobody here runs the ensemble. */
+  /** `ownerCredential` is null for a remote ensemble. */
   constructor(ownerCredential: (() => string) | null, first: string | null) {
     this.#ownerCredential = ownerCredential;
     this.#credentials = new Set(first === null ? [] : [first]);
   }
 
-  /** As the session itself knows, without passwords. */
+  /** The locally known identities, without passwords. */
   get own(): { readonly scheme: string; readonly id: string }[] {
     return [...this.#credentials].map((credential) => ({
       scheme: 'digest',
@@ -33,7 +29,6 @@ export class ConsoleIdentities {
     }));
   }
 
-  /** A session was opened: it begins without any. */
   proveAll(client: ZkClient): void {
     for (const credential of this.#credentials) void this.#prove(client, credential);
   }
@@ -56,7 +51,7 @@ export class ConsoleIdentities {
     client?.forgetAuth();
   }
 
-  /** Again as long as nobody answers: a session must not lose what was proved because it opened slowly. */
+  /** Retries on connection loss and timeout, so that a slow connection does not drop a credential. */
   async #prove(client: ZkClient, credential: string): Promise<boolean> {
     while (this.#credentials.has(credential)) {
       const answer = await client.addAuth({ scheme: 'digest', credential: Buffer.from(credential) });

@@ -1,4 +1,4 @@
-/** Whom the ensemble takes the console's session for, and how that becomes somebody else. */
+/** Lists, adds and clears the authenticated identities of the console's session. */
 import type { ConsoleIdentity } from '../../../api/znode-commands.ts';
 import { ok } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
@@ -7,7 +7,7 @@ import type { Ask } from './ask-znodes.ts';
 import type { ConsoleIdentities } from './identities.ts';
 import type { SharedSession } from './shared-session.ts';
 
-/** Decimal; null before the first connection. */
+/** The decimal session ID, or null before the first connection. */
 export function sessionNameOf(client: ZkClient | null): string | null {
   const id = client?.exactSessionId ?? 0n;
   return id === 0n ? null : String(id);
@@ -22,7 +22,6 @@ export function createIdentity(
   }: {
     readonly session: SharedSession;
     readonly identities: ConsoleIdentities;
-    /** Whether the servers answer that question. */
     readonly isTold: () => boolean;
   },
 ): Pick<Znodes, 'identity'> {

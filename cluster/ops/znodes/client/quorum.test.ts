@@ -8,12 +8,12 @@ const level = (name: Health['level']): { readonly health: Health } => ({
   health: { level: name, working: 0, total: 1, tolerance: 0, sinceMs: 0, reasons: [] },
 });
 
-describe('waiting for a majority', () => {
-  it('ends at once when there is one', async () => {
+describe('waiting for quorum', () => {
+  it('succeeds immediately when there is a quorum', async () => {
     expect(await untilQuorum(new StandInSupervisor())).toBe(true);
   });
 
-  it('outlasts an election', async () => {
+  it('waits for an election', async () => {
     const supervisor = new StandInSupervisor();
     supervisor.change(level('noQuorum'));
     const waiting = untilQuorum(supervisor);
@@ -22,7 +22,7 @@ describe('waiting for a majority', () => {
     expect(supervisor.listeners).toBe(0);
   });
 
-  it('ends at once when too few processes run', async () => {
+  it('fails immediately when too few members are running', async () => {
     const supervisor = new StandInSupervisor();
     const members = supervisor
       .view()
@@ -31,7 +31,7 @@ describe('waiting for a majority', () => {
     expect(await Promise.race([untilQuorum(supervisor), setImmediate('still waiting')])).toBe(false);
   });
 
-  it('gives up when no election comes to an end', async () => {
+  it('times out when no leader is elected', async () => {
     const supervisor = new StandInSupervisor();
     supervisor.change(level('noQuorum'));
     expect(await untilQuorum(supervisor)).toBe(false);

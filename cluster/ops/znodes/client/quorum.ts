@@ -1,26 +1,24 @@
-/** Whether the ensemble can serve, as the supervisor sees it. */
+/** Determines from the supervisor's view whether the ensemble can serve clients. */
 import type { EnsembleView } from '../../../api/ensemble.ts';
 import type { ApiErrorCode } from '../../../api/errors.ts';
 import type { Stop } from '../../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../../server/ports.ts';
 
-/** An election takes half a second; one that takes longer than this is not coming. */
+/** An election normally takes about half a second. */
 const electionGraceMs = 2_000;
 
 export type QuorumSource = Pick<ConsoleSupervisor, 'view' | 'onChange'>;
 
-/** What whoever reads and writes znodes has to know of the ensemble. */
 export interface ServingEnsemble {
-  /** Where clients connect; empty while nobody serves. */
+  /** The connect string. Empty while no member is serving. */
   connect(): string;
   onChange(listener: () => void): Stop;
-  /** Settles with false when there is no use in asking. */
+  /** Resolves to false if the ensemble cannot serve requests. */
   untilServing(): Promise<boolean>;
-  /** What it means now that no answer came. */
+  /** The error code that currently best explains a missing response. */
   silence(): Extract<ApiErrorCode, 'deadline' | 'noQuorum' | 'unreachable'>;
 }
 
-/** An ensemble that is looked after here. */
 export function supervised(source: QuorumSource): ServingEnsemble {
   return {
     connect: () => source.view().connect,
@@ -34,10 +32,7 @@ export function hasQuorum({ health }: EnsembleView): boolean {
   return health.level === 'healthy' || health.level === 'degraded';
 }
 
-/**
- * Settles with true once a majority works together. With false at once when too few processes run,
- * or after the time of an election when enough do.
- */
+/** Resolves to whether there is a quorum. Waits for an election only if enough voters are running. */
 export function untilQuorum(source: QuorumSource): Promise<boolean> {
   if (hasQuorum(source.view())) return Promise.resolve(true);
   return new Promise((settle) => {

@@ -1,4 +1,4 @@
-/** Values that are being watched, by path: no watch of ZooKeeper's tells of an ACL, so a change made here is told here. */
+/** Refreshes watched znodes after the console changes an ACL, which triggers no ZooKeeper watch. */
 import type { Stop } from '../../../base/scope.ts';
 
 export class Rereads {

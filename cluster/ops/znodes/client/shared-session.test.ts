@@ -5,7 +5,6 @@ import { SharedSession } from './shared-session.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** A session of which only openings and closings are of interest. */
 function tracedSession(): { readonly session: SharedSession; readonly events: string[] } {
   const events: string[] = [];
   const open = (): ZkClient => {
@@ -16,7 +15,7 @@ function tracedSession(): { readonly session: SharedSession; readonly events: st
   return { events, session: new SharedSession({ open, idleMs: 1_000 }) };
 }
 
-it('is open from its first use until nobody needed it for a while', () => {
+it('opens on first use and closes after the idle timeout', () => {
   const { session, events } = tracedSession();
   const [watch, read] = [session.hold(), session.hold()];
   expect(events).toEqual([]);
@@ -36,7 +35,7 @@ it('is open from its first use until nobody needed it for a while', () => {
   expect(session.current).toBeNull();
 });
 
-it('is closed to whoever comes after its end', async () => {
+it('returns a closed client after shutdown', async () => {
   const { session, events } = tracedSession();
   await session.end();
   const late = session.hold();

@@ -1,6 +1,6 @@
 /**
- * One session for everybody, open only while somebody needs it: clients of the ensemble see it among
- * their own, in lists of sessions and in the number of connections that an address may have.
+ * A reference-counted client session. It closes when idle, because it appears in session lists and counts
+ * towards the per-address connection limit.
  */
 import type { Stop } from '../../../base/scope.ts';
 import type { ZkClient } from '../../../client/client.ts';
@@ -13,25 +13,23 @@ export class SharedSession {
   #ended = false;
   #idle: NodeJS.Timeout | null = null;
 
-  /** `idleMs`: how long it stays open when nobody needs it. */
   constructor(options: { readonly open: () => ZkClient; readonly idleMs: number }) {
     this.#open = options.open;
     this.#idleMs = options.idleMs;
   }
 
-  /** The open one, or null. */
   get current(): ZkClient | null {
     return this.#client;
   }
 
-  /** Opened now, unless it is; whoever comes after the end finds it closed. */
+  /** Opens the session on demand. Returns a closed client after shutdown. */
   get client(): ZkClient {
     this.#client ??= this.#open();
     if (this.#ended) void this.#client.close();
     return this.#client;
   }
 
-  /** Nobody closes it until what is returned is called. */
+  /** Keeps the session open until the returned function is called. */
   hold(): Stop {
     if (this.#idle !== null) clearTimeout(this.#idle);
     this.#idle = null;
@@ -46,7 +44,6 @@ export class SharedSession {
     };
   }
 
-  /** For good. */
   async end(): Promise<void> {
     this.#ended = true;
     await this.#rest();

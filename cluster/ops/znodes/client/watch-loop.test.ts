@@ -12,8 +12,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('a pace', () => {
-  it('acts at once, then once per period, and never loses the last request', () => {
+describe('a throttle', () => {
+  it('runs immediately, then once per period, and never drops the last request', () => {
     let acted = 0;
     const pace = createPace(100, () => {
       acted += 1;
@@ -35,7 +35,7 @@ describe('a pace', () => {
 });
 
 describe('a watched value', () => {
-  it('is read again after each change, and no oftener than its period', async () => {
+  it('is read again after a change, at most once per period', async () => {
     let value = 0;
     let changed: () => void = () => undefined;
     const told: Result<number, ApiError>[] = [];
@@ -54,7 +54,7 @@ describe('a watched value', () => {
     expect(told).toHaveLength(2);
   });
 
-  it('that cannot be read is tried again after a pause', async () => {
+  it('is retried after a failed read', async () => {
     const outcomes: Result<number, ApiError>[] = [
       { ok: false, error: apiFailure('noQuorum', 'none') },
       ok(1),

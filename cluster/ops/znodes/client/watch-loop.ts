@@ -1,8 +1,4 @@
-/**
- * Turns ZooKeeper's one-shot watches into a live value: reads with a watch, tells the value, reads
- * again when the watch fires. A storm of changes costs one read per period, a failing ensemble one
- * attempt per pause.
- */
+/** Turns ZooKeeper's one-shot watches into a live value by reading again whenever the watch fires. */
 import type { ApiError } from '../../../api/errors.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Stop } from '../../../base/scope.ts';
@@ -11,10 +7,10 @@ import type { WatchListener } from '../../../server/ports.ts';
 
 const retryPauseMs = 1_000;
 
-/** Reads the value and leaves a watch that calls `changed` once. */
+/** Reads the value and sets a watch that calls `changed` once. */
 export type WatchedRead<Value> = (changed: () => void) => Promise<Result<Value, ApiError>>;
 
-/** Tells `listener` the value now and after each change, at most once per `periodMs`. */
+/** Calls `listener` with the current value and after changes, at most once per `periodMs`. */
 export function watchValue<Value>(
   read: WatchedRead<Value>,
   { listener, periodMs }: { readonly listener: WatchListener<Value>; readonly periodMs: number },

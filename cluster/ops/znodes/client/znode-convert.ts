@@ -1,4 +1,4 @@
-/** Between the store's records and the API's JSON-safe forms. */
+/** Converts stats and data between client types and the API's JSON types. */
 import type { EncodedBytes } from '../../../api/bytes.ts';
 import type { ZnodeStat } from '../../../api/znode.ts';
 import type { Stat } from '../../../zk/records.ts';

@@ -1,11 +1,10 @@
-/** A ZooKeeper failure as an error of the console API. */
+/** Converts ZooKeeper client failures into API errors. */
 import { type ApiError, type ApiErrorCode, apiErrorCode } from '../../../api/errors.ts';
 import { concatText, type DisplayText } from '../../../base/i18n/message.ts';
 import { znodesMessages } from '../../../base/i18n/messages/znodes.en.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import { apiFailure } from '../../../server/failures.ts';
 
-/** `silence`: what it means now that no answer came. */
 export function znodeFailure(failure: ZkFailure, silence: ApiErrorCode): ApiError {
   return apiFailure(codeOf(failure, silence), sentence(failure), {
     path: failure.path,
@@ -21,7 +20,7 @@ export function noQuorum(path: string): ApiError {
   return apiFailure('noQuorum', znodesMessages.ensembleHasNo, { path });
 }
 
-/** Names that both sides share are the same code; the rest are about the way to the store. */
+/** Codes that the API also defines pass through unchanged. */
 function codeOf(failure: ZkFailure, silence: ApiErrorCode): ApiErrorCode {
   const shared = apiErrorCode.safeParse(failure.code);
   if (shared.success) return shared.data;

@@ -1,6 +1,6 @@
 /**
- * The ensemble's znodes for the console's clients, through one ordinary ZooKeeper session that they
- * share while they need one. It outlives any member; every operation ends within `consoleOperationMs` twice over.
+ * The console's znode operations, on one shared ZooKeeper session that fails over between members. Every
+ * operation completes within twice `consoleOperationMs`.
  */
 import type { ChildrenWatch, ZnodeWatch } from '../../../api/znode.ts';
 import { consoleOperationMs, consoleSessionTimeoutMs } from '../../../base/limits.ts';
@@ -22,13 +22,13 @@ import { watchValue } from './watch-loop.ts';
 import { decodeBytes, encodeBytes, statView } from './znode-convert.ts';
 import { noZnode } from './znode-failures.ts';
 
-/** Live values are read again at most this often. */
+/** Minimum interval between reads of a watched value. */
 const valuePeriodMs = 100;
-/** A list of children can have a hundred thousand names. */
+/** Longer, because a znode can have 100,000 children. */
 const childrenPeriodMs = 500;
-/** Commands of a script follow each other sooner. */
+/** Long enough for consecutive commands of a script to share a session. */
 const sessionIdleMs = 1_000;
-/** The session is given up with the process anyway; nothing waits longer for it. */
+/** Shutdown need not wait longer, because the session expires anyway. */
 const closeTimeoutMs = 500;
 
 export type ClientManner = Pick<
@@ -37,23 +37,23 @@ export type ClientManner = Pick<
 >;
 
 export interface OwnedZnodes extends Znodes {
-  /** For what no command of the console asks. */
+  /** Runs an arbitrary client operation on the session. */
   readonly ask: Ask;
-  /** Of the session; null: none is open now. */
+  /** Null while no session is open. */
   readonly connection: ClientState | null;
   readonly close: StopAsync;
 }
 
-/** Operations open the session, and wait for it within their deadline. */
+/** The session opens on demand. Connecting counts towards an operation's deadline. */
 export function createZnodes(options: {
   readonly ensemble: ServingEnsemble;
-  /** Proves that whoever runs the ensemble asks; null: somebody else runs it. */
+  /** Null for a remote ensemble. */
   readonly ownerCredential: (() => string) | null;
-  /** How its servers are spoken to; left out: as those that are looked after here. */
+  /** The defaults suit a supervised ensemble. */
   readonly manner?: ClientManner;
-  /** Whether the servers tell whom they take the session for; left out: they do. */
+  /** Whether the servers support `whoAmI`. Defaults to true. */
   readonly tellsIdentities?: () => boolean;
-  /** `user:password`, proved from the first connection on. */
+  /** Initial digest credential, as `user:password`. */
   readonly credential?: string | null;
 }): OwnedZnodes {
   const { ensemble } = options;
@@ -76,7 +76,7 @@ export function createZnodes(options: {
   });
   const unlisten = ensemble.onChange(() => {
     const now = ensemble.connect();
-    // While nobody serves, the list is empty: the old one is as good as any.
+    // The list is empty while no member is serving. Keep the previous one.
     if (now === connect || now === '') return;
     connect = now;
     session.current?.setServers(connect);
@@ -135,7 +135,7 @@ function createWrites(
       const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
       const made = await ask(path, async (client) => {
         const answer = await client.create({ path, data: bytes, mode, acl: acl ?? openAcl });
-        // It goes with the session, which therefore stays open from now on.
+        // Hold the session permanently, because closing it would delete the ephemeral znode.
         if (isEphemeral && (answer.ok || answer.error.outcome === 'unknown')) session.hold();
         return answer;
       });
@@ -162,7 +162,7 @@ function createWatches(
 ): Pick<Znodes, 'watchZnode' | 'watchChildren' | 'watchChanges'> {
   const changes = new ChangeWatches(ask);
 
-  /** Watches go with the session. */
+  /** Keeps the session open for as long as the watch is active. */
   function held(watch: Stop): Stop {
     const release = session.hold();
     return () => {
@@ -189,14 +189,14 @@ function createWatches(
     return read.error.code === 'noNode' ? untilCreated(path, changed) : read;
   }
 
-  /** Only `exists` leaves a watch on what is not there. */
+  /** Only `exists` can set a watch on a missing znode. */
   async function untilCreated(
     path: string,
     changed: () => void,
   ): Outcome<{ readonly kind: 'absent'; readonly path: string }> {
     const found = await ask(path, (client) => client.exists(path, changed));
     if (!found.ok) return found;
-    // Created in between: the watch is on its data now, so nothing would tell of its children.
+    // The znode was just created. Read again, because this data watch would miss child changes.
     if (found.value !== null) changed();
     return ok({ kind: 'absent', path });
   }

@@ -1,6 +1,6 @@
 /**
- * Deletes subtrees from the bottom up. What was created or written after somebody looked at them is left alone, and
- * so is everything above it.
+ * Job that deletes subtrees. Znodes created or modified since the preview are kept, along with their
+ * ancestors.
  */
 import { ok } from '../../../base/result.ts';
 import type { Tree } from '../../../zk/tree.ts';
@@ -25,7 +25,7 @@ export function deleteJob(
   });
 }
 
-/** Children before their parent. */
+/** Returns children before their parents. */
 function doomedIn(tree: Tree, roots: readonly string[]): readonly Doomed[] {
   const doomed: Doomed[] = [];
   for (const root of roots) {

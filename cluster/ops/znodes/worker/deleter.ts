@@ -1,4 +1,4 @@
-/** Deletes znodes in batches, each bound to what was looked at; keeps count of what became of them. */
+/** Deletes znodes in conditional batches and counts the outcomes. */
 import type { Deletion, LeftAlone } from '../../../api/tree-work.ts';
 import { parentPath } from '../../../base/path.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
@@ -8,7 +8,7 @@ import type { Stat } from '../../../zk/records.ts';
 import type { OwnersClient } from '../../backup/worker/write-znodes.ts';
 import type { TellProgress } from '../../jobs/jobs.ts';
 
-/** One request: few enough that no other client waits for it. */
+/** Small batches avoid delaying other clients. */
 const batchMax = 500;
 const leftListedMax = 200;
 const sessionTimeoutMs = 30_000;
@@ -16,17 +16,16 @@ const requestTimeoutMs = 60_000;
 
 export interface Doomed {
   readonly path: string;
-  /** As it was when the tree was read. */
+  /** The mzxid when the tree was read. */
   readonly mzxid: number;
 }
 
 export interface DeletionRule {
-  /** What is younger than this transaction stays. */
+  /** Znodes modified after this zxid are kept. */
   readonly seen: number;
   readonly sparesEphemerals: boolean;
 }
 
-/** Still there, and as it was looked at. */
 interface Condemned {
   readonly path: string;
   readonly version: number;
@@ -36,7 +35,7 @@ type Fate = 'deleted' | 'gone' | LeftAlone['why'];
 
 export class Deleter {
   readonly #rule: DeletionRule;
-  /** Znodes with something below them that stays. */
+  /** Znodes that cannot be deleted because a descendant is kept. */
   readonly #staying = new Set<string>();
   readonly #listed: LeftAlone[] = [];
   #deleted = 0;
@@ -56,7 +55,7 @@ export class Deleter {
     };
   }
 
-  /** `doomed`: children before their parent. Ends early when it is called off, or nobody answers any more. */
+  /** `candidates` must list children before their parents. Stops between batches if cancelled. */
   async run(
     doomed: readonly Doomed[],
     { servers, credential }: OwnersClient,
@@ -79,7 +78,7 @@ export class Deleter {
   async #deleteAll(client: ZkClient, batch: readonly Doomed[]): Promise<void> {
     const [first] = batch;
     if (first === undefined) return;
-    // What the leader has now, not what this member had a moment ago.
+    // Sync first, because the connected member may lag behind the leader.
     const [, ...stats] = await Promise.all([
       client.sync(first.path),
       ...batch.map(({ path }) => client.exists(path)),
@@ -111,7 +110,7 @@ export class Deleter {
     return this.#staying.has(path) ? 'hasChildren' : null;
   }
 
-  /** Somebody was faster with one of them, or the answer was lost: one by one, each finds its own end. */
+  /** Fallback after the `multi` hit a concurrent change or its response was lost. */
   async #deleteEach(
     client: ZkClient,
     condemned: readonly Condemned[],

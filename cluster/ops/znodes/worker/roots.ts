@@ -1,7 +1,7 @@
-/** Subtrees that were chosen together. */
+/** Normalizes a selection of subtree roots. */
 import { rootPath, systemPath } from '../../../base/path.ts';
 
-/** Without those that lie in another one, and each once; by name. */
+/** Removes duplicates and nested paths, and sorts the rest. */
 export function outermost(paths: readonly string[]): readonly string[] {
   const chosen = new Set(paths);
   const isInside = (path: string): boolean => {
@@ -12,7 +12,7 @@ export function outermost(paths: readonly string[]): readonly string[] {
   return [...chosen].filter((path) => !isInside(path)).sort();
 }
 
-/** What belongs to the store: it stays, whoever asks. */
+/** The root and the `/zookeeper` subtree can never be deleted. */
 export function isReserved(path: string): boolean {
   return path === rootPath || path === systemPath || path.startsWith(`${systemPath}/`);
 }

@@ -1,4 +1,4 @@
-/** Searches a tree by paths and values, telling what it found as it goes. */
+/** Job that searches paths and values and streams its hits. */
 import { hitsListedMax, type SearchHit } from '../../../api/tree-work.ts';
 import { ok } from '../../../base/result.ts';
 import { isSession } from '../../../zk/owner.ts';
@@ -9,9 +9,7 @@ import type { JobInput, JobOutcome, TellProgress } from '../../jobs/jobs.ts';
 import { matcherOf, type Subject } from '../matcher.ts';
 import { kindOf, type Walked, walkTree } from './walk-tree.ts';
 
-/** Whoever searches sees the first hits soon, and how far it is. */
 const tellPeriodMs = 100;
-/** The clock is looked at this often. */
 const znodesPerLook = 256;
 
 export function searchJob(

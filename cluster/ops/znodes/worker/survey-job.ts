@@ -1,4 +1,4 @@
-/** Counts what deleting some subtrees would remove, and whom that would hit. */
+/** Job that previews a recursive delete: the znodes, data and sessions affected. */
 import type { SubtreeSurvey } from '../../../api/tree-work.ts';
 import { ok } from '../../../base/result.ts';
 import { permits } from '../../../zk/acl.ts';

@@ -1,4 +1,4 @@
-/** Goes through a part of a tree as people read it: a parent before its children, these by name. */
+/** Pre-order traversal of a subtree, with children sorted by name. */
 
 import { childPathOf } from '../../../base/path.ts';
 import { isSession, nobody, ttlOf } from '../../../zk/owner.ts';
@@ -10,7 +10,7 @@ export interface Walked {
   readonly znode: Znode;
 }
 
-/** The znodes told are good until the tree changes. */
+/** The yielded znodes are valid until the tree changes. */
 export function* walkTree(tree: Tree, top: string): Generator<Walked, void> {
   const left = [top];
   for (let path = left.pop(); path !== undefined; path = left.pop()) {
@@ -18,7 +18,7 @@ export function* walkTree(tree: Tree, top: string): Generator<Walked, void> {
     if (znode === undefined) continue;
     yield { path, znode };
     if (znode.childCount === 0) continue;
-    // Taken from the end: so they come in order.
+    // Push in reverse, so that the stack pops them in name order.
     const names = [...znode.childNames()].sort();
     for (let at = names.length - 1; at >= 0; at -= 1) left.push(childPathOf(path, names[at] ?? ''));
   }

@@ -1,8 +1,8 @@
-/** One kind of thing that the clients of a workload do. */
+/** An access pattern that workload clients execute. */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Worker } from '../worker.ts';
 
 export interface Activity {
-  /** What this client does next; settles when it is done. */
+  /** Performs the client's next operation. */
   turn(worker: Worker, random: SeededRandom): Promise<unknown>;
 }

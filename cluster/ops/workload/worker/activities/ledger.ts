@@ -1,19 +1,19 @@
 /**
- * Znodes that are written once, each under a name of its own: what is missing at the end was lost, what is there
- * twice was done twice. They are sequential, because a repeated create of a fixed name would go unnoticed.
+ * Write-once znodes with unique names, which reveal lost and duplicated writes. They are sequential because a
+ * duplicated create of a fixed name would leave no trace.
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Fields } from '../lasting-znodes.ts';
 import type { Worker } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
-/** Of all clients together; beyond it the oldest go. */
+/** Total across all clients. The oldest entries are deleted above this limit. */
 const entriesKept = 5_000;
 
 export interface LedgerOptions {
-  /** It must exist. */
+  /** Path of an existing parent znode. */
   readonly folder: string;
-  /** What an entry is, such as `order`. */
+  /** Name prefix of an entry, such as `order`. */
   readonly noun: string;
   readonly clients: number;
   readonly fields: (random: SeededRandom) => Fields;

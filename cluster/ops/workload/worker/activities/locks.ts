@@ -1,7 +1,6 @@
 /**
- * Locks, or elections, as ZooKeeper's recipe has them: a place in a queue of ephemeral znodes, and the first one holds.
- * The lock's own znode is what it guards: a holder writes there under a token, the transaction that gave it its
- * place, and never over a higher one.
+ * ZooKeeper's lock recipe: the lowest ephemeral sequential child holds the lock. The holder writes to the
+ * parent znode with its child's czxid as a fencing token, and never overwrites a higher token.
  */
 import { numberIn } from '../../../../check/workload/values.ts';
 import { textOf } from '../lasting-znodes.ts';
@@ -11,7 +10,7 @@ import type { Activity } from './activity.ts';
 const sequenceDigits = 10;
 
 export interface LockOptions {
-  /** It must exist. */
+  /** Path of an existing parent znode. */
   readonly folder: string;
   readonly names: readonly string[];
   readonly holdMs: number;
@@ -19,7 +18,7 @@ export interface LockOptions {
 
 export class Locks implements Activity {
   readonly #options: LockOptions;
-  /** The place with which a client holds its lock, and since when. */
+  /** Each holder's queue znode and acquisition time. */
   readonly #held = new Map<Worker, { readonly place: string; readonly sinceMs: number }>();
 
   constructor(options: LockOptions) {
@@ -34,7 +33,7 @@ export class Locks implements Activity {
       if (listed.error.code === 'noNode') await worker.lasting.create(lock, { token: 0, holder: '' });
       return;
     }
-    // Found by its name: also a place whose creation was never answered.
+    // Searching by name also finds a znode whose create response was lost.
     const own = listed.value.find((name) => name.startsWith(`${worker.name}-`));
     const [first] = [...listed.value].sort((a, b) => sequenceOf(a) - sequenceOf(b));
     const held = this.#held.get(worker);
@@ -53,7 +52,7 @@ export class Locks implements Activity {
     if (!queued.ok || !guarded.ok) return;
     const token = queued.value.stat.czxid;
     const { data, stat } = guarded.value;
-    // Somebody held it since: this client was away for longer than its session.
+    // This client's session expired and another client has since acquired the lock.
     if (numberIn(textOf(data), 'token') > token) return;
     const fields = { token, holder: worker.name };
     const taken = await worker.lasting.set({ path: lock, fields, version: stat.version });

@@ -1,29 +1,29 @@
 /**
- * Clients that make themselves known: each registers ephemeral znodes, keeps their data fresh, and finds those of
- * others by watching where they appear. After its session has expired it registers again.
+ * Service discovery: each client registers and updates ephemeral znodes, and watches those of others. It
+ * registers again after its session expires.
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Fields } from '../lasting-znodes.ts';
 import type { Worker } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
-/** Registered at once: thousands of devices come back within seconds, though not all together. */
+/** Registrations per step. Spreads the recovery of thousands of devices over a few seconds. */
 const batch = 5;
 
 export interface PresenceOptions {
-  /** What a client registers; the parents must exist. */
+  /** Paths that a client registers. Their parents must exist. */
   readonly pathsOf: (worker: Worker) => readonly string[];
-  /** Where clients look for each other. */
+  /** Parent znodes that clients watch. */
   readonly folders: readonly string[];
   readonly fields: (random: SeededRandom, worker: Worker) => Fields;
 }
 
 export class Presence implements Activity {
   readonly #options: PresenceOptions;
-  /** By path, the session that registered it. */
+  /** Owner session by path. */
   readonly #registered = new Map<string, number>();
   readonly #underWay = new Set<string>();
-  /** Folders whose changes a client will be told of. */
+  /** Client and path of each active child watch. */
   readonly #followed = new Set<string>();
 
   constructor(options: PresenceOptions) {
@@ -54,7 +54,7 @@ export class Presence implements Activity {
     const made = await worker.ephemeral.register(path, this.#options.fields(random, worker));
     if (made.ok) this.#registered.set(path, made.value.stat.ephemeralOwner);
     if (made.ok || made.error.code !== 'nodeExists') return;
-    // An answer that was lost, or a session that has not expired yet: its znode goes with it.
+    // Either a create response was lost, or the previous session has not expired yet.
     const found = await worker.ephemeral.look(path);
     if (found.ok) this.#registered.set(path, found.value.stat.ephemeralOwner);
   }

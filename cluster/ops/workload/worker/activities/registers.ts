@@ -1,7 +1,6 @@
 /**
- * Znodes that all clients read and write at once, and whose history is judged for linearizability. That is hard
- * where many operations on one znode overlap or have no answer, and easy otherwise: so each znode takes a few at a
- * time, is given up after some without an answer, and is replaced every few seconds.
+ * Shared registers whose history is checked for linearizability. Checking is expensive when many operations
+ * overlap or have unknown outcomes, so both are limited and the znodes are replaced every few seconds.
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Answer } from '../../../../client/client.ts';
@@ -10,27 +9,26 @@ import type { Worker } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
 const lastMs = 8_000;
-/** Of the earlier ones, so many generations stay: four minutes. */
+/** Old generations are deleted after four minutes. */
 const generationsKept = 30;
-/** For each znode. */
+/** Limits per znode. */
 const atOnceMax = 3;
 const unansweredMax = 3;
 const operationsMax = 300;
 
 export interface RegisterOptions {
-  /** It must exist. */
+  /** Path of an existing parent znode. */
   readonly folder: string;
   readonly names: readonly string[];
   readonly fields: (name: string, random: SeededRandom) => Fields;
-  /** What clients do while no znode takes any more. */
+  /** Runs while every register is at a limit. */
   readonly otherwise: Activity;
 }
 
-/** One znode in use. */
 interface Register {
   readonly name: string;
   readonly path: string;
-  /** By client: the version it saw last, for writes under a condition. */
+  /** The version that each client last saw, for conditional writes. */
   readonly versions: Map<string, number>;
   underWay: number;
   unanswered: number;
@@ -80,7 +78,6 @@ export class Registers implements Activity {
     return read;
   }
 
-  /** New ones are made, and the oldest go. */
   #begin(generation: number, worker: Worker, random: SeededRandom): Promise<unknown> {
     const { names, fields } = this.#options;
     const pathOf = (name: string, of: number): string => `${this.#options.folder}/${name}-v${of}`;

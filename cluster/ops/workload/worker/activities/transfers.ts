@@ -1,7 +1,4 @@
-/**
- * Accounts, and transfers between them in one transaction each: what the accounts hold together never changes.
- * Audits read all of them and add up.
- */
+/** Atomic transfers between accounts. Audits check that the total balance never changes. */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import { numberIn } from '../../../../check/workload/values.ts';
 import { textOf } from '../lasting-znodes.ts';
@@ -10,11 +7,10 @@ import type { Activity } from './activity.ts';
 
 const openingBalance = 1_000;
 const amountMax = 50;
-/** One audit to so many transfers. */
 const transfersPerAudit = 4;
 
 export interface TransferOptions {
-  /** It must exist. */
+  /** Path of an existing parent znode. */
   readonly folder: string;
   readonly owners: readonly string[];
 }
@@ -39,7 +35,7 @@ export class Transfers implements Activity {
     });
   }
 
-  /** Nothing is transferred before all accounts are there. */
+  /** Transfers start only after all accounts exist. */
   async #open(worker: Worker): Promise<void> {
     const opened = await Promise.all(
       this.#options.owners.map((owner) =>
@@ -55,7 +51,7 @@ export class Transfers implements Activity {
   ): Promise<void> {
     const [payer, payee] = await Promise.all([from, to].map((path) => worker.lasting.readLatest(path)));
     if (!payer?.ok || !payee?.ok) {
-      // An older state came back, in which there were no accounts yet.
+      // The ensemble was rolled back to before the accounts were created.
       if (payer?.ok === false && payer.error.code === 'noNode') this.#opened = false;
       return;
     }
@@ -67,7 +63,7 @@ export class Transfers implements Activity {
     await worker.lasting.setTogether([change(from, payer.value, -amount), change(to, payee.value, amount)]);
   }
 
-  /** Counts only when no account changed between the first answer and the last. */
+  /** An audit is recorded only if no account changed between the first and last read. */
   async #audit(worker: Worker): Promise<void> {
     const { folder, owners } = this.#options;
     const read = await Promise.all(owners.map((owner) => worker.lasting.readLatest(this.#path(owner))));

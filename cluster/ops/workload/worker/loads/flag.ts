@@ -1,4 +1,4 @@
-/** The flag of a feature, in a znode: what it guards goes on only while its value is `on`. */
+/** Polls a feature flag stored in a znode. The last known value is kept while reads fail. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ZkClient } from '../../../../client/client.ts';
 
@@ -8,13 +8,12 @@ export class Flag {
   #isOn = false;
   #stopped = false;
 
-  /** Null: always on. */
+  /** A null `path` means always on. */
   constructor(client: ZkClient, path: string | null) {
     if (path === null) this.#isOn = true;
     else void this.#follow(client, path);
   }
 
-  /** As it was when it could last be read. */
   get isOn(): boolean {
     return this.#isOn && !this.#stopped;
   }

@@ -1,4 +1,4 @@
-/** Clients that do harm through the front door (fault F25), until they are stopped or their flag is taken down. */
+/** Generates abusive client traffic (fault F25) until it is stopped or its feature flag is turned off. */
 import type { LoadFault } from '../../../../api/faults.ts';
 import type { Stop } from '../../../../base/scope.ts';
 import { createZkClient, type ZkClient } from '../../../../client/client.ts';
@@ -9,18 +9,17 @@ import { Flag } from './flag.ts';
 import { impatienceMs, storms } from './storms.ts';
 
 const requestTimeoutMs = 5_000;
-/** Acts of one client at once: beyond that it is its own bottleneck. */
+/** Concurrent operations per client. More would only queue in the client. */
 const actsMax = 10;
 const growPeriodMs = 1_000;
 const crowdMax = 64;
 
 export interface Load {
   setServers(servers: string): void;
-  /** Ends the clients; what they have made stays. */
+  /** Closes the clients and leaves their znodes. */
   stop(): Promise<void>;
 }
 
-/** Begins at once. `servers`: those that are to suffer. */
 export function beginLoad(load: LoadFault, servers: string): Load {
   const count = load.how === 'deleteTree' ? 1 : load.clients;
   const open = () => createZkClient({ servers, requestTimeoutMs, onExpiry: 'renew' });
@@ -37,7 +36,7 @@ export function beginLoad(load: LoadFault, servers: string): Load {
     async stop() {
       flag.stop();
       stop();
-      // What they have asked already goes on for a while; it makes nothing new.
+      // Requests in flight may still complete, but they create no new znodes.
       await Promise.all([keeper, ...clients].map((client) => client.close()));
     },
   };
@@ -84,7 +83,7 @@ function rage(
   };
 }
 
-/** How many ask for each one that asked at first. */
+/** The factor by which a growing load exceeds its initial rate. */
 class Crowd {
   size = 1;
   #inTime = 0;
@@ -95,7 +94,7 @@ class Crowd {
     else this.#late += 1;
   }
 
-  /** Doubles every second, as long as most answers come in time. */
+  /** Doubles the factor every second while most responses arrive in time. */
   grow(): Stop {
     const timer = setInterval(() => {
       if (this.#inTime > this.#late) this.size = Math.min(crowdMax, this.size * 2);
@@ -106,7 +105,7 @@ class Crowd {
   }
 }
 
-/** When the flag is up; it is not done again. */
+/** Deletes the subtree as soon as the flag is on. */
 function deleteOnce(
   { path, perSecond }: LoadFault,
   { clients: [client], flag }: { readonly clients: readonly ZkClient[]; readonly flag: Flag },

@@ -1,19 +1,18 @@
-/** What the clients of a harmful load do (fault F25), each time it is one's turn. */
+/** Traffic patterns for the abusive client load (fault F25). */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LoadFault } from '../../../../api/faults.ts';
 import type { ZkClient } from '../../../../client/client.ts';
 
-/** One client's next act. `number` counts them. */
+/** `number` is a running count of operations. */
 export type Act = (client: ZkClient, number: number) => Promise<unknown>;
 
-/** `znodes`: those that it works on, at least one. */
 type Storm = (znodes: readonly string[], clients: readonly ZkClient[]) => Act;
 
-/** A client that has no patience asks again, and again: the slower the answers, the more it asks. */
+/** Clients retry after this time without backoff, so slow responses increase the load. */
 export const impatienceMs = 100;
 const triesMax = 5;
 const retriedBytes = 1_024;
-/** Below the largest packet that members take. */
+/** Just below the members' packet size limit. */
 const largeBytes = 900 * 1024;
 
 const oneOf = (znodes: readonly string[], number: number): string => znodes[number % znodes.length] ?? '/';
@@ -26,7 +25,7 @@ const retryStorm: Storm = (znodes) => async (client, number) => {
   }
 };
 
-/** Every change is told to everybody, and everybody comes to look. */
+/** Herd effect: every write notifies all clients, and all of them read the znode again. */
 const watchStorm: Storm = (znodes, clients) => {
   const path = oneOf(znodes, 0);
   const look = (client: ZkClient): void => {

@@ -1,4 +1,4 @@
-/** Services in a cloud: their instances find each other, elect leaders and read their configuration here. */
+/** Cloud workload profile: service discovery, leader election and configuration. */
 import { Ledger } from '../activities/ledger.ts';
 import { Locks } from '../activities/locks.ts';
 import { Presence } from '../activities/presence.ts';

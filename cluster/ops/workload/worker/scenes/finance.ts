@@ -1,4 +1,4 @@
-/** A bank: money moves between accounts and never appears or goes; rates and a journal beside them. */
+/** Finance workload profile: account transfers, exchange rates and a journal. */
 import { Ledger } from '../activities/ledger.ts';
 import { Locks } from '../activities/locks.ts';
 import { Registers } from '../activities/registers.ts';

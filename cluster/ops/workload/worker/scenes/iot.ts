@@ -1,4 +1,4 @@
-/** Things: gateways register hundreds of devices each, pass their measurements on, and raise alerts. */
+/** IoT workload profile: gateways register devices, publish measurements and raise alerts. */
 import { Ledger } from '../activities/ledger.ts';
 import { Presence } from '../activities/presence.ts';
 import { Registers } from '../activities/registers.ts';
@@ -6,7 +6,6 @@ import type { Scene } from './scene.ts';
 
 const sites = ['harbour', 'mill', 'greenhouse', 'tower'];
 const kinds = ['thermometer', 'valve', 'pump', 'door'];
-/** Of each gateway. */
 const devices = 100;
 
 export const iot: Scene = {

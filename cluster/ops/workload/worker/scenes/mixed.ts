@@ -1,4 +1,4 @@
-/** A shop that runs on it: settings, orders, the servers that are there, and jobs that only one of them may do. */
+/** Mixed workload profile: an online shop with settings, orders, server registration and job locks. */
 import { Ledger } from '../activities/ledger.ts';
 import { Locks } from '../activities/locks.ts';
 import { Presence } from '../activities/presence.ts';

@@ -1,12 +1,11 @@
-/** A profile of the workload: whose world it is, and what its clients do there how often. */
+/** A workload profile: its znode layout and weighted client activities. */
 import type { Activity } from '../activities/activity.ts';
 
 export interface Scene {
-  /** Of its part of the tree, below the root. */
   readonly name: string;
-  /** What its clients are called, with a number each. */
+  /** Prefix of client names. */
   readonly client: string;
-  /** Parents first. */
+  /** Parent znodes to create under `/name`, in order. */
   readonly folders: readonly string[];
   readonly activities: (
     root: string,

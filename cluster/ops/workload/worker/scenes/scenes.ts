@@ -1,4 +1,4 @@
-/** The profiles of the workload. */
+/** Workload profiles by name. */
 import type { WorkloadProfile } from '../../../../api/workload.ts';
 import { cloud } from './cloud.ts';
 import { finance } from './finance.ts';
