@@ -149,7 +149,7 @@ export class BackupStore {
     } catch (failure) {
       return {
         found: this.#known,
-        problem: backupMessages.scheduleCannotRead({ failure: errorText(failure) }),
+        problem: backupMessages.scheduleUnreadable({ problem: errorText(failure) }),
       };
     }
   }

@@ -5,6 +5,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { MalformedInput } from '../../base/bytes.ts';
 import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
+import { InputTooLarge } from '../../base/text-format.ts';
 
 export interface Extras {
   /** Store image of the replicated state without its znodes. Null in a tree-only backup. */
@@ -23,13 +24,15 @@ const head = Buffer.from([0x1f, 0x8b, 8, 4, 0, 0, 0, 0, 0, 255]);
 const empty = Buffer.from([3, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
 /** Field length, subfield ID, subfield length. */
 const fieldHeadBytes = 2 + 2 + 2;
+/** Limit per decompressed section: four times the largest journal payload that a backup stores. */
+const sectionBytesMax = 1024 * 1024 * 1024;
 
 export function encodeExtras({ state, journal }: Extras): Uint8Array {
   return Buffer.concat([...membersOf(marks.state, state), ...membersOf(marks.journal, journal)]);
 }
 
 /** Throws `MalformedInput`. */
-export function decodeExtras(bytes: Buffer): Extras {
+export function decodeExtras(bytes: Buffer, bytesMax = sectionBytesMax): Extras {
   const pieces = new Map<number, Buffer[]>();
   for (let at = 0; at < bytes.length; ) {
     const data = at + head.length + fieldHeadBytes;
@@ -40,7 +43,7 @@ export function decodeExtras(bytes: Buffer): Extras {
     pieces.set(mark, [...(pieces.get(mark) ?? []), bytes.subarray(data, end)]);
     at = end + empty.length;
   }
-  return { state: joined(pieces.get(marks.state)), journal: joined(pieces.get(marks.journal)) };
+  return { state: joined(pieces.get(marks.state), bytesMax), journal: joined(pieces.get(marks.journal), bytesMax) };
 }
 
 function* membersOf(mark: number, bytes: Uint8Array | null): Generator<Uint8Array, void> {
@@ -57,15 +60,15 @@ function* membersOf(mark: number, bytes: Uint8Array | null): Generator<Uint8Arra
   }
 }
 
-function joined(pieces: readonly Buffer[] | undefined): Uint8Array | null {
+function joined(pieces: readonly Buffer[] | undefined, bytesMax: number): Uint8Array | null {
   if (pieces === undefined) return null;
   try {
-    return gunzipSync(Buffer.concat(pieces));
-  } catch {
-    throw broken();
+    return gunzipSync(Buffer.concat(pieces), { maxOutputLength: bytesMax });
+  } catch (error) {
+ throw error instanceof RangeError ? new InputTooLarge(bytesMax) : broken();
   }
 }
 
 function broken(): MalformedInput {
-  return new MalformedInput(backupMessages.backupDamagedWhat);
+  return new MalformedInput(backupMessages.extrasCorrupt);
 }

@@ -66,7 +66,7 @@ export async function* readSnapshot(path: string): AsyncGenerator<Uint8Array, vo
   } finally {
     compressed.destroy();
   }
-  if (hash.digest('hex') !== sha256) throw damaged(backupMessages.checksumDoesNot);
+  if (hash.digest('hex') !== sha256) throw damaged(backupMessages.checksumMismatch);
 }
 
 /** Throws `MalformedInput` or a system error. */
@@ -140,9 +140,9 @@ async function readTitle(path: string): Promise<FileTitle> {
   const bytes = await readStart(path);
   const checked = bytes.subarray(0, checkedBytes);
   if (bytes.length < titleBytes || !beginsAsBackup(checked))
-    throw new MalformedInput(backupMessages.thisNoBackup);
+    throw new MalformedInput(backupMessages.notABackup);
   if (bytes.readUInt16LE(checkedBytes) !== (crc32(checked) & 0xffff))
-    throw damaged(backupMessages.titleGarbled);
+    throw damaged(backupMessages.headerCorrupt);
   return parseTitle(checked.toString('latin1', gzipHead.length, checkedBytes - 1));
 }
 
@@ -150,7 +150,7 @@ function parseTitle(text: string): FileTitle {
   try {
     return fileTitle.parse(JSON.parse(text));
   } catch {
-    throw new MalformedInput(backupMessages.backupWrittenBy);
+    throw new MalformedInput(backupMessages.incompatibleVersion);
   }
 }
 
@@ -165,7 +165,7 @@ async function readStart(path: string): Promise<Buffer> {
 }
 
 function damaged(what: DisplayText): MalformedInput {
-  return new MalformedInput(backupMessages.backupDamaged({ what }));
+  return new MalformedInput(backupMessages.corrupt({ problem: what }));
 }
 
 function isZlibFailure(failure: unknown): failure is Error {

@@ -1,6 +1,7 @@
 /** API errors for backup and restore operations. */
 import type { BackupView, RestorePlan } from '../../api/backups.ts';
 import type { ApiError } from '../../api/errors.ts';
+import { errorText } from '../../base/i18n/error.ts';
 import { concatText } from '../../base/i18n/message.ts';
 import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -8,9 +9,9 @@ import { fail, ok, type Result } from '../../base/result.ts';
 export function noSuchBackup(backup: string): ApiError {
   return {
     code: 'refused',
-    what: backupMessages.thereNoBackup({ backup }),
-    meaning: backupMessages.nothingDone,
-    todo: backupMessages.musterBackupList,
+    what: backupMessages.notFound({ backup }),
+    meaning: '',
+    todo: backupMessages.notFoundAdvice,
     facts: { backup, reason: 'noSuchBackup' },
   };
 }
@@ -21,10 +22,10 @@ export function notConfirmed({ id, difference }: RestorePlan, confirmed: string 
     code: 'refused',
     what:
       confirmed === null
-        ? backupMessages.thisHasConfirmed({ changed: difference.changed, removed: difference.removed })
-        : backupMessages.planNotPlan({ confirmed, id }),
-    meaning: backupMessages.znodesThereWould,
-    todo: backupMessages.lookAtPlan({ id }),
+        ? backupMessages.confirmationRequired({ changed: difference.changed, removed: difference.removed })
+        : backupMessages.planOutdated({ confirmed, id }),
+    meaning: backupMessages.confirmationDetail,
+    todo: backupMessages.confirmationAdvice({ id }),
     facts: { reason: 'notConfirmed', plan: id },
   };
 }
@@ -32,23 +33,23 @@ export function notConfirmed({ id, difference }: RestorePlan, confirmed: string 
 export function nobodyTakesIt(): ApiError {
   return {
     code: 'noQuorum',
-    what: backupMessages.noMemberEnsemble,
-    meaning: backupMessages.treeComesBack,
-    todo: backupMessages.startMembersFirst,
+    what: backupMessages.noServingMember,
+    meaning: backupMessages.noServingMemberDetail,
+    todo: backupMessages.noServingMemberAdvice,
     facts: {},
   };
 }
 
 /** Adds that up to `written` znodes were written and are not rolled back. */
 export function stoppedHalfway(error: ApiError, written: number): ApiError {
-  const done = backupMessages.onlyPartCame({ written });
+  const done = backupMessages.partialRestore({ written });
   return { ...error, meaning: concatText`${error.meaning} ${done}`, facts: { ...error.facts, written } };
 }
 
 /** Adds the name of the backup taken before the restore, if any. */
 export function withWayBack(error: ApiError, before: Pick<BackupView, 'name'> | null): ApiError {
   if (before === null) return error;
-  const meaning = backupMessages.asBeforeBackup({ meaning: error.meaning, name: before.name });
+  const meaning = backupMessages.withSafetyBackup({ detail: error.meaning, name: before.name });
   return { ...error, meaning, facts: { ...error.facts, before: before.name } };
 }
 
@@ -57,14 +58,21 @@ export async function onFiles<Value>(work: () => Value | Promise<Value>): Promis
   try {
     return ok(await work());
   } catch (failure) {
-    const { syscall, message, code = '' } = failure as NodeJS.ErrnoException;
-    if (syscall === undefined) throw failure;
-    return fail({
-      code: 'operationFailed',
-      what: backupMessages.operatingSystemRefused({ message }),
-      meaning: backupMessages.fileCouldNot,
-      todo: backupMessages.checkPathPermissions,
-      facts: { system: code },
-    });
+    if (!isSystemError(failure)) throw failure;
+    return fail(fileError(failure));
   }
+}
+
+export function isSystemError(error: unknown): error is NodeJS.ErrnoException {
+  return error instanceof Error && 'syscall' in error;
+}
+
+export function fileError(error: NodeJS.ErrnoException): ApiError {
+  return {
+    code: 'operationFailed',
+    what: backupMessages.fileError({ problem: errorText(error) }),
+    meaning: backupMessages.fileErrorDetail,
+    todo: backupMessages.fileErrorAdvice,
+    facts: { system: error.code ?? '' },
+  };
 }

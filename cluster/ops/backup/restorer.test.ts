@@ -87,7 +87,7 @@ it('reports a partial restore when the remainder needs confirmation', async () =
     ok: false,
     error: { facts: { reason: 'notConfirmed', plan: 'b', written: 500 } },
   });
-  expect(stopped.ok ? '' : stopped.error.meaning).toContain('up to 500 znodes were written');
+  expect(stopped.ok ? '' : String(stopped.error.meaning)).toContain('up to 500 znodes were written');
   expect(events).toMatchObject([{ kind: 'restoreStopped', facts: { written: 500 } }]);
 });
 

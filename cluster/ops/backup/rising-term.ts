@@ -36,7 +36,7 @@ export async function riseAbove(
     )
       return ok(null);
     if (performance.now() > untilMs)
-      return fail(leader === null ? noLeader() : actionLate(backupMessages.noNewTerm, timeoutMs));
+      return fail(leader === null ? noLeader() : actionLate(backupMessages.newTermTimeout, timeoutMs));
     if (leader !== null && member !== null && report?.role === 'leader' && report.term <= above) {
       const asked = await requestOf(member, { kind: 'newTerm', above });
       if (asked.ok && asked.value !== null) {

@@ -34,7 +34,7 @@ export class Schedule {
   constructor(options: ScheduleOptions) {
     this.#options = options;
     const { problem } = options.backupStore;
-    if (problem !== null) options.failed(backupMessages.noneTakenUntil({ problem }));
+    if (problem !== null) options.failed(backupMessages.scheduleSuspended({ problem }));
     this.#wait();
   }
 

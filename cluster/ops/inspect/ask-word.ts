@@ -38,7 +38,7 @@ export function askWord(
     };
     const late = setTimeout(
       () =>
-        finish(fail({ problem: 'silent', words: inspectMessages.noAnswerWithin({ timeoutMs: deadlineMs }) })),
+        finish(fail({ problem: 'silent', words: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) })),
       deadlineMs,
     );
     function finish(outcome: Result<WordAnswer, WordFailure>): void {

@@ -33,7 +33,7 @@ export async function expireSession(
     const tookMs = Math.round(performance.now() - startedMs);
     if (now.ok && now.value.finding.session === null) return ok({ ephemerals: known.ephemerals, tookMs });
     if (tookMs > timeoutMs || environment.isClosing())
-      return fail(actionLate(inspectMessages.sessionNotOver, timeoutMs));
+      return fail(actionLate(inspectMessages.expiryTimeout, timeoutMs));
     await new Promise((settle) => setTimeout(settle, lookAgainMs));
   }
 }

@@ -13,16 +13,16 @@ export async function askMember(
 ): Outcome<CommandOutput<'words.read'>> {
   const asked = supervisor.view().members.find(({ id }) => id === member);
   if (asked === undefined)
-    return fail(apiFailure('unknownMember', inspectMessages.thereNoMember({ member }), { member }));
+    return fail(apiFailure('unknownMember', inspectMessages.unknownMember({ member }), { member }));
   const server = { host: '127.0.0.1', port: asked.clientPort };
   const answer = await askWord(server, { word, tls: null, deadlineMs: consoleOperationMs });
   if (answer.ok) return answer;
   return answer.error.problem === 'silent'
-    ? fail(apiFailure('deadline', inspectMessages.memberDidNot({ member, word, consoleOperationMs })))
+    ? fail(apiFailure('deadline', inspectMessages.wordTimeout({ member, word, timeoutMs: consoleOperationMs })))
     : fail(
         apiFailure(
           'operationFailed',
-          inspectMessages.memberCannotAsked({ member, message: answer.error.words }),
+          inspectMessages.queryFailed({ member, problem: answer.error.words }),
           { member },
         ),
       );

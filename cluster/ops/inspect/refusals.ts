@@ -5,9 +5,9 @@ import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 export function nobodyExpires(): ApiError {
   return {
     code: 'noQuorum',
-    what: inspectMessages.noMemberLeads,
-    meaning: inspectMessages.sessionsEndBy,
-    todo: inspectMessages.startOrResume,
+    what: inspectMessages.noLeader,
+    meaning: inspectMessages.noLeaderDetail,
+    todo: inspectMessages.noLeaderAdvice,
     facts: {},
   };
 }
@@ -15,9 +15,9 @@ export function nobodyExpires(): ApiError {
 export function noSession(session: string): ApiError {
   return {
     code: 'refused',
-    what: inspectMessages.thereNoSession({ BigInt: BigInt(session).toString(16) }),
-    meaning: inspectMessages.closedOrHas,
-    todo: inspectMessages.lookAtList,
+    what: inspectMessages.sessionNotFound({ sessionId: BigInt(session).toString(16) }),
+    meaning: inspectMessages.sessionNotFoundDetail,
+    todo: inspectMessages.sessionNotFoundAdvice,
     facts: { session },
   };
 }

@@ -112,7 +112,7 @@ export class OfflineWork {
       const output = parseJobOutput(name, answer.value);
       return output.ok
         ? output
-        : fail(broken(name, jobsMessages.answerNotUnderstood({ error: output.error })));
+        : fail(broken(name, jobsMessages.invalidResult({ error: output.error })));
     } finally {
       this.#running.delete(number);
       if (this.#running.size === 0) this.#idle.settle();
@@ -185,9 +185,8 @@ export class OfflineWork {
       return fail(broken(name, errorText(failure)));
     }
     if (this.#closed) return fail(closing());
-    if (signal?.aborted === true) answer ??= fail(calledOff(name));
-    if (job.isCalledOff) answer ??= fail(calledOff(name));
-    return answer ?? fail(broken(name, jobsMessages.processEndedWithout({ outputFile })));
+    if (signal?.aborted === true || job.isCalledOff) answer ??= fail(calledOff(name));
+    return answer ?? fail(broken(name, jobsMessages.exitedWithoutResult({ outputFile })));
   }
 }
 
@@ -206,9 +205,9 @@ function jobFolder(dataFolder: string): string {
 function noSuchWork(): ApiError {
   return {
     code: 'refused',
-    what: jobsMessages.thisWorkNot,
-    meaning: jobsMessages.doneOrHad,
-    todo: jobsMessages.lookAtWhat,
+    what: jobsMessages.notRunning,
+    meaning: jobsMessages.notRunningDetail,
+    todo: jobsMessages.notRunningAdvice,
     facts: { reason: 'noSuchWork' },
   };
 }
@@ -216,9 +215,9 @@ function noSuchWork(): ApiError {
 function notToBeEnded(job: JobName): ApiError {
   return {
     code: 'refused',
-    what: jobsMessages.jobNotCalled({ job }),
-    meaning: jobsMessages.putsSomethingIn,
-    todo: jobsMessages.waitForHas,
+    what: jobsMessages.notCancellable({ job }),
+    meaning: jobsMessages.notCancellableDetail,
+    todo: jobsMessages.notCancellableAdvice,
     facts: { job, reason: 'notToBeEnded' },
   };
 }
@@ -226,9 +225,9 @@ function notToBeEnded(job: JobName): ApiError {
 function tooMany(): ApiError {
   return {
     code: 'tooMany',
-    what: jobsMessages.jobsOnMembers({ jobsMax }),
-    meaning: jobsMessages.eachReadsWhole,
-    todo: jobsMessages.waitUntilOne,
+    what: jobsMessages.tooMany({ limit: jobsMax }),
+    meaning: jobsMessages.tooManyDetail,
+    todo: jobsMessages.tooManyAdvice,
     facts: { jobsMax },
   };
 }
@@ -236,9 +235,9 @@ function tooMany(): ApiError {
 function calledOff(job: JobName): ApiError {
   return {
     code: 'refused',
-    what: jobsMessages.jobCalledOff({ job }),
-    meaning: jobsMessages.whatHadDone,
-    todo: jobsMessages.beginAgainGo,
+    what: jobsMessages.cancelled({ job }),
+    meaning: jobsMessages.cancelledDetail,
+    todo: jobsMessages.cancelledAdvice,
     facts: { job, reason: 'calledOff' },
   };
 }
@@ -246,9 +245,9 @@ function calledOff(job: JobName): ApiError {
 function tooLong(job: JobName, timeoutMs: number): ApiError {
   return {
     code: 'deadline',
-    what: jobsMessages.jobNotDone({ job, Math: Math.round(timeoutMs / 1_000) }),
-    meaning: jobsMessages.processEndedDisk,
-    todo: jobsMessages.lookAtHealth,
+    what: jobsMessages.timeout({ job, seconds: Math.round(timeoutMs / 1_000) }),
+    meaning: jobsMessages.timeoutDetail,
+    todo: jobsMessages.timeoutAdvice,
     facts: { job, timeoutMs },
   };
 }
@@ -256,9 +255,9 @@ function tooLong(job: JobName, timeoutMs: number): ApiError {
 function broken(job: JobName, problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: jobsMessages.jobFailed({ job, problem }),
-    meaning: jobsMessages.processOwnMembers,
-    todo: jobsMessages.repeatIfFails,
+    what: jobsMessages.failed({ job, problem }),
+    meaning: jobsMessages.failedDetail,
+    todo: jobsMessages.failedAdvice,
     facts: { job },
   };
 }

@@ -5,6 +5,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { StandInSupervisor } from '../../app/testing/stand-in.ts';
 import { drillBounds, EnsembleRecorder } from './recorder.ts';
 import { readOutline, readPart, recordingBytes } from './recording-file.ts';
+import { parsePart, Tape } from './tape.ts';
+import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
+import { ok } from '../../base/result.ts';
 
 let folder: string;
 let file: string;
@@ -45,4 +48,27 @@ it('distinguishes missing, corrupt and incompatible files', async () => {
 
   writeFileSync(file, String(whole.toString('latin1')).replace('"format":1', '"format":9'), 'latin1');
   expect(await readOutline(file)).toEqual({ ok: false, error: 'foreign' });
+});
+
+it('preserves message keys and parameters in memory and in the file', async () => {
+  const supervisor = new StandInSupervisor();
+  const [ensemble, workload] = [supervisor.view(), supervisor.workload.view()];
+  const problem = workloadMessages.processExited({ reason: workloadMessages.exitCode({ code: 1 }) });
+  const tape = new Tape(drillBounds);
+  tape.add({ ensemble, workload: { ...workload, problem: workloadMessages.noQuorum } }, 0);
+  tape.add({ ensemble, workload: { ...workload, problem } }, 1);
+  tape.addEvent({ sequence: 1, atMs: 1, level: 'error', kind: 'memberCrashed', member: 1, facts: { problem } });
+
+  const message = { key: 'workload.processExited', params: { reason: { key: 'workload.exitCode', params: { code: '1' } } } };
+  const expected = {
+    first: { workload: { problem: { key: 'workload.noQuorum' } } },
+    changes: [{ change: { workload: { problem: [message] } } }],
+    events: [{ facts: { problem: message } }],
+  };
+  expect(parsePart((await tape.read(1)) ?? ''), 'open part').toMatchObject(expected);
+  const parts = await tape.finish();
+  expect(parsePart((await tape.read(1)) ?? ''), 'compressed part').toMatchObject(expected);
+  writeFileSync(file, recordingBytes({ outline: tape.outline(), parts }));
+  expect(await readPart(file, 1)).toMatchObject(ok(expected));
+  expect(await readOutline(file)).toMatchObject(ok({ events: expected.events }));
 });

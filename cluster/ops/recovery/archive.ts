@@ -32,9 +32,9 @@ export async function pruneArchive(dataFolder: string, names: readonly string[])
   if (missing !== undefined)
     return fail({
       code: 'refused',
-      what: recoveryMessages.archiveHasNo({ name: missing }),
+      what: recoveryMessages.archiveEntryNotFound({ name: missing }),
       meaning: recoveryMessages.nothingDeleted,
-      todo: recoveryMessages.listArchiveAgain,
+      todo: recoveryMessages.archiveEntryNotFoundAdvice,
       facts: { name: missing },
     });
   return onFiles(async () => {

@@ -11,43 +11,43 @@ export function refusedRecovery({ code, what, meaning, todo }: RecoveryRefusal):
 export function planChanged(id: string): RecoveryRefusal {
   return {
     code: 'planChanged',
-    what: recoveryMessages.planNotPlan({ id }),
-    meaning: recoveryMessages.somethingChangedSince,
-    todo: recoveryMessages.lookAtAgain,
+    what: recoveryMessages.planOutdated({ id }),
+    meaning: recoveryMessages.recoveryPlanOutdatedDetail,
+    todo: recoveryMessages.recoveryPlanOutdatedAdvice,
   };
 }
 
 export function refoundingChanged(id: string): RecoveryRefusal {
   return {
     ...planChanged(id),
-    meaning: recoveryMessages.somethingChangedSince2,
-    todo: recoveryMessages.lookAtAgain2,
+    meaning: recoveryMessages.rebuildPlanOutdatedDetail,
+    todo: recoveryMessages.rebuildPlanOutdatedAdvice,
   };
 }
 
 export function alreadyRecovering(): ApiError {
   return refusedRecovery({
     code: 'recoveryRunning',
-    what: recoveryMessages.recoveryUnderWay,
-    meaning: recoveryMessages.twoAtTime,
-    todo: recoveryMessages.waitForTimeline,
+    what: recoveryMessages.inProgress,
+    meaning: '',
+    todo: recoveryMessages.inProgressAdvice,
   });
 }
 
 export function onlyInDrills(): ApiError {
   return refusedRecovery({
     code: 'onlyInDrills',
-    what: recoveryMessages.filesMembersChanged,
-    meaning: recoveryMessages.theyAllRemembers,
-    todo: recoveryMessages.giveDirectoryUp,
+    what: recoveryMessages.drillOnly,
+    meaning: recoveryMessages.drillOnlyDetail,
+    todo: recoveryMessages.drillOnlyAdvice,
   });
 }
 
 export function backInTime(): ApiError {
   return refusedRecovery({
     code: 'backInTime',
-    what: recoveryMessages.ensembleWouldGo,
-    meaning: recoveryMessages.clientsHaveSeen,
-    todo: recoveryMessages.letBeginNew,
+    what: recoveryMessages.epochReuse,
+    meaning: recoveryMessages.epochReuseDetail,
+    todo: recoveryMessages.epochReuseAdvice,
   });
 }

@@ -21,8 +21,8 @@ export async function untilLeading(
     if (leader !== null && (member === null || leader === member)) return ok(null);
     if (isClosing()) return fail(closing());
     if (performance.now() - startedMs > leadTimeoutMs) {
-      const who = member === null ? recoveryMessages.nobodyBecame : recoveryMessages.memberDidNot({ member });
-      return fail(actionLate(recoveryMessages.leader({ who }), leadTimeoutMs));
+      const problem = member === null ? recoveryMessages.electionTimeout : recoveryMessages.memberElectionTimeout({ member });
+      return fail(actionLate(problem, leadTimeoutMs));
     }
   }
 }

@@ -57,7 +57,7 @@ export async function launchClients(
     message(message) {
       const word = parseClientsWord(message);
       listener.said(
-        word.ok ? word.value : { kind: 'failed', problem: workloadMessages.said({ error: word.error }) },
+        word.ok ? word.value : { kind: 'failed', problem: workloadMessages.invalidMessage({ error: word.error }) },
       );
     },
     exited({ code, signal }) {

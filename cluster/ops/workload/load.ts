@@ -27,11 +27,11 @@ export async function startLoad(
   });
   const launched = await launchClients(host, name, {
     said: (word) => settle(word.kind === 'failed' ? fail(word.problem) : ok(null)),
-    ended: (how) => settle(fail(workloadMessages.processEnded({ how }))),
+    ended: (how) => settle(fail(workloadMessages.processExited({ reason: how }))),
   });
   if (!launched.ok) return launched;
   const timer = setTimeout(
-    () => settle(fail(workloadMessages.didNotBegin({ beginTimeoutMs: beginTimeoutMs / 1_000 }))),
+    () => settle(fail(workloadMessages.startTimeout({ seconds: beginTimeoutMs / 1_000 }))),
     beginTimeoutMs,
   );
   launched.value.tell({ kind: 'beginLoad', load, servers });

@@ -6,9 +6,9 @@ import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 export function alreadyRuns(): ApiError {
   return {
     code: 'wrongState',
-    what: workloadMessages.workloadRunningAlready,
-    meaning: workloadMessages.thereOneAt,
-    todo: workloadMessages.stopFirstMuster,
+    what: workloadMessages.alreadyRunning,
+    meaning: workloadMessages.alreadyRunningDetail,
+    todo: workloadMessages.alreadyRunningAdvice,
     facts: {},
   };
 }
@@ -16,9 +16,9 @@ export function alreadyRuns(): ApiError {
 export function noneRuns(): ApiError {
   return {
     code: 'wrongState',
-    what: workloadMessages.noWorkloadRunning,
-    meaning: workloadMessages.thereNothingStop,
-    todo: workloadMessages.startOneMuster,
+    what: workloadMessages.notRunning,
+    meaning: '',
+    todo: workloadMessages.notRunningAdvice,
     facts: {},
   };
 }
@@ -26,9 +26,9 @@ export function noneRuns(): ApiError {
 export function notBegun(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: workloadMessages.workloadDidNot({ problem }),
-    meaning: workloadMessages.processEndedEnsemble,
-    todo: workloadMessages.lookAtMuster,
+    what: workloadMessages.startFailed({ problem }),
+    meaning: '',
+    todo: workloadMessages.startFailedAdvice,
     facts: { problem },
   };
 }
@@ -36,9 +36,9 @@ export function notBegun(problem: DisplayText): ApiError {
 export function notJudged(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: workloadMessages.thereNoVerdict({ problem }),
-    meaning: workloadMessages.whetherEveryPromise,
-    todo: workloadMessages.judgeWithMuster,
+    what: workloadMessages.checkFailed({ problem }),
+    meaning: workloadMessages.checkFailedDetail,
+    todo: workloadMessages.checkFailedAdvice,
     facts: { problem },
   };
 }

@@ -74,7 +74,7 @@ export class WorkloadService {
     if (this.#options.isClosing()) return fail(closing());
     if (this.#view.state !== 'off' && this.#view.state !== 'failed') return fail(alreadyRuns());
     const { level } = this.#options.view().health;
-    if (level === 'noQuorum' || level === 'stopped') return fail(notBegun(workloadMessages.noMajorityWorks));
+    if (level === 'noQuorum' || level === 'stopped') return fail(notBegun(workloadMessages.noQuorum));
     const historyFile = join(clientsFolder(this.#options.dataFolder), 'history.jsonl');
     this.#enter({ ...off, state: 'starting', request, historyFile });
     this.#forgotten = [];
@@ -171,9 +171,9 @@ export class WorkloadService {
 
   #ended(how: DisplayText): void {
     this.#process = null;
-    this.#awaited?.(fail(workloadMessages.processEnded({ how })));
+    this.#awaited?.(fail(workloadMessages.processExited({ reason: how })));
     if (this.#view.state !== 'running') return;
-    const problem = this.#view.problem ?? workloadMessages.processEnded({ how });
+    const problem = this.#view.problem ?? workloadMessages.processExited({ reason: how });
     this.#enter({ ...this.#view, state: 'failed', problem });
     this.#tell('workloadFailed', { problem }, 'warn');
   }
@@ -211,7 +211,7 @@ export class WorkloadService {
   #next(timeoutMs: number): Promise<Result<ClientsWord, DisplayText>> {
     return new Promise((settle) => {
       const timer = setTimeout(
-        () => this.#awaited?.(fail(workloadMessages.noAnswerWithin({ answerTimeoutMs: timeoutMs / 1_000 }))),
+        () => this.#awaited?.(fail(workloadMessages.responseTimeout({ seconds: timeoutMs / 1_000 }))),
         timeoutMs,
       );
       this.#awaited = (said) => {
@@ -236,5 +236,5 @@ function problemOf(said: Result<ClientsWord, DisplayText>): DisplayText {
   if (!said.ok) return said.error;
   return said.value.kind === 'failed'
     ? said.value.problem
-    : workloadMessages.said2({ kind: said.value.kind });
+    : workloadMessages.unexpectedMessage({ kind: said.value.kind });
 }

@@ -7,9 +7,9 @@ import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 export function notAPattern(pattern: string, problem: DisplayText): ApiError {
   return {
     code: 'badArguments',
-    what: znodesMessages.noRegularExpression({ pattern, problem }),
-    meaning: znodesMessages.nothingSearched,
-    todo: znodesMessages.correctOrSearch,
+    what: znodesMessages.invalidPattern({ pattern, problem }),
+    meaning: '',
+    todo: znodesMessages.invalidPatternAdvice,
     facts: { pattern },
   };
 }
@@ -17,9 +17,9 @@ export function notAPattern(pattern: string, problem: DisplayText): ApiError {
 export function intoItself({ from, to }: Pick<CopyRequest, 'from' | 'to'>): ApiError {
   return {
     code: 'badArguments',
-    what: znodesMessages.cannotGoWhich({ from, to }),
-    meaning: znodesMessages.copyWouldContain,
-    todo: znodesMessages.choosePlaceOutside,
+    what: znodesMessages.destinationInsideSource({ from, to }),
+    meaning: '',
+    todo: znodesMessages.destinationInsideSourceAdvice,
     facts: { from, to },
   };
 }

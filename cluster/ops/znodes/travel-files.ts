@@ -89,9 +89,9 @@ export class TravelFiles {
 function noSuchFile(file: string): ApiError {
   return {
     code: 'refused',
-    what: znodesMessages.noFileTree({ file }),
-    meaning: znodesMessages.onlyFilesConsole,
-    todo: znodesMessages.beginDownloadOr,
+    what: znodesMessages.unknownTransfer({ file }),
+    meaning: znodesMessages.unknownTransferDetail,
+    todo: znodesMessages.unknownTransferAdvice,
     facts: { reason: 'noSuchFile' },
   };
 }
@@ -100,9 +100,9 @@ function fileTooLarge(): ApiError {
   const mebibytes = uploadBytesMax / 1024 / 1024;
   return {
     code: 'refused',
-    what: znodesMessages.fileLargerThan({ mebibytes }),
-    meaning: znodesMessages.soMuchDoes,
-    todo: znodesMessages.copyFileThis,
+    what: znodesMessages.uploadTooLarge({ mebibytes }),
+    meaning: '',
+    todo: znodesMessages.uploadTooLargeAdvice,
     facts: { reason: 'fileTooLarge', mebibytes },
   };
 }
@@ -110,9 +110,9 @@ function fileTooLarge(): ApiError {
 function wrongPlace(expected: number, at: number): ApiError {
   return {
     code: 'refused',
-    what: znodesMessages.partForByte({ at, expected }),
-    meaning: znodesMessages.fileWouldNot,
-    todo: znodesMessages.beginUploadAgain,
+    what: znodesMessages.wrongOffset({ offset: at, expected }),
+    meaning: '',
+    todo: znodesMessages.wrongOffsetAdvice,
     facts: { expected, at },
   };
 }

@@ -134,9 +134,9 @@ function finish(work: Work, outcome: Result<WorkOutcome, ApiError>): void {
 function noSuchWork(id: number): ApiError {
   return {
     code: 'refused',
-    what: znodesMessages.thereNoWork({ id }),
-    meaning: znodesMessages.longOverOr,
-    todo: znodesMessages.beginAgain,
+    what: znodesMessages.unknownTask({ id }),
+    meaning: znodesMessages.unknownTaskDetail,
+    todo: znodesMessages.unknownTaskAdvice,
     facts: { id, reason: 'noSuchWork' },
   };
 }
@@ -144,9 +144,9 @@ function noSuchWork(id: number): ApiError {
 function defectIn(defect: unknown): ApiError {
   return {
     code: 'internal',
-    what: znodesMessages.workFailed({ defect: String(defect) }),
-    meaning: znodesMessages.thisDefectMuster,
-    todo: znodesMessages.reportWithText,
+    what: znodesMessages.taskFailed({ error: String(defect) }),
+    meaning: znodesMessages.taskFailedDetail,
+    todo: znodesMessages.taskFailedAdvice,
     facts: {},
   };
 }

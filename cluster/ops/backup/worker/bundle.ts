@@ -28,7 +28,7 @@ const head = z.object({
   format: z.literal('muster-tree'),
   version: z.literal(1),
   /** Original path of the exported subtree. */
-  path: z.string().refine(isValidPath, backupMessages.notPath),
+  path: z.string().refine(isValidPath, backupMessages.invalidPath),
   ensemble: z.string(),
   zxid: z.string(),
 });
@@ -38,7 +38,7 @@ type Head = z.infer<typeof head>;
 const line = z
   .strictObject({
     /** Relative to the exported subtree, whose root is `/`. */
-    path: z.string().refine(isValidPath, backupMessages.notPath),
+    path: z.string().refine(isValidPath, backupMessages.invalidPath),
     /** ZooKeeper distinguishes null data from empty data. */
     text: z.string().nullable().optional(),
     base64: z.base64().optional(),
@@ -53,7 +53,7 @@ const line = z
     /** The next sequence number. Defaults to the number of children in this file. */
     sequence: version.min(0).optional(),
   })
-  .refine(({ text, base64 }) => text === undefined || base64 === undefined, backupMessages.bothTextAnd);
+  .refine(({ text, base64 }) => text === undefined || base64 === undefined, backupMessages.ambiguousData);
 const end = z.strictObject({ end: z.literal(true), znodes: z.number() });
 
 export function bundleHead(content: Pick<Head, 'path' | 'ensemble' | 'zxid'>): string {
@@ -87,20 +87,20 @@ export class BundleReader {
 
   take(text: string, at: number): void {
     if (this.#head === null) this.#head = parse(head, text, at);
-    else if (this.#isWhole && text.trim() !== '') throw wrong(at, backupMessages.somethingFollowsEnd);
+    else if (this.#isWhole && text.trim() !== '') throw wrong(at, backupMessages.trailingContent);
     else if (/^\s*\{\s*"(end|znodes)"/.test(text)) this.#end(text, at);
     else if (!this.#isWhole) this.#znode(text, at);
   }
 
   finish(lines: number): { readonly foreign: ForeignTree; readonly path: string; readonly told: null } {
-    if (this.#head === null || !this.#isWhole) throw wrong(lines, backupMessages.bundleCutShort);
+    if (this.#head === null || !this.#isWhole) throw wrong(lines, backupMessages.exportTruncated);
     return { foreign: this.#foreign, path: this.#head.path, told: null };
   }
 
   #end(text: string, at: number): void {
     const { znodes } = parse(end, text, at);
     const { count } = this.#foreign.tree;
-    if (znodes !== count) throw wrong(at, backupMessages.fileHasZnodes({ count, znodes }));
+    if (znodes !== count) throw wrong(at, backupMessages.znodeCountMismatch({ count, expected: znodes }));
     this.#isWhole = true;
   }
 
@@ -135,7 +135,7 @@ interface Told {
 }
 
 function add(foreign: ForeignTree, at: number, { path, data, acl, owner, versions, sequence }: Told): void {
-  if (!isResolvedAcl(acl)) throw wrong(at, backupMessages.aclCannotKept);
+  if (!isResolvedAcl(acl)) throw wrong(at, backupMessages.invalidAcl);
   const times = { czxid: zxid(0), mzxid: zxid(0), pzxid: zxid(0), ctimeMs: 0, mtimeMs: 0 };
   const fields = { owner, ...times, version: versions[0], aversion: versions[1], childrenCreated: sequence };
   try {
@@ -173,10 +173,10 @@ function parse<Value>(schema: z.ZodType<Value>, text: string, at: number): Value
     if (parsed.success) return parsed.data;
     throw wrong(at, describeProblem(parsed.error));
   } catch (failure) {
-    throw failure instanceof SyntaxError ? wrong(at, backupMessages.notJsonExport) : failure;
+    throw failure instanceof SyntaxError ? wrong(at, backupMessages.invalidJson) : failure;
   }
 }
 
 export function wrong(at: number, what: DisplayText): MalformedInput {
-  return new MalformedInput(backupMessages.line({ at, what }));
+  return new MalformedInput(backupMessages.atLine({ line: at, problem: what }));
 }

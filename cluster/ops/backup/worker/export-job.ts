@@ -28,9 +28,9 @@ export function exportJob({
 function noZnode(path: string): ApiError {
   return {
     code: 'noNode',
-    what: backupMessages.thereNoZnode({ path }),
-    meaning: backupMessages.nothingWritten,
-    todo: backupMessages.checkPathAnd,
+    what: backupMessages.znodeNotFound({ path }),
+    meaning: '',
+    todo: backupMessages.znodeNotFoundAdvice,
     facts: { path },
   };
 }

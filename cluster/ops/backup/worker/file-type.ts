@@ -5,12 +5,12 @@ import { encodingOf } from '../../../base/text-format.ts';
 import { readChunks } from '../../../node/text-file.ts';
 
 export const notASnapshot = {
-  archive: backupMessages.archiveExtractThen,
-  log: backupMessages.zookeeperTransactionLog,
-  jsonArray: backupMessages.jsonArrayBut,
-  text: backupMessages.textFileNot,
-  empty: backupMessages.empty,
-  unknown: backupMessages.notZookeeperSnapshot,
+  archive: backupMessages.fileIsArchive,
+  log: backupMessages.fileIsTransactionLog,
+  jsonArray: backupMessages.fileIsJsonArray,
+  text: backupMessages.fileIsText,
+  empty: backupMessages.fileIsEmpty,
+  unknown: backupMessages.unknownFileType,
 } as const;
 
 /** zip, bzip2, xz, Zstandard and 7-Zip. */

@@ -58,7 +58,7 @@ function oldestState(log: Inspection, settled: number): Result<StoreState, Displ
   if (log.base.index === 0) return ok(foundedState());
   const oldest = usable.at(-1);
   return oldest === undefined
-    ? fail(backupMessages.goesBackEntry({ index: log.base.index }))
+    ? fail(backupMessages.logCompacted({ index: log.base.index }))
     : loadSnapshot(log, oldest);
 }
 

@@ -16,9 +16,9 @@ export function momentOf({ settled, upTo }: OwnMoment): Moment {
 export function notFound(problem: DisplayText): ApiError {
   return {
     code: 'refused',
-    what: backupMessages.ensemblesTreeAt({ problem }),
-    meaning: backupMessages.membersKeepPart,
-    todo: backupMessages.musterBackupList2,
+    what: backupMessages.stateUnavailable({ problem }),
+    meaning: backupMessages.stateUnavailableDetail,
+    todo: backupMessages.stateUnavailableAdvice,
     facts: { problem },
   };
 }

@@ -76,7 +76,7 @@ async function startOf(path: string): Promise<Uint8Array | null> {
   const found = await stat(path);
   if (found.isDirectory()) return null;
   // Reading a pipe could block forever.
-  if (!found.isFile()) throw new MalformedInput(backupMessages.neitherFileNor);
+  if (!found.isFile()) throw new MalformedInput(backupMessages.notRegularFile);
   const file = await open(path, 'r');
   try {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(64), 0, 64, 0);

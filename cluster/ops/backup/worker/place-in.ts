@@ -11,9 +11,9 @@ export function placeIn({ partOf }: Pick<OpenTree, 'partOf'>, path: string): Res
   if (path.startsWith(`${partOf}/`)) return ok(path.slice(partOf.length));
   return fail({
     code: 'refused',
-    what: backupMessages.fileHoldsOnly({ partOf, path }),
-    meaning: backupMessages.nothingChangedEverything,
-    todo: backupMessages.namePartPath({ partOf }),
+    what: backupMessages.outsideExport({ root: partOf, path }),
+    meaning: backupMessages.outsideExportDetail,
+    todo: backupMessages.outsideExportAdvice({ root: partOf }),
     facts: { path, partOf, reason: 'onlyPart' },
   });
 }

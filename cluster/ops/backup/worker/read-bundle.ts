@@ -25,6 +25,6 @@ export async function readBundle(file: string): Promise<ReadBundle> {
     found.reader ??= line.trimStart().startsWith('{') ? new BundleReader() : new ZkuiReader();
     found.reader.take(line, at);
   });
-  if (found.reader === undefined) throw new MalformedInput(backupMessages.empty);
+  if (found.reader === undefined) throw new MalformedInput(backupMessages.fileIsEmpty);
   return found.reader.finish(lastLine);
 }

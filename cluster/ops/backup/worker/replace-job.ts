@@ -42,7 +42,7 @@ export function replaceJob({
   return answering(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
-    let problem: DisplayText = backupMessages.noMemberHas;
+    let problem: DisplayText = backupMessages.noAdminPort;
     for (let round = 1; round <= (ports.length === 0 ? 0 : roundsMax); round += 1) {
       if (round > 1) await sleep(betweenRoundsMs);
       for (const port of ports) {
@@ -90,7 +90,7 @@ async function post(
     });
     sent.on('timeout', () =>
       sent.destroy(
-        new LocalizedError(backupMessages.noAnswerWithin({ answerTimeoutMs: answerTimeoutMs / 1_000 })),
+        new LocalizedError(backupMessages.responseTimeout({ seconds: answerTimeoutMs / 1_000 })),
       ),
     );
     sent.on('error', (failure: NodeJS.ErrnoException) => {
@@ -112,11 +112,11 @@ function understood({
 }: Extract<Sent, { readonly kind: 'answered' }>): Result<{ readonly zxid: string }, ApiError> {
   const parsed = restored.safeParse(parseJson(body));
   if (status === gatewayTimeout)
-    return fail(notKnown(parsed.data?.error ?? backupMessages.status({ status })));
-  if (!parsed.success) return fail(notReplaced(backupMessages.memberAnsweredWith({ status })));
+    return fail(notKnown(parsed.data?.error ?? backupMessages.httpStatus({ status })));
+  if (!parsed.success) return fail(notReplaced(backupMessages.httpStatus({ status })));
   const { last_zxid: at, error } = parsed.data;
   return at === undefined
-    ? fail(notReplaced(error ?? backupMessages.status({ status })))
+    ? fail(notReplaced(error ?? backupMessages.httpStatus({ status })))
     : ok({ zxid: String(at) });
 }
 
@@ -131,9 +131,9 @@ function parseJson(text: string): unknown {
 function notKnown(problem: DisplayText): ApiError {
   return {
     code: 'outcomeUnknown',
-    what: backupMessages.whetherTreeReplaced({ problem }),
-    meaning: backupMessages.sentEndAnd,
-    todo: backupMessages.lookAtTree,
+    what: backupMessages.restoreUnknown({ problem }),
+    meaning: backupMessages.restoreUnknownDetail,
+    todo: backupMessages.restoreUnknownAdvice,
     facts: { problem },
   };
 }
@@ -141,9 +141,9 @@ function notKnown(problem: DisplayText): ApiError {
 function notReplaced(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
-    what: backupMessages.treeNotReplaced({ problem }),
-    meaning: backupMessages.putInPlace,
-    todo: backupMessages.lookAtMuster,
+    what: backupMessages.restoreFailed({ problem }),
+    meaning: backupMessages.restoreFailedDetail,
+    todo: backupMessages.restoreFailedAdvice,
     facts: { problem },
   };
 }

@@ -49,7 +49,7 @@ export async function replayFromEarliest(
     if (replayed.ok) return replayed;
     problems.add(replayed.error);
   }
-  return fail(joinText(uniqueTexts(problems), '; ') || backupMessages.noFileLeads);
+  return fail(joinText(uniqueTexts(problems), '; ') || backupMessages.noCoveringFile);
 }
 
 function* startsOf(logs: readonly Inspection[], archived: readonly Archived[]): Generator<Start, void> {
@@ -61,7 +61,7 @@ function* startsOf(logs: readonly Inspection[], archived: readonly Archived[]): 
     const state = async (): Promise<Result<StoreState, DisplayText>> => {
       const loaded = await loadBackup(one.file);
       return loaded.state === null
-        ? fail(backupMessages.holdsNothingBut({ file: one.file }))
+        ? fail(backupMessages.fileIsTreeOnly({ file: one.file }))
         : ok(loaded.state);
     };
     for (const by of waysFrom(one.point, leads)) yield { index: one.point.index, state, by };
@@ -95,7 +95,7 @@ async function replay(
   } catch (failure) {
     // Another chain may not need this file.
     if (failure instanceof UnusableFile)
-      return fail(backupMessages.cannotUsed({ file: failure.file, message: errorText(failure) }));
+      return fail(backupMessages.fileSkipped({ file: failure.file, problem: errorText(failure) }));
     throw failure;
   }
 }

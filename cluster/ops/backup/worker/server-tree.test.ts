@@ -99,7 +99,7 @@ it('tolerates an empty log and a torn final write', async () => {
   put('log.2', log);
   const empty = put('log.4', new Uint8Array(0));
   const whole = await read();
-  expect([dataOf(whole, '/a'), whole.passedOver]).toEqual([
+  expect([dataOf(whole, '/a'), whole.passedOver.map(String)]).toEqual([
     'second',
     [`${empty}: incomplete final write at byte 0`],
   ]);

@@ -59,7 +59,7 @@ export async function readServerTree({ place, logs, upTo }: ServerFiles): Promis
   let last: Pick<Txn, 'zxid' | 'digest'> = { zxid: zxid(base.zxid), digest: null };
   let transactions = 0;
   const logFiles = dataFiles(logs ?? place, 'log');
-  if (logFiles.length === 0) throw noLogs(logs ?? place);
+  if (logFiles.length === 0) throw new UnusableFile(logs ?? place, backupMessages.noTransactionLogs);
   for (const { txn } of transactionsBehind(base.zxid, { files: logFiles, passedOver })) {
     if (upTo !== null && txn.zxid > upTo) break;
     replayTxn(foreign, txn);
@@ -69,7 +69,7 @@ export async function readServerTree({ place, logs, upTo }: ServerFiles): Promis
   if (last.zxid < base.settledAt) throw unsettled(base, last.zxid);
   if (upTo !== null && last.zxid < upTo) throw notReached(place, { last: last.zxid, upTo });
   const [missing] = foreign.missingAcls;
-  if (missing !== undefined) throw new UnusableFile(base.file, backupMessages.hasAclNo({ missing }));
+  if (missing !== undefined) throw new UnusableFile(base.file, backupMessages.aclMissing({ path: missing }));
   const digest = compareDigest(foreign, last.digest);
   settle(foreign, last.zxid);
   return { foreign, zxid: last.zxid, snapshot: base.file, transactions, digest, passedOver };
@@ -83,7 +83,7 @@ async function readLoneSnapshot(file: string): Promise<ServerTree> {
   const { foreign, settledAt } = base;
   const digest = compareDigest(foreign, base.digest);
   const isOneMoment = digest === 'matches' || (digest === 'absent' && settledAt <= base.zxid);
-  if (!isOneMoment || foreign.missingAcls.size > 0) throw notOneMoment(file);
+  if (!isOneMoment || foreign.missingAcls.size > 0) throw new UnusableFile(file, backupMessages.fuzzySnapshot);
   const at = zxid(settledAt);
   settle(foreign, at);
   return { foreign, zxid: at, snapshot: file, transactions: 0, digest, passedOver: [] };
@@ -99,13 +99,13 @@ async function newestBase(
     try {
       const base = await readBase(path);
       if (base.settledAt <= upTo) return base;
-      passedOver.push(backupMessages.writtenUntil({ path, settledAt: hex(base.settledAt) }));
+      passedOver.push(backupMessages.snapshotTooNew({ path, zxid: hex(base.settledAt) }));
     } catch (failure) {
       if (!(failure instanceof MalformedInput)) throw failure;
       passedOver.push(concatText`${path}: ${errorText(failure)}`);
     }
   }
-  const [problem = backupMessages.thereNoSnapshot] = passedOver;
+  const [problem = backupMessages.noSnapshot] = passedOver;
   throw new UnusableFile(place, problem);
 }
 
@@ -118,7 +118,7 @@ async function readBase(file: string): Promise<Base> {
     reader.finish();
   } catch (failure) {
     if (!(failure instanceof MalformedInput)) throw failure;
-    throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, message: errorText(failure) }));
+    throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, problem: errorText(failure) }));
   }
   const named = zxidInName(file) ?? foreign.latest;
   const settledAt = Math.max(named, foreign.latest, reader.settledAt ?? 0);
@@ -137,14 +137,14 @@ function* transactionsBehind(
     for (;;) {
       const next = attempt(path, () => logged.next());
       if (next.done === true) {
-        if (next.value !== null) passedOver.push(backupMessages.lastWriteAt({ path, value: next.value }));
+        if (next.value !== null) passedOver.push(backupMessages.tornWrite({ path, offset: next.value }));
         break;
       }
       const { offset, txn } = next.value;
       if (txn.zxid <= last) continue;
       if (!follows(last, txn.zxid)) {
-        const missing = backupMessages.transactionsBetweenAnd({ last: hex(last), zxid: hex(txn.zxid) });
-        throw new UnusableFile(path, backupMessages.atByte({ offset, message: missing }));
+        const missing = backupMessages.transactionGap({ last: hex(last), next: hex(txn.zxid) });
+        throw new UnusableFile(path, backupMessages.atByte({ offset, problem: missing }));
       }
       last = txn.zxid;
       yield next.value;
@@ -172,17 +172,7 @@ function attempt<Value>(file: string, read: () => Value): Value {
 }
 
 function unsettled({ file, settledAt }: Base, last: number): UnusableFile {
-  const what = backupMessages.writtenWhileServer({ settledAt: hex(settledAt), last: hex(last) });
-  return new UnusableFile(file, what);
-}
-
-function noLogs(folder: string): UnusableFile {
-  const what = backupMessages.thereNoTransaction;
-  return new UnusableFile(folder, what);
-}
-
-function notOneMoment(file: string): UnusableFile {
-  const what = backupMessages.writtenWhileServer2;
+  const what = backupMessages.logsEndBeforeSnapshot({ zxid: hex(settledAt), last: hex(last) });
   return new UnusableFile(file, what);
 }
 
@@ -190,5 +180,5 @@ function notReached(
   place: string,
   { last, upTo }: { readonly last: number; readonly upTo: number },
 ): UnusableFile {
-  return new UnusableFile(place, backupMessages.lastTransactionBefore({ last: hex(last), upTo: hex(upTo) }));
+  return new UnusableFile(place, backupMessages.targetAfterEnd({ last: hex(last), target: hex(upTo) }));
 }

@@ -28,3 +28,12 @@ it('throws MalformedInput for truncated or malformed input', () => {
     }
   }
 });
+
+it.each([
+  ['less output than declared', [4, 0x00, 97]],
+  ['more output than declared', [1, 0x04, 97, 98]],
+  ['a literal length that is negative as a signed integer', [1, 0xfc, 0xfa, 0xff, 0xff, 0xff]],
+])('rejects a block with %s', (_, block) => {
+  const stream = Buffer.concat([packed.subarray(0, 16), Buffer.of(0, 0, 0, block.length, ...block)]);
+  expect(() => unpackSnappy(stream)).toThrow(MalformedInput);
+});

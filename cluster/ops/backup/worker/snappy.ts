@@ -19,11 +19,11 @@ export function unpackSnappy(packed: Buffer): Uint8Array {
 
 export function* snappyBlocks(packed: Buffer): Generator<Uint8Array, void> {
   const isHeaded = packed.length >= headerBytes && packed.subarray(0, magic.length).equals(magic);
-  if (!isHeaded) throw new MalformedInput(backupMessages.noFileSnappy);
+  if (!isHeaded) throw new MalformedInput(backupMessages.notSnappy);
   for (let at = headerBytes; at < packed.length; ) {
     const length = at + 4 > packed.length ? -1 : packed.readInt32BE(at);
     const end = at + 4 + length;
-    if (length < 0 || end > packed.length) throw new MalformedInput(backupMessages.snappyFileCut);
+    if (length < 0 || end > packed.length) throw new MalformedInput(backupMessages.snappyTruncated);
     yield unpackBlock(packed.subarray(at + 4, end));
     at = end;
   }
@@ -99,5 +99,5 @@ function littleEndian(packed: Buffer, at: number, bytes: number): number {
 }
 
 function damaged(): MalformedInput {
-  return new MalformedInput(backupMessages.blockSnappyFile);
+  return new MalformedInput(backupMessages.snappyCorrupt);
 }

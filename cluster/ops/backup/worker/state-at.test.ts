@@ -52,7 +52,7 @@ async function namesAt(upTo: number, options: { cluster: string; backups: string
   const { cluster, backups, from } = options;
   const places = { directories: [], backups: backups.map(at), from: from === undefined ? null : at(from) };
   const found = await stateAt({ settled: null, upTo: zxid(upTo) }, { cluster, ...places });
-  return found.ok ? [...(found.value.state.tree.get('/')?.childNames() ?? [])].slice(1) : found.error;
+  return found.ok ? [...(found.value.state.tree.get('/')?.childNames() ?? [])].slice(1) : String(found.error);
 }
 
 it('replays from the specified backup using only backups of the same ensemble', async () => {

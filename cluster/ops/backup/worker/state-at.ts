@@ -59,7 +59,7 @@ export async function stateAt(moment: Moment, places: Places): Promise<Result<Fo
     const bases = [...earlier.toReversed(), null];
     const state = await fromBackups({ ...moment, upTo }, { bases, archived, logs, problems });
     if (state !== null) return ok({ state, sources: logs });
-    problems.add(backupMessages.noBackupLeads);
+    problems.add(backupMessages.noCoveringBackup);
   }
   return fail(joinText(uniqueTexts(problems), '; '));
 }
@@ -73,11 +73,11 @@ async function stateAfter(
   const title = await reading(file, () => readBackupTitle(file));
   const { upTo } = moment;
   const point = pointOf(title);
-  if (point === null || title.cluster === null) throw new UnusableFile(file, backupMessages.holdsTreeWithout);
+  if (point === null || title.cluster === null) throw new UnusableFile(file, backupMessages.treeOnly);
   if (Number(title.zxid) > upTo)
     throw new UnusableFile(
       file,
-      backupMessages.takenAtAfter({ hex: hex(Number(title.zxid)), upTo: hex(upTo) }),
+      backupMessages.backupAfterTarget({ zxid: hex(Number(title.zxid)), target: hex(upTo) }),
     );
   const problems = new Set<DisplayText>();
   const isOurs = title.cluster === cluster;
@@ -88,7 +88,7 @@ async function stateAfter(
   const bases = [{ file, title, point }];
   const state = await fromBackups({ upTo, settled }, { bases, archived, logs, problems });
   if (state !== null) return ok({ state, sources: logs });
-  return fail(joinText([...problems, backupMessages.nothingLeadsThere({ file })], '; '));
+  return fail(joinText([...uniqueTexts(problems), backupMessages.noChainFromBackup({ file })], '; '));
 }
 
 /** Yields logs that contain the commit point, and adds a problem for each other log. */
@@ -99,7 +99,7 @@ export function* soundLogs(
   for (const inspected of inspections(directories, settled)) {
     const flaw = inspected.ok ? flawOf(inspected.value, settled) : inspected.error.what;
     if (inspected.ok && flaw === null) yield inspected.value;
-    else problems.add(backupMessages.directoryNoUse({ flaw }));
+    else problems.add(backupMessages.directorySkipped({ problem: flaw }));
   }
 }
 
@@ -119,7 +119,7 @@ function* inspections(folders: readonly string[], settled: LogPoint | null): Gen
 /** A log without the commit point lacks committed entries and may hold uncommitted ones. */
 function flawOf(inspection: Inspection, settled: LogPoint | null): DisplayText | null {
   if (settled === null || termAt(inspection, settled.index) === settled.term) return null;
-  return backupMessages.logDoesNot({ index: settled.index, term: settled.term });
+  return backupMessages.commitPointMissing({ index: settled.index, term: settled.term });
 }
 
 function fromDirectory(inspection: Inspection, moment: Moment): Result<StoreState, DisplayText> {
@@ -133,7 +133,7 @@ function fromDirectory(inspection: Inspection, moment: Moment): Result<StoreStat
         (moment.upTo === null || zxid <= moment.upTo),
     );
   if (start === undefined && base.index !== 0)
-    return fail(backupMessages.goesBackEntry({ index: base.index }));
+    return fail(backupMessages.logCompacted({ index: base.index }));
   const loaded = start === undefined ? ok(foundedState()) : loadSnapshot(inspection, start);
   if (!loaded.ok) return loaded;
   const replayed = replayTo(loaded.value, [inspection], moment);
@@ -149,7 +149,7 @@ function begun(state: StoreState, { upTo }: Moment): Result<StoreState, DisplayT
   const isFounding = appliedIndex <= foundingIndex || staging.stage !== null;
   const isEmpty = (tree.get(rootPath)?.childNames().length ?? 0) <= 1;
   if (upTo === null || !isFounding || !isEmpty) return ok(state);
-  return fail(backupMessages.thisEnsembleFounded({ upTo: hex(upTo) }));
+  return fail(backupMessages.targetBeforeBootstrap({ target: hex(upTo) }));
 }
 
 type LaterMoment = Moment & { readonly upTo: Zxid };
@@ -176,8 +176,8 @@ async function fromBackups(
         break;
       } catch (failure) {
         if (!(failure instanceof UnusableFile)) throw failure;
-        const { file, message } = failure;
-        problems.add(backupMessages.cannotUsed({ file, message }));
+        const { file, text } = failure;
+        problems.add(backupMessages.fileSkipped({ file, problem: text }));
         usable = usable.filter((one) => one.file !== file);
         if (file === base?.file) break;
       }
@@ -206,7 +206,7 @@ async function fromBase(
 
 async function stateIn({ file }: Archived): Promise<StoreState> {
   const { state } = await loadBackup(file);
-  if (state === null) throw new UnusableFile(file, backupMessages.holdsNothingBut2);
+  if (state === null) throw new UnusableFile(file, backupMessages.treeOnly);
   return state;
 }
 

@@ -126,7 +126,7 @@ export function loadBackup(file: string): Promise<StoredTree> {
     const state = rest === null ? null : { ...loadState(rest), tree: foreign.tree };
     const digest = state === null ? digestOfTree(foreign.tree) : digestOf(state);
     if (digest !== title.digest)
-      throw new MalformedInput(backupMessages.holdsTreeDigest({ digest, title: title.digest }));
+      throw new MalformedInput(backupMessages.digestMismatch({ actual: digest, expected: title.digest }));
     return { title, foreign, state };
   });
 }

@@ -25,9 +25,9 @@ export function fitsNoPacket(write: TreeWrite): boolean {
 export function valueTooLarge(path: string): ApiError {
   return {
     code: 'refused',
-    what: backupMessages.dataTooLarge({ path, clientFrameBytesMax }),
-    meaning: backupMessages.partTreeComes,
-    todo: backupMessages.bringBackParts,
+    what: backupMessages.valueTooLarge({ path, limit: clientFrameBytesMax }),
+    meaning: backupMessages.valueTooLargeDetail,
+    todo: backupMessages.valueTooLargeAdvice,
     facts: { reason: 'valueTooLarge', path },
   };
 }
@@ -36,9 +36,9 @@ export function tooLarge(tree: Tree): ApiError {
   const sizeMiB = Math.ceil(recordsBytes(tree) / mebibyte);
   return {
     code: 'refused',
-    what: backupMessages.treeTooLarge({ sizeMiB, restoreBytesMax: restoreBytesMax / mebibyte }),
-    meaning: backupMessages.everyMemberWould,
-    todo: backupMessages.bringBackParts2,
+    what: backupMessages.treeTooLarge({ sizeMiB, limitMiB: restoreBytesMax / mebibyte }),
+    meaning: backupMessages.treeTooLargeDetail,
+    todo: backupMessages.treeTooLargeAdvice,
     facts: { reason: 'tooLarge', sizeMiB },
   };
 }

@@ -5,6 +5,7 @@ import { errorText, LocalizedError } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, type Result } from '../../../base/result.ts';
+import { fileError, isSystemError } from '../refusals.ts';
 
 export class UnusableFile extends LocalizedError {
   readonly file: string;
@@ -34,31 +35,18 @@ export async function answering<Value>(
     return await work();
   } catch (failure) {
     if (failure instanceof UnusableFile) return fail(unusable(failure));
-    if (isSystemError(failure)) return fail(refusedBySystem(failure));
+    if (isSystemError(failure)) return fail(fileError(failure));
     throw failure;
   }
 }
 
-function unusable({ file, message }: UnusableFile): ApiError {
+function unusable({ file, message, text }: UnusableFile): ApiError {
   return {
     code: 'refused',
-    what: backupMessages.cannotUsed2({ file, message }),
-    meaning: backupMessages.ensembleNotChanged,
-    todo: backupMessages.correctFileOr,
+    what: backupMessages.unusableFile({ file, problem: text }),
+    meaning: backupMessages.unusableFileDetail,
+    todo: backupMessages.unusableFileAdvice,
     facts: { file, problem: message },
   };
 }
 
-function refusedBySystem({ message, code = '' }: NodeJS.ErrnoException): ApiError {
-  return {
-    code: 'operationFailed',
-    what: backupMessages.operatingSystemRefused({ message }),
-    meaning: backupMessages.fileCouldNot2,
-    todo: backupMessages.checkPathPermissions,
-    facts: { system: code },
-  };
-}
-
-function isSystemError(failure: unknown): failure is NodeJS.ErrnoException {
-  return failure instanceof Error && typeof (failure as NodeJS.ErrnoException).syscall === 'string';
-}

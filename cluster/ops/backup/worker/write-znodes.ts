@@ -206,9 +206,9 @@ function notWritten({ code, path, what, outcome }: ZkFailure): ApiError {
   if (conflicts.has(code)) return changedMeanwhile(path ?? '/');
   return {
     code: 'operationFailed',
-    what: backupMessages.notEverythingCould({ what, path: path ?? backupMessages.session }),
-    meaning: outcome === 'unknown' ? backupMessages.whetherLastZnodes : backupMessages.nothingAfterTried,
-    todo: backupMessages.putRightWhat,
+    what: backupMessages.writeFailed({ problem: what, path: path ?? backupMessages.session }),
+    meaning: outcome === 'unknown' ? backupMessages.lastBatchUnknown : backupMessages.remainderSkipped,
+    todo: backupMessages.writeFailedAdvice,
     facts: { path },
   };
 }
@@ -216,9 +216,9 @@ function notWritten({ code, path, what, outcome }: ZkFailure): ApiError {
 function calledOff(): ApiError {
   return {
     code: 'refused',
-    what: backupMessages.writesWereCalled,
-    meaning: backupMessages.nothingAfterTried2,
-    todo: backupMessages.beginAgainWhat,
+    what: backupMessages.cancelled,
+    meaning: backupMessages.remainderSkipped,
+    todo: backupMessages.cancelledAdvice,
     facts: { reason: 'calledOff' },
   };
 }
@@ -226,9 +226,9 @@ function calledOff(): ApiError {
 function changedMeanwhile(path: string): ApiError {
   return {
     code: 'refused',
-    what: backupMessages.somebodyChangedOr({ path }),
-    meaning: backupMessages.whatTheyWrote,
-    todo: backupMessages.lookAtPlan2,
+    what: backupMessages.conflict({ path }),
+    meaning: backupMessages.conflictDetail,
+    todo: backupMessages.conflictAdvice,
     facts: { path, reason: 'changedMeanwhile' },
   };
 }

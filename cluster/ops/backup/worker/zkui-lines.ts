@@ -35,13 +35,13 @@ export class ZkuiReader {
     const line = indented.trimStart();
     if (line.startsWith('#')) return;
     const [, path = '', name = '', value = ''] = /^(\/[^=]*)=([^=]+)=(.*)$/s.exec(line) ?? [];
-    if (path === '') throw wrong(at, backupMessages.notPathName);
+    if (path === '') throw wrong(at, backupMessages.zkuiInvalidLine);
     const place = path === rootPath ? `/${name}` : `${path}/${name}`;
     if (place.split('/', depthMax + 2).length > depthMax + 1)
-      throw wrong(at, backupMessages.pathHasMore({ levels: depthMax }));
+      throw wrong(at, backupMessages.zkuiPathTooDeep({ levels: depthMax }));
     if (!isValidPath(place))
-      throw wrong(at, backupMessages.notPath2({ place: JSON.stringify(place.slice(0, 200)) }));
-    if (this.#told.get(place) === 'data') throw wrong(at, backupMessages.thereTwice({ place }));
+      throw wrong(at, backupMessages.zkuiInvalidPath({ path: JSON.stringify(place.slice(0, 200)) }));
+    if (this.#told.get(place) === 'data') throw wrong(at, backupMessages.zkuiDuplicatePath({ path: place }));
     const { tree } = this.#foreign;
     const znode = tree.get(place) ?? this.#place(place, at);
     tree.setData(znode, { data: Buffer.from(zkuiValue(value)), version: 0 }, never);
@@ -56,7 +56,7 @@ export class ZkuiReader {
     const missing: string[] = [];
     for (let above = path; !this.#told.has(above); above = parentPath(above)) {
       if (above !== path) this.#parentCharacters += above.length;
-      if (this.#parentCharacters > parentCharactersMax) throw wrong(at, backupMessages.pathsImplyToo);
+      if (this.#parentCharacters > parentCharactersMax) throw wrong(at, backupMessages.zkuiTooManyParents);
       missing.push(above);
       this.#told.set(above, 'place');
     }

@@ -60,7 +60,7 @@ export async function carryOutJob(
 ): Promise<Result<unknown, ApiError>> {
   return isJobName(name)
     ? run(name, { input, tell })
-    : fail(misunderstood(jobsMessages.thereNoJob({ name })));
+    : fail(misunderstood(jobsMessages.unknownJob({ name })));
 }
 
 async function run<Name extends JobName>(
@@ -74,9 +74,9 @@ async function run<Name extends JobName>(
 export function misunderstood(problem: DisplayText): ApiError {
   return {
     code: 'internal',
-    what: jobsMessages.jobNotUnderstood({ problem }),
-    meaning: jobsMessages.supervisorAndProgram,
-    todo: jobsMessages.buildMusterAgain,
+    what: jobsMessages.invalidRequest({ problem }),
+    meaning: jobsMessages.invalidRequestDetail,
+    todo: jobsMessages.invalidRequestAdvice,
     facts: {},
   };
 }

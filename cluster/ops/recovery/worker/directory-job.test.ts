@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { inEnglish } from '../../../base/testing/in-english.ts';
 import type { DirectoryAct } from '../../../api/faults.ts';
 import { clusterId, incarnation, memberId } from '../../../base/ids.ts';
 import { createDisk } from '../../../node/disk.ts';
@@ -20,8 +21,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
-const act = (what: DirectoryAct['act'], from: number | null = null) =>
-  directoryJob({ dataFolder, act: { member: 2, act: what, from } });
+const act = async (what: DirectoryAct['act'], from: number | null = null) =>
+  inEnglish(await directoryJob({ dataFolder, act: { member: 2, act: what, from } }));
 const data = () => memberFolders(dataFolder, 2).data;
 
 it('copies a directory including its identity', async () => {

@@ -25,30 +25,29 @@ export async function directoryJob({
 
 function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
   const { data } = memberFolders(path, member);
-  const itsDirectory = recoveryMessages.dataDirectoryMember({ member });
-  if (act !== 'copyFrom' && !existsSync(data)) return fail(recoveryMessages.hasNoData);
+  if (act !== 'copyFrom' && !existsSync(data)) return fail(recoveryMessages.noDataDirectory);
   switch (act) {
     case 'archive': {
       const archive = archiveName(member, Date.now());
       archiveDirectory(path, member, archive);
-      return ok(recoveryMessages.moved({ itsDirectory, archive }));
+      return ok(recoveryMessages.directoryArchived({ member, archive }));
     }
     case 'delete':
       rmSync(data, { recursive: true });
-      return ok(recoveryMessages.deleted({ itsDirectory }));
+      return ok(recoveryMessages.directoryDeleted({ member }));
     case 'copyFrom': {
       const source = from === null ? null : memberFolders(path, from).data;
       if (source === null || source === data || !existsSync(source))
-        return fail(recoveryMessages.thereNothingCopy);
+        return fail(recoveryMessages.nothingToCopy);
       rmSync(data, { recursive: true, force: true });
       cpSync(source, data, { recursive: true });
-      return ok(recoveryMessages.copyMemberNow({ itsDirectory, from }));
+      return ok(recoveryMessages.directoryCopied({ member, from }));
     }
     case 'deleteNewestLog': {
       const newest = filesIn(data, 'log').at(-1);
-      if (newest === undefined) return fail(recoveryMessages.hasNoLog);
+      if (newest === undefined) return fail(recoveryMessages.noLog);
       rmSync(join(data, newest));
-      return ok(recoveryMessages.memberDeleted({ newest, member }));
+      return ok(recoveryMessages.logDeleted({ file: newest, member }));
     }
     case 'truncateLog':
       return truncateLog(data, member);
@@ -56,8 +55,8 @@ function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
       const snapshots = filesIn(data, 'snapshots');
       for (const file of snapshots) rmSync(join(data, file));
       return snapshots.length === 0
-        ? fail(recoveryMessages.hasNoSnapshots)
-        : ok(recoveryMessages.snapshotsMemberWere({ length: snapshots.length, member }));
+        ? fail(recoveryMessages.noSnapshots)
+        : ok(recoveryMessages.snapshotsDeleted({ count: snapshots.length, member }));
     }
     default:
       return unreachable(act);
@@ -72,7 +71,7 @@ function truncateLog(data: string, member: number): Done {
   if (file === undefined) return fail(recoveryMessages.logEmpty);
   const bytes = damage?.offset ?? Math.floor(statSync(join(data, file)).size / 2);
   truncateSync(join(data, file), bytes);
-  return ok(recoveryMessages.memberEndsAt({ file, member, bytes }));
+  return ok(recoveryMessages.logTruncated({ file, member, bytes }));
 }
 
 /** Oldest first, relative to the data directory. */
@@ -88,9 +87,9 @@ function filesIn(data: string, folder: string): readonly string[] {
 function nothingThere(member: number, problem: DisplayText): ApiError {
   return {
     code: 'refused',
-    what: recoveryMessages.filesMemberWere({ member, problem }),
-    meaning: recoveryMessages.nothingTouched,
-    todo: recoveryMessages.seeWhatEvery,
+    what: recoveryMessages.editFailed({ member, problem }),
+    meaning: '',
+    todo: recoveryMessages.editFailedAdvice,
     facts: { member, reason: 'nothingThere' },
   };
 }

@@ -128,8 +128,8 @@ export function idOfPlan(content: unknown, { members }: Survey): string {
 function unplannable(survivor: number, kind: string): Refusal {
   return {
     code: kind,
-    what: recoveryMessages.noPlanCan({ survivor }),
-    meaning: recoveryMessages.thereNothingGo,
+    what: recoveryMessages.cannotPlan({ survivor }),
+    meaning: recoveryMessages.nothingToRecover,
     todo: recoveryMessages.chooseAnotherSurvivor,
   };
 }
@@ -137,8 +137,8 @@ function unplannable(survivor: number, kind: string): Refusal {
 function notArchived(member: number, problem: DisplayText): Refusal {
   return {
     code: 'notArchived',
-    what: recoveryMessages.archiveForDirectory({ member, problem }),
-    meaning: recoveryMessages.nothingWrittenBefore,
-    todo: recoveryMessages.checkFreeSpace,
+    what: recoveryMessages.archiveFailed({ member, problem }),
+    meaning: recoveryMessages.archiveFailedDetail,
+    todo: recoveryMessages.archiveFailedAdvice,
   };
 }

@@ -43,9 +43,9 @@ function unfitness({ member, record, finding }: Surveyed, furthest: number | nul
     const { what, meaning, file } = finding.error;
     return {
       code: 'unreadable',
-      what: recoveryMessages.directoryMemberCannot({ member, what, file }),
+      what: recoveryMessages.directoryUnreadable({ member, problem: what, file }),
       meaning,
-      todo: recoveryMessages.chooseAnotherSurvivor2,
+      todo: recoveryMessages.damagedSurvivorAdvice,
     };
   }
   const { identity, membership: known } = finding.inspection;
@@ -100,96 +100,89 @@ function isReached(bound: Inspection['votingBound'], last: Inspection['last']): 
 function unknown(member: number, { members }: Survey): Refusal {
   return {
     code: 'unknownMember',
-    what: recoveryMessages.ensembleHasNo({ member, members: members.map((one) => one.member).join(', ') }),
-    meaning: recoveryMessages.onlyMemberEnsemble,
-    todo: recoveryMessages.chooseOneThem,
+    what: recoveryMessages.unknownMember({ member, members: members.map((one) => one.member).join(', ') }),
+    meaning: recoveryMessages.unknownMemberDetail,
+    todo: recoveryMessages.unknownMemberAdvice,
   };
 }
 
 function stillRunning(member: number): Refusal {
   return {
     code: 'stillRunning',
-    what: recoveryMessages.processMemberStill({ member }),
-    meaning: recoveryMessages.forcedRecoveryWrites,
-    todo: recoveryMessages.waitForEnd,
+    what: recoveryMessages.stillRunning({ member }),
+    meaning: recoveryMessages.stillRunningDetail,
+    todo: recoveryMessages.stillRunningAdvice,
   };
 }
 
 function givenUp(member: number): Refusal {
   return {
     code: 'givenUp',
-    what: recoveryMessages.directoryMemberGiven({ member }),
-    meaning: recoveryMessages.ensembleWentOn,
-    todo: recoveryMessages.chooseAnotherSurvivor3({ member }),
+    what: recoveryMessages.memberRemoved({ member }),
+    meaning: recoveryMessages.memberRemovedDetail,
+    todo: recoveryMessages.memberRemovedAdvice({ member }),
   };
 }
 
 function nothingThere(member: number, state: 'absent' | 'empty'): Refusal {
   return {
     code: 'nothingThere',
-    what: recoveryMessages.directoryMember({ member, state: termText(state) }),
-    meaning: recoveryMessages.thereNothingRecover,
-    todo: recoveryMessages.putDirectoryBack,
+    what: recoveryMessages.directoryMissing({ member, state: termText(state) }),
+    meaning: recoveryMessages.nothingToRecover,
+    todo: recoveryMessages.directoryMissingAdvice,
   };
 }
 
 function otherDirectory(member: number): Refusal {
   return {
     code: 'otherDirectory',
-    what: recoveryMessages.whatInPlace({ member }),
-    meaning: recoveryMessages.olderOneOr,
-    todo: recoveryMessages.putRightDirectory,
+    what: recoveryMessages.identityMismatch({ member }),
+    meaning: recoveryMessages.identityMismatchDetail,
+    todo: recoveryMessages.identityMismatchAdvice,
   };
 }
 
 function notVoter(member: number): Refusal {
   return {
     code: 'notVoter',
-    what: recoveryMessages.memberNoVoter({ member }),
-    meaning: recoveryMessages.whatHoldsNever,
-    todo: recoveryMessages.chooseVoterAs,
+    what: recoveryMessages.notVoter({ member }),
+    meaning: recoveryMessages.notVoterDetail,
+    todo: recoveryMessages.notVoterAdvice,
   };
 }
 
 function notReplayable(member: number, problem: DisplayText): Refusal {
   return {
     code: 'notReplayable',
-    what: recoveryMessages.storeMemberCannot({ member, problem }),
-    meaning: recoveryMessages.couldNotStart,
-    todo: recoveryMessages.chooseAnotherSurvivor2,
+    what: recoveryMessages.replayFailed({ member, problem }),
+    meaning: recoveryMessages.replayFailedDetail,
+    todo: recoveryMessages.damagedSurvivorAdvice,
   };
 }
 
 function majorityStarts(members: readonly number[]): Refusal {
-  const start =
-    members.length === 1
-      ? recoveryMessages.memberCanStarted({ members: members[0] })
-      : recoveryMessages.membersAndCan({
-          members: members.slice(0, -1).join(', '),
-          members2: members.at(-1),
-        });
   return {
     code: 'majorityStarts',
-    what: recoveryMessages.majorityVoters({ start }),
-    meaning: recoveryMessages.thenNothingHas,
-    todo: recoveryMessages.startThemMuster,
+    what: recoveryMessages.quorumAvailable({ count: members.length, members: members.join(', ') }),
+    meaning: recoveryMessages.quorumAvailableDetail,
+    todo: recoveryMessages.quorumAvailableAdvice,
   };
 }
 
 function survivorLeft(survivor: number): Refusal {
   return {
     code: 'survivorLeft',
-    what: recoveryMessages.directoryMemberCan({ survivor }),
-    meaning: recoveryMessages.hasWhatAcknowledged,
-    todo: recoveryMessages.goOnFrom({ survivor }),
+    what: recoveryMessages.survivorExists({ survivor }),
+    meaning: recoveryMessages.survivorExistsDetail,
+    todo: recoveryMessages.recoverFromSurvivor({ survivor }),
   };
 }
 
 function notFurthest(survivor: number, furthest: number): Refusal {
   return {
     code: 'notFurthest',
-    what: recoveryMessages.memberOneGo({ furthest, survivor }),
-    meaning: recoveryMessages.entriesWereAcknowledged,
-    todo: recoveryMessages.useMusterRecover({ furthest }),
+    what: recoveryMessages.survivorBehind({ recommended: furthest, survivor }),
+    meaning: recoveryMessages.survivorBehindDetail,
+    todo: recoveryMessages.recoverFromSurvivor({ survivor: furthest }),
   };
 }

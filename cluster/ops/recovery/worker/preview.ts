@@ -1,7 +1,6 @@
 /** Converts a recovery plan into the preview shown by the console and the CLI. */
 import type { RecoveryPlan, RecoveryPrecondition, RecoveryPreview } from '../../../api/recovery.ts';
 import { recoveryEntriesMax } from '../../../api/recovery.ts';
-import type { DisplayText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { logIndex } from '../../../base/ids.ts';
 import { viewOfEntry } from '../../../replica/log-reader.ts';
@@ -84,17 +83,17 @@ function preconditionsOf(
     {
       kind: 'permanence',
       state: 'yours',
-      what: recoveryMessages.nobodyButYou({ states: states.join(', ') || 'none' }),
+      what: recoveryMessages.confirmPermanentLoss({ states: states.join(', ') || 'none' }),
     },
     {
       kind: 'fence',
       state: toStop === null ? 'holds' : 'planned',
-      what: toStop === null ? recoveryMessages.noMemberRuns : recoveryMessages.membersRunStopped({ toStop }),
+      what: toStop === null ? recoveryMessages.fenceRemoved : recoveryMessages.stopAndFenceRemoved({ members: toStop }),
     },
     {
       kind: 'backup',
       state: 'planned',
-      what: recoveryMessages.directoryMemberCopied({ survivor }),
+      what: recoveryMessages.archiveSurvivor({ survivor }),
     },
   ];
 }
@@ -105,7 +104,7 @@ function rangeView(inspection: Inspection | null, { from, to }: EntryRange) {
   return { from, to, entries: held.map((entry) => viewOfEntry(entry, null)) };
 }
 
-function inspectionOf({ members }: Survey, name: DisplayText): Inspection | null {
+function inspectionOf({ members }: Survey, name: string): Inspection | null {
   const finding = members.find(({ member }) => directoryName(member) === name)?.finding;
   return finding?.kind === 'readable' ? finding.inspection : null;
 }

@@ -191,16 +191,16 @@ async function makeDirectory(
 function onlyPart(file: string): Refusal {
   return {
     code: 'onlyPart',
-    what: recoveryMessages.holdsPartTree({ file }),
-    meaning: recoveryMessages.ensembleBeginsWith,
-    todo: recoveryMessages.chooseBackupMuster,
+    what: recoveryMessages.subtreeOnly({ file }),
+    meaning: recoveryMessages.subtreeOnlyDetail,
+    todo: recoveryMessages.subtreeOnlyAdvice,
   };
 }
 
 /** Includes the read error: it may be temporary, which the operator must know before confirming. */
 function stateOf(finding: Finding): DisplayText {
   return finding.kind === 'unreadable'
-    ? recoveryMessages.unreadable({ what: finding.error.what })
+    ? recoveryMessages.unreadable({ problem: finding.error.what })
     : finding.kind;
 }
 
@@ -213,23 +213,20 @@ function preconditionsOf(
     {
       kind: 'permanence',
       state: 'yours',
-      what: recoveryMessages.nobodyButYou2({ states: joinText(states, ', ') }),
+      what: recoveryMessages.confirmPermanentLoss({ states: joinText(states, ', ') }),
     },
     {
       kind: 'fence',
       state: running.length === 0 ? 'holds' : 'planned',
-      what: recoveryMessages.ensembleGetsAnother({
-        running:
-          running.length === 0 ? '' : recoveryMessages.membersRunStopped2({ running: running.join(', ') }),
-      }),
+      what: running.length === 0 ? recoveryMessages.newIdentity : recoveryMessages.newIdentityAfterStop({ members: running.join(', ') }),
     },
     {
       kind: 'backup',
       state: 'planned',
       what:
         archived.length === 0
-          ? recoveryMessages.thereNothingLeft
-          : recoveryMessages.whatLeftDirectories({ archived: archived.join(', ') }),
+          ? recoveryMessages.nothingToArchive
+          : recoveryMessages.archiveRemaining({ members: archived.join(', ') }),
     },
   ];
 }

@@ -69,12 +69,12 @@ export function replayTo(
 function atSettled(state: StoreState, settled: LogPoint, upTo: Zxid | null): Result<null, DisplayText> {
   if (upTo !== null && state.zxid !== upTo) return fail(endsBefore(state, upTo));
   if (state.appliedIndex === settled.index && state.term === settled.term) return ok(null);
-  return fail(recoveryMessages.entryTermNot({ index: settled.index, term: settled.term }));
+  return fail(recoveryMessages.commitPointNotReached({ index: settled.index, term: settled.term }));
 }
 
 /** The zxid may be on a branch discarded by a forced recovery, so the preceding state is no substitute. */
 function hasNone({ zxid }: StoreState, upTo: Zxid): DisplayText {
-  return recoveryMessages.afterTransactionLog({ zxid: hex(zxid), upTo: hex(upTo) });
+  return recoveryMessages.targetSkipped({ zxid: hex(zxid), target: hex(upTo) });
 }
 
 function isLastOfTerm(upTo: Zxid): boolean {
@@ -82,7 +82,7 @@ function isLastOfTerm(upTo: Zxid): boolean {
 }
 
 function endsBefore({ zxid }: StoreState, upTo: Zxid): DisplayText {
-  return recoveryMessages.lastTransactionBefore({ zxid: hex(zxid), upTo: hex(upTo) });
+  return recoveryMessages.targetAfterEnd({ zxid: hex(zxid), target: hex(upTo) });
 }
 
 /** Uses a log that contains the last applied entry, and thus the same prefix (Log Matching, Raft thesis §3.5). */

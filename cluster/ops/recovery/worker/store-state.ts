@@ -22,14 +22,14 @@ export interface StoreState {
 export function rebuildStore(inspection: Inspection): Result<StoreState, DisplayText> {
   const newest = inspection.snapshots.list()[0] ?? null;
   if (newest === null && inspection.base.index !== 0)
-    return fail(recoveryMessages.noSnapshotStands({ index: inspection.base.index }));
+    return fail(recoveryMessages.snapshotMissing({ index: inspection.base.index }));
   const loaded = newest === null ? ok(foundedState()) : loadSnapshot(inspection, newest);
   if (!loaded.ok) return loaded;
   const state = loaded.value;
   const replayed = replayTo(state, [inspection], { settled: null, upTo: null });
   if (!replayed.ok) return replayed;
   if (state.appliedIndex < inspection.last.index)
-    return fail(recoveryMessages.entryMissing({ state: state.appliedIndex + 1 }));
+    return fail(recoveryMessages.entryMissing({ index: state.appliedIndex + 1 }));
   const { zxid, tree, sessions } = state;
   return ok({ zxid: String(zxid), digest: digestOf(state), znodes: tree.count, sessions: sessions.count });
 }

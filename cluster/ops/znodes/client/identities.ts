@@ -35,15 +35,15 @@ export class ConsoleIdentities {
 
   async add(client: ZkClient, wish: Wish): Promise<Result<null, ApiError>> {
     const credential = wish.kind === 'owner' ? this.#ownerCredential?.() : `${wish.user}:${wish.password}`;
-    if (credential === undefined) return fail(apiFailure('refused', znodesMessages.musterDoesNot));
+    if (credential === undefined) return fail(apiFailure('refused', znodesMessages.noOwnerCredential));
     if (this.#credentials.has(credential)) return ok(null);
     if (this.#credentials.size >= credentialsMax)
-      return fail(apiFailure('tooMany', znodesMessages.consoleHasProved({ credentialsMax })));
+      return fail(apiFailure('tooMany', znodesMessages.tooManyIdentities({ limit: credentialsMax })));
     this.#credentials.add(credential);
     const proved = await this.#prove(client, credential);
     if (proved) return ok(null);
     this.#credentials.delete(credential);
-    return fail(apiFailure('noAuth', znodesMessages.membersDidNot));
+    return fail(apiFailure('noAuth', znodesMessages.authenticationFailed));
   }
 
   forget(client: ZkClient | null): void {

@@ -13,11 +13,11 @@ export function znodeFailure(failure: ZkFailure, silence: ApiErrorCode): ApiErro
 }
 
 export function noZnode(path: string): ApiError {
-  return apiFailure('noNode', znodesMessages.thereNoZnode({ path }), { path });
+  return apiFailure('noNode', znodesMessages.noNode({ path }), { path });
 }
 
 export function noQuorum(path: string): ApiError {
-  return apiFailure('noQuorum', znodesMessages.ensembleHasNo, { path });
+  return apiFailure('noQuorum', znodesMessages.noQuorum, { path });
 }
 
 /** Codes that the API also defines pass through unchanged. */
@@ -45,14 +45,14 @@ function sentence({ code, operation, path, what }: ZkFailure): DisplayText {
   switch (code) {
     case 'noNode':
       return operation === 'create'
-        ? znodesMessages.parentDoesNot({ path })
-        : znodesMessages.thereNoZnode({ path });
+        ? znodesMessages.noParent({ path })
+        : znodesMessages.noNode({ path });
     case 'nodeExists':
-      return znodesMessages.znodeExistsAlready({ path });
+      return znodesMessages.nodeExists({ path });
     case 'badVersion':
-      return znodesMessages.znodeHasAnother({ path });
+      return znodesMessages.badVersion({ path });
     case 'notEmpty':
-      return znodesMessages.znodeHasChildren({ path });
+      return znodesMessages.notEmpty({ path });
     default:
       return concatText`${what}.`;
   }
