@@ -25,16 +25,16 @@ import type { OfflineWork } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import { TreeService } from '../znodes/tree-service.ts';
 import { BackupStore } from './backup-store.ts';
-import { noSuchBackup, onFiles } from './refusals.ts';
+import { noSuchBackup, tryFileOperation } from './refusals.ts';
 import { Restorer } from './restorer.ts';
 import { Schedule } from './schedule.ts';
-import { clusterOf, Sources } from './sources.ts';
-import { copyOut } from './write-elsewhere.ts';
+import { formatClusterId, TreeSources } from './sources.ts';
+import { copyAtomically } from './write-elsewhere.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 type HistoryRequest = CommandInput<'znode.history'>;
-type PackRequest = CommandInput<'tree.pack'>;
-type PackOutcome = CommandOutput<'tree.pack'>;
+type DownloadRequest = CommandInput<'tree.pack'>;
+type DownloadResult = CommandOutput<'tree.pack'>;
 type PastRequest = CommandInput<'znode.past'>;
 type PastValue = CommandOutput<'znode.past'>;
 
@@ -50,19 +50,19 @@ export class BackupService {
   readonly tree: TreeService;
   readonly #options: BackupServiceOptions;
   readonly #backupStore: BackupStore;
-  readonly #sources: Sources;
+  readonly #sources: TreeSources;
   readonly #schedule: Schedule;
 
   constructor(options: BackupServiceOptions) {
     this.#options = options;
     const backupStore = new BackupStore(options.ensembleStore.path);
     this.#backupStore = backupStore;
-    const sources = new Sources({ ...options, backupStore });
+    const sources = new TreeSources({ ...options, backupStore });
     this.#sources = sources;
     this.restorer = new Restorer({
       ...options,
       sources,
-      takeBefore: (upTo) => this.take({ why: 'beforeRestore', upTo }),
+      takeSafetyBackup: (upTo) => this.take({ why: 'beforeRestore', upTo }),
     });
     const { restorer } = this;
     this.tree = new TreeService({ ...options, sources, restorer, backUp: () => this.take({ why: 'asked' }) });
@@ -70,25 +70,25 @@ export class BackupService {
       backupStore,
       hasLeader: () => options.view().leader !== null,
       take: (isEarly) => this.take({ why: 'scheduled', isEarly }),
-      failed: (reason) => this.#tell('backupFailed', { reason, why: 'scheduled' }),
+      failed: (reason) => this.#emit('backupFailed', { reason, why: 'scheduled' }),
     });
-    options.onChange(() => this.#precedeCompaction());
+    options.onChange(() => this.#backUpBeforeCompaction());
   }
 
   /** The next snapshot compacts the log up to the current one, except for the entries that are always kept. */
-  #precedeCompaction(): void {
+  #backUpBeforeCompaction(): void {
     const { leader, members, settings } = this.#options.view();
     const snapshot = members.find(({ id }) => id === leader)?.report?.snapshots[0]?.index;
     if (snapshot === undefined) return;
     // Half of the kept entries are the margin for the time that a backup takes.
     const { logEntriesKept, everyEntries } = settings.snapshots;
     const index = snapshot - Math.max(0, logEntriesKept / 2 - everyEntries);
-    if (index > 0) void this.#schedule.cover(index, clusterOf(this.#options.ensembleStore.record));
+    if (index > 0) void this.#schedule.cover(index, formatClusterId(this.#options.ensembleStore.record));
   }
 
   list(): Outcome<BackupList> {
-    const cluster = clusterOf(this.#options.ensembleStore.record);
-    return onFiles(async () => ({
+    const cluster = formatClusterId(this.#options.ensembleStore.record);
+    return tryFileOperation(async () => ({
       ...(await this.#backupStore.list()),
       ...{ cluster, schedule: this.#schedule.current },
     }));
@@ -111,44 +111,44 @@ export class BackupService {
     readonly isEarly?: boolean;
   }): Outcome<BackupView> {
     if (this.#options.isClosing()) return fail(closing());
-    const folder = await onFiles(() => this.#backupStore.open());
+    const folder = await tryFileOperation(() => this.#backupStore.open());
     if (!folder.ok) return folder;
-    const moment = await this.#sources.now();
+    const source = await this.#sources.current();
     const taken = await this.#sources.run('takeBackup', {
-      moment: { ...moment, upTo },
+      moment: { ...source, upTo },
       folder: folder.value,
-      occasion: { ...this.#occasion(why), ...(isEarly ? { early: true } : {}) },
+      occasion: { ...this.#metadata(why), ...(isEarly ? { early: true } : {}) },
     });
     if (!taken.ok) {
-      this.#tell('backupFailed', { reason: taken.error.what, why });
+      this.#emit('backupFailed', { reason: taken.error.what, why });
       return taken;
     }
     const { name, title } = taken.value;
-    const added = await this.#added(name, title);
+    const added = await this.#register(name, title);
     if (!added.ok) return added;
     const view = added.value;
-    this.#tell('backupTaken', { name, znodes: view.znodes, sizeBytes: view.sizeBytes, why });
-    if (upTo === null && title.follows === null) await this.#tellGap(name);
+    this.#emit('backupTaken', { name, znodes: view.znodes, sizeBytes: view.sizeBytes, why });
+    if (upTo === null && title.follows === null) await this.#warnAboutGap(name);
     if (to === null) return added;
-    const copied = await onFiles(() => copyOut(join(this.#backupStore.folder, name), to));
+    const copied = await tryFileOperation(() => copyAtomically(join(this.#backupStore.folder, name), to));
     return copied.ok ? added : copied;
   }
 
   /** The backup is valid even if the disk is too full to record its verification. */
-  async #added(name: string, title: BackupTitle): Outcome<BackupView> {
-    const noted = await onFiles(() => this.#backupStore.noteVerified(name, null));
-    if (!noted.ok) this.#tell('backupFailed', { reason: noted.error.what, why: title.why });
-    return onFiles(() => this.#backupStore.view(name, title, noted.ok ? noted.value : null));
+  async #register(name: string, title: BackupTitle): Outcome<BackupView> {
+    const recorded = await tryFileOperation(() => this.#backupStore.recordVerification(name, null));
+    if (!recorded.ok) this.#emit('backupFailed', { reason: recorded.error.what, why: title.why });
+    return tryFileOperation(() => this.#backupStore.view(name, title, recorded.ok ? recorded.value : null));
   }
 
   /** Warns that the log was compacted past the previous backup, so the entries between the two are lost. */
-  async #tellGap(name: string): Promise<void> {
+  async #warnAboutGap(name: string): Promise<void> {
     const { backups } = await this.#backupStore.list();
-    const cluster = clusterOf(this.#options.ensembleStore.record);
+    const cluster = formatClusterId(this.#options.ensembleStore.record);
     const before = backups.findLast(
-      (one) => one.cluster === cluster && one.index !== null && one.name !== name,
+      (backup) => backup.cluster === cluster && backup.index !== null && backup.name !== name,
     );
-    if (before !== undefined) this.#tell('backupGap', { name, before: before.name });
+    if (before !== undefined) this.#emit('backupGap', { name, before: before.name });
   }
 
   async verify(backup: string): Outcome<BackupCheck> {
@@ -157,12 +157,12 @@ export class BackupService {
     const verified = await this.#sources.run('verifyBackup', { file });
     if (!verified.ok && verified.error.code !== 'refused') return verified;
     const problem = verified.ok ? null : verified.error.what;
-    const noted = await onFiles(() => {
+    const recorded = await tryFileOperation(() => {
       const name = this.#backupStore.nameOf(file);
-      if (name !== null) this.#backupStore.noteVerified(name, problem);
+      if (name !== null) this.#backupStore.recordVerification(name, problem);
     });
-    if (!noted.ok) return noted;
-    if (problem !== null) this.#tell('backupFailed', { reason: problem, why: 'verified' });
+    if (!recorded.ok) return recorded;
+    if (problem !== null) this.#emit('backupFailed', { reason: problem, why: 'verified' });
     return ok({
       title: verified.ok ? verified.value.title : null,
       problem,
@@ -173,77 +173,77 @@ export class BackupService {
   async copy({ backup, to }: { readonly backup: string; readonly to: string }): Outcome<null> {
     const file = this.#backupStore.find(backup);
     if (file === null) return fail(noSuchBackup(backup));
-    const copied = await onFiles(() => copyOut(file, to));
+    const copied = await tryFileOperation(() => copyAtomically(file, to));
     return copied.ok ? ok(null) : copied;
   }
 
   async remove(name: string): Outcome<null> {
-    const removed = await onFiles(() => this.#backupStore.remove(name));
+    const removed = await tryFileOperation(() => this.#backupStore.remove(name));
     if (!removed.ok) return removed;
     return removed.value ? ok(null) : fail(noSuchBackup(name));
   }
 
   async compare({ from, to, path }: CompareRequest): Outcome<TreeDifference> {
-    const before = await this.#sources.of(from);
+    const before = await this.#sources.resolve(from);
     if (!before.ok) return before;
-    const after = await this.#sources.of(to);
+    const after = await this.#sources.resolve(to);
     if (!after.ok) return after;
     return this.#sources.run('compareTrees', { from: before.value, to: after.value, path });
   }
 
-  async actsIn(request: PastActsRequest): Outcome<PastActs> {
-    return this.#sources.run('listActs', { ...request, live: await this.#sources.now() });
+  async listChanges(request: PastActsRequest): Outcome<PastActs> {
+    return this.#sources.run('listActs', { ...request, live: await this.#sources.current() });
   }
 
-  async znodeThen({ from, to, path }: ZnodeThenRequest): Outcome<ZnodeThen> {
-    const before = await this.#sources.of(from);
+  async compareZnode({ from, to, path }: ZnodeThenRequest): Outcome<ZnodeThen> {
+    const before = await this.#sources.resolve(from);
     if (!before.ok) return before;
-    const after = await this.#sources.of(to);
+    const after = await this.#sources.resolve(to);
     return after.ok ? this.#sources.run('readZnode', { from: before.value, to: after.value, path }) : after;
   }
 
   /** Converts an Apache ZooKeeper data directory into a backup. */
   async import(files: ServerFiles): Outcome<ServerImport> {
-    const folder = await onFiles(() => this.#backupStore.open());
+    const folder = await tryFileOperation(() => this.#backupStore.open());
     if (!folder.ok) return folder;
-    const occasion = { ...this.#occasion('imported'), ensemble: basename(files.place), cluster: null };
-    const found = await this.#sources.run('importServer', { files, folder: folder.value, occasion });
-    if (!found.ok) return found;
-    const { stored, ...rest } = found.value;
-    const backup = await this.#added(stored.name, stored.title);
+    const occasion = { ...this.#metadata('imported'), ensemble: basename(files.place), cluster: null };
+    const imported = await this.#sources.run('importServer', { files, folder: folder.value, occasion });
+    if (!imported.ok) return imported;
+    const { stored, ...rest } = imported.value;
+    const backup = await this.#register(stored.name, stored.title);
     return backup.ok ? ok({ ...rest, backup: backup.value }) : backup;
   }
 
   async export({ from, path, file }: ExportRequest): Outcome<ExportOutcome> {
-    const source = await this.#sources.of(from);
+    const source = await this.#sources.resolve(from);
     if (!source.ok) return source;
     const { name: ensemble } = this.#options.ensembleStore.record;
     return this.#sources.run('exportTree', { source: source.value, path, file, ensemble });
   }
 
   /** Exports to a temporary file that the browser can download. */
-  async pack({ name, ...what }: PackRequest): Outcome<PackOutcome> {
+  async exportForDownload({ name, ...request }: DownloadRequest): Outcome<DownloadResult> {
     const opened = await this.tree.files.open(name);
     if (!opened.ok) return opened;
-    const exported = await this.export({ ...what, ...opened.value });
+    const exported = await this.export({ ...request, ...opened.value });
     return exported.ok ? ok({ ...exported.value, ...opened.value }) : exported;
   }
 
   /** Lists the changes to a znode that logs and backups still cover. */
   async history({ path, count }: HistoryRequest): Outcome<ZnodeHistory> {
-    return this.#sources.run('readHistory', { moment: await this.#sources.now(), path, count });
+    return this.#sources.run('readHistory', { moment: await this.#sources.current(), path, count });
   }
 
   /** Reads a znode as of a zxid. The result is null if it did not exist. */
-  async past({ path, zxid }: PastRequest): Outcome<PastValue> {
-    const source = await this.#sources.of({ backup: null, upTo: zxid });
+  async readPastValue({ path, zxid }: PastRequest): Outcome<PastValue> {
+    const source = await this.#sources.resolve({ backup: null, upTo: zxid });
     return source.ok ? this.#sources.run('readPast', { source: source.value, path }) : source;
   }
 
   /** Sets and returns the schedule. Pass null to only read it. */
-  async schedule(wish: BackupSchedule | null): Outcome<BackupSchedule> {
-    return onFiles(() => {
-      if (wish !== null) this.#schedule.change(wish);
+  async schedule(schedule: BackupSchedule | null): Outcome<BackupSchedule> {
+    return tryFileOperation(() => {
+      if (schedule !== null) this.#schedule.change(schedule);
       return this.#schedule.current;
     });
   }
@@ -253,14 +253,14 @@ export class BackupService {
     this.#schedule.close();
   }
 
-  #occasion(why: BackupTitle['why']): Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why'> {
+  #metadata(why: BackupTitle['why']): Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why'> {
     const { record } = this.#options.ensembleStore;
-    return { takenAtMs: Date.now(), ensemble: record.name, cluster: clusterOf(record), why };
+    return { takenAtMs: Date.now(), ensemble: record.name, cluster: formatClusterId(record), why };
   }
 
-  #tell(kind: keyof typeof levels, facts: NewEvent['facts']): void {
-    this.#options.event({ kind, level: levels[kind], member: null, facts });
+  #emit(kind: keyof typeof eventLevels, facts: NewEvent['facts']): void {
+    this.#options.event({ kind, level: eventLevels[kind], member: null, facts });
   }
 }
 
-const levels = { backupTaken: 'info', backupGap: 'warn', backupFailed: 'error' } as const;
+const eventLevels = { backupTaken: 'info', backupGap: 'warn', backupFailed: 'error' } as const;

@@ -18,25 +18,25 @@ import { backupMessages } from '../../base/i18n/messages/backup.en.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
 import { syncFolder } from '../../supervisor/sync-folder.ts';
 import { writeJson } from '../../supervisor/write-json.ts';
-import { readBackupTitle } from './file-format.ts';
+import { readBackupHeader } from './file-format.ts';
 import { jobTimeoutMs } from './jobs.ts';
 
 const suffix = '.gz';
 const draftSuffix = '.draft';
-const notesFile = 'notes.json';
+const metadataFile = 'notes.json';
 
-const notes = z.object({
+const metadataSchema = z.object({
   schedule: backupSchedule,
   /** Verification results by backup name. */
   verified: z.record(z.string(), backupView.shape.verified.unwrap()),
 });
-type Notes = z.infer<typeof notes>;
+type Metadata = z.infer<typeof metadataSchema>;
 
-const noNotes: Notes = { schedule: { everyMs: null, kept: 24 }, verified: {} };
+const defaultMetadata: Metadata = { schedule: { everyMs: null, kept: 24 }, verified: {} };
 
 export class BackupStore {
   readonly folder: string;
-  #known = noNotes;
+  #lastMetadata = defaultMetadata;
 
   constructor(dataFolder: string) {
     this.folder = join(dataFolder, 'backups');
@@ -56,7 +56,7 @@ export class BackupStore {
   /** Creates the folder and removes drafts left by killed jobs. */
   open(): string {
     makeFolder(this.folder);
-    for (const name of readdirSync(this.folder).filter((one) => one.endsWith(draftSuffix))) {
+    for (const name of readdirSync(this.folder).filter((entry) => entry.endsWith(draftSuffix))) {
       const file = join(this.folder, name);
       const writtenAtMs = statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Number.POSITIVE_INFINITY;
       // A draft older than the job timeout cannot belong to a running job.
@@ -66,20 +66,20 @@ export class BackupStore {
   }
 
   /** Resolves a backup name or an absolute path to an existing file. */
-  find(place: string): string | null {
-    const file = isAbsolute(place) ? place : join(this.folder, place);
+  find(nameOrPath: string): string | null {
+    const file = isAbsolute(nameOrPath) ? nameOrPath : join(this.folder, nameOrPath);
     return statSync(file, { throwIfNoEntry: false }) === undefined ? null : file;
   }
 
   async list(): Promise<Pick<BackupList, 'backups' | 'unreadable'>> {
     const backups: BackupView[] = [];
     const unreadable: { name: string; problem: DisplayText }[] = [];
-    const { found, problem: ofNotes } = this.#readNotes();
-    if (ofNotes !== null) unreadable.push({ name: notesFile, problem: ofNotes });
+    const { metadata, problem: metadataProblem } = this.#readMetadata();
+    if (metadataProblem !== null) unreadable.push({ name: metadataFile, problem: metadataProblem });
     for (const name of this.#names) {
       try {
-        const title = await readBackupTitle(join(this.folder, name));
-        backups.push(this.view(name, title, found.verified[name] ?? null));
+        const title = await readBackupHeader(join(this.folder, name));
+        backups.push(this.view(name, title, metadata.verified[name] ?? null));
       } catch (failure) {
         unreadable.push({ name, problem: errorText(failure) });
       }
@@ -88,13 +88,13 @@ export class BackupStore {
   }
 
   /** Does not overwrite unreadable metadata, because that file also holds the schedule. */
-  noteVerified(name: string, problem: DisplayText | null): NonNullable<BackupView['verified']> {
+  recordVerification(name: string, problem: DisplayText | null): NonNullable<BackupView['verified']> {
     const verified = { atMs: Date.now(), problem };
-    const { found, problem: unread } = this.#readNotes();
+    const { metadata, problem: readProblem } = this.#readMetadata();
     const names = new Set(this.#names);
-    if (unread === null && names.has(name)) {
-      const others = Object.entries(found.verified).filter(([one]) => names.has(one));
-      this.#write({ ...found, verified: { ...Object.fromEntries(others), [name]: verified } });
+    if (readProblem === null && names.has(name)) {
+      const others = Object.entries(metadata.verified).filter(([entry]) => names.has(entry));
+      this.#write({ ...metadata, verified: { ...Object.fromEntries(others), [name]: verified } });
     }
     return verified;
   }
@@ -115,16 +115,16 @@ export class BackupStore {
 
   /** Why the schedule cannot be read, or null. */
   get problem(): DisplayText | null {
-    return this.#readNotes().problem;
+    return this.#readMetadata().problem;
   }
 
   get schedule(): BackupSchedule {
-    return this.#readNotes().found.schedule;
+    return this.#readMetadata().metadata.schedule;
   }
 
   /** Also replaces unreadable metadata: the schedule is the only part that cannot be recomputed. */
   set schedule(schedule: BackupSchedule) {
-    this.#write({ ...this.#readNotes().found, schedule });
+    this.#write({ ...this.#readMetadata().metadata, schedule });
   }
 
   view(name: string, title: BackupTitle, verified: BackupView['verified']): BackupView {
@@ -140,23 +140,25 @@ export class BackupStore {
   }
 
   /** Falls back to the last known metadata if the file is unreadable. */
-  #readNotes(): { readonly found: Notes; readonly problem: DisplayText | null } {
-    const file = join(this.folder, notesFile);
+  #readMetadata(): { readonly metadata: Metadata; readonly problem: DisplayText | null } {
+    const file = join(this.folder, metadataFile);
     try {
-      const isThere = statSync(file, { throwIfNoEntry: false }) !== undefined;
-      this.#known = isThere ? notes.parse(restoreMessages(JSON.parse(readFileSync(file, 'utf8')))) : noNotes;
-      return { found: this.#known, problem: null };
+      const exists = statSync(file, { throwIfNoEntry: false }) !== undefined;
+      this.#lastMetadata = exists
+        ? metadataSchema.parse(restoreMessages(JSON.parse(readFileSync(file, 'utf8'))))
+        : defaultMetadata;
+      return { metadata: this.#lastMetadata, problem: null };
     } catch (failure) {
       return {
-        found: this.#known,
+        metadata: this.#lastMetadata,
         problem: backupMessages.scheduleUnreadable({ problem: errorText(failure) }),
       };
     }
   }
 
-  #write(content: Notes): void {
+  #write(content: Metadata): void {
     this.open();
-    writeJson(join(this.folder, notesFile), content);
+    writeJson(join(this.folder, metadataFile), content);
   }
 }
 

@@ -15,60 +15,67 @@ export interface Extras {
 }
 
 /** Second byte of the subfield IDs `Ms` and `Mj`. */
-const marks = { state: 0x73, journal: 0x6a } as const;
-const ours = 0x4d;
+const sectionIds = { state: 0x73, journal: 0x6a } as const;
+const musterId = 0x4d;
 /** An extra field has a 16-bit length, which includes the subfield header. */
-const pieceBytesMax = 65_000;
+const chunkBytesMax = 65_000;
 /** Magic, deflate, FEXTRA, no timestamp, unknown OS. */
-const head = Buffer.from([0x1f, 0x8b, 8, 4, 0, 0, 0, 0, 0, 255]);
-const empty = Buffer.from([3, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
+const gzipHeader = Buffer.from([0x1f, 0x8b, 8, 4, 0, 0, 0, 0, 0, 255]);
+const emptyGzipBody = Buffer.from([3, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
 /** Field length, subfield ID, subfield length. */
-const fieldHeadBytes = 2 + 2 + 2;
+const fieldHeaderBytes = 2 + 2 + 2;
 /** Limit per decompressed section: four times the largest journal payload that a backup stores. */
 const sectionBytesMax = 1024 * 1024 * 1024;
 
 export function encodeExtras({ state, journal }: Extras): Uint8Array {
-  return Buffer.concat([...membersOf(marks.state, state), ...membersOf(marks.journal, journal)]);
+  return Buffer.concat([
+    ...encodeSection(sectionIds.state, state),
+    ...encodeSection(sectionIds.journal, journal),
+  ]);
 }
 
 /** Throws `MalformedInput`. */
 export function decodeExtras(bytes: Buffer, bytesMax = sectionBytesMax): Extras {
-  const pieces = new Map<number, Buffer[]>();
-  for (let at = 0; at < bytes.length; ) {
-    const data = at + head.length + fieldHeadBytes;
-    if (data > bytes.length || !bytes.subarray(at, at + head.length).equals(head)) throw broken();
-    const mark = bytes.readUInt8(data - 3);
-    const end = data + bytes.readUInt16LE(data - 2);
-    if (end + empty.length > bytes.length) throw broken();
-    pieces.set(mark, [...(pieces.get(mark) ?? []), bytes.subarray(data, end)]);
-    at = end + empty.length;
+  const chunks = new Map<number, Buffer[]>();
+  for (let offset = 0; offset < bytes.length; ) {
+    const dataStart = offset + gzipHeader.length + fieldHeaderBytes;
+    if (dataStart > bytes.length || !bytes.subarray(offset, offset + gzipHeader.length).equals(gzipHeader))
+      throw corruptExtras();
+    const sectionId = bytes.readUInt8(dataStart - 3);
+    const end = dataStart + bytes.readUInt16LE(dataStart - 2);
+    if (end + emptyGzipBody.length > bytes.length) throw corruptExtras();
+    chunks.set(sectionId, [...(chunks.get(sectionId) ?? []), bytes.subarray(dataStart, end)]);
+    offset = end + emptyGzipBody.length;
   }
-  return { state: joined(pieces.get(marks.state), bytesMax), journal: joined(pieces.get(marks.journal), bytesMax) };
+  return {
+    state: decodeSection(chunks.get(sectionIds.state), bytesMax),
+    journal: decodeSection(chunks.get(sectionIds.journal), bytesMax),
+  };
 }
 
-function* membersOf(mark: number, bytes: Uint8Array | null): Generator<Uint8Array, void> {
+function* encodeSection(sectionId: number, bytes: Uint8Array | null): Generator<Uint8Array, void> {
   if (bytes === null) return;
-  const packed = gzipSync(bytes);
-  for (let at = 0; at < packed.length; at += pieceBytesMax) {
-    const piece = packed.subarray(at, at + pieceBytesMax);
-    const field = Buffer.alloc(fieldHeadBytes);
-    field.writeUInt16LE(piece.length + 4);
-    field.writeUInt8(ours, 2);
-    field.writeUInt8(mark, 3);
-    field.writeUInt16LE(piece.length, 4);
-    yield* [head, field, piece, empty];
+  const compressed = gzipSync(bytes);
+  for (let offset = 0; offset < compressed.length; offset += chunkBytesMax) {
+    const chunk = compressed.subarray(offset, offset + chunkBytesMax);
+    const field = Buffer.alloc(fieldHeaderBytes);
+    field.writeUInt16LE(chunk.length + 4);
+    field.writeUInt8(musterId, 2);
+    field.writeUInt8(sectionId, 3);
+    field.writeUInt16LE(chunk.length, 4);
+    yield* [gzipHeader, field, chunk, emptyGzipBody];
   }
 }
 
-function joined(pieces: readonly Buffer[] | undefined, bytesMax: number): Uint8Array | null {
-  if (pieces === undefined) return null;
+function decodeSection(chunks: readonly Buffer[] | undefined, bytesMax: number): Uint8Array | null {
+  if (chunks === undefined) return null;
   try {
-    return gunzipSync(Buffer.concat(pieces), { maxOutputLength: bytesMax });
+    return gunzipSync(Buffer.concat(chunks), { maxOutputLength: bytesMax });
   } catch (error) {
- throw error instanceof RangeError ? new InputTooLarge(bytesMax) : broken();
+    throw error instanceof RangeError ? new InputTooLarge(bytesMax) : corruptExtras();
   }
 }
 
-function broken(): MalformedInput {
+function corruptExtras(): MalformedInput {
   return new MalformedInput(backupMessages.extrasCorrupt);
 }

@@ -5,7 +5,13 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { BackupTitle } from '../../api/backups.ts';
 import { MalformedInput } from '../../base/bytes.ts';
-import { type BackupContent, readBackupTitle, readExtras, readSnapshot, writeBackup } from './file-format.ts';
+import {
+  type BackupContent,
+  readBackupHeader,
+  readExtras,
+  readSnapshot,
+  writeBackup,
+} from './file-format.ts';
 
 const title: BackupTitle = {
   takenAtMs: 1_766_000_000_000,
@@ -22,7 +28,9 @@ const title: BackupTitle = {
 };
 const snapshot = Buffer.from('all znodes, one after the other '.repeat(500));
 /** Large enough to exceed one extra field before compression. */
-const journal = Buffer.from(Array.from({ length: 150_000 }, (_, at) => Math.imul(at, 0x9e37_79b1) >>> 24));
+const journal = Buffer.from(
+  Array.from({ length: 150_000 }, (_, index) => Math.imul(index, 0x9e37_79b1) >>> 24),
+);
 const extras = { state: Buffer.from('sessions'), journal };
 
 let folder: string;
@@ -34,11 +42,13 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 function content(): BackupContent {
-  const parts = Array.from({ length: 16 }, (_, at) => snapshot.subarray(at * 1_000, (at + 1) * 1_000));
+  const parts = Array.from({ length: 16 }, (_, index) =>
+    snapshot.subarray(index * 1_000, (index + 1) * 1_000),
+  );
   return { snapshot: parts, extras, title };
 }
 
-async function contentOf(file: string): Promise<Buffer> {
+async function readSnapshotBytes(file: string): Promise<Buffer> {
   const parts: Uint8Array[] = [];
   for await (const part of readSnapshot(file)) parts.push(part);
   return Buffer.concat(parts);
@@ -46,8 +56,8 @@ async function contentOf(file: string): Promise<Buffer> {
 
 it('reads back what was written and remains a valid gzip file', async () => {
   await writeBackup(path, content());
-  expect(await readBackupTitle(path)).toEqual(title);
-  expect(Buffer.compare(await contentOf(path), snapshot)).toBe(0);
+  expect(await readBackupHeader(path)).toEqual(title);
+  expect(Buffer.compare(await readSnapshotBytes(path), snapshot)).toBe(0);
   const { state, journal: entries } = await readExtras(path);
   expect([
     Buffer.compare(state ?? snapshot, extras.state),
@@ -59,32 +69,32 @@ it('reads back what was written and remains a valid gzip file', async () => {
 
 it('rejects a corrupt or truncated file', async () => {
   await writeBackup(path, content());
-  const whole = readFileSync(path);
-  const title = Array.from({ length: 110 }, (_, at) => at * 19);
-  const rest = Array.from(
+  const intact = readFileSync(path);
+  const title = Array.from({ length: 110 }, (_, index) => index * 19);
+  const bodyOffsets = Array.from(
     { length: 100 },
-    (_, at) => 2_071 + Math.floor((at * (whole.length - 2_071)) / 100),
+    (_, index) => 2_071 + Math.floor((index * (intact.length - 2_071)) / 100),
   );
-  for (const at of [...title, ...rest]) {
-    const damaged = Buffer.from(whole);
-    damaged[at] = (damaged[at] ?? 0) ^ 0x10;
+  for (const index of [...title, ...bodyOffsets]) {
+    const damaged = Buffer.from(intact);
+    damaged[index] = (damaged[index] ?? 0) ^ 0x10;
     writeFileSync(path, damaged);
     // Only `gunzip` reads the empty body of the header member.
-    if (at >= 2_061 && at < 2_071) continue;
-    await expect(contentOf(path), `byte ${at}`).rejects.toThrow(MalformedInput);
+    if (index >= 2_061 && index < 2_071) continue;
+    await expect(readSnapshotBytes(path), `byte ${index}`).rejects.toThrow(MalformedInput);
   }
-  for (const length of [0, 9, 2_070, 2_071, whole.length - 1]) {
-    writeFileSync(path, whole.subarray(0, length));
-    await expect(contentOf(path), `${length} bytes`).rejects.toThrow(MalformedInput);
+  for (const length of [0, 9, 2_070, 2_071, intact.length - 1]) {
+    writeFileSync(path, intact.subarray(0, length));
+    await expect(readSnapshotBytes(path), `${length} bytes`).rejects.toThrow(MalformedInput);
   }
 });
 
 it('leaves no file after a failed write', async () => {
-  async function* breakingOff(): AsyncGenerator<Uint8Array> {
+  async function* failingStream(): AsyncGenerator<Uint8Array> {
     yield snapshot;
     throw new Error('member disconnected');
   }
-  const written = writeBackup(path, { ...content(), snapshot: breakingOff() });
+  const written = writeBackup(path, { ...content(), snapshot: failingStream() });
   await expect(written).rejects.toThrow('member disconnected');
   expect(readdirSync(folder)).toEqual([]);
 });

@@ -14,13 +14,13 @@ export function backupHandlers(backups: BackupService) {
     'backup.restore': (input) => backups.restorer.restore(input),
     'backup.schedule': ({ schedule }) => backups.schedule(schedule),
     'backup.import': (input) => backups.import(input),
-    'moment.list': (input) => backups.actsIn(input),
-    'moment.get': (input) => backups.znodeThen(input),
+    'moment.list': (input) => backups.listChanges(input),
+    'moment.get': (input) => backups.compareZnode(input),
     'tree.export': (input) => backups.export(input),
     'tree.plan': (input) => backups.restorer.planImport(input),
     'tree.import': (input) => backups.restorer.import(input),
     'znode.history': (input) => backups.history(input),
-    'znode.past': (input) => backups.past(input),
-    'tree.pack': (input) => backups.pack(input),
+    'znode.past': (input) => backups.readPastValue(input),
+    'tree.pack': (input) => backups.exportForDownload(input),
   } satisfies Handlers;
 }

@@ -14,11 +14,17 @@ import { decimalId } from '../../api/bytes.ts';
 import { pastActs, pastActsRequest, znodeThen } from '../../api/moments.ts';
 import { znodeCommands, znodeHistory } from '../../api/znode-commands.ts';
 
-const occasion = backupTitle.pick({ takenAtMs: true, ensemble: true, cluster: true, why: true, early: true });
-const stored = z.object({ name: backupName, title: backupTitle });
+const backupMetadata = backupTitle.pick({
+  takenAtMs: true,
+  ensemble: true,
+  cluster: true,
+  why: true,
+  early: true,
+});
+const storedBackup = z.object({ name: backupName, title: backupTitle });
 
 /** Identifies the ensemble's current or past state, and the files to rebuild it from. */
-export const ownMoment = z.object({
+export const ensembleSource = z.object({
   kind: z.literal('own'),
   /** Hexadecimal cluster ID. Index and term alone do not distinguish the logs of two ensembles. */
   cluster: z.string(),
@@ -33,11 +39,11 @@ export const ownMoment = z.object({
   /** With `upTo`: the backup to replay from, possibly of another ensemble. Null selects one automatically. */
   from: z.string().nullable(),
 });
-export type OwnMoment = z.infer<typeof ownMoment>;
+export type EnsembleSource = z.infer<typeof ensembleSource>;
 
 /** `file` is a backup, a text export or Apache ZooKeeper data. */
 export const jobSource = z.discriminatedUnion('kind', [
-  ownMoment,
+  ensembleSource,
   z.object({ kind: z.literal('file'), file: z.string() }),
 ]);
 export type JobSource = z.infer<typeof jobSource>;
@@ -46,38 +52,41 @@ export type JobSource = z.infer<typeof jobSource>;
 export const jobTimeoutMs = 10 * 60_000;
 
 /** The digest credential with which a job authenticates as the ensemble's owner. */
-export const ownersAccess = z.object({ credential: z.string() });
+export const ownerAccess = z.object({ credential: z.string() });
 
 export const backupJobs = {
   /** Writes a backup into `folder`. A backup of a past state holds only the tree and cannot be replayed from. */
-  takeBackup: { input: z.object({ moment: ownMoment, folder: z.string(), occasion }), output: stored },
+  takeBackup: {
+    input: z.object({ moment: ensembleSource, folder: z.string(), occasion: backupMetadata }),
+    output: storedBackup,
+  },
   /** Loads the entire backup into a temporary store and checks its digest. */
   verifyBackup: {
     input: z.object({ file: z.string() }),
     output: z.object({ title: backupTitle, partsOnly: z.boolean() }),
   },
   importServer: {
-    input: z.object({ files: serverFiles, folder: z.string(), occasion }),
-    output: serverImport.omit({ backup: true }).extend({ stored }),
+    input: z.object({ files: serverFiles, folder: z.string(), occasion: backupMetadata }),
+    output: serverImport.omit({ backup: true }).extend({ stored: storedBackup }),
   },
   compareTrees: {
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
     output: treeDifference,
   },
-  listActs: { input: pastActsRequest.extend({ live: ownMoment }), output: pastActs },
+  listActs: { input: pastActsRequest.extend({ live: ensembleSource }), output: pastActs },
   readZnode: {
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
     output: znodeThen,
   },
   /** Previews a full restore. */
   planReplacement: {
-    input: z.object({ source: jobSource, live: ownMoment }),
+    input: z.object({ source: jobSource, live: ensembleSource }),
     /** `zxid` is the source's last transaction. */
     output: restorePlan.extend({ zxid: decimalId }),
   },
   /** Performs a full restore through one of these admin ports. */
   replaceTree: {
-    input: ownersAccess.extend({ source: jobSource, ports: z.array(z.number()) }),
+    input: ownerAccess.extend({ source: jobSource, ports: z.array(z.number()) }),
     output: z.object({ zxid: decimalId }),
   },
   /**
@@ -88,17 +97,17 @@ export const backupJobs = {
     input: z.object({
       source: jobSource,
       from: z.string().nullable(),
-      live: ownMoment,
+      live: ensembleSource,
       to: z.string().nullable(),
       existing: existingRule,
       /** Null for a dry run. Overwriting or deleting requires `confirm` to match the plan ID. */
-      write: ownersAccess.extend({ servers: z.string(), confirm: z.string().nullable() }).nullable(),
+      write: ownerAccess.extend({ servers: z.string(), confirm: z.string().nullable() }).nullable(),
     }),
     /** `path` is the destination. */
     output: restorePlan.extend({ written: z.boolean(), path: z.string() }),
   },
   readHistory: {
-    input: z.object({ moment: ownMoment, path: z.string(), count: z.number() }),
+    input: z.object({ moment: ensembleSource, path: z.string(), count: z.number() }),
     output: znodeHistory,
   },
   readPast: {

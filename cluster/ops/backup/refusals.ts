@@ -30,7 +30,7 @@ export function notConfirmed({ id, difference }: RestorePlan, confirmed: string 
   };
 }
 
-export function nobodyTakesIt(): ApiError {
+export function noServingMember(): ApiError {
   return {
     code: 'noQuorum',
     what: backupMessages.noServingMember,
@@ -41,22 +41,24 @@ export function nobodyTakesIt(): ApiError {
 }
 
 /** Adds that up to `written` znodes were written and are not rolled back. */
-export function stoppedHalfway(error: ApiError, written: number): ApiError {
-  const done = backupMessages.partialRestore({ written });
-  return { ...error, meaning: concatText`${error.meaning} ${done}`, facts: { ...error.facts, written } };
+export function withPartialRestore(error: ApiError, written: number): ApiError {
+  const detail = backupMessages.partialRestore({ written });
+  return { ...error, meaning: concatText`${error.meaning} ${detail}`, facts: { ...error.facts, written } };
 }
 
 /** Adds the name of the backup taken before the restore, if any. */
-export function withWayBack(error: ApiError, before: Pick<BackupView, 'name'> | null): ApiError {
+export function withSafetyBackup(error: ApiError, before: Pick<BackupView, 'name'> | null): ApiError {
   if (before === null) return error;
   const meaning = backupMessages.withSafetyBackup({ detail: error.meaning, name: before.name });
   return { ...error, meaning, facts: { ...error.facts, before: before.name } };
 }
 
 /** Converts system errors into API errors and rethrows anything else. */
-export async function onFiles<Value>(work: () => Value | Promise<Value>): Promise<Result<Value, ApiError>> {
+export async function tryFileOperation<Value>(
+  operation: () => Value | Promise<Value>,
+): Promise<Result<Value, ApiError>> {
   try {
-    return ok(await work());
+    return ok(await operation());
   } catch (failure) {
     if (!isSystemError(failure)) throw failure;
     return fail(fileError(failure));

@@ -15,7 +15,7 @@ import type { JobMessage } from '../jobs/jobs.ts';
 import { OfflineWork } from '../jobs/offline-work.ts';
 import { BackupStore } from './backup-store.ts';
 import { Restorer } from './restorer.ts';
-import { Sources } from './sources.ts';
+import { TreeSources } from './sources.ts';
 
 let dataFolder: string;
 beforeEach(() => {
@@ -24,7 +24,7 @@ beforeEach(() => {
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
 /** Each job sends the next list of messages in `script` and exits. */
-function restorerWith(script: (readonly JobMessage[])[]) {
+function createRestorer(script: (readonly JobMessage[])[]) {
   const spawn: SpawnPort = {
     spawn: async (_request, listener) =>
       ok({
@@ -55,15 +55,15 @@ function restorerWith(script: (readonly JobMessage[])[]) {
   const offline = new OfflineWork({ spawn, memberModule: '/nowhere/member.js', dataFolder });
   const restorer = new Restorer({
     ...environment,
-    sources: new Sources({ ...environment, offline, backupStore: new BackupStore(dataFolder) }),
-    takeBefore: async () => fail(changed),
+    sources: new TreeSources({ ...environment, offline, backupStore: new BackupStore(dataFolder) }),
+    takeSafetyBackup: async () => fail(conflict),
     event: (event) => events.push(event),
-    forgot: () => undefined,
+    onRollback: () => undefined,
   });
   return { restorer, events };
 }
 
-const changed: ApiError = {
+const conflict: ApiError = {
   code: 'refused',
   what: 'Another client changed /queue.',
   meaning: 'Its write was not overwritten.',
@@ -75,10 +75,10 @@ const notWritten = { id: 'b', difference, destroys: true, written: false, path: 
 const request = { backup: null, upTo: '7', path: '/queue', existing: 'replace', confirm: null } as const;
 
 it('reports a partial restore when the remainder needs confirmation', async () => {
-  const { restorer, events } = restorerWith([
+  const { restorer, events } = createRestorer([
     [
       { kind: 'progress', done: 500, total: 900 },
-      { kind: 'failed', error: changed },
+      { kind: 'failed', error: conflict },
     ],
     [{ kind: 'done', output: notWritten }],
   ]);
@@ -92,7 +92,7 @@ it('reports a partial restore when the remainder needs confirmation', async () =
 });
 
 it('reports a partial restore when the job exits without a result', async () => {
-  const { restorer } = restorerWith([[{ kind: 'progress', done: 500, total: 900 }]]);
+  const { restorer } = createRestorer([[{ kind: 'progress', done: 500, total: 900 }]]);
   expect(await restorer.restore(request)).toMatchObject({
     ok: false,
     error: { code: 'operationFailed', facts: { written: 500 } },
@@ -100,7 +100,7 @@ it('reports a partial restore when the job exits without a result', async () => 
 });
 
 it('reports no partial restore when nothing was written', async () => {
-  const { restorer, events } = restorerWith([[{ kind: 'done', output: notWritten }]]);
+  const { restorer, events } = createRestorer([[{ kind: 'done', output: notWritten }]]);
   expect(await restorer.restore(request)).toMatchObject({
     ok: false,
     error: { facts: { reason: 'notConfirmed', plan: 'b' } },
@@ -109,12 +109,12 @@ it('reports no partial restore when nothing was written', async () => {
 });
 
 it('confirms a full restore only with a plan ID of similar impact', async () => {
-  const answers = async (confirm: string) => {
+  const failureReason = async (confirm: string) => {
     const plan = { id: 'a-5', difference, destroys: true, zxid: '7' };
-    const { restorer } = restorerWith([[{ kind: 'done', output: plan }]]);
-    const answer = await restorer.restore({ ...request, path: '/', confirm });
-    return answer.ok ? null : answer.error.facts['reason'];
+    const { restorer } = createRestorer([[{ kind: 'done', output: plan }]]);
+    const result = await restorer.restore({ ...request, path: '/', confirm });
+    return result.ok ? null : result.error.facts['reason'];
   };
-  expect(await answers('a-2')).toBe('notConfirmed');
-  expect(await answers('a-4'), 'the restore proceeds to the failing backup').toBe('changedMeanwhile');
+  expect(await failureReason('a-2')).toBe('notConfirmed');
+  expect(await failureReason('a-4'), 'the restore proceeds to the failing backup').toBe('changedMeanwhile');
 });

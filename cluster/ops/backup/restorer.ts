@@ -19,42 +19,42 @@ import type { NewEvent } from '../../supervisor/timeline.ts';
 import type { JobOptions } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import type { JobSource } from './jobs.ts';
-import { nobodyTakesIt, notConfirmed, stoppedHalfway, withWayBack } from './refusals.ts';
-import { riseAbove } from './rising-term.ts';
-import type { Sources } from './sources.ts';
-import { confirmsWhole } from './whole-plan.ts';
+import { noServingMember, notConfirmed, withPartialRestore, withSafetyBackup } from './refusals.ts';
+import { advanceTermPast } from './rising-term.ts';
+import type { TreeSources } from './sources.ts';
+import { confirmsFullRestore } from './whole-plan.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 
 /** Error codes after which the tree may or may not have been replaced. */
-const mayHaveHappened = new Set<string>(['outcomeUnknown', 'deadline']);
+const indeterminateCodes = new Set<string>(['outcomeUnknown', 'deadline']);
 
 /** A merge is planned again if a znode changes concurrently. */
 const attemptsMax = 5;
 
 export interface RestorerOptions extends ChangeEnvironment {
-  readonly sources: Sources;
+  readonly sources: TreeSources;
   /** Takes a safety backup of the current tree, or of the tree as of `upTo`. */
-  readonly takeBefore: (upTo: string | null) => Outcome<BackupView>;
+  readonly takeSafetyBackup: (upTo: string | null) => Outcome<BackupView>;
   readonly event: (event: NewEvent) => void;
   /** Reports that a restore rolled the ensemble back. */
-  readonly forgot: (cut: PermittedCut) => void;
+  readonly onRollback: (cut: PermittedCut) => void;
 }
 
 /** Full restores include the source's last zxid. */
 type Plan = RestorePlan & { readonly zxid?: string };
 
-type Before = BackupView | null;
+type SafetyBackup = BackupView | null;
 
 /** `part` is null for a full restore. */
-interface Wish {
+interface RestoreSpec {
   readonly source: JobSource;
-  readonly part: Part | null;
+  readonly part: MergeScope | null;
 }
 
-export type Watched = Pick<JobOptions, 'progress' | 'signal'>;
+export type JobControl = Pick<JobOptions, 'progress' | 'signal'>;
 
-interface Part {
+interface MergeScope {
   readonly from: string | null;
   readonly to: string | null;
   readonly existing: ExistingRule;
@@ -68,102 +68,104 @@ export class Restorer {
   }
 
   async plan(request: RestoreRequest): Outcome<RestorePlan> {
-    const wish = await this.#wishOf(request);
-    return wish.ok ? this.#plan(wish.value) : wish;
+    const spec = await this.#resolve(request);
+    return spec.ok ? this.#plan(spec.value) : spec;
   }
 
   async restore(request: RestoreRequest): Outcome<RestoreOutcome> {
-    const wish = await this.#wishOf(request);
-    return wish.ok ? this.#carryOut(wish.value, request) : wish;
+    const spec = await this.#resolve(request);
+    return spec.ok ? this.#execute(spec.value, request) : spec;
   }
 
   planImport(request: ImportRequest): Outcome<RestorePlan> {
-    return this.#plan(bundleOf(request));
+    return this.#plan(importSpec(request));
   }
 
-  import(request: ImportRequest, watched: Watched = {}): Outcome<RestoreOutcome> {
-    return this.#carryOut(bundleOf(request), request, watched);
+  import(request: ImportRequest, control: JobControl = {}): Outcome<RestoreOutcome> {
+    return this.#execute(importSpec(request), request, control);
   }
 
   async planCopy(request: CopyRequest): Outcome<RestorePlan> {
-    return this.#plan({ source: await this.#options.sources.now(), part: request });
+    return this.#plan({ source: await this.#options.sources.current(), part: request });
   }
 
   async copy(
     request: CopyRequest & Pick<RestoreRequest, 'confirm'>,
-    watched: Watched,
+    control: JobControl,
   ): Outcome<RestoreOutcome> {
     const { from, to, existing } = request;
-    const source = await this.#options.sources.now();
-    return this.#carryOut({ source, part: { from, to, existing } }, request, watched);
+    const source = await this.#options.sources.current();
+    return this.#execute({ source, part: { from, to, existing } }, request, control);
   }
 
-  async #wishOf({ path, existing, ...source }: RestoreRequest): Outcome<Wish> {
-    const found = await this.#options.sources.of(source);
-    if (!found.ok) return found;
-    const isWhole = path === '/' && existing === 'replace';
-    return ok({ source: found.value, part: isWhole ? null : { from: path, to: path, existing } });
+  async #resolve({ path, existing, ...source }: RestoreRequest): Outcome<RestoreSpec> {
+    const resolved = await this.#options.sources.resolve(source);
+    if (!resolved.ok) return resolved;
+    const isFullRestore = path === '/' && existing === 'replace';
+    return ok({ source: resolved.value, part: isFullRestore ? null : { from: path, to: path, existing } });
   }
 
-  async #plan({ source, part }: Wish): Outcome<Plan> {
+  async #plan({ source, part }: RestoreSpec): Outcome<Plan> {
     const { sources } = this.#options;
-    const isPresent = source.kind === 'own' && source.upTo === null;
-    const live = isPresent ? source : await sources.now();
+    const isLive = source.kind === 'own' && source.upTo === null;
+    const live = isLive ? source : await sources.current();
     if (part === null) return sources.run('planReplacement', { source, live });
     return sources.run('mergeTree', { source, live, ...part, write: null });
   }
 
-  async #carryOut(
-    wish: Wish,
+  async #execute(
+    spec: RestoreSpec,
     { confirm }: Pick<RestoreRequest, 'confirm'>,
-    watched: Watched = {},
+    control: JobControl = {},
   ): Outcome<RestoreOutcome> {
-    const { part } = wish;
+    const { part } = spec;
     // Most subtree restores overwrite nothing, so one job can both plan and write.
     if (part !== null && confirm === null)
-      return this.#merge({ ...wish, part }, { confirm, before: null, watched });
-    const planned = await this.#plan(wish);
+      return this.#merge({ ...spec, part }, { confirm, before: null, control });
+    const planned = await this.#plan(spec);
     if (!planned.ok) return planned;
     const plan = planned.value;
-    const isSeen = part === null ? confirmsWhole(confirm ?? '', plan.id) : plan.id === confirm;
-    if (plan.destroys && !isSeen) return fail(notConfirmed(plan, confirm));
-    const taken = plan.destroys ? await this.#options.takeBefore(null) : null;
-    if (taken?.ok === false) return taken;
-    const before = taken?.value ?? null;
+    const isConfirmed = part === null ? confirmsFullRestore(confirm ?? '', plan.id) : plan.id === confirm;
+    if (plan.destroys && !isConfirmed) return fail(notConfirmed(plan, confirm));
+    const backup = plan.destroys ? await this.#options.takeSafetyBackup(null) : null;
+    if (backup?.ok === false) return backup;
+    const before = backup?.value ?? null;
     const done = await (part === null
-      ? this.#replace(wish, { plan, before })
-      : this.#merge({ ...wish, part }, { confirm, before, watched }));
-    return done.ok ? done : fail(withWayBack(done.error, before));
+      ? this.#replace(spec, { plan, before })
+      : this.#merge({ ...spec, part }, { confirm, before, control }));
+    return done.ok ? done : fail(withSafetyBackup(done.error, before));
   }
 
   async #replace(
-    { source }: Wish,
-    { plan, before }: { readonly plan: Plan; readonly before: Before },
+    { source }: RestoreSpec,
+    { plan, before }: { readonly plan: Plan; readonly before: SafetyBackup },
   ): Outcome<RestoreOutcome> {
     const { sources, view } = this.#options;
     const fromMs = Date.now();
-    const risen = await riseAbove(this.#options, Number(plan.zxid ?? 0));
-    if (!risen.ok) return risen;
+    const advanced = await advanceTermPast(this.#options, Number(plan.zxid ?? 0));
+    if (!advanced.ok) return advanced;
     const serving = servingMembers(view());
-    if (serving.length === 0) return fail(nobodyTakesIt());
+    if (serving.length === 0) return fail(noServingMember());
     const ports = serving.flatMap(({ report }) => report?.adminPort ?? []);
     const replaced = await sources.run('replaceTree', { source, ports, credential: this.#credential });
-    if (replaced.ok || mayHaveHappened.has(replaced.error.code))
-      this.#options.forgot({ zxid: plan.zxid ?? '0', fromMs, toMs: Date.now() });
+    if (replaced.ok || indeterminateCodes.has(replaced.error.code))
+      this.#options.onRollback({ zxid: plan.zxid ?? '0', fromMs, toMs: Date.now() });
     if (!replaced.ok) return replaced;
     const { zxid } = replaced.value;
     // Clients kept writing after the first safety backup, so save the state just before the restore too.
-    const last = await this.#options.takeBefore(String(Number(zxid) - 1));
-    return ok(this.#told('/', { ...plan, zxid, ...wayBack(last.ok ? last.value : before) }));
+    const last = await this.#options.takeSafetyBackup(String(Number(zxid) - 1));
+    return ok(
+      this.#reportSuccess('/', { ...plan, zxid, ...safetyBackupFields(last.ok ? last.value : before) }),
+    );
   }
 
   async #merge(
-    { source, part }: Wish & { readonly part: Part },
+    { source, part }: RestoreSpec & { readonly part: MergeScope },
     {
       confirm,
       before,
-      watched,
-    }: { readonly confirm: string | null; readonly before: Before; readonly watched: Watched },
+      control,
+    }: { readonly confirm: string | null; readonly before: SafetyBackup; readonly control: JobControl },
   ): Outcome<RestoreOutcome> {
     const { sources, view } = this.#options;
     let written = 0;
@@ -171,36 +173,36 @@ export class Restorer {
       const servers = servingMembers(view())
         .map(({ clientPort }) => `127.0.0.1:${clientPort}`)
         .join(',');
-      if (servers === '') return this.#stopped(nobodyTakesIt(), written);
+      if (servers === '') return this.#reportFailure(noServingMember(), written);
       const write = { credential: this.#credential, servers, confirm };
-      const input = { source, live: await sources.now(), ...part, write };
+      const input = { source, live: await sources.current(), ...part, write };
       const earlier = written;
       const merged = await sources.run('mergeTree', input, {
         progress: (progress) => {
           written = earlier + progress.done;
-          watched.progress?.(progress);
+          control.progress?.(progress);
         },
-        signal: watched.signal,
+        signal: control.signal,
       });
       if (merged.ok) {
         const { written: isDone, path, ...plan } = merged.value;
-        if (!isDone) return this.#stopped(notConfirmed(plan, confirm), written);
-        return ok(this.#told(path, { ...plan, zxid: null, ...wayBack(before) }));
+        if (!isDone) return this.#reportFailure(notConfirmed(plan, confirm), written);
+        return ok(this.#reportSuccess(path, { ...plan, zxid: null, ...safetyBackupFields(before) }));
       }
-      const isLate = merged.error.facts['reason'] === 'changedMeanwhile';
-      if (!isLate || attempt === attemptsMax) return this.#stopped(merged.error, written);
+      const isConflict = merged.error.facts['reason'] === 'changedMeanwhile';
+      if (!isConflict || attempt === attemptsMax) return this.#reportFailure(merged.error, written);
     }
   }
 
   /** Partial writes are not rolled back, so the timeline must record them. */
-  #stopped(error: ApiError, written: number): Result<never, ApiError> {
+  #reportFailure(error: ApiError, written: number): Result<never, ApiError> {
     if (written === 0) return fail(error);
     const facts = { written, reason: error.what };
     this.#options.event({ kind: 'restoreStopped', level: 'error', member: null, facts });
-    return fail(stoppedHalfway(error, written));
+    return fail(withPartialRestore(error, written));
   }
 
-  #told(path: string, outcome: RestoreOutcome): RestoreOutcome {
+  #reportSuccess(path: string, outcome: RestoreOutcome): RestoreOutcome {
     const { added, changed, removed } = outcome.difference;
     const facts = { path, added, changed, removed, before: outcome.before };
     this.#options.event({ kind: 'treeRestored', level: 'warn', member: null, facts });
@@ -212,11 +214,11 @@ export class Restorer {
   }
 }
 
-function bundleOf({ file, path, existing }: ImportRequest): Wish {
+function importSpec({ file, path, existing }: ImportRequest): RestoreSpec {
   return { source: { kind: 'file', file }, part: { from: null, to: path, existing } };
 }
 
-function wayBack(before: Before): Pick<RestoreOutcome, 'before' | 'beforeZxid'> {
+function safetyBackupFields(before: SafetyBackup): Pick<RestoreOutcome, 'before' | 'beforeZxid'> {
   return { before: before?.name ?? null, beforeZxid: before?.zxid ?? null };
 }
 
@@ -227,5 +229,5 @@ function wayBack(before: Before): Pick<RestoreOutcome, 'before' | 'beforeZxid'> 
 function servingMembers({ leader, members }: ReturnType<ChangeEnvironment['view']>) {
   return members
     .filter(({ process, report }) => process.kind === 'up' && report?.serving === true)
-    .toSorted((one, other) => Number(other.id === leader) - Number(one.id === leader));
+    .toSorted((a, b) => Number(b.id === leader) - Number(a.id === leader));
 }

@@ -16,13 +16,13 @@ const timeoutMs = 15_000;
 const termsMax = 2 ** 21 - 1_000;
 
 /** Resolves when a leader serves in a term above both the current term and the epoch of `zxid`. */
-export async function riseAbove(
+export async function advanceTermPast(
   environment: ChangeEnvironment,
   zxid: number,
 ): Promise<Result<null, ApiError>> {
   const { memberProcesses, view, isClosing } = environment;
   const above = Math.max(view().term, Math.min(Math.floor(zxid / 2 ** 32), termsMax));
-  const untilMs = performance.now() + timeoutMs;
+  const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
     if (isClosing()) return fail(closing());
     const { leader, members } = view();
@@ -35,14 +35,14 @@ export async function riseAbove(
       Number(report.zxid) >= report.term * 2 ** 32
     )
       return ok(null);
-    if (performance.now() > untilMs)
+    if (performance.now() > deadlineMs)
       return fail(leader === null ? noLeader() : actionLate(backupMessages.newTermTimeout, timeoutMs));
     if (leader !== null && member !== null && report?.role === 'leader' && report.term <= above) {
-      const asked = await requestOf(member, { kind: 'newTerm', above });
-      if (asked.ok && asked.value !== null) {
-        const refusal = refusedByMember({ asked: leader, about: leader }, asked.value);
+      const response = await requestOf(member, { kind: 'newTerm', above });
+      if (response.ok && response.value !== null) {
+        const refusal = refusedByMember({ asked: leader, about: leader }, response.value);
         // After `notLeader`, retry with the next leader.
-        if (asked.value !== 'notLeader' && !mayPass(refusal)) return fail(refusal);
+        if (response.value !== 'notLeader' && !mayPass(refusal)) return fail(refusal);
       }
     }
     await nextLook(environment);

@@ -11,23 +11,23 @@ import { Schedule } from './schedule.ts';
 
 let backupStore: BackupStore;
 let schedule: Schedule;
-let taken = 0;
+let backupCount = 0;
 const failures: string[] = [];
 const failed = (reason: DisplayText): void => void failures.push(String(reason));
 
-async function take(why: BackupTitle['why'] = 'scheduled', takenAtMs = taken + 1) {
-  taken += 1;
-  const place = { zxid: String(taken), index: taken, term: 1, follows: null };
+async function take(why: BackupTitle['why'] = 'scheduled', takenAtMs = backupCount + 1) {
+  backupCount += 1;
+  const position = { zxid: String(backupCount), index: backupCount, term: 1, follows: null };
   const counts = { znodes: 4, ephemerals: 0, digest: '0' };
-  const title = { ...place, ...counts, takenAtMs, ensemble: 'test', cluster: null, why };
+  const title = { ...position, ...counts, takenAtMs, ensemble: 'test', cluster: null, why };
   const name = backupFileName(title);
   const extras = { state: null, journal: null };
   await writeBackup(join(backupStore.open(), name), { title, extras, snapshot: [Buffer.from('a tree')] });
-  return ok(backupStore.view(name, title, backupStore.noteVerified(name, null)));
+  return ok(backupStore.view(name, title, backupStore.recordVerification(name, null)));
 }
 
 beforeEach(() => {
-  taken = 0;
+  backupCount = 0;
   backupStore = new BackupStore(mkdtempSync(join(tmpdir(), 'muster-schedule-')));
   failures.length = 0;
   schedule = new Schedule({ backupStore, hasLeader: () => true, take: () => take(), failed });
@@ -38,7 +38,7 @@ afterEach(() => {
 });
 
 /** Makes every backup older than any schedule interval. */
-const age = (): void => {
+const ageBackups = (): void => {
   for (const file of backupStore.files) utimesSync(file, 1, 1);
 };
 const zxids = async () => (await backupStore.list()).backups.map(({ zxid }) => zxid);
@@ -47,7 +47,7 @@ it('retains the newest scheduled backups and all manual backups', async () => {
   await take('asked');
   for (const _ of [2, 3, 4]) await take();
   // The next backup becomes due immediately.
-  age();
+  ageBackups();
   schedule.change({ everyMs: 3_600_000, kept: 2 });
   await expect.poll(zxids, { timeout: 30_000 }).toEqual(['1', '4', '5']);
   expect((await backupStore.list()).backups.every(({ verified }) => verified?.problem === null)).toBe(true);
@@ -68,10 +68,10 @@ it('persists across supervisor restarts', () => {
 
 it('retains by zxid rather than time and does not count corrupt backups', async () => {
   const nextYear = 40_000_000_000;
-  for (const _ of [1, 2, 3]) await take('scheduled', nextYear + taken);
+  for (const _ of [1, 2, 3]) await take('scheduled', nextYear + backupCount);
   const damaged = (await backupStore.list()).backups.find(({ zxid }) => zxid === '3');
-  backupStore.noteVerified(damaged?.name ?? '', 'checksum mismatch');
-  age();
+  backupStore.recordVerification(damaged?.name ?? '', 'checksum mismatch');
+  ageBackups();
   schedule.change({ everyMs: 3_600_000, kept: 2 });
   await expect.poll(async () => (await zxids()).toSorted(), { timeout: 30_000 }).toEqual(['2', '3', '4']);
 });
@@ -100,13 +100,13 @@ it('reports a failure and retries with backoff', async () => {
 
 it('keeps the schedule and does not overwrite unreadable metadata', async () => {
   schedule.change({ everyMs: 3_600_000, kept: 7 });
-  const notes = join(backupStore.folder, 'notes.json');
-  writeFileSync(notes, 'unreadable');
+  const metadataFile = join(backupStore.folder, 'notes.json');
+  writeFileSync(metadataFile, 'unreadable');
   await take('asked');
   expect(schedule.current).toEqual({ everyMs: 3_600_000, kept: 7 });
-  expect(readFileSync(notes, 'utf8')).toBe('unreadable');
+  expect(readFileSync(metadataFile, 'utf8')).toBe('unreadable');
   expect((await backupStore.list()).unreadable).toMatchObject([{ name: 'notes.json' }]);
-  expect([backupStore.remove('notes.json'), existsSync(notes)]).toEqual([false, true]);
+  expect([backupStore.remove('notes.json'), existsSync(metadataFile)]).toEqual([false, true]);
   const next = new Schedule({
     backupStore: new BackupStore(join(backupStore.folder, '..')),
     hasLeader: () => false,

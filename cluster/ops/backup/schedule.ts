@@ -35,7 +35,7 @@ export class Schedule {
     this.#options = options;
     const { problem } = options.backupStore;
     if (problem !== null) options.failed(backupMessages.scheduleSuspended({ problem }));
-    this.#wait();
+    this.#scheduleNext();
   }
 
   get current(): BackupSchedule {
@@ -45,7 +45,7 @@ export class Schedule {
   change(schedule: BackupSchedule): void {
     this.#options.backupStore.schedule = schedule;
     this.#failures = 0;
-    this.#wait();
+    this.#scheduleNext();
   }
 
   /**
@@ -61,8 +61,8 @@ export class Schedule {
     try {
       const { backups } = await backupStore.list();
       if (backups.some((backup) => backup.cluster === cluster && (backup.index ?? 0) >= index)) return;
-      const taken = await take(true);
-      if (taken.ok) await this.#retain(taken.value);
+      const created = await take(true);
+      if (created.ok) await this.#applyRetention(created.value);
     } catch (failure) {
       failed(errorText(failure));
     } finally {
@@ -75,39 +75,42 @@ export class Schedule {
     if (this.#timer !== null) clearTimeout(this.#timer);
   }
 
-  #wait(): void {
+  #scheduleNext(): void {
     const { everyMs } = this.current;
-    if (everyMs === null) this.#in(null);
-    else this.#in(Math.min(everyMs, this.#options.backupStore.newestAtMs + everyMs - Date.now()));
+    if (everyMs === null) this.#setTimer(null);
+    else this.#setTimer(Math.min(everyMs, this.#options.backupStore.newestAtMs + everyMs - Date.now()));
   }
 
-  #in(delayMs: number | null): void {
+  #setTimer(delayMs: number | null): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
     if (delayMs === null || this.#closed) return;
-    this.#timer = setTimeout(() => void this.#due(), Math.max(0, delayMs));
+    this.#timer = setTimeout(() => void this.#runScheduled(), Math.max(0, delayMs));
   }
 
   /** Never rejects, because it runs from a timer. */
-  async #due(): Promise<void> {
+  async #runScheduled(): Promise<void> {
     const { hasLeader, take, failed } = this.#options;
     if (!hasLeader()) {
-      this.#in(waitForLeaderMs);
+      this.#setTimer(waitForLeaderMs);
       return;
     }
     this.#failures += 1;
     try {
-      const taken = await take(false);
-      if (taken.ok) {
+      const created = await take(false);
+      if (created.ok) {
         this.#failures = 0;
-        await this.#retain(taken.value);
+        await this.#applyRetention(created.value);
       }
     } catch (failure) {
       failed(errorText(failure));
     }
     const { everyMs } = this.current;
-    if (everyMs === null) this.#in(null);
-    else this.#in(this.#failures === 0 ? everyMs : Math.min(everyMs, retryMsMin * 2 ** (this.#failures - 1)));
+    if (everyMs === null) this.#setTimer(null);
+    else
+      this.#setTimer(
+        this.#failures === 0 ? everyMs : Math.min(everyMs, retryMsMin * 2 ** (this.#failures - 1)),
+      );
   }
 
   /**
@@ -115,16 +118,18 @@ export class Schedule {
    * not count towards the limit. Early backups are counted separately, so a burst of writes evicts no regular
    * one.
    */
-  async #retain(taken: BackupView): Promise<void> {
+  async #applyRetention(created: BackupView): Promise<void> {
     const { backupStore } = this.#options;
     const { backups } = await backupStore.list();
     const newestFirst = backups
-      .filter(({ why, early, name }) => why === 'scheduled' && early === taken.early && name !== taken.name)
-      .sort((one, other) => Number(other.zxid) - Number(one.zxid) || other.takenAtMs - one.takenAtMs);
-    let sound = 1;
+      .filter(
+        ({ why, early, name }) => why === 'scheduled' && early === created.early && name !== created.name,
+      )
+      .sort((a, b) => Number(b.zxid) - Number(a.zxid) || b.takenAtMs - a.takenAtMs);
+    let validCount = 1;
     for (const { name, verified } of newestFirst) {
-      if (sound >= this.current.kept) backupStore.remove(name);
-      else if (verified === null || verified.problem === null) sound += 1;
+      if (validCount >= this.current.kept) backupStore.remove(name);
+      else if (verified === null || verified.problem === null) validCount += 1;
     }
   }
 }

@@ -3,7 +3,7 @@ import type { EnsembleView } from '../../api/ensemble.ts';
 import { memberFolders } from '../../supervisor/data-folder.ts';
 import { readLog } from '../../supervisor/member-asks.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
-import type { OwnMoment } from './jobs.ts';
+import type { EnsembleSource } from './jobs.ts';
 
 type Environment = Pick<ChangeEnvironment, 'memberProcesses' | 'ensembleStore' | 'view'>;
 
@@ -11,26 +11,28 @@ type Environment = Pick<ChangeEnvironment, 'memberProcesses' | 'ensembleStore' |
  * Uses the leader's commit point, which covers every write acknowledged before the call. Without a leader,
  * uses the highest one among responding members. `settled` is null if none responds.
  */
-export async function settledLog({
+export async function findCommittedLog({
   memberProcesses,
   ensembleStore,
   view,
-}: Environment): Promise<Pick<OwnMoment, 'settled' | 'directories'>> {
+}: Environment): Promise<Pick<EnsembleSource, 'settled' | 'directories'>> {
   const { leader, members, health } = view();
   const running = members.filter(({ process }) => process.kind === 'up').map(({ id }) => id);
-  const named = leader === null ? null : await committedAt({ memberProcesses }, leader);
+  const leaderCommit = leader === null ? null : await queryCommitPoint({ memberProcesses }, leader);
   const others =
-    named === null ? await Promise.all(running.map((id) => committedAt({ memberProcesses }, id))) : [];
-  const [settled = null] = [named, ...others]
+    leaderCommit === null
+      ? await Promise.all(running.map((id) => queryCommitPoint({ memberProcesses }, id)))
+      : [];
+  const [settled = null] = [leaderCommit, ...others]
     .filter((point) => point !== null)
-    .sort((one, other) => other.term - one.term || other.index - one.index);
-  const wrong = new Set(health.reasons.flatMap(wrongStore));
-  const sound = order(members, leader).filter((id) => !wrong.has(id));
-  return { settled, directories: sound.map((id) => memberFolders(ensembleStore.path, id).data) };
+    .sort((a, b) => b.term - a.term || b.index - a.index);
+  const untrusted = new Set(health.reasons.flatMap(untrustedMembers));
+  const usable = rankMembers(members, leader).filter((id) => !untrusted.has(id));
+  return { settled, directories: usable.map((id) => memberFolders(ensembleStore.path, id).data) };
 }
 
 /** Queries the member, because its last periodic report may be stale. */
-async function committedAt(
+async function queryCommitPoint(
   { memberProcesses }: Pick<Environment, 'memberProcesses'>,
   id: number,
 ): Promise<{ readonly index: number; readonly term: number } | null> {
@@ -45,17 +47,17 @@ async function committedAt(
 }
 
 /** The snapshots of a diverged or fenced member must not be used. */
-function wrongStore(reason: EnsembleView['health']['reasons'][number]): readonly number[] {
+function untrustedMembers(reason: EnsembleView['health']['reasons'][number]): readonly number[] {
   return reason.kind === 'diverged' || reason.kind === 'memberFenced' ? [reason.member] : [];
 }
 
 /** Followers first, to spare the leader; stopped members last. Ties go to the longest log. */
-function order(members: EnsembleView['members'], leader: number | null): readonly number[] {
+function rankMembers(members: EnsembleView['members'], leader: number | null): readonly number[] {
   const rank = ({ id, process }: EnsembleView['members'][number]): number =>
     process.kind !== 'up' ? 2 : id === leader ? 1 : 0;
-  const reached = ({ report }: EnsembleView['members'][number]): number => report?.last ?? 0;
+  const lastIndex = ({ report }: EnsembleView['members'][number]): number => report?.last ?? 0;
   return members
     .filter(({ standing }) => standing !== 'lost' && standing !== 'making')
-    .toSorted((one, other) => rank(one) - rank(other) || reached(other) - reached(one))
+    .toSorted((a, b) => rank(a) - rank(b) || lastIndex(b) - lastIndex(a))
     .map(({ id }) => id);
 }

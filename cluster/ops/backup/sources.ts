@@ -7,41 +7,41 @@ import type { JobInput, JobName, JobOutcome } from '../jobs/jobs.ts';
 import type { JobOptions, OfflineWork } from '../jobs/offline-work.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import type { BackupStore } from './backup-store.ts';
-import { type JobSource, jobTimeoutMs, type OwnMoment } from './jobs.ts';
+import { type EnsembleSource, type JobSource, jobTimeoutMs } from './jobs.ts';
 import { noSuchBackup } from './refusals.ts';
-import { settledLog } from './settled-log.ts';
+import { findCommittedLog } from './settled-log.ts';
 
 /** The cluster ID as stored in backup headers. */
-export function clusterOf({ clusterId }: Pick<EnsembleRecord, 'clusterId'>): string {
+export function formatClusterId({ clusterId }: Pick<EnsembleRecord, 'clusterId'>): string {
   return clusterId.toString(16);
 }
 
-export interface SourcesOptions
+export interface TreeSourcesOptions
   extends Pick<ChangeEnvironment, 'memberProcesses' | 'ensembleStore' | 'view'> {
   readonly offline: OfflineWork;
   readonly backupStore: BackupStore;
 }
 
-export class Sources {
-  readonly #options: SourcesOptions;
+export class TreeSources {
+  readonly #options: TreeSourcesOptions;
 
-  constructor(options: SourcesOptions) {
+  constructor(options: TreeSourcesOptions) {
     this.#options = options;
   }
 
   /** The current state, including every write acknowledged before the call. */
-  async now(): Promise<OwnMoment> {
+  async current(): Promise<EnsembleSource> {
     const { ensembleStore, backupStore } = this.#options;
-    const settled = await settledLog(this.#options);
-    const cluster = clusterOf(ensembleStore.record);
-    return { kind: 'own', cluster, ...settled, upTo: null, backups: [...backupStore.files], from: null };
+    const committedLog = await findCommittedLog(this.#options);
+    const cluster = formatClusterId(ensembleStore.record);
+    return { kind: 'own', cluster, ...committedLog, upTo: null, backups: [...backupStore.files], from: null };
   }
 
-  async of({ backup, upTo }: TreeSource): Promise<Result<JobSource, ApiError>> {
+  async resolve({ backup, upTo }: TreeSource): Promise<Result<JobSource, ApiError>> {
     const file = backup === null ? null : this.#options.backupStore.find(backup);
     if (backup !== null && file === null) return fail(noSuchBackup(backup));
     if (file !== null && upTo === null) return ok({ kind: 'file', file });
-    return ok({ ...(await this.now()), upTo, from: file });
+    return ok({ ...(await this.current()), upTo, from: file });
   }
 
   run<Name extends JobName>(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { confirmsWhole, wholePlanId } from './whole-plan.ts';
+import { confirmsFullRestore, fullRestorePlanId } from './whole-plan.ts';
 
 it.each([
   ['the same impact', 'a', 100, true],
@@ -7,10 +7,12 @@ it.each([
   ['less', 'a', 3, true],
   ['more than twice the impact', 'a', 201, false],
   ['another source', 'b', 100, false],
-])('checks a plan ID against %s (source %s, %i znodes): %s', (_, source, harmed, confirms) => {
-  expect(confirmsWhole(wholePlanId('a', 100), wholePlanId(source, harmed))).toBe(confirms);
+])('checks a plan ID against %s (source %s, %i znodes): %s', (_, source, affected, confirms) => {
+  expect(confirmsFullRestore(fullRestorePlanId('a', 100), fullRestorePlanId(source, affected))).toBe(
+    confirms,
+  );
 });
 
-it.each(['', 'a', 'a-', 'a-x'])('rejects the malformed plan ID %j', (seen) => {
-  expect(confirmsWhole(seen, wholePlanId('a', 1))).toBe(false);
+it.each(['', 'a', 'a-', 'a-x'])('rejects the malformed plan ID %j', (confirmedId) => {
+  expect(confirmsFullRestore(confirmedId, fullRestorePlanId('a', 1))).toBe(false);
 });

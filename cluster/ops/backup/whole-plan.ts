@@ -6,11 +6,11 @@
 /** An ID stays valid until the number of affected znodes grows by more than this factor. */
 const growthMax = 2;
 
-export function wholePlanId(source: string, harmed: number): string {
-  return `${source}-${harmed}`;
+export function fullRestorePlanId(source: string, affected: number): string {
+  return `${source}-${affected}`;
 }
 
-export function confirmsWhole(seen: string, id: string): boolean {
-  const [[source, harmed], [seenSource, seenHarmed]] = [id.split('-'), seen.split('-')];
-  return source === seenSource && Number(harmed) <= growthMax * Number(seenHarmed);
+export function confirmsFullRestore(confirmedId: string, id: string): boolean {
+  const [[source, affected], [confirmedSource, confirmedAffected]] = [id.split('-'), confirmedId.split('-')];
+  return source === confirmedSource && Number(affected) <= growthMax * Number(confirmedAffected);
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { copyOut } from './write-elsewhere.ts';
+import { copyAtomically } from './write-elsewhere.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -14,7 +14,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 it('replaces an earlier copy', async () => {
   const to = join(folder, 'today.gz');
   writeFileSync(to, 'earlier');
-  await copyOut(join(folder, 'backup.gz'), to);
+  await copyAtomically(join(folder, 'backup.gz'), to);
   expect(readFileSync(to, 'utf8')).toBe('new');
   expect(readdirSync(folder).sort()).toEqual(['backup.gz', 'today.gz']);
 });
@@ -22,6 +22,6 @@ it('replaces an earlier copy', async () => {
 it('leaves no partial file on failure', async () => {
   const to = join(folder, 'a-folder');
   mkdirSync(to);
-  await expect(copyOut(join(folder, 'backup.gz'), to)).rejects.toThrow();
+  await expect(copyAtomically(join(folder, 'backup.gz'), to)).rejects.toThrow();
   expect(readdirSync(folder).sort()).toEqual(['a-folder', 'backup.gz']);
 });

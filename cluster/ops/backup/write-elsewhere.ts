@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { syncFolder } from '../../supervisor/sync-folder.ts';
 
 /** Throws system errors, leaving any existing destination file intact. */
-export async function copyOut(from: string, to: string): Promise<void> {
+export async function copyAtomically(from: string, to: string): Promise<void> {
   const draft = `${to}.draft`;
   try {
     await copyFile(from, draft);

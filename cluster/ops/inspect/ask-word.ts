@@ -7,7 +7,7 @@ import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type ClientTls, openSocket } from '../../client/socket.ts';
 
-interface WordAnswer {
+interface WordResponse {
   readonly text: string;
   /** Whether the response was truncated. */
   readonly isCut: boolean;
@@ -26,33 +26,37 @@ export function askWord(
     tls,
     deadlineMs,
   }: { readonly word: string; readonly tls: ClientTls | null; readonly deadlineMs: number },
-): Promise<Result<WordAnswer, WordFailure>> {
+): Promise<Result<WordResponse, WordFailure>> {
   const startedMs = performance.now();
-  return new Promise((settle) => {
-    const parts: Buffer[] = [];
+  return new Promise((resolve) => {
+    const chunks: Buffer[] = [];
     let length = 0;
     const socket = openSocket(server, { tls, onOpen: () => socket.write(word) });
-    const answer = (isCut: boolean): void => {
-      const text = Buffer.concat(parts).toString('utf8').slice(0, wordAnswerMax);
+    const complete = (isCut: boolean): void => {
+      const text = Buffer.concat(chunks).toString('utf8').slice(0, wordAnswerMax);
       finish(ok({ text, isCut, tookMs: performance.now() - startedMs }));
     };
-    const late = setTimeout(
+    const timer = setTimeout(
       () =>
-        finish(fail({ problem: 'silent', words: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) })),
+        finish(
+          fail({ problem: 'silent', message: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) }),
+        ),
       deadlineMs,
     );
-    function finish(outcome: Result<WordAnswer, WordFailure>): void {
-      clearTimeout(late);
-      settle(outcome);
+    function finish(outcome: Result<WordResponse, WordFailure>): void {
+      clearTimeout(timer);
+      resolve(outcome);
       socket.destroy();
     }
     socket.on('data', (bytes) => {
-      parts.push(bytes);
+      chunks.push(bytes);
       length += bytes.length;
-      if (length > wordAnswerMax) answer(true);
+      if (length > wordAnswerMax) complete(true);
     });
-    socket.on('end', () => answer(false));
-    socket.on('error', (failure) => finish(fail({ problem: problemOf(failure), words: failure.message })));
+    socket.on('end', () => complete(false));
+    socket.on('error', (failure) =>
+      finish(fail({ problem: classifySocketError(failure), message: failure.message })),
+    );
   });
 }
 
@@ -68,7 +72,7 @@ const problems: readonly (readonly [RegExp, ReachProblem])[] = [
   [/^ERR_SSL_.*(ALERT|CERTIFICATE)/, 'noCertificate'],
 ];
 
-export function problemOf(failure: NodeJS.ErrnoException): ReachProblem {
+export function classifySocketError(failure: NodeJS.ErrnoException): ReachProblem {
   const code = failure.code ?? '';
   return problems.find(([pattern]) => pattern.test(code))?.[1] ?? 'other';
 }

@@ -6,38 +6,38 @@ import type { FindingOf, MemberQuestion } from '../../member/protocol/member-que
 import { nobodyRuns, unknownMember, wrongAnswer } from '../../supervisor/failures.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 
-export type LookEnvironment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'isClosing'>;
-type QuestionOf<Kind extends MemberQuestion['kind']> = Extract<MemberQuestion, { readonly kind: Kind }>;
+export type InspectionEnvironment = Pick<ChangeEnvironment, 'memberProcesses' | 'view' | 'isClosing'>;
+type QueryOf<Kind extends MemberQuestion['kind']> = Extract<MemberQuestion, { readonly kind: Kind }>;
 
 /** If `member` is null, queries the most up-to-date member. */
-export async function askMember<Kind extends MemberQuestion['kind']>(
-  environment: LookEnvironment,
+export async function queryMember<Kind extends MemberQuestion['kind']>(
+  environment: InspectionEnvironment,
   member: number | null,
-  question: QuestionOf<Kind>,
+  query: QueryOf<Kind>,
 ): Promise<Result<{ readonly member: number; readonly finding: FindingOf<Kind> }, ApiError>> {
-  const id = member ?? bestInformed(environment.view());
+  const id = member ?? mostUpToDateMember(environment.view());
   if (id === null) return fail(nobodyRuns());
-  const asked = environment.memberProcesses.get(id);
-  if (asked === null) return fail(unknownMember(id));
-  const answer = await asked.ask((request) => ({ kind: 'look', request, question }));
-  if (!answer.ok) return answer;
-  const { value } = answer;
-  if (value.kind !== 'looked' || value.finding.kind !== question.kind) return fail(wrongAnswer(id));
+  const target = environment.memberProcesses.get(id);
+  if (target === null) return fail(unknownMember(id));
+  const response = await target.ask((request) => ({ kind: 'look', request, question: query }));
+  if (!response.ok) return response;
+  const { value } = response;
+  if (value.kind !== 'looked' || value.finding.kind !== query.kind) return fail(wrongAnswer(id));
   // The check above guarantees this type, but the compiler cannot narrow it.
   return ok({ member: id, finding: value.finding as FindingOf<Kind> });
 }
 
 /** The leader, or else the running member with the highest applied index. */
-function bestInformed({
+function mostUpToDateMember({
   leader,
   members,
 }: {
   readonly leader: number | null;
   readonly members: readonly MemberView[];
 }): number | null {
-  const up = members.filter(({ process }) => process.kind === 'up');
-  const leads = up.find(({ id }) => id === leader);
+  const running = members.filter(({ process }) => process.kind === 'up');
+  const leaderView = running.find(({ id }) => id === leader);
   const appliedBy = ({ report }: MemberView): number => report?.applied ?? 0;
-  const [first] = up.toSorted((one, other) => appliedBy(other) - appliedBy(one));
-  return (leads ?? first)?.id ?? null;
+  const [first] = running.toSorted((a, b) => appliedBy(b) - appliedBy(a));
+  return (leaderView ?? first)?.id ?? null;
 }

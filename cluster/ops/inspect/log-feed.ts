@@ -10,7 +10,7 @@ import type { ConsoleSupervisor } from '../../server/ports.ts';
 import type { Feed, FeedSink } from '../../server/subscription.ts';
 
 /** The term distinguishes an overwritten tail from an unchanged one of the same length. */
-type Marks = Pick<MemberReport, 'last' | 'commit' | 'applied' | 'term'>;
+type LogProgress = Pick<MemberReport, 'last' | 'commit' | 'applied' | 'term'>;
 
 /** Sends each member's page as a separate delta, so that a paused member does not delay the others. */
 export function openLogFeed(
@@ -19,8 +19,8 @@ export function openLogFeed(
 ): Feed {
   sink.snapshot({ view: 'log', pages: [] });
   const tails = [...new Set(members)].map((member) => followTail(member, { supervisor, sink }));
-  const unlisten = supervisor.onChange(() => {
-    for (const tail of tails) tail.moved();
+  const unsubscribe = supervisor.onChange(() => {
+    for (const tail of tails) tail.refresh();
   });
   return {
     resync() {
@@ -28,14 +28,14 @@ export function openLogFeed(
       for (const tail of tails) tail.restart();
     },
     stop() {
-      unlisten();
+      unsubscribe();
       for (const tail of tails) tail.stop();
     },
   };
 }
 
 interface Tail {
-  moved(): void;
+  refresh(): void;
   /** Resends the entire tail. */
   restart(): void;
   stop(): void;
@@ -45,42 +45,37 @@ function followTail(
   member: number,
   { supervisor, sink }: { readonly supervisor: ConsoleSupervisor; readonly sink: FeedSink },
 ): Tail {
-  let sent: Marks | null = null;
+  let sent: LogProgress | null = null;
   let reading = false;
   let restarts = 0;
 
   async function follow(): Promise<void> {
-    const marks = supervisor.view().members.find((one) => one.id === member)?.report ?? null;
-    if (reading || marks === null || (sent !== null && sameMarks(sent, marks))) return;
+    const progress = supervisor.view().members.find((candidate) => candidate.id === member)?.report ?? null;
+    if (reading || progress === null || (sent !== null && isSameProgress(sent, progress))) return;
     reading = true;
     const restartsBefore = restarts;
-    const from = Math.max((sent?.commit ?? 0) + 1, marks.last - logTailEntriesMax + 1);
+    const from = Math.max((sent?.commit ?? 0) + 1, progress.last - logTailEntriesMax + 1);
     const page = await supervisor.readLog({ member, from, count: logTailEntriesMax });
     reading = false;
     if (!page.ok) return;
-    const joinsOn = restarts === restartsBefore;
-    if (joinsOn && sink.delta({ view: 'log', page: page.value })) sent = marks;
-    pace.request();
+    const isContiguous = restarts === restartsBefore;
+    if (isContiguous && sink.delta({ view: 'log', page: page.value })) sent = progress;
+    throttle.request();
   }
 
-  const pace = createPace(consoleLogPeriodMs, () => void follow());
-  pace.request();
+  const throttle = createPace(consoleLogPeriodMs, () => void follow());
+  throttle.request();
   return {
-    moved: pace.request,
+    refresh: throttle.request,
     restart() {
       sent = null;
       restarts += 1;
-      pace.request();
+      throttle.request();
     },
-    stop: pace.stop,
+    stop: throttle.stop,
   };
 }
 
-function sameMarks(one: Marks, other: Marks): boolean {
-  return (
-    one.last === other.last &&
-    one.commit === other.commit &&
-    one.applied === other.applied &&
-    one.term === other.term
-  );
+function isSameProgress(a: LogProgress, b: LogProgress): boolean {
+  return a.last === b.last && a.commit === b.commit && a.applied === b.applied && a.term === b.term;
 }

@@ -8,7 +8,7 @@ import { askMember } from './member-words.ts';
 let server: Server | null = null;
 afterEach(() => server?.close());
 
-async function asking(serve: (socket: Socket) => void) {
+async function queryServer(serve: (socket: Socket) => void) {
   server = createServer((socket) => serve(socket.on('error', () => undefined)));
   await new Promise<void>((ready) => server?.listen(0, '127.0.0.1', ready));
   const address = server.address();
@@ -18,13 +18,15 @@ async function asking(serve: (socket: Socket) => void) {
 }
 
 it('returns the response unchanged', async () => {
-  const answer = await asking((socket) => socket.once('data', (word) => socket.end(`received ${word}`)));
-  expect(answer).toMatchObject({ ok: true, value: { text: 'received ruok', isCut: false } });
+  const response = await queryServer((socket) =>
+    socket.once('data', (word) => socket.end(`received ${word}`)),
+  );
+  expect(response).toMatchObject({ ok: true, value: { text: 'received ruok', isCut: false } });
 });
 
 it('truncates an oversized response', async () => {
-  const answer = await asking((socket) => socket.end('x'.repeat(2 * wordAnswerMax)));
-  expect(answer.ok && [answer.value.text.length, answer.value.isCut]).toEqual([wordAnswerMax, true]);
+  const response = await queryServer((socket) => socket.end('x'.repeat(2 * wordAnswerMax)));
+  expect(response.ok && [response.value.text.length, response.value.isCut]).toEqual([wordAnswerMax, true]);
 });
 
 it('fails for an unreachable or unknown member', async () => {
@@ -40,6 +42,6 @@ it('fails for an unreachable or unknown member', async () => {
 });
 
 it('allows exactly the read-only four-letter words', () => {
-  const changing = new Set(['crst', 'srst', 'stmk', 'csnp', 'rqld', 'ydld']);
-  expect([...askingWords].sort()).toEqual(fourLetterWords.filter((word) => !changing.has(word)).sort());
+  const mutating = new Set(['crst', 'srst', 'stmk', 'csnp', 'rqld', 'ydld']);
+  expect([...askingWords].sort()).toEqual(fourLetterWords.filter((word) => !mutating.has(word)).sort());
 });

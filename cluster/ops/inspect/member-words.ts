@@ -11,18 +11,20 @@ export async function askMember(
   { member, word }: CommandInput<'words.read'>,
   supervisor: Pick<ConsoleSupervisor, 'view'>,
 ): Outcome<CommandOutput<'words.read'>> {
-  const asked = supervisor.view().members.find(({ id }) => id === member);
-  if (asked === undefined)
+  const target = supervisor.view().members.find(({ id }) => id === member);
+  if (target === undefined)
     return fail(apiFailure('unknownMember', inspectMessages.unknownMember({ member }), { member }));
-  const server = { host: '127.0.0.1', port: asked.clientPort };
-  const answer = await askWord(server, { word, tls: null, deadlineMs: consoleOperationMs });
-  if (answer.ok) return answer;
-  return answer.error.problem === 'silent'
-    ? fail(apiFailure('deadline', inspectMessages.wordTimeout({ member, word, timeoutMs: consoleOperationMs })))
+  const server = { host: '127.0.0.1', port: target.clientPort };
+  const response = await askWord(server, { word, tls: null, deadlineMs: consoleOperationMs });
+  if (response.ok) return response;
+  return response.error.problem === 'silent'
+    ? fail(
+        apiFailure('deadline', inspectMessages.wordTimeout({ member, word, timeoutMs: consoleOperationMs })),
+      )
     : fail(
         apiFailure(
           'operationFailed',
-          inspectMessages.queryFailed({ member, problem: answer.error.words }),
+          inspectMessages.queryFailed({ member, problem: response.error.words }),
           { member },
         ),
       );

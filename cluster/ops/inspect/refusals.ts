@@ -2,7 +2,7 @@
 import type { ApiError } from '../../api/errors.ts';
 import { inspectMessages } from '../../base/i18n/messages/inspect.en.ts';
 
-export function nobodyExpires(): ApiError {
+export function noLeaderForExpiry(): ApiError {
   return {
     code: 'noQuorum',
     what: inspectMessages.noLeader,

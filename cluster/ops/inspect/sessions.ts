@@ -10,54 +10,61 @@ import {
 } from '../../api/sessions.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { KnownSession } from '../../member/protocol/member-queries.ts';
-import { askMember, type LookEnvironment } from './ask.ts';
+import { type InspectionEnvironment, queryMember } from './ask.ts';
 
 export async function listSessions(
-  environment: LookEnvironment,
-  asked: { readonly after: string | null; readonly count: number; readonly own: string | null },
+  environment: InspectionEnvironment,
+  request: { readonly after: string | null; readonly count: number; readonly own: string | null },
 ): Promise<Result<SessionList, ApiError>> {
-  const { after, count, own } = asked;
-  const found = await askMember(environment, null, { kind: 'listSessions', after, count });
-  if (!found.ok) return found;
-  const { sessions, total, next, applied, leads } = found.value.finding;
+  const { after, count, own } = request;
+  const response = await queryMember(environment, null, { kind: 'listSessions', after, count });
+  if (!response.ok) return response;
+  const { sessions, total, next, applied, leads } = response.value.finding;
   const views = await withClients(environment, { sessions, own });
-  return ok({ ...moment(found.value.member), applied, leads, total, sessions: views, next });
+  return ok({ ...responseOrigin(response.value.member), applied, leads, total, sessions: views, next });
 }
 
 export async function showSession(
-  environment: LookEnvironment,
+  environment: InspectionEnvironment,
   { id, own }: { readonly id: string; readonly own: string | null },
 ): Promise<Result<SessionDetail, ApiError>> {
-  const found = await askMember(environment, null, { kind: 'showSession', id, namesMax: sessionsListedMax });
-  if (!found.ok) return found;
-  const { session, ephemerals, applied, leads } = found.value.finding;
-  const from = { ...moment(found.value.member), applied, leads };
+  const response = await queryMember(environment, null, {
+    kind: 'showSession',
+    id,
+    namesMax: sessionsListedMax,
+  });
+  if (!response.ok) return response;
+  const { session, ephemerals, applied, leads } = response.value.finding;
+  const from = { ...responseOrigin(response.value.member), applied, leads };
   if (session === null) return ok({ ...from, session: null, ephemerals: [], watches: [] });
   const [view = null] = await withClients(environment, { sessions: [session], own });
-  const question = { kind: 'watchesOf', session: id, countMax: sessionsListedMax } as const;
-  const watched = await askMember(environment, session.member, question);
+  const query = { kind: 'watchesOf', session: id, countMax: sessionsListedMax } as const;
+  const watched = await queryMember(environment, session.member, query);
   const watches = watched.ok ? watched.value.finding.watches : [];
   return ok({ ...from, session: view, ephemerals, watches });
 }
 
 /** Sends one query per member. */
 async function withClients(
-  environment: LookEnvironment,
+  environment: InspectionEnvironment,
   { sessions, own }: { readonly sessions: readonly KnownSession[]; readonly own: string | null },
 ): Promise<SessionView[]> {
   const members = [...new Set(sessions.map(({ member }) => member))];
-  const known = new Map<number, ReadonlyMap<string, ConnectedClient>>();
+  const clientsByMember = new Map<number, ReadonlyMap<string, ConnectedClient>>();
   await Promise.all(
     members.map(async (member) => {
       const ids = sessions.filter((session) => session.member === member).map(({ id }) => id);
-      const found = await askMember(environment, member, { kind: 'clientsOf', sessions: ids });
-      if (!found.ok) return;
-      known.set(member, new Map(found.value.finding.clients.map(({ session, client }) => [session, client])));
+      const response = await queryMember(environment, member, { kind: 'clientsOf', sessions: ids });
+      if (!response.ok) return;
+      clientsByMember.set(
+        member,
+        new Map(response.value.finding.clients.map(({ session, client }) => [session, client])),
+      );
     }),
   );
   return sessions.map((session) => ({
     ...session,
-    client: clientIn(known.get(session.member), session.id),
+    client: clientIn(clientsByMember.get(session.member), session.id),
     isOwn: session.id === own,
   }));
 }
@@ -71,6 +78,6 @@ function clientIn(
   return client === undefined ? { kind: 'gone' } : { kind: 'connected', ...client };
 }
 
-function moment(member: number): { readonly atMs: number; readonly member: number } {
+function responseOrigin(member: number): { readonly atMs: number; readonly member: number } {
   return { atMs: Date.now(), member };
 }

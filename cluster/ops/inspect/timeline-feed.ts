@@ -21,21 +21,21 @@ export function openTimelineFeed(
     const events = recentEvents(supervisor, lastSent);
     const missed = events[0] === undefined ? 0 : events[0].sequence - lastSent - 1;
     if (as === 'delta' && events.length === 0) return;
-    const taken =
+    const isSent =
       as === 'delta' && missed === 0
         ? sink.delta({ view: 'timeline', events })
         : sink.snapshot({ view: 'timeline', events, missed });
-    if (taken) lastSent = events.at(-1)?.sequence ?? lastSent;
+    if (isSent) lastSent = events.at(-1)?.sequence ?? lastSent;
   }
 
   send('snapshot');
-  const pace = createPace(consoleTimelinePeriodMs, () => send('delta'));
-  const unlisten = supervisor.onEvent(pace.request);
+  const throttle = createPace(consoleTimelinePeriodMs, () => send('delta'));
+  const unsubscribe = supervisor.onEvent(throttle.request);
   return {
     resync: () => send('snapshot'),
     stop() {
-      unlisten();
-      pace.stop();
+      unsubscribe();
+      throttle.stop();
     },
   };
 }

@@ -27,7 +27,7 @@ export type JobName = keyof Jobs;
 export type JobInput<Name extends JobName> = z.infer<Jobs[Name]['input']>;
 export type JobOutput<Name extends JobName> = z.infer<Jobs[Name]['output']>;
 
-const contract: {
+const schemas: {
   readonly [Name in JobName]: {
     readonly input: z.ZodType<JobInput<Name>>;
     readonly output: z.ZodType<JobOutput<Name>>;
@@ -59,28 +59,28 @@ export type JobProgress = Omit<Extract<JobMessage, { readonly kind: 'progress' }
 export const stopRequest: JobRequest = { name: 'stop', input: null };
 
 /** Resolves to false if the job should stop. Await it so that the process can receive a stop request. */
-export type TellProgress = (progress: JobProgress) => Promise<boolean>;
+export type ReportProgress = (progress: JobProgress) => Promise<boolean>;
 
 export function parseJobRequest(value: unknown): Result<JobRequest, string> {
-  return checked(jobRequest, value);
+  return validate(jobRequest, value);
 }
 
 export function parseJobMessage(value: unknown): Result<JobMessage, string> {
-  return checked(jobMessage, value);
+  return validate(jobMessage, value);
 }
 
 export function parseJobInput<Name extends JobName>(
   name: Name,
   input: unknown,
 ): Result<JobInput<Name>, string> {
-  return checked(contract[name].input, input);
+  return validate(schemas[name].input, input);
 }
 
 export function parseJobOutput<Name extends JobName>(
   name: Name,
   output: unknown,
 ): Result<JobOutput<Name>, string> {
-  return checked(contract[name].output, output);
+  return validate(schemas[name].output, output);
 }
 
 export function isJobName(name: string): name is JobName {
@@ -89,7 +89,7 @@ export function isJobName(name: string): name is JobName {
 
 export type JobOutcome<Name extends JobName> = Promise<Result<JobOutput<Name>, ApiError>>;
 
-function checked<Value>(schema: z.ZodType<Value>, value: unknown): Result<Value, string> {
+function validate<Value>(schema: z.ZodType<Value>, value: unknown): Result<Value, string> {
   const parsed = schema.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));
 }

@@ -28,10 +28,10 @@ import {
 /** Concurrency limit: jobs read entire data directories and compete with the members for I/O. */
 const jobsMax = 4;
 /** Time between a stop request and SIGKILL. */
-const stopPatienceMs = 3_000;
+const stopGraceMs = 3_000;
 
 /** Cancelling these jobs would leave their outcome unknown. */
-const decisive: ReadonlySet<JobName> = new Set([
+const uninterruptibleJobs: ReadonlySet<JobName> = new Set([
   'replaceTree',
   'actOnDirectory',
   'prepareRefounding',
@@ -46,10 +46,10 @@ interface RunningJob {
   progress: WorkUnderWay['progress'];
   /** Null while spawning. */
   process: SpawnedProcess | null;
-  isCalledOff: boolean;
+  isCancelled: boolean;
 }
 
-export interface OfflineWorkOptions {
+export interface JobRunnerOptions {
   readonly spawn: SpawnPort;
   /** Path of the member script. The job script is in the same folder. */
   readonly memberModule: string;
@@ -65,13 +65,13 @@ export interface JobOptions {
 }
 
 export class OfflineWork {
-  readonly #options: OfflineWorkOptions;
+  readonly #options: JobRunnerOptions;
   /** Keyed by slot number. */
   readonly #running = new Map<number, RunningJob>();
   #idle = deferred();
   #closed = false;
 
-  constructor(options: OfflineWorkOptions) {
+  constructor(options: JobRunnerOptions) {
     this.#options = options;
   }
 
@@ -80,16 +80,16 @@ export class OfflineWork {
     return [...this.#running.values()]
       .map(({ id, kind, isPreview, startedAtMs, progress }) => ({
         ...{ id, kind, isPreview, startedAtMs, progress },
-        mayEnd: !decisive.has(kind),
+        mayEnd: !uninterruptibleJobs.has(kind),
       }))
-      .sort((one, other) => one.startedAtMs - other.startedAtMs);
+      .sort((a, b) => a.startedAtMs - b.startedAtMs);
   }
 
   callOff(id: string): Result<null, ApiError> {
-    const job = [...this.#running.values()].find((one) => one.id === id);
-    if (job === undefined) return fail(noSuchWork());
-    if (decisive.has(job.kind)) return fail(notToBeEnded(job.kind));
-    job.isCalledOff = true;
+    const job = [...this.#running.values()].find((candidate) => candidate.id === id);
+    if (job === undefined) return fail(noSuchJob());
+    if (uninterruptibleJobs.has(job.kind)) return fail(notCancellable(job.kind));
+    job.isCancelled = true;
     job.process?.signal('SIGKILL');
     return ok(null);
   }
@@ -97,24 +97,22 @@ export class OfflineWork {
   /** Resolves after the job's process has exited. */
   async run<Name extends JobName>(name: Name, input: JobInput<Name>, options: JobOptions): JobOutcome<Name> {
     if (this.#closed) return fail(closing());
-    const numbers = Array.from({ length: jobsMax }, (_, at) => at + 1);
-    const number = numbers.find((one) => !this.#running.has(one));
-    if (number === undefined) return fail(tooMany());
+    const slots = Array.from({ length: jobsMax }, (_, index) => index + 1);
+    const slot = slots.find((candidate) => !this.#running.has(candidate));
+    if (slot === undefined) return fail(tooMany());
     const startedAtMs = Date.now();
-    const id = `${startedAtMs.toString(36)}-${number}`;
+    const id = `${startedAtMs.toString(36)}-${slot}`;
     // Merges and rebuilds run the same job for the plan, without a target to write to or a confirmed plan.
     const isPreview = ('write' in input && input.write === null) || ('plan' in input && input.plan === null);
-    const job = { id, kind: name, isPreview, startedAtMs, progress: null, process: null, isCalledOff: false };
-    this.#running.set(number, job);
+    const job = { id, kind: name, isPreview, startedAtMs, progress: null, process: null, isCancelled: false };
+    this.#running.set(slot, job);
     try {
-      const answer = await this.#carryOut({ number, job, input }, options);
-      if (!answer.ok) return answer;
-      const output = parseJobOutput(name, answer.value);
-      return output.ok
-        ? output
-        : fail(broken(name, jobsMessages.invalidResult({ error: output.error })));
+      const result = await this.#execute({ slot, job, input }, options);
+      if (!result.ok) return result;
+      const output = parseJobOutput(name, result.value);
+      return output.ok ? output : fail(jobFailed(name, jobsMessages.invalidResult({ error: output.error })));
     } finally {
-      this.#running.delete(number);
+      this.#running.delete(slot);
       if (this.#running.size === 0) this.#idle.settle();
     }
   }
@@ -126,16 +124,16 @@ export class OfflineWork {
     if (this.#running.size > 0) await this.#idle.promise;
   }
 
-  async #carryOut(
-    { number, job, input }: { readonly number: number; readonly job: RunningJob; readonly input: unknown },
+  async #execute(
+    { slot, job, input }: { readonly slot: number; readonly job: RunningJob; readonly input: unknown },
     { timeoutMs, progress, signal }: JobOptions,
   ): Promise<Result<unknown, ApiError>> {
     const { spawn, memberModule, dataFolder } = this.#options;
     const name = job.kind;
     const folder = jobFolder(dataFolder);
-    const [recordFile, outputFile] = [join(folder, `${number}.json`), join(folder, `${number}.log`)];
-    const ended = deferred();
-    let answer: Result<unknown, ApiError> | null = null;
+    const [recordFile, outputFile] = [join(folder, `${slot}.json`), join(folder, `${slot}.log`)];
+    const exited = deferred();
+    let result: Result<unknown, ApiError> | null = null;
     try {
       makeFolder(folder);
       rmSync(outputFile, { force: true });
@@ -144,49 +142,49 @@ export class OfflineWork {
         {
           message: (value) => {
             const message = parseJobMessage(value);
-            if (!message.ok) answer ??= fail(broken(name, message.error));
+            if (!message.ok) result ??= fail(jobFailed(name, message.error));
             else if (message.value.kind === 'progress') {
-              const { kind: _kind, ...told } = message.value;
-              job.progress = { done: told.done, total: told.total };
-              progress?.(told);
+              const { kind: _kind, ...update } = message.value;
+              job.progress = { done: update.done, total: update.total };
+              progress?.(update);
             } else
-              answer ??= message.value.kind === 'done' ? ok(message.value.output) : fail(message.value.error);
+              result ??= message.value.kind === 'done' ? ok(message.value.output) : fail(message.value.error);
           },
-          exited: () => ended.settle(),
+          exited: () => exited.settle(),
         },
       );
-      if (!spawned.ok) return fail(broken(name, spawned.error));
+      if (!spawned.ok) return fail(jobFailed(name, spawned.error));
       const process = spawned.value;
       job.process = process;
-      const late = setTimeout(() => {
-        answer ??= fail(tooLong(name, timeoutMs));
+      const timeout = setTimeout(() => {
+        result ??= fail(timedOut(name, timeoutMs));
         process.signal('SIGKILL');
       }, timeoutMs);
       const stop = (): void => {
         process.send(stopRequest);
-        setTimeout(() => process.signal('SIGKILL'), stopPatienceMs).unref();
+        setTimeout(() => process.signal('SIGKILL'), stopGraceMs).unref();
       };
       signal?.addEventListener('abort', stop);
       try {
         recordProcess(recordFile, process.pid);
-        if (this.#closed || job.isCalledOff) process.signal('SIGKILL');
+        if (this.#closed || job.isCancelled) process.signal('SIGKILL');
         else process.send({ name, input });
         if (signal?.aborted === true) stop();
       } catch (failure) {
         // An unrecorded process could become an untraceable orphan, so it must not start work.
-        answer = fail(broken(name, errorText(failure)));
+        result = fail(jobFailed(name, errorText(failure)));
         process.signal('SIGKILL');
       }
-      await ended.promise;
-      clearTimeout(late);
+      await exited.promise;
+      clearTimeout(timeout);
       signal?.removeEventListener('abort', stop);
       forgetProcess(recordFile);
     } catch (failure) {
-      return fail(broken(name, errorText(failure)));
+      return fail(jobFailed(name, errorText(failure)));
     }
     if (this.#closed) return fail(closing());
-    if (signal?.aborted === true || job.isCalledOff) answer ??= fail(calledOff(name));
-    return answer ?? fail(broken(name, jobsMessages.exitedWithoutResult({ outputFile })));
+    if (signal?.aborted === true || job.isCancelled) result ??= fail(cancelled(name));
+    return result ?? fail(jobFailed(name, jobsMessages.exitedWithoutResult({ outputFile })));
   }
 }
 
@@ -202,7 +200,7 @@ function jobFolder(dataFolder: string): string {
   return join(dataFolder, 'jobs');
 }
 
-function noSuchWork(): ApiError {
+function noSuchJob(): ApiError {
   return {
     code: 'refused',
     what: jobsMessages.notRunning,
@@ -212,7 +210,7 @@ function noSuchWork(): ApiError {
   };
 }
 
-function notToBeEnded(job: JobName): ApiError {
+function notCancellable(job: JobName): ApiError {
   return {
     code: 'refused',
     what: jobsMessages.notCancellable({ job }),
@@ -232,7 +230,7 @@ function tooMany(): ApiError {
   };
 }
 
-function calledOff(job: JobName): ApiError {
+function cancelled(job: JobName): ApiError {
   return {
     code: 'refused',
     what: jobsMessages.cancelled({ job }),
@@ -242,7 +240,7 @@ function calledOff(job: JobName): ApiError {
   };
 }
 
-function tooLong(job: JobName, timeoutMs: number): ApiError {
+function timedOut(job: JobName, timeoutMs: number): ApiError {
   return {
     code: 'deadline',
     what: jobsMessages.timeout({ job, seconds: Math.round(timeoutMs / 1_000) }),
@@ -252,7 +250,7 @@ function tooLong(job: JobName, timeoutMs: number): ApiError {
   };
 }
 
-function broken(job: JobName, problem: DisplayText): ApiError {
+function jobFailed(job: JobName, problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
     what: jobsMessages.failed({ job, problem }),

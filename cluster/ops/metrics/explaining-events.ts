@@ -26,6 +26,6 @@ const kinds: ReadonlySet<TimelineEvent['kind']> = new Set([
   'treeRestored',
 ]);
 
-export function explains({ kind }: TimelineEvent): boolean {
+export function isChartAnnotation({ kind }: TimelineEvent): boolean {
   return kinds.has(kind);
 }

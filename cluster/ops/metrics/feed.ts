@@ -13,11 +13,11 @@ const blockSamples = 300;
 const pauseMs = 25;
 
 export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed {
-  let past: (() => MetricBlock)[] = [];
+  let backfill: (() => MetricBlock)[] = [];
   let timer: NodeJS.Timeout | null = null;
   let sent = { seconds: 0, coarse: 0, sequence: 0 };
 
-  function news(): MetricNews {
+  function takeUpdate(): MetricNews {
     const { seconds, coarse } = recorder;
     const events = [...recorder.events(sent.sequence)];
     const blocks = [
@@ -32,34 +32,34 @@ export function openMetricsFeed(recorder: MetricRecorder, sink: FeedSink): Feed 
     return { blocks: blocks.filter(({ timesMs }) => timesMs.length > 0), events };
   }
 
-  function begin(): void {
+  function sendSnapshot(): void {
     const { seconds, coarse } = recorder;
     const from = Math.max(seconds.first, seconds.count - blockSamples);
-    past = [...pastOf(seconds, from), ...pastOf(coarse, coarse.count)];
+    backfill = [...backfillBlocks(seconds, from), ...backfillBlocks(coarse, coarse.count)];
     sent = { seconds: from, coarse: coarse.count, sequence: 0 };
-    sink.snapshot({ view: 'metrics', metrics: news() });
-    timer ??= setTimeout(sendPast, pauseMs);
+    sink.snapshot({ view: 'metrics', metrics: takeUpdate() });
+    timer ??= setTimeout(sendBackfill, pauseMs);
   }
 
-  function sendPast(): void {
-    const next = past.shift();
-    timer = next === undefined ? null : setTimeout(sendPast, pauseMs);
+  function sendBackfill(): void {
+    const next = backfill.shift();
+    timer = next === undefined ? null : setTimeout(sendBackfill, pauseMs);
     if (next !== undefined) sink.delta({ view: 'metrics', metrics: { blocks: [next()], events: [] } });
   }
 
-  begin();
-  const unlisten = recorder.onSample(() => sink.delta({ view: 'metrics', metrics: news() }));
+  sendSnapshot();
+  const unsubscribe = recorder.onSample(() => sink.delta({ view: 'metrics', metrics: takeUpdate() }));
   return {
-    resync: begin,
+    resync: sendSnapshot,
     stop() {
-      unlisten();
+      unsubscribe();
       if (timer !== null) clearTimeout(timer);
     },
   };
 }
 
 /** Lazy blocks of the samples before `to`, newest first. */
-function pastOf(series: Series, to: number): (() => MetricBlock)[] {
+function backfillBlocks(series: Series, to: number): (() => MetricBlock)[] {
   const blocks: (() => MetricBlock)[] = [];
   for (let end = to; end > series.first; end -= blockSamples) {
     const range = { from: end - blockSamples, to: end };

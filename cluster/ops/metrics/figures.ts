@@ -2,19 +2,22 @@
 import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.ts';
 import type { ClientMetric, MemberMetric } from '../../api/metrics.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
-import type { Figure } from './series.ts';
+import type { MetricValue } from './series.ts';
 
 /** Older reports are stale. Members report five times per second. */
-const freshMs = 2_000;
+const reportAgeMsMax = 2_000;
 
-export interface SeenReport {
+export interface TimedReport {
   readonly report: MemberReport;
   readonly atMs: number;
 }
 
 /** Returns null if the member is not running or its report is stale. */
-export function freshReport({ process, report, reportedAtMs }: MemberView, nowMs: number): SeenReport | null {
-  const isFresh = reportedAtMs !== null && nowMs - reportedAtMs < freshMs;
+export function freshReport(
+  { process, report, reportedAtMs }: MemberView,
+  nowMs: number,
+): TimedReport | null {
+  const isFresh = reportedAtMs !== null && nowMs - reportedAtMs < reportAgeMsMax;
   return process.kind === 'up' && report !== null && isFresh ? { report, atMs: reportedAtMs } : null;
 }
 
@@ -22,16 +25,16 @@ export function highestCommit({ members }: EnsembleView): number {
   return Math.max(0, ...members.map(({ report }) => report?.commit ?? 0));
 }
 
-export function memberFigures(
+export function memberMetricValues(
   member: number,
-  seen: {
-    readonly now: SeenReport;
-    readonly before: SeenReport | null;
+  sample: {
+    readonly now: TimedReport;
+    readonly before: TimedReport | null;
     readonly commit: number;
     readonly loopLagMs: number;
   },
-): readonly Figure[] {
-  const { now, before, commit, loopLagMs } = seen;
+): readonly MetricValue[] {
+  const { now, before, commit, loopLagMs } = sample;
   const { report } = now;
   const values: Readonly<Record<MemberMetric, number | null>> = {
     requests: report.requestsPerSecond,
@@ -59,10 +62,10 @@ export function memberFigures(
     memory: report.memoryBytes,
     loopLag: loopLagMs,
   };
-  return figures(member, values);
+  return toMetricValues(member, values);
 }
 
-export function clientFigures({ writes, reads }: WorkloadSecond): readonly Figure[] {
+export function clientMetricValues({ writes, reads }: WorkloadSecond): readonly MetricValue[] {
   const values: Readonly<Record<ClientMetric, number | null>> = {
     clientWrites: writes.ok,
     clientReads: reads.ok,
@@ -74,31 +77,31 @@ export function clientFigures({ writes, reads }: WorkloadSecond): readonly Figur
     clientReadP99: reads.p99Ms,
     clientReadP999: reads.p999Ms,
   };
-  return figures(null, values);
+  return toMetricValues(null, values);
 }
 
 /** Per-second rate of a counter. Null without a previous report or after a counter reset. */
 function rate(
   counter: 'applied' | 'receivedBytes' | 'sentBytes' | 'cpuMs',
-  now: SeenReport,
-  before: SeenReport | null,
+  now: TimedReport,
+  before: TimedReport | null,
 ): number | null {
   if (before === null || before.report.life !== now.report.life) return null;
-  const rise = now.report[counter] - before.report[counter];
-  const spanMs = now.atMs - before.atMs;
-  return rise < 0 || spanMs <= 0 ? null : (rise * 1_000) / spanMs;
+  const increase = now.report[counter] - before.report[counter];
+  const elapsedMs = now.atMs - before.atMs;
+  return increase < 0 || elapsedMs <= 0 ? null : (increase * 1_000) / elapsedMs;
 }
 
 function percentOf(msPerSecond: number | null): number | null {
   return msPerSecond === null ? null : msPerSecond / 10;
 }
 
-function figures(
+function toMetricValues(
   member: number | null,
   values: Readonly<Record<string, number | null>> &
-    Readonly<Partial<Record<Figure['metric'], number | null>>>,
-): readonly Figure[] {
-  const metrics = Object.keys(values) as Figure['metric'][];
+    Readonly<Partial<Record<MetricValue['metric'], number | null>>>,
+): readonly MetricValue[] {
+  const metrics = Object.keys(values) as MetricValue['metric'][];
   return metrics.flatMap((metric) => {
     const value = values[metric] ?? null;
     return value === null ? [] : [{ member, metric, value }];

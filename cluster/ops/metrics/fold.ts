@@ -1,8 +1,8 @@
 /** Downsamples metrics to their mean, or to their maximum where a mean would hide spikes. */
 import type { Metric } from '../../api/metrics.ts';
-import type { Figure } from './series.ts';
+import type { MetricValue } from './series.ts';
 
-const worst: ReadonlySet<Metric> = new Set<Metric>([
+const peakMetrics: ReadonlySet<Metric> = new Set<Metric>([
   'readP99',
   'readP999',
   'writeP99',
@@ -18,36 +18,36 @@ const worst: ReadonlySet<Metric> = new Set<Metric>([
   'clientReadP999',
 ]);
 
-interface Folded {
-  readonly figure: Omit<Figure, 'value'>;
+interface Aggregate {
+  readonly labels: Omit<MetricValue, 'value'>;
   sum: number;
   max: number;
   count: number;
 }
 
-export class Fold {
-  readonly #folded = new Map<string, Folded>();
+export class Downsampler {
+  readonly #aggregates = new Map<string, Aggregate>();
   count = 0;
 
-  add(figures: readonly Figure[]): void {
+  add(values: readonly MetricValue[]): void {
     this.count += 1;
-    for (const { member, metric, value } of figures) {
+    for (const { member, metric, value } of values) {
       const key = `${member} ${metric}`;
-      const known = this.#folded.get(key);
-      if (known === undefined) {
-        this.#folded.set(key, { figure: { member, metric }, sum: value, max: value, count: 1 });
+      const aggregate = this.#aggregates.get(key);
+      if (aggregate === undefined) {
+        this.#aggregates.set(key, { labels: { member, metric }, sum: value, max: value, count: 1 });
         continue;
       }
-      known.sum += value;
-      known.max = Math.max(known.max, value);
-      known.count += 1;
+      aggregate.sum += value;
+      aggregate.max = Math.max(aggregate.max, value);
+      aggregate.count += 1;
     }
   }
 
-  figures(): readonly Figure[] {
-    return [...this.#folded.values()].map(({ figure, sum, max, count }) => ({
-      ...figure,
-      value: worst.has(figure.metric) ? max : sum / count,
+  values(): readonly MetricValue[] {
+    return [...this.#aggregates.values()].map(({ labels, sum, max, count }) => ({
+      ...labels,
+      value: peakMetrics.has(labels.metric) ? max : sum / count,
     }));
   }
 }

@@ -60,26 +60,26 @@ it('downsamples 30 seconds to the mean, or the maximum for tail latencies', () =
 it('sends recent samples first, then backfills and streams new samples', async () => {
   for (let second = 1; second <= 700; second += 1) measure(second, { znodes: second });
   const sent: MetricNews[] = [];
-  const take = (content: { readonly view: string; readonly metrics?: MetricNews }) => {
+  const receive = (content: { readonly view: string; readonly metrics?: MetricNews }) => {
     if (content.metrics !== undefined) sent.push(content.metrics);
     return true;
   };
-  const feed = openMetricsFeed(recorder, { snapshot: take, delta: take, trouble: () => true });
-  const spans = () =>
+  const feed = openMetricsFeed(recorder, { snapshot: receive, delta: receive, trouble: () => true });
+  const timeRanges = () =>
     sent.flatMap(({ blocks }) =>
       blocks.map(({ stepMs, timesMs }) => [
         stepMs / 1_000,
         ...[timesMs[0], timesMs.at(-1)].map((ms) => (ms ?? 0) / 1_000),
       ]),
     );
-  expect(spans()).toEqual([[1, 401, 700]]);
-  await expect.poll(spans).toEqual([
+  expect(timeRanges()).toEqual([[1, 401, 700]]);
+  await expect.poll(timeRanges).toEqual([
     [1, 401, 700],
     [1, 101, 400],
     [1, 1, 100],
     [30, 30, 690],
   ]);
   measure(701, { znodes: 1 });
-  expect(spans().at(-1)).toEqual([1, 701, 701]);
+  expect(timeRanges().at(-1)).toEqual([1, 701, 701]);
   feed.stop();
 });

@@ -12,50 +12,56 @@ import {
 import type { TimelineEvent } from '../../api/timeline.ts';
 import { Scope, type Stop } from '../../base/scope.ts';
 import type { ConsoleSupervisor } from '../../server/ports.ts';
-import { explains } from './explaining-events.ts';
-import { clientFigures, freshReport, highestCommit, memberFigures, type SeenReport } from './figures.ts';
-import { Fold } from './fold.ts';
-import { type Figure, Series } from './series.ts';
+import { isChartAnnotation } from './explaining-events.ts';
+import {
+  clientMetricValues,
+  freshReport,
+  highestCommit,
+  memberMetricValues,
+  type TimedReport,
+} from './figures.ts';
+import { Downsampler } from './fold.ts';
+import { type MetricValue, Series } from './series.ts';
 
 /** Maximum age of workload statistics, whose intervals are not aligned with sampling. */
-const clientSecondMs = 3_000;
+const clientStatsAgeMsMax = 3_000;
 
 /** A longer interval between samples is recorded as a gap. */
-const holeMs = 5_000;
+const gapMs = 5_000;
 
-export type Measured = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEvent' | 'workload'>;
+export type MetricSource = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEvent' | 'workload'>;
 
 export class MetricRecorder {
   readonly seconds = new Series({ stepMs: metricStepMs, length: metricSamplesKept });
   readonly coarse = new Series({ stepMs: metricCoarseStepMs, length: metricCoarseSamplesKept });
-  readonly #measured: Measured;
+  readonly #source: MetricSource;
   readonly #scope = new Scope();
   readonly #listeners = new Set<() => void>();
-  readonly #before = new Map<number, SeenReport>();
+  readonly #previousReports = new Map<number, TimedReport>();
   /** Peak event loop lag per member across all reports since the last sample. */
   readonly #loopLags = new Map<number, number>();
   #sampledMs: number | null = null;
-  #fold = new Fold();
+  #downsampler = new Downsampler();
   #events: TimelineEvent[] = [];
 
-  constructor(measured: Measured) {
-    this.#measured = measured;
+  constructor(source: MetricSource) {
+    this.#source = source;
   }
 
   begin(): void {
-    this.#scope.add(this.#measured.onChange(() => this.#lookAtLags()));
-    this.#scope.add(this.#measured.onEvent((event) => this.#remember(event)));
+    this.#scope.add(this.#source.onChange(() => this.#trackLoopLag()));
+    this.#scope.add(this.#source.onEvent((event) => this.#recordEvent(event)));
     let timer: NodeJS.Timeout;
-    const next = () => {
+    const scheduleNext = () => {
       timer = setTimeout(
         () => {
           this.sample(Date.now());
-          next();
+          scheduleNext();
         },
         metricStepMs - (Date.now() % metricStepMs),
       );
     };
-    next();
+    scheduleNext();
     this.#scope.add(() => clearTimeout(timer));
   }
 
@@ -71,17 +77,17 @@ export class MetricRecorder {
 
   sample(nowMs: number): void {
     // After system sleep or a clock jump, an empty sample breaks the chart line.
-    if (this.#sampledMs !== null && nowMs - this.#sampledMs > holeMs)
+    if (this.#sampledMs !== null && nowMs - this.#sampledMs > gapMs)
       this.seconds.add(this.#sampledMs + metricStepMs, []);
     // Keep timestamps increasing even if the wall clock is set back.
     const atMs = Math.max(nowMs, (this.#sampledMs ?? 0) + 1);
     this.#sampledMs = atMs;
-    const figures = [...this.#ofMembers(nowMs), ...this.#ofClients(nowMs)];
-    this.seconds.add(atMs, figures);
-    this.#fold.add(figures);
-    if (this.#fold.count * metricStepMs >= metricCoarseStepMs) {
-      this.coarse.add(atMs, this.#fold.figures());
-      this.#fold = new Fold();
+    const values = [...this.#sampleMembers(nowMs), ...this.#sampleClients(nowMs)];
+    this.seconds.add(atMs, values);
+    this.#downsampler.add(values);
+    if (this.#downsampler.count * metricStepMs >= metricCoarseStepMs) {
+      this.coarse.add(atMs, this.#downsampler.values());
+      this.#downsampler = new Downsampler();
     }
     for (const listener of this.#listeners) listener();
   }
@@ -91,40 +97,40 @@ export class MetricRecorder {
     return this.#scope.close();
   }
 
-  #ofMembers(nowMs: number): readonly Figure[] {
-    const view = this.#measured.view();
+  #sampleMembers(nowMs: number): readonly MetricValue[] {
+    const view = this.#source.view();
     const commit = highestCommit(view);
     return view.members.flatMap((member) => {
       const { id } = member;
       const now = freshReport(member, nowMs);
-      const before = this.#before.get(id) ?? null;
+      const before = this.#previousReports.get(id) ?? null;
       const loopLagMs = this.#loopLags.get(id) ?? 0;
       this.#loopLags.delete(id);
       if (now === null) {
-        this.#before.delete(id);
+        this.#previousReports.delete(id);
         return [];
       }
-      this.#before.set(id, now);
-      return memberFigures(id, { now, before, commit, loopLagMs });
+      this.#previousReports.set(id, now);
+      return memberMetricValues(id, { now, before, commit, loopLagMs });
     });
   }
 
-  #ofClients(nowMs: number): readonly Figure[] {
-    const { state, seconds } = this.#measured.workload.view();
+  #sampleClients(nowMs: number): readonly MetricValue[] {
+    const { state, seconds } = this.#source.workload.view();
     const last = seconds.at(-1);
-    return state === 'running' && last !== undefined && nowMs - last.atMs < clientSecondMs
-      ? clientFigures(last)
+    return state === 'running' && last !== undefined && nowMs - last.atMs < clientStatsAgeMsMax
+      ? clientMetricValues(last)
       : [];
   }
 
-  #lookAtLags(): void {
-    for (const { id, report } of this.#measured.view().members) {
+  #trackLoopLag(): void {
+    for (const { id, report } of this.#source.view().members) {
       if (report !== null) this.#loopLags.set(id, Math.max(report.loopLagMs, this.#loopLags.get(id) ?? 0));
     }
   }
 
-  #remember(event: TimelineEvent): void {
-    if (!explains(event)) return;
+  #recordEvent(event: TimelineEvent): void {
+    if (!isChartAnnotation(event)) return;
     this.#events.push(event);
     if (this.#events.length >= 2 * metricEventsKept) this.#events = this.#events.slice(-metricEventsKept);
   }

@@ -5,13 +5,13 @@
 import type { Metric, MetricBlock } from '../../api/metrics.ts';
 
 /** `member` is null for workload metrics. */
-export interface Figure {
+export interface MetricValue {
   readonly member: number | null;
   readonly metric: Metric;
   readonly value: number;
 }
 
-interface Ring extends Omit<Figure, 'value'> {
+interface Ring extends Omit<MetricValue, 'value'> {
   /** NaN marks a missing value. */
   readonly values: Float32Array;
   /** Number of the newest sample that has a value. */
@@ -41,16 +41,16 @@ export class Series {
     return Math.max(0, this.#count - this.#length);
   }
 
-  add(atMs: number, figures: readonly Figure[]): void {
-    const at = this.#count % this.#length;
-    this.#timesMs[at] = atMs;
+  add(atMs: number, values: readonly MetricValue[]): void {
+    const slot = this.#count % this.#length;
+    this.#timesMs[slot] = atMs;
     for (const [key, ring] of this.#rings) {
-      ring.values[at] = Number.NaN;
+      ring.values[slot] = Number.NaN;
       if (this.#count - ring.newest >= this.#length) this.#rings.delete(key);
     }
-    for (const { member, metric, value } of figures) {
+    for (const { member, metric, value } of values) {
       const ring = this.#ringOf(member, metric);
-      ring.values[at] = value;
+      ring.values[slot] = value;
       ring.newest = this.#count;
     }
     this.#count += 1;
@@ -58,33 +58,33 @@ export class Series {
 
   /** The retained samples in the range [from, to). */
   block({ from, to }: { readonly from: number; readonly to: number }): MetricBlock {
-    const numbers: number[] = [];
+    const slots: number[] = [];
     for (let number = Math.max(from, this.first); number < Math.min(to, this.#count); number += 1)
-      numbers.push(number % this.#length);
+      slots.push(number % this.#length);
     const columns = [...this.#rings.values()]
       .filter(({ newest }) => newest >= from)
       .map(({ member, metric, values }) => ({
         member,
         metric,
-        values: numbers.map((at) => shortened(values[at] ?? Number.NaN)),
+        values: slots.map((slot) => roundValue(values[slot] ?? Number.NaN)),
       }))
       .filter(({ values }) => values.some((value) => value !== null));
-    return { stepMs: this.#stepMs, timesMs: numbers.map((at) => this.#timesMs[at] ?? 0), columns };
+    return { stepMs: this.#stepMs, timesMs: slots.map((slot) => this.#timesMs[slot] ?? 0), columns };
   }
 
   #ringOf(member: number | null, metric: Metric): Ring {
     const key = `${member} ${metric}`;
-    const known = this.#rings.get(key);
-    if (known !== undefined) return known;
+    const existing = this.#rings.get(key);
+    if (existing !== undefined) return existing;
     const values = new Float32Array(this.#length).fill(Number.NaN);
-    const made: Ring = { member, metric, values, newest: this.#count };
-    this.#rings.set(key, made);
-    return made;
+    const ring: Ring = { member, metric, values, newest: this.#count };
+    this.#rings.set(key, ring);
+    return ring;
   }
 }
 
 /** Reduces message size: three decimals below 100, integers otherwise. */
-function shortened(value: number): number | null {
+function roundValue(value: number): number | null {
   if (Number.isNaN(value)) return null;
   return value >= 100 ? Math.round(value) : Math.round(value * 1_000) / 1_000;
 }

@@ -3,24 +3,24 @@ import { promisify } from 'node:util';
 import { deflate, inflate } from 'node:zlib';
 
 /** A valid part is only a few hundred kilobytes. */
-const unpackedBytesMax = 8 * 1024 * 1024;
+const decompressedBytesMax = 8 * 1024 * 1024;
 
-const deflated = promisify<string, Buffer>(deflate);
-const inflated = promisify<Uint8Array, { readonly maxOutputLength: number }, Buffer>(inflate);
+const deflateAsync = promisify<string, Buffer>(deflate);
+const inflateAsync = promisify<Uint8Array, { readonly maxOutputLength: number }, Buffer>(inflate);
 
 /** Runs in the thread pool. Returns null if zlib runs out of memory. */
-export async function pack(text: string): Promise<Buffer | null> {
+export async function compress(text: string): Promise<Buffer | null> {
   try {
-    return await deflated(text);
+    return await deflateAsync(text);
   } catch {
     return null;
   }
 }
 
 /** Returns null for corrupt input. */
-export async function unpack(packed: Uint8Array): Promise<string | null> {
+export async function decompress(compressed: Uint8Array): Promise<string | null> {
   try {
-    return String(await inflated(packed, { maxOutputLength: unpackedBytesMax }));
+    return String(await inflateAsync(compressed, { maxOutputLength: decompressedBytesMax }));
   } catch {
     return null;
   }

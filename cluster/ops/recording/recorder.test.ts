@@ -20,24 +20,24 @@ beforeEach(() => {
 function report(atMs: number, change: Partial<MemberReport> = {}): void {
   const member = { ...emptyMember, report: { ...emptyReport, ...change }, reportedAtMs: noonMs + atMs };
   supervisor.change({ members: [member] });
-  recorder.look(noonMs + atMs);
+  recorder.capture(noonMs + atMs);
 }
 
-function momentsOf({ first, changes }: RecordingPart): readonly (readonly [number, RecordedMoment])[] {
-  let moment = first;
+function statesOf({ first, changes }: RecordingPart): readonly (readonly [number, RecordedMoment])[] {
+  let state = first;
   return changes.map(({ atMs, change }) => {
-    moment = withDifference(moment, change as Difference) as RecordedMoment;
-    return [atMs - noonMs, moment] as const;
+    state = withDifference(state, change as Difference) as RecordedMoment;
+    return [atMs - noonMs, state] as const;
   });
 }
 
-async function partOf(number: number): Promise<RecordingPart> {
+async function readPart(number: number): Promise<RecordingPart> {
   const part = await recorder.read(number);
   if (part === null) throw new Error(`there is no part ${number}`);
   return part;
 }
 
-const spans = () => recorder.outline().parts.map(({ fromMs, toMs }) => [fromMs - noonMs, toMs - noonMs]);
+const timeRanges = () => recorder.outline().parts.map(({ fromMs, toMs }) => [fromMs - noonMs, toMs - noonMs]);
 
 describe('recorded content', () => {
   it('includes every step of an election that lasts milliseconds', async () => {
@@ -45,11 +45,11 @@ describe('recorded content', () => {
     report(1, { role: 'preCandidate', term: 3 });
     report(4, { role: 'candidate', term: 4, votedFor: 1 });
     report(9, { role: 'leader', term: 4, votedFor: 1, leader: 1 });
-    const told = momentsOf(await partOf(1)).map(([atMs, { ensemble }]) => {
+    const transitions = statesOf(await readPart(1)).map(([atMs, { ensemble }]) => {
       const { role, term } = ensemble.members[0]?.report ?? emptyReport;
       return [atMs, role, term];
     });
-    expect(told).toEqual([
+    expect(transitions).toEqual([
       [1, 'preCandidate', 3],
       [4, 'candidate', 4],
       [9, 'leader', 4],
@@ -58,33 +58,33 @@ describe('recorded content', () => {
 
   it('throttles gauges but records log progress immediately', async () => {
     for (let atMs = 0; atMs <= 2_000; atMs += 200) report(atMs, { memoryBytes: atMs, cpuMs: atMs });
-    const idle = momentsOf(await partOf(1)).map(([atMs]) => atMs);
+    const idle = statesOf(await readPart(1)).map(([atMs]) => atMs);
     expect(idle).toEqual([800, 1_600]);
     report(2_200, { memoryBytes: 9, commit: 7 });
-    const [, last] = momentsOf(await partOf(1)).at(-1) ?? [];
+    const [, last] = statesOf(await readPart(1)).at(-1) ?? [];
     expect(last?.ensemble.members[0]?.report).toMatchObject({ commit: 7, memoryBytes: 1_600 });
   });
 
   it('extends the time range without adding changes while idle', async () => {
     report(0);
-    for (let atMs = 250; atMs <= 10_000; atMs += 250) recorder.look(noonMs + atMs);
-    expect((await partOf(1)).changes).toEqual([]);
-    expect(spans()).toEqual([[0, 10_000]]);
+    for (let atMs = 250; atMs <= 10_000; atMs += 250) recorder.capture(noonMs + atMs);
+    expect((await readPart(1)).changes).toEqual([]);
+    expect(timeRanges()).toEqual([[0, 10_000]]);
   });
 
   it('includes timeline events', async () => {
-    const recorded = {
+    const source = {
       view: () => supervisor.view(),
       onChange: () => () => undefined,
       onEvent: (listener: (event: TimelineEvent) => void) =>
         supervisor.onEvent((event) => listener({ ...event, atMs: Date.now() })),
       workload: supervisor.workload,
     };
-    recorder = new EnsembleRecorder(recorded, liveBounds);
+    recorder = new EnsembleRecorder(source, liveBounds);
     recorder.begin();
     supervisor.happen(2);
     const [part] = recorder.outline().parts;
-    expect((await partOf(part?.part ?? 0)).events.map(({ sequence }) => sequence)).toEqual([1, 2]);
+    expect((await readPart(part?.part ?? 0)).events.map(({ sequence }) => sequence)).toEqual([1, 2]);
     expect(recorder.outline().events.map(({ kind }) => kind)).toEqual(['healed', 'healed']);
     await recorder.close();
   });
@@ -97,8 +97,8 @@ describe('retention', () => {
 
   it('keeps the last 30 minutes', async () => {
     passMinutes(40);
-    await expect.poll(() => spans()[0]?.[0]).toBeGreaterThanOrEqual(9 * 60_000);
-    expect(spans()[0]?.[0]).toBeLessThanOrEqual(10 * 60_000);
+    await expect.poll(() => timeRanges()[0]?.[0]).toBeGreaterThanOrEqual(9 * 60_000);
+    expect(timeRanges()[0]?.[0]).toBeLessThanOrEqual(10 * 60_000);
     expect([recorder.outline().begins, await recorder.read(1)]).toEqual(['room', null]);
   });
 
@@ -113,9 +113,9 @@ describe('retention', () => {
 
   it('splits rapid changes into parts that fit in a message', async () => {
     for (let atMs = 0; atMs < 20_000; atMs += 2) report(atMs, { commit: atMs, last: atMs * 3 });
-    expect(spans().length).toBeGreaterThan(1);
+    expect(timeRanges().length).toBeGreaterThan(1);
     for (const { part } of recorder.outline().parts)
-      expect(JSON.stringify(await partOf(part)).length).toBeLessThan(512 * 1024);
+      expect(JSON.stringify(await readPart(part)).length).toBeLessThan(512 * 1024);
   });
 });
 
@@ -125,7 +125,7 @@ describe('time', () => {
     report(1_000);
     report(61_000);
     report(62_000);
-    expect(spans()).toEqual([
+    expect(timeRanges()).toEqual([
       [0, 1_000],
       [61_000, 62_000],
     ]);
@@ -136,13 +136,13 @@ describe('time', () => {
     report(3_601_000);
     report(0);
     report(500);
-    expect([spans(), recorder.outline().begins]).toEqual([[[0, 500]], 'clock']);
+    expect([timeRanges(), recorder.outline().begins]).toEqual([[[0, 500]], 'clock']);
   });
 
   it('stays monotonic during small clock corrections', async () => {
     report(1_000);
     report(2_000, { term: 8 });
     report(1_990, { term: 9 });
-    expect(momentsOf(await partOf(1)).map(([atMs]) => atMs)).toEqual([2_000, 2_000]);
+    expect(statesOf(await readPart(1)).map(([atMs]) => atMs)).toEqual([2_000, 2_000]);
   });
 });

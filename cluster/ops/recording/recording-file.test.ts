@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { StandInSupervisor } from '../../app/testing/stand-in.ts';
+import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
+import { ok } from '../../base/result.ts';
 import { drillBounds, EnsembleRecorder } from './recorder.ts';
 import { readOutline, readPart, recordingBytes } from './recording-file.ts';
 import { parsePart, Tape } from './tape.ts';
-import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
-import { ok } from '../../base/result.ts';
 
 let folder: string;
 let file: string;
@@ -18,7 +18,7 @@ beforeEach(async () => {
   const recorder = new EnsembleRecorder(supervisor, drillBounds);
   for (let atMs = 0; atMs <= 70_000; atMs += 1_000) {
     supervisor.change({ term: atMs });
-    recorder.look(atMs);
+    recorder.capture(atMs);
   }
   writeFileSync(file, recordingBytes(await recorder.finish()));
 });
@@ -33,11 +33,11 @@ it('reads each part independently', async () => {
 
 it('distinguishes missing, corrupt and incompatible files', async () => {
   expect(await readOutline(join(folder, 'none'))).toEqual({ ok: false, error: 'missing' });
-  const whole = readFileSync(file);
+  const intact = readFileSync(file);
 
-  const bent = Buffer.from(whole);
-  bent.writeUInt8(bent.readUInt8(bent.length - 20) ^ 1, bent.length - 20);
-  writeFileSync(file, bent);
+  const corrupt = Buffer.from(intact);
+  corrupt.writeUInt8(corrupt.readUInt8(corrupt.length - 20) ^ 1, corrupt.length - 20);
+  writeFileSync(file, corrupt);
   expect([(await readPart(file, 1)).ok, await readPart(file, 3)]).toEqual([
     true,
     { ok: false, error: 'damaged' },
@@ -46,7 +46,7 @@ it('distinguishes missing, corrupt and incompatible files', async () => {
   truncateSync(file, 40);
   expect(await readOutline(file)).toEqual({ ok: false, error: 'damaged' });
 
-  writeFileSync(file, String(whole.toString('latin1')).replace('"format":1', '"format":9'), 'latin1');
+  writeFileSync(file, String(intact.toString('latin1')).replace('"format":1', '"format":9'), 'latin1');
   expect(await readOutline(file)).toEqual({ ok: false, error: 'foreign' });
 });
 
@@ -57,9 +57,19 @@ it('preserves message keys and parameters in memory and in the file', async () =
   const tape = new Tape(drillBounds);
   tape.add({ ensemble, workload: { ...workload, problem: workloadMessages.noQuorum } }, 0);
   tape.add({ ensemble, workload: { ...workload, problem } }, 1);
-  tape.addEvent({ sequence: 1, atMs: 1, level: 'error', kind: 'memberCrashed', member: 1, facts: { problem } });
+  tape.addEvent({
+    sequence: 1,
+    atMs: 1,
+    level: 'error',
+    kind: 'memberCrashed',
+    member: 1,
+    facts: { problem },
+  });
 
-  const message = { key: 'workload.processExited', params: { reason: { key: 'workload.exitCode', params: { code: '1' } } } };
+  const message = {
+    key: 'workload.processExited',
+    params: { reason: { key: 'workload.exitCode', params: { code: '1' } } },
+  };
   const expected = {
     first: { workload: { problem: { key: 'workload.noQuorum' } } },
     changes: [{ change: { workload: { problem: [message] } } }],

@@ -13,69 +13,70 @@ import {
 } from '../../api/recording.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { unpack } from './packing.ts';
+import { decompress } from './packing.ts';
 import type { FinishedRecording } from './recorder.ts';
 import { parsePart } from './tape.ts';
 
-const head = z.object({
+const headerSchema = z.object({
   format: z.literal(1),
   outline: recordingOutline,
   parts: z.array(z.object({ part: z.number(), bytes: z.number().int().nonnegative() })),
 });
 
 const lengthBytes = 4;
-const headBytesMax = 4 * 1024 * 1024;
+const headerBytesMax = 4 * 1024 * 1024;
 
 export function recordingBytes({ outline, parts }: FinishedRecording): Uint8Array {
   const listed = parts.map(({ part, content }) => ({ part, bytes: content.length }));
-  const line = Buffer.from(JSON.stringify(attachMessageKeys({ format: 1, outline, parts: listed })));
+  const json = Buffer.from(JSON.stringify(attachMessageKeys({ format: 1, outline, parts: listed })));
   const length = Buffer.alloc(lengthBytes);
-  length.writeUInt32BE(line.length);
-  return Buffer.concat([length, line, ...parts.map(({ content }) => content)]);
+  length.writeUInt32BE(json.length);
+  return Buffer.concat([length, json, ...parts.map(({ content }) => content)]);
 }
 
 export async function readOutline(file: string): Promise<Result<RecordingOutline, WhyUnrecorded>> {
-  const known = await readHead(file);
-  return known.ok ? ok(known.value.outline) : known;
+  const header = await readHeader(file);
+  return header.ok ? ok(header.value.outline) : header;
 }
 
 export async function readPart(file: string, number: number): Promise<Result<RecordingPart, WhyUnrecorded>> {
-  const known = await readHead(file);
-  if (!known.ok) return known;
-  const { parts, endsAt } = known.value;
-  const at = parts.findIndex(({ part }) => part === number);
-  const found = parts[at];
-  if (found === undefined) return fail('missing');
-  const before = parts.slice(0, at).reduce((sum, { bytes }) => sum + bytes, 0);
-  const packed = await bytesOf(file, { at: endsAt + before, length: found.bytes });
-  const text = packed === null ? null : await unpack(packed);
+  const header = await readHeader(file);
+  if (!header.ok) return header;
+  const { parts, endsAt } = header.value;
+  const index = parts.findIndex(({ part }) => part === number);
+  const entry = parts[index];
+  if (entry === undefined) return fail('missing');
+  const before = parts.slice(0, index).reduce((sum, { bytes }) => sum + bytes, 0);
+  const compressed = await readBytes(file, { offset: endsAt + before, length: entry.bytes });
+  const text = compressed === null ? null : await decompress(compressed);
   if (text === null) return fail('damaged');
   const part = recordingPart.safeParse(parsePart(text));
   return part.success ? ok(part.data) : fail('foreign');
 }
 
-async function readHead(
+async function readHeader(
   file: string,
-): Promise<Result<z.infer<typeof head> & { readonly endsAt: number }, WhyUnrecorded>> {
-  const length = await bytesOf(file, { at: 0, length: lengthBytes });
-  if (length === null) return fail((await isThere(file)) ? 'damaged' : 'missing');
-  const lineBytes = length.readUInt32BE();
-  const line = lineBytes > headBytesMax ? null : await bytesOf(file, { at: lengthBytes, length: lineBytes });
-  const parsed = line === null ? undefined : parseJson(String(line));
+): Promise<Result<z.infer<typeof headerSchema> & { readonly endsAt: number }, WhyUnrecorded>> {
+  const length = await readBytes(file, { offset: 0, length: lengthBytes });
+  if (length === null) return fail((await exists(file)) ? 'damaged' : 'missing');
+  const jsonBytes = length.readUInt32BE();
+  const json =
+    jsonBytes > headerBytesMax ? null : await readBytes(file, { offset: lengthBytes, length: jsonBytes });
+  const parsed = json === null ? undefined : parseJson(String(json));
   if (parsed === undefined) return fail('damaged');
-  const known = head.safeParse(parsed);
-  return known.success ? ok({ ...known.data, endsAt: lengthBytes + lineBytes }) : fail('foreign');
+  const header = headerSchema.safeParse(parsed);
+  return header.success ? ok({ ...header.data, endsAt: lengthBytes + jsonBytes }) : fail('foreign');
 }
 
 /** Returns null on a short read or an I/O error. */
-async function bytesOf(
+async function readBytes(
   file: string,
-  { at, length }: { readonly at: number; readonly length: number },
+  { offset, length }: { readonly offset: number; readonly length: number },
 ): Promise<Buffer | null> {
   try {
     const handle = await open(file);
     try {
-      const { buffer, bytesRead } = await handle.read(Buffer.alloc(length), 0, length, at);
+      const { buffer, bytesRead } = await handle.read(Buffer.alloc(length), 0, length, offset);
       return bytesRead === length ? buffer : null;
     } finally {
       await handle.close();
@@ -85,7 +86,7 @@ async function bytesOf(
   }
 }
 
-function isThere(file: string): Promise<boolean> {
+function exists(file: string): Promise<boolean> {
   return stat(file).then(
     () => true,
     () => false,

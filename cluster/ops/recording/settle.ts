@@ -6,34 +6,38 @@ import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.
 import { type Health, reasonKey } from '../../api/health.ts';
 
 /** Adding the report interval gives less than a second, so replay still shows a report's age as "now". */
-export const settleEveryMs = 750;
+export const throttleIntervalMs = 750;
 
 /** `before` is the last recorded view. `isDue` also updates the throttled ensemble-wide fields. */
-export function settled(
+export function throttleView(
   before: EnsembleView,
   now: EnsembleView,
   { isDue }: { readonly isDue: boolean },
 ): EnsembleView {
-  const known = new Map(before.members.map((member) => [member.id, member]));
-  const members = now.members.map((member) => settledMember(known.get(member.id), member));
+  const previous = new Map(before.members.map((member) => [member.id, member]));
+  const members = now.members.map((member) => throttleMember(previous.get(member.id), member));
   if (isDue) return { ...now, members };
-  const health = isSameTrouble(before.health, now.health) ? before.health : now.health;
+  const health = isSameHealth(before.health, now.health) ? before.health : now.health;
   return { ...now, members, health, autopilot: before.autopilot };
 }
 
-function settledMember(before: MemberView | undefined, now: MemberView): MemberView {
+function throttleMember(before: MemberView | undefined, now: MemberView): MemberView {
   if (before === undefined || before.report === null || now.report === null) return now;
   const sinceMs = Math.abs((now.reportedAtMs ?? 0) - (before.reportedAtMs ?? 0));
-  if (sinceMs >= settleEveryMs || before.report.life !== now.report.life) return now;
+  if (sinceMs >= throttleIntervalMs || before.report.life !== now.report.life) return now;
   return {
     ...now,
     reportedAtMs: before.reportedAtMs,
-    report: { ...before.report, ...storyOf(now.report), followers: followersOf(before.report, now.report) },
+    report: {
+      ...before.report,
+      ...immediateFields(now.report),
+      followers: throttleFollowers(before.report, now.report),
+    },
   };
 }
 
 /** Fields that are never throttled: elections, log progress and availability. */
-function storyOf(report: MemberReport): Partial<MemberReport> {
+function immediateFields(report: MemberReport): Partial<MemberReport> {
   const { role, term, leader, votedFor, last, persisted, commit, applied, serving } = report;
   const { transferTo, repairing, fenced, disk, membership, membershipIndex, clientsAway } = report;
   return {
@@ -43,15 +47,15 @@ function storyOf(report: MemberReport): Partial<MemberReport> {
 }
 
 /** Updates replication progress but throttles `silentMs`, which changes constantly. */
-function followersOf(before: MemberReport, now: MemberReport): MemberReport['followers'] {
-  const known = new Map(before.followers.map(({ id, silentMs }) => [id, silentMs]));
+function throttleFollowers(before: MemberReport, now: MemberReport): MemberReport['followers'] {
+  const previous = new Map(before.followers.map(({ id, silentMs }) => [id, silentMs]));
   return now.followers.map((follower) => ({
     ...follower,
-    silentMs: known.get(follower.id) ?? follower.silentMs,
+    silentMs: previous.get(follower.id) ?? follower.silentMs,
   }));
 }
 
-function isSameTrouble(before: Health, now: Health): boolean {
+function isSameHealth(before: Health, now: Health): boolean {
   const keyOf = ({ level, working, total, tolerance, reasons }: Health) =>
     [level, working, total, tolerance, ...reasons.map(reasonKey)].join('|');
   return keyOf(before) === keyOf(now);

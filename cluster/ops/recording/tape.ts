@@ -7,8 +7,8 @@ import type { TimelineEvent } from '../../api/timeline.ts';
 import type { WorkloadSecond } from '../../api/workload.ts';
 import { differenceOf } from '../../base/difference.ts';
 import { attachMessageKeys, restoreMessages } from '../../base/i18n/envelope.ts';
-import { explains } from '../metrics/explaining-events.ts';
-import { pack, unpack } from './packing.ts';
+import { isChartAnnotation } from '../metrics/explaining-events.ts';
+import { compress, decompress } from './packing.ts';
 
 /** A part closes at either limit, well below the maximum message size. */
 const partMs = 30_000;
@@ -16,13 +16,13 @@ const partBytesMax = 384 * 1024;
 /** An outline lists only the newest events. */
 const outlineEventsMax = 1_000;
 
-export interface TapeBounds {
-  readonly keptMs: number;
+export interface RetentionLimits {
+  readonly retentionMs: number;
   /** Limit on the compressed size of closed parts. */
   readonly bytesMax: number;
 }
 
-interface Span {
+interface PartRange {
   readonly part: number;
   readonly fromMs: number;
   readonly toMs: number;
@@ -30,7 +30,7 @@ interface Span {
 }
 
 /** `content` is a string until compression finishes. */
-interface KeptPart extends Span {
+interface ClosedPart extends PartRange {
   content: string | Uint8Array;
 }
 
@@ -47,20 +47,20 @@ interface OpenPart {
 }
 
 export class Tape {
-  readonly #bounds: TapeBounds;
-  #kept: KeptPart[] = [];
+  readonly #limits: RetentionLimits;
+  #closed: ClosedPart[] = [];
   #open: OpenPart | null = null;
   #latest: RecordedMoment | null = null;
-  #next = 1;
-  #begins: RecordingOutline['begins'] = 'start';
-  readonly #packing = new Set<Promise<void>>();
+  #nextPart = 1;
+  #startReason: RecordingOutline['begins'] = 'start';
+  readonly #compressions = new Set<Promise<void>>();
 
-  constructor(bounds: TapeBounds) {
-    this.#bounds = bounds;
+  constructor(limits: RetentionLimits) {
+    this.#limits = limits;
   }
 
   get endsAtMs(): number | null {
-    return this.#open?.toMs ?? this.#kept.at(-1)?.toMs ?? null;
+    return this.#open?.toMs ?? this.#closed.at(-1)?.toMs ?? null;
   }
 
   get latest(): RecordedMoment | null {
@@ -68,17 +68,17 @@ export class Tape {
   }
 
   /** `atMs` must not decrease. An unchanged state only extends the time range. */
-  add(moment: RecordedMoment, atMs: number): void {
+  add(state: RecordedMoment, atMs: number): void {
     const before = this.#open === null ? null : this.#latest;
-    this.#latest = moment;
+    this.#latest = state;
     if (before === null) {
-      this.#begin(moment, atMs);
+      this.#openPart(state, atMs);
       return;
     }
     // A new part starts from the previous state, so that no delta is lost at the boundary.
-    const open = this.#roomFor(atMs) ?? this.#begin(before, atMs);
+    const open = this.#writablePart(atMs) ?? this.#openPart(before, atMs);
     open.toMs = atMs;
-    const change = differenceOf(before, moment);
+    const change = differenceOf(before, state);
     if (change !== null) this.#write(open.changes, JSON.stringify(attachMessageKeys({ atMs, change })));
   }
 
@@ -95,56 +95,56 @@ export class Tape {
 
   /** Marks a gap before the next state. */
   interrupt(): void {
-    this.#end();
+    this.#closePart();
   }
 
   /** Discards the recording after the clock was set back. */
-  forget(): void {
+  reset(): void {
     this.#open = null;
-    this.#kept = [];
-    this.#begins = 'clock';
+    this.#closed = [];
+    this.#startReason = 'clock';
   }
 
   outline(): RecordingOutline {
-    const spans: readonly Span[] = this.#open === null ? this.#kept : [...this.#kept, this.#open];
+    const ranges: readonly PartRange[] = this.#open === null ? this.#closed : [...this.#closed, this.#open];
     return {
-      parts: spans.map(({ part, fromMs, toMs }) => ({ part, fromMs, toMs })),
-      events: spans.flatMap(({ events }) => events.filter(explains)).slice(-outlineEventsMax),
+      parts: ranges.map(({ part, fromMs, toMs }) => ({ part, fromMs, toMs })),
+      events: ranges.flatMap(({ events }) => events.filter(isChartAnnotation)).slice(-outlineEventsMax),
       story: [],
-      begins: this.#begins,
+      begins: this.#startReason,
     };
   }
 
   /** Returns a `RecordingPart` as JSON, or null for an unknown or evicted part. */
   async read(number: number): Promise<string | null> {
-    if (this.#open?.part === number) return textOf(this.#open);
-    const content = this.#kept.find(({ part }) => part === number)?.content ?? null;
-    return content === null || typeof content === 'string' ? content : unpack(content);
+    if (this.#open?.part === number) return serializePart(this.#open);
+    const content = this.#closed.find(({ part }) => part === number)?.content ?? null;
+    return content === null || typeof content === 'string' ? content : decompress(content);
   }
 
   /** Closes the recording and returns all parts, compressed. */
   async finish(): Promise<readonly { readonly part: number; readonly content: Uint8Array }[]> {
-    this.#end();
-    await Promise.all(this.#packing);
-    return this.#kept.map(({ part, content }) => ({ part, content: Buffer.from(content) }));
+    this.#closePart();
+    await Promise.all(this.#compressions);
+    return this.#closed.map(({ part, content }) => ({ part, content: Buffer.from(content) }));
   }
 
   /** Returns the open part, or closes it and returns null if it is full. */
-  #roomFor(atMs: number): OpenPart | null {
+  #writablePart(atMs: number): OpenPart | null {
     const open = this.#open;
     if (open === null) return null;
     if (atMs - open.fromMs < partMs && open.bytes < partBytesMax) return open;
     open.toMs = atMs;
-    this.#end();
+    this.#closePart();
     return null;
   }
 
-  #begin(moment: RecordedMoment, atMs: number): OpenPart {
-    const first = JSON.stringify(attachMessageKeys(moment));
+  #openPart(state: RecordedMoment, atMs: number): OpenPart {
+    const first = JSON.stringify(attachMessageKeys(state));
     const empty = { changes: [], seconds: [], events: [] };
-    const open = { part: this.#next, fromMs: atMs, toMs: atMs, first, ...empty, bytes: first.length };
+    const open = { part: this.#nextPart, fromMs: atMs, toMs: atMs, first, ...empty, bytes: first.length };
     this.#open = open;
-    this.#next += 1;
+    this.#nextPart += 1;
     return open;
   }
 
@@ -153,38 +153,38 @@ export class Tape {
     if (this.#open !== null) this.#open.bytes += text.length;
   }
 
-  #end(): void {
+  #closePart(): void {
     const open = this.#open;
     if (open === null) return;
     this.#open = null;
     const { part, fromMs, toMs, events } = open;
-    const kept: KeptPart = { part, fromMs, toMs, events, content: textOf(open) };
-    this.#kept.push(kept);
-    const packing = pack(String(kept.content)).then((packed) => {
-      kept.content = packed ?? kept.content;
-      this.#packing.delete(packing);
+    const closed: ClosedPart = { part, fromMs, toMs, events, content: serializePart(open) };
+    this.#closed.push(closed);
+    const compression = compress(String(closed.content)).then((compressed) => {
+      closed.content = compressed ?? closed.content;
+      this.#compressions.delete(compression);
       this.#prune();
     });
-    this.#packing.add(packing);
+    this.#compressions.add(compression);
   }
 
   #prune(): void {
     const newestMs = this.endsAtMs ?? 0;
-    let bytes = this.#kept.reduce((sum, { content }) => sum + content.length, 0);
-    while (this.#kept[0] !== undefined) {
-      const { toMs, content } = this.#kept[0];
-      if (newestMs - toMs <= this.#bounds.keptMs && bytes <= this.#bounds.bytesMax) return;
+    let bytes = this.#closed.reduce((sum, { content }) => sum + content.length, 0);
+    while (this.#closed[0] !== undefined) {
+      const { toMs, content } = this.#closed[0];
+      if (newestMs - toMs <= this.#limits.retentionMs && bytes <= this.#limits.bytesMax) return;
       bytes -= content.length;
-      this.#kept.shift();
-      this.#begins = 'room';
+      this.#closed.shift();
+      this.#startReason = 'room';
     }
   }
 }
 
-function textOf({ part, fromMs, toMs, first, changes, seconds, events }: OpenPart): string {
-  const span = `"part":${part},"fromMs":${fromMs},"toMs":${toMs}`;
+function serializePart({ part, fromMs, toMs, first, changes, seconds, events }: OpenPart): string {
+  const range = `"part":${part},"fromMs":${fromMs},"toMs":${toMs}`;
   const lists = `"changes":[${changes.join()}],"seconds":[${seconds.join()}]`;
-  return `{${span},"first":${first},${lists},"events":${JSON.stringify(events.map(attachMessageKeys))}}`;
+  return `{${range},"first":${first},${lists},"events":${JSON.stringify(events.map(attachMessageKeys))}}`;
 }
 
 /** The elements of a part are serialized one by one, so each has its own message keys. */

@@ -10,7 +10,7 @@ export function afterForcedRecovery(
 ): EnsembleRecord {
   const { survivor, term } = outcome;
   const lost = record.members.filter(({ id, standing }) => id !== survivor && standing !== 'lost');
-  const buried: Tombstone[] = lost.map(({ id, incarnation }) => ({
+  const tombstones: Tombstone[] = lost.map(({ id, incarnation }) => ({
     member: id,
     incarnation,
     why: 'recovered',
@@ -25,7 +25,7 @@ export function afterForcedRecovery(
   return {
     ...record,
     members,
-    removed: withTombstones(record.removed, buried),
+    removed: withTombstones(record.removed, tombstones),
     change: null,
     recoveredTerm: Math.max(record.recoveredTerm, term),
   };

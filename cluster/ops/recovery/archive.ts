@@ -6,13 +6,13 @@ import { type ArchiveEntry, type ArchiveListing, listingOf } from '../../api/arc
 import type { ApiError } from '../../api/errors.ts';
 import { recoveryMessages } from '../../base/i18n/messages/recovery.en.ts';
 import { fail, type Result } from '../../base/result.ts';
-import { onFiles } from '../backup/refusals.ts';
+import { tryFileOperation } from '../backup/refusals.ts';
 
 type Outcome = Promise<Result<ArchiveListing, ApiError>>;
 
 export function listArchive(dataFolder: string): Outcome {
   const folder = join(dataFolder, 'archive');
-  return onFiles(async () => {
+  return tryFileOperation(async () => {
     const entries: ArchiveEntry[] = [];
     for (const name of existsSync(folder) ? (await readdir(folder)).sort() : []) {
       // Files that the operator put here have no timestamp in their names, and are left alone.
@@ -37,7 +37,7 @@ export async function pruneArchive(dataFolder: string, names: readonly string[])
       todo: recoveryMessages.archiveEntryNotFoundAdvice,
       facts: { name: missing },
     });
-  return onFiles(async () => {
+  return tryFileOperation(async () => {
     for (const { name } of selected) await rm(join(dataFolder, 'archive', name), { recursive: true });
     return listingOf(selected);
   });

@@ -13,7 +13,7 @@ import { forgetLife } from '../../supervisor/life-record.ts';
 import { afterForcedRecovery } from './after-recovery.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { planChanged, refusedRecovery } from './refusals.ts';
-import { untilLeading } from './until-leading.ts';
+import { waitForLeader } from './until-leading.ts';
 
 /** Allows for reading every data directory and copying the survivor's. */
 const recoverTimeoutMs = 600_000;
@@ -21,24 +21,24 @@ const recoverTimeoutMs = 600_000;
 type Outcome = Promise<Result<RecoveryOutcome, ApiError>>;
 
 /** Checks that plan `id` is still current before stopping any member. */
-export async function recoverByForce(
+export async function forceQuorumRecovery(
   environment: RecoveryEnvironment,
   {
     id,
     preview,
   }: { readonly id: string; readonly preview: () => Promise<Result<RecoveryPreview, ApiError>> },
 ): Outcome {
-  const looked = await preview();
-  if (!looked.ok) return looked;
-  const { plan, refusals } = looked.value;
+  const previewed = await preview();
+  if (!previewed.ok) return previewed;
+  const { plan, refusals } = previewed.value;
   if (plan?.id !== id) return fail(refusedRecovery(refusals[0] ?? planChanged(id)));
   const { event } = environment;
   const member = plan.survivor;
   event({ kind: 'recoveryBegun', level: 'warn', member, facts: { plan: id } });
   const fromMs = Date.now();
-  const outcome = await carryOut(environment, plan);
+  const outcome = await execute(environment, plan);
   if (outcome.ok) {
-    environment.forgot({ ...keptBy(looked.value, member), fromMs, toMs: Date.now() });
+    environment.forgot({ ...retainedZxids(previewed.value, member), fromMs, toMs: Date.now() });
     const { archive, lost } = outcome.value;
     event({ kind: 'recoveryFinished', level: 'info', member, facts: { archive, givenUp: lost.join(',') } });
   } else event({ kind: 'recoveryFailed', level: 'error', member, facts: { reason: outcome.error.what } });
@@ -46,20 +46,20 @@ export async function recoverByForce(
 }
 
 /** Describes the zxids that the member's log contains. */
-function keptBy({ survey }: RecoveryPreview, member: number): Pick<PermittedCut, 'zxid' | 'termEnds'> {
-  const directory = survey.members.find((one) => one.member === member)?.directory;
+function retainedZxids({ survey }: RecoveryPreview, member: number): Pick<PermittedCut, 'zxid' | 'termEnds'> {
+  const directory = survey.members.find((candidate) => candidate.member === member)?.directory;
   return directory?.kind === 'readable'
     ? { zxid: directory.state?.zxid ?? '0', termEnds: directory.termEnds }
     : { zxid: '0' };
 }
 
-async function carryOut(environment: RecoveryEnvironment, { id, survivor }: RecoveryPlan): Outcome {
+async function execute(environment: RecoveryEnvironment, { id, survivor }: RecoveryPlan): Outcome {
   const { memberProcesses, offline, ensembleStore, changes, event } = environment;
-  const told = (step: string): void =>
+  const emitStep = (step: string): void =>
     event({ kind: 'recoveryStep', level: 'info', member: survivor, facts: { step } });
   const stopped = memberProcesses.members.filter(({ isDown }) => !isDown);
   const written = await memberProcesses.whileAllDown(() => {
-    told('stopped');
+    emitStep('stopped');
     const job = { dataFolder: ensembleStore.path, plan: id };
     return offline.run('recover', job, { timeoutMs: recoverTimeoutMs });
   });
@@ -67,7 +67,7 @@ async function carryOut(environment: RecoveryEnvironment, { id, survivor }: Reco
     await Promise.all(stopped.map((member) => member.start()));
     return written;
   }
-  told('written');
+  emitStep('written');
   // Reset the boot count, because the plan accepted this directory even if it is an older copy.
   forgetLife(memberFolders(ensembleStore.path, survivor).lifeFile);
   const saved = ensembleStore.update(
@@ -77,6 +77,6 @@ async function carryOut(environment: RecoveryEnvironment, { id, survivor }: Reco
   const started = (await memberProcesses.get(survivor)?.start()) ?? ok(null);
   if (!saved.ok) return fail(notRecorded(saved.error));
   if (!started.ok) return started;
-  const leads = await untilLeading(environment, survivor);
-  return leads.ok ? written : leads;
+  const elected = await waitForLeader(environment, survivor);
+  return elected.ok ? written : elected;
 }

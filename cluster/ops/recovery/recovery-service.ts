@@ -20,9 +20,9 @@ import type { JobInput } from '../jobs/jobs.ts';
 import { changeRunning } from '../membership/refusals.ts';
 import { listArchive, pruneArchive } from './archive.ts';
 import type { RecoveryEnvironment } from './environment.ts';
-import { recoverByForce } from './forced-recovery.ts';
-import { type FoundingSource, prepareRefounding, refound } from './refound.ts';
-import { alreadyRecovering, backInTime, onlyInDrills } from './refusals.ts';
+import { forceQuorumRecovery } from './forced-recovery.ts';
+import { prepareRebuild, type RebuildInput, rebuildEnsemble } from './refound.ts';
+import { alreadyRecovering, epochReuse, onlyInDrills } from './refusals.ts';
 
 /** Planning rebuilds every member's store, which takes seconds per million znodes. */
 const planTimeoutMs = 120_000;
@@ -32,9 +32,9 @@ const directoryTimeoutMs = 600_000;
 
 export class RecoveryService {
   readonly #environment: RecoveryEnvironment;
-  #isUnderWay = false;
+  #isRunning = false;
   /** Manual checks confirmed by the operator, oldest first. */
-  #words: readonly GivenWord[] = [];
+  #confirmations: readonly GivenWord[] = [];
 
   constructor(environment: RecoveryEnvironment) {
     this.#environment = environment;
@@ -52,38 +52,38 @@ export class RecoveryService {
 
   /** Executes a forced recovery plan. Waits for the survivor to lead unless elections are manual. */
   run(plan: string): Promise<Result<RecoveryOutcome, ApiError>> {
-    const wish = { id: plan, preview: () => this.#plan('recommended') };
-    return this.#alone(() => recoverByForce(this.#environment, wish));
+    const request = { id: plan, preview: () => this.#plan('recommended') };
+    return this.#runExclusive(() => forceQuorumRecovery(this.#environment, request));
   }
 
   /** Previews a rebuild from a backup. */
-  async planRefounding(wish: RebuildSource): Promise<Result<Refounding, ApiError>> {
-    const source = this.#foundingSource(wish);
-    return source.ok ? prepareRefounding(this.#environment, { ...source.value, plan: null }) : source;
+  async planRefounding(request: RebuildSource): Promise<Result<Refounding, ApiError>> {
+    const source = this.#resolveRebuildInput(request);
+    return source.ok ? prepareRebuild(this.#environment, { ...source.value, plan: null }) : source;
   }
 
   /** Executes a rebuild plan. Waits for a leader unless elections are manual. */
-  async refound({ plan, ...wish }: RefoundRequest): Promise<Result<Refounding, ApiError>> {
-    const source = this.#foundingSource(wish);
+  async refound({ plan, ...request }: RefoundRequest): Promise<Result<Refounding, ApiError>> {
+    const source = this.#resolveRebuildInput(request);
     if (!source.ok) return source;
-    return this.#alone(() => refound(this.#environment, { ...source.value, plan }));
+    return this.#runExclusive(() => rebuildEnsemble(this.#environment, { ...source.value, plan }));
   }
 
   readonly archive = {
     list: () => listArchive(this.#environment.ensembleStore.path),
     // Recoveries and membership changes write to the archive.
     prune: (names: readonly string[]) =>
-      this.#alone(() => pruneArchive(this.#environment.ensembleStore.path, names)),
+      this.#runExclusive(() => pruneArchive(this.#environment.ensembleStore.path, names)),
   };
 
-  get words(): readonly GivenWord[] {
-    return this.#words;
+  get confirmations(): readonly GivenWord[] {
+    return this.#confirmations;
   }
 
   /** Records or withdraws the confirmation of a manual check. */
-  vouch({ about, given }: { readonly about: string; readonly given: boolean }): null {
-    const others = this.#words.filter((word) => word.about !== about);
-    this.#words = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(-givenWordsMax);
+  setConfirmation({ about, given }: { readonly about: string; readonly given: boolean }): null {
+    const others = this.#confirmations.filter((confirmation) => confirmation.about !== about);
+    this.#confirmations = [...others, ...(given ? [{ about, atMs: Date.now() }] : [])].slice(-givenWordsMax);
     return null;
   }
 
@@ -102,17 +102,17 @@ export class RecoveryService {
     const missing = [member, act.from].find((id) => id !== null && memberProcesses.get(id) === null) ?? null;
     if (missing !== null) return fail(unknownMember(missing));
     const job = { dataFolder: ensembleStore.path, act };
-    const done = await memberProcesses.whileDown(member, () =>
+    const result = await memberProcesses.whileDown(member, () =>
       offline.run('actOnDirectory', job, { timeoutMs: directoryTimeoutMs }),
     );
-    if (done.ok)
+    if (result.ok)
       event({ kind: 'directoryChanged', level: 'warn', member, facts: { act: kind, from: act.from } });
-    return done;
+    return result;
   }
 
-  #foundingSource({ backup, epoch }: RebuildSource): Result<FoundingSource, ApiError> {
+  #resolveRebuildInput({ backup, epoch }: RebuildSource): Result<RebuildInput, ApiError> {
     const { ensembleStore, drill } = this.#environment;
-    if (epoch === 'kept' && drill?.safeguards.epochBump !== 'off') return fail(backInTime());
+    if (epoch === 'kept' && drill?.safeguards.epochBump !== 'off') return fail(epochReuse());
     const file = new BackupStore(ensembleStore.path).find(backup);
     return file === null ? fail(noSuchBackup(backup)) : ok({ file, epoch });
   }
@@ -126,21 +126,23 @@ export class RecoveryService {
     );
   }
 
-  async #alone<Value>(act: () => Promise<Result<Value, ApiError>>): Promise<Result<Value, ApiError>> {
-    const refusal = this.#refusal();
+  async #runExclusive<Value>(
+    operation: () => Promise<Result<Value, ApiError>>,
+  ): Promise<Result<Value, ApiError>> {
+    const refusal = this.#checkCanStart();
     if (refusal !== null) return fail(refusal);
-    this.#isUnderWay = true;
+    this.#isRunning = true;
     try {
-      return await act();
+      return await operation();
     } finally {
-      this.#isUnderWay = false;
+      this.#isRunning = false;
     }
   }
 
-  #refusal(): ApiError | null {
+  #checkCanStart(): ApiError | null {
     const { isClosing, changes } = this.#environment;
     if (isClosing()) return closing();
-    if (this.#isUnderWay) return alreadyRecovering();
+    if (this.#isRunning) return alreadyRecovering();
     const change = changes.current;
     return change?.state === 'running' ? changeRunning(change.kind, change.member) : null;
   }

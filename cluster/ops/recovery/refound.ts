@@ -5,30 +5,30 @@ import { fail, type Result } from '../../base/result.ts';
 import { notRecorded } from '../../supervisor/failures.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { finishRefounding } from './refounding.ts';
-import { refoundingChanged, refusedRecovery } from './refusals.ts';
-import { untilLeading } from './until-leading.ts';
+import { rebuildPlanChanged, refusedRecovery } from './refusals.ts';
+import { waitForLeader } from './until-leading.ts';
 
 /** Allows for writing the backup into every data directory. */
 const prepareTimeoutMs = 900_000;
 
 type Outcome = Promise<Result<Refounding, ApiError>>;
 
-export interface FoundingSource extends Pick<RebuildSource, 'epoch'> {
+export interface RebuildInput extends Pick<RebuildSource, 'epoch'> {
   readonly file: string;
 }
 
-interface PlannedFounding extends FoundingSource {
+interface PlannedRebuild extends RebuildInput {
   readonly plan: string;
 }
 
-export async function refound(environment: RecoveryEnvironment, wish: PlannedFounding): Outcome {
+export async function rebuildEnsemble(environment: RecoveryEnvironment, request: PlannedRebuild): Outcome {
   // Validate the plan before stopping any member.
-  const looked = await prepareRefounding(environment, { ...wish, plan: null });
-  if (!looked.ok) return looked;
-  if (looked.value.plan !== wish.plan) return fail(refusedRecovery(refoundingChanged(wish.plan)));
+  const preview = await prepareRebuild(environment, { ...request, plan: null });
+  if (!preview.ok) return preview;
+  if (preview.value.plan !== request.plan) return fail(refusedRecovery(rebuildPlanChanged(request.plan)));
   const { event } = environment;
-  event({ kind: 'refoundingBegun', level: 'warn', member: null, facts: { zxid: looked.value.zxid } });
-  const outcome = await carryOut(environment, wish);
+  event({ kind: 'refoundingBegun', level: 'warn', member: null, facts: { zxid: preview.value.zxid } });
+  const outcome = await execute(environment, request);
   if (outcome.ok) {
     const { zxid, znodes, term } = outcome.value;
     event({ kind: 'refoundingFinished', level: 'info', member: null, facts: { zxid, znodes, term } });
@@ -39,33 +39,33 @@ export async function refound(environment: RecoveryEnvironment, wish: PlannedFou
   return outcome;
 }
 
-async function carryOut(environment: RecoveryEnvironment, wish: PlannedFounding): Outcome {
+async function execute(environment: RecoveryEnvironment, request: PlannedRebuild): Outcome {
   const { memberProcesses, ensembleStore, changes } = environment;
   const stopped = memberProcesses.members.filter(({ isDown }) => !isDown);
-  const founded = await memberProcesses.whileAllDown(async () => {
-    const prepared = await prepareRefounding(environment, wish);
+  const rebuilt = await memberProcesses.whileAllDown(async () => {
+    const prepared = await prepareRebuild(environment, request);
     if (!prepared.ok) return prepared;
     const installed = finishRefounding(ensembleStore.path);
     if (!installed.ok) return fail(notRecorded(installed.error));
     const saved = ensembleStore.update(installed.value ?? {});
     return saved.ok ? prepared : fail(notRecorded(saved.error));
   });
-  if (!founded.ok) {
+  if (!rebuilt.ok) {
     await Promise.all(stopped.map((member) => member.start()));
-    return founded;
+    return rebuilt;
   }
   changes.forget();
   const started = await Promise.all(memberProcesses.members.map((member) => member.start()));
-  const leads = await untilLeading(environment, null);
-  if (leads.ok) return founded;
-  return started.find((one) => !one.ok) ?? leads;
+  const elected = await waitForLeader(environment, null);
+  if (elected.ok) return rebuilt;
+  return started.find((result) => !result.ok) ?? elected;
 }
 
 /** With a null `plan`, this only previews and members may be running. */
-export function prepareRefounding(
+export function prepareRebuild(
   { offline, ensembleStore, view }: RecoveryEnvironment,
-  wish: FoundingSource & { readonly plan: string | null },
+  request: RebuildInput & { readonly plan: string | null },
 ): Outcome {
-  const job = { ...wish, dataFolder: ensembleStore.path, termSeen: view().term };
+  const job = { ...request, dataFolder: ensembleStore.path, termSeen: view().term };
   return offline.run('prepareRefounding', job, { timeoutMs: prepareTimeoutMs });
 }

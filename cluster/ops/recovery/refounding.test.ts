@@ -14,7 +14,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { memberFolders, readRecord, saveRecord } from '../../supervisor/data-folder.ts';
 import { readEnsembleFile } from '../../supervisor/ensemble-file.ts';
 import { newRecord } from '../../supervisor/plan.ts';
-import { decideRefounding, finishRefounding, refoundingFolders } from './refounding.ts';
+import { commitRebuild, finishRefounding, rebuildFolders } from './refounding.ts';
 
 let path: string;
 beforeEach(() => {
@@ -22,7 +22,7 @@ beforeEach(() => {
   for (const id of [1, 2, 3]) {
     for (const [folder, content] of [
       [memberFolders(path, id).data, 'old'],
-      [join(refoundingFolders(path).draft, String(id)), 'new'],
+      [join(rebuildFolders(path).draft, String(id)), 'new'],
     ] as const) {
       mkdirSync(folder, { recursive: true });
       writeFileSync(join(folder, 'identity'), content);
@@ -36,16 +36,16 @@ const identities = () =>
 
 it('discards an uncommitted rebuild', () => {
   expect(finishRefounding(path)).toEqual({ ok: true, value: null });
-  expect([identities(), existsSync(refoundingFolders(path).draft)]).toEqual([['old', 'old', 'old'], false]);
+  expect([identities(), existsSync(rebuildFolders(path).draft)]).toEqual([['old', 'old', 'old'], false]);
 });
 
 it('resumes an interrupted rebuild and archives the old data', () => {
   const old = newRecord({ name: null, members: 3 });
   expect(saveRecord(path, old).ok).toBe(true);
   const record = newRecord({ name: null, members: 3 });
-  decideRefounding(path, record);
+  commitRebuild(path, record);
   // Simulate a crash after installing member 1's directory and archiving member 2's.
-  const { ready } = refoundingFolders(path);
+  const { ready } = rebuildFolders(path);
   mkdirSync(join(path, 'archive'));
   renameSync(memberFolders(path, 1).data, join(path, 'archive/one'));
   renameSync(join(ready, '1'), memberFolders(path, 1).data);

@@ -21,17 +21,17 @@ import { writeJson } from '../../supervisor/write-json.ts';
 
 const recordFile = 'ensemble.json';
 
-export interface RefoundingFolders {
+export interface RebuildFolders {
   readonly draft: string;
   readonly ready: string;
 }
 
-export function refoundingFolders(path: string): RefoundingFolders {
+export function rebuildFolders(path: string): RebuildFolders {
   return { draft: join(path, 'refounding.draft'), ready: join(path, 'refounding') };
 }
 
-export function decideRefounding(path: string, record: EnsembleRecord): void {
-  const { draft, ready } = refoundingFolders(path);
+export function commitRebuild(path: string, record: EnsembleRecord): void {
+  const { draft, ready } = rebuildFolders(path);
   writeJson(join(draft, recordFile), record);
   renameSync(draft, ready);
   syncFolder(path);
@@ -42,7 +42,7 @@ export function decideRefounding(path: string, record: EnsembleRecord): void {
  * may be running. The result is null if no rebuild is pending.
  */
 export function finishRefounding(path: string): Result<EnsembleRecord | null, StartError> {
-  const { draft, ready } = refoundingFolders(path);
+  const { draft, ready } = rebuildFolders(path);
   try {
     rmSync(draft, { recursive: true, force: true });
     if (!existsSync(ready)) return ok(null);

@@ -17,7 +17,7 @@ export function planChanged(id: string): RecoveryRefusal {
   };
 }
 
-export function refoundingChanged(id: string): RecoveryRefusal {
+export function rebuildPlanChanged(id: string): RecoveryRefusal {
   return {
     ...planChanged(id),
     meaning: recoveryMessages.rebuildPlanOutdatedDetail,
@@ -43,7 +43,7 @@ export function onlyInDrills(): ApiError {
   });
 }
 
-export function backInTime(): ApiError {
+export function epochReuse(): ApiError {
   return refusedRecovery({
     code: 'backInTime',
     what: recoveryMessages.epochReuse,

@@ -7,10 +7,10 @@ import { nextLook } from '../membership/environment.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 
 /** Members cannot vote until they have loaded their tree, which may be large. */
-const leadTimeoutMs = 60_000;
+const electionTimeoutMs = 60_000;
 
 /** A null `member` accepts any leader. Returns immediately if elections are manual. */
-export async function untilLeading(
+export async function waitForLeader(
   environment: RecoveryEnvironment,
   member: number | null,
 ): Promise<Result<null, ApiError>> {
@@ -20,9 +20,12 @@ export async function untilLeading(
     const { leader } = view();
     if (leader !== null && (member === null || leader === member)) return ok(null);
     if (isClosing()) return fail(closing());
-    if (performance.now() - startedMs > leadTimeoutMs) {
-      const problem = member === null ? recoveryMessages.electionTimeout : recoveryMessages.memberElectionTimeout({ member });
-      return fail(actionLate(problem, leadTimeoutMs));
+    if (performance.now() - startedMs > electionTimeoutMs) {
+      const problem =
+        member === null
+          ? recoveryMessages.electionTimeout
+          : recoveryMessages.memberElectionTimeout({ member });
+      return fail(actionLate(problem, electionTimeoutMs));
     }
   }
 }

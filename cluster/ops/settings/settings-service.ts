@@ -37,11 +37,11 @@ export class SettingsService {
   }
 
   /** Settings that members read only at startup take effect after a restart. */
-  async change(wish: SettingsUpdate): Promise<Result<null, ApiError>> {
+  async change(update: SettingsUpdate): Promise<Result<null, ApiError>> {
     const { ensembleStore, memberProcesses, event, changed, isClosing } = this.#options;
     if (isClosing()) return fail(closing());
     const before = ensembleStore.record.settings;
-    const settings = mergeSettings(before, wish);
+    const settings = mergeSettings(before, update);
     const names = settingsThatDiffer(before, settings);
     if (names.length === 0) return ok(null);
     const problem =
@@ -51,7 +51,7 @@ export class SettingsService {
     const prepared = await preparedFor(ensembleStore.path, settings);
     if (!prepared.ok) return fail(notRecorded(prepared.error));
     // Start over if the settings changed while certificates were being generated.
-    if (isClosing() || ensembleStore.record.settings !== before) return this.change(wish);
+    if (isClosing() || ensembleStore.record.settings !== before) return this.change(update);
     const saved = ensembleStore.update({ settings });
     if (!saved.ok) return fail(notRecorded(saved.error));
     event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings: names.join(', ') } });
@@ -62,22 +62,22 @@ export class SettingsService {
 
 /** Names of what changed, such as `clients.quotas`. */
 export function settingsThatDiffer(before: EnsembleSettings, after: EnsembleSettings): readonly string[] {
-  const known = new Map(namesAndValues(before));
-  return namesAndValues(after).flatMap(([name, value]) => (known.get(name) === value ? [] : [name]));
+  const previous = new Map(flattenSettings(before));
+  return flattenSettings(after).flatMap(([name, value]) => (previous.get(name) === value ? [] : [name]));
 }
 
-function namesAndValues({
+function flattenSettings({
   snapshots,
   clients,
   identities,
   ...plain
 }: EnsembleSettings): readonly (readonly [string, string])[] {
-  const named = (prefix: string, group: object) =>
+  const prefixed = (prefix: string, group: object) =>
     Object.entries(group).map(([name, value]) => [prefix + name, JSON.stringify(value)] as const);
   return [
-    ...named('', plain),
-    ...named('snapshots.', snapshots),
-    ...named('clients.', clients),
-    ...named('identities.', identities),
+    ...prefixed('', plain),
+    ...prefixed('snapshots.', snapshots),
+    ...prefixed('clients.', clients),
+    ...prefixed('identities.', identities),
   ];
 }

@@ -11,10 +11,10 @@ import { deferred } from '../../supervisor/deferred.ts';
 import type { StartError } from '../../supervisor/failures.ts';
 import { endAllOrphans, forgetProcess, recordProcess } from '../../supervisor/process-record.ts';
 import type { SpawnPort } from '../../supervisor/spawn-port.ts';
-import { type ClientsOrder, type ClientsWord, parseClientsWord } from './messages.ts';
+import { type ClientsOrder, type ClientsWord, parseClientsMessage } from './messages.ts';
 
 /** Time for the process to delete its znodes before SIGKILL. */
-const endTimeoutMs = 12_000;
+const stopGraceMs = 12_000;
 const recordSuffix = '.process.json';
 
 export interface ClientsHost {
@@ -25,13 +25,13 @@ export interface ClientsHost {
 }
 
 export interface ClientsListener {
-  said(word: ClientsWord): void;
-  ended(how: DisplayText): void;
+  onMessage(message: ClientsWord): void;
+  onExit(reason: DisplayText): void;
 }
 
 export interface ClientsProcess {
-  tell(order: ClientsOrder): void;
-  end(): Promise<void>;
+  send(command: ClientsOrder): void;
+  stop(): Promise<void>;
 }
 
 export function clientsFolder(dataFolder: string): string {
@@ -47,7 +47,7 @@ export async function launchClients(
   const folder = clientsFolder(dataFolder);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const record = join(folder, `${name}${recordSuffix}`);
-  const ended = deferred();
+  const exited = deferred();
   const request = {
     modulePath: join(dirname(memberModule), 'workload.js'),
     args: [`--name=${name}`],
@@ -55,27 +55,29 @@ export async function launchClients(
   };
   const spawned = await spawn.spawn(request, {
     message(message) {
-      const word = parseClientsWord(message);
-      listener.said(
-        word.ok ? word.value : { kind: 'failed', problem: workloadMessages.invalidMessage({ error: word.error }) },
+      const parsed = parseClientsMessage(message);
+      listener.onMessage(
+        parsed.ok
+          ? parsed.value
+          : { kind: 'failed', problem: workloadMessages.invalidMessage({ error: parsed.error }) },
       );
     },
     exited({ code, signal }) {
       forgetProcess(record);
-      ended.settle();
-      listener.ended(signal === null ? workloadMessages.exitCode({ code }) : signal);
+      exited.settle();
+      listener.onExit(signal === null ? workloadMessages.exitCode({ code }) : signal);
     },
   });
   if (!spawned.ok) return spawned;
   const process = spawned.value;
   recordProcess(record, process.pid);
   return ok({
-    tell: (order) => process.send(order),
-    async end() {
+    send: (command) => process.send(command),
+    async stop() {
       process.send({ kind: 'end' } satisfies ClientsOrder);
-      const force = setTimeout(() => process.signal('SIGKILL'), endTimeoutMs);
-      await ended.promise;
-      clearTimeout(force);
+      const killTimer = setTimeout(() => process.signal('SIGKILL'), stopGraceMs);
+      await exited.promise;
+      clearTimeout(killTimer);
     },
   });
 }
@@ -83,11 +85,11 @@ export async function launchClients(
 /** Kills client processes left by a previous supervisor. Fails if one may still be running. */
 export async function endLeftClients(dataFolder: string): Promise<Result<null, StartError>> {
   const folder = clientsFolder(dataFolder);
-  const records = listed(folder).filter((name) => name.endsWith(recordSuffix));
+  const records = listFiles(folder).filter((name) => name.endsWith(recordSuffix));
   return endAllOrphans(records.map((name) => join(folder, name)));
 }
 
-function listed(folder: string): readonly string[] {
+function listFiles(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch (failure) {

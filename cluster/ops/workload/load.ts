@@ -6,7 +6,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { StopAsync } from '../../base/scope.ts';
 import { type ClientsHost, launchClients } from './clients-process.ts';
 
-const beginTimeoutMs = 30_000;
+const startTimeoutMs = 30_000;
 
 export interface LoadTarget {
   /** Base name of the process's files. Must be unique within the ensemble. */
@@ -21,23 +21,23 @@ export async function startLoad(
   host: ClientsHost,
   { name, load, servers }: LoadTarget,
 ): Promise<Result<StopAsync, DisplayText>> {
-  let settle: (begun: Result<null, DisplayText>) => void = () => undefined;
-  const begun = new Promise<Result<null, DisplayText>>((resolve) => {
+  let settle: (result: Result<null, DisplayText>) => void = () => undefined;
+  const started = new Promise<Result<null, DisplayText>>((resolve) => {
     settle = resolve;
   });
   const launched = await launchClients(host, name, {
-    said: (word) => settle(word.kind === 'failed' ? fail(word.problem) : ok(null)),
-    ended: (how) => settle(fail(workloadMessages.processExited({ reason: how }))),
+    onMessage: (message) => settle(message.kind === 'failed' ? fail(message.problem) : ok(null)),
+    onExit: (reason) => settle(fail(workloadMessages.processExited({ reason }))),
   });
   if (!launched.ok) return launched;
   const timer = setTimeout(
-    () => settle(fail(workloadMessages.startTimeout({ seconds: beginTimeoutMs / 1_000 }))),
-    beginTimeoutMs,
+    () => settle(fail(workloadMessages.startTimeout({ seconds: startTimeoutMs / 1_000 }))),
+    startTimeoutMs,
   );
-  launched.value.tell({ kind: 'beginLoad', load, servers });
-  const outcome = await begun;
+  launched.value.send({ kind: 'beginLoad', load, servers });
+  const outcome = await started;
   clearTimeout(timer);
-  if (outcome.ok) return ok(() => launched.value.end());
-  await launched.value.end();
+  if (outcome.ok) return ok(() => launched.value.stop());
+  await launched.value.stop();
   return outcome;
 }

@@ -19,7 +19,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 /** `host:port,host:port` */
 const servers = z.string().min(1);
 
-const clientsOrder = z.discriminatedUnion('kind', [
+const clientsCommand = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('begin'),
     request: workloadRequest.extend({ seed: z.string() }),
@@ -39,9 +39,9 @@ const clientsOrder = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('end') }),
 ]);
-export type ClientsOrder = z.infer<typeof clientsOrder>;
+export type ClientsOrder = z.infer<typeof clientsCommand>;
 
-const clientsWord = z.discriminatedUnion('kind', [
+const clientsMessage = z.discriminatedUnion('kind', [
   /** The ensemble is accepting the clients' writes. */
   z.object({ kind: z.literal('begun') }),
   z.object({
@@ -53,14 +53,14 @@ const clientsWord = z.discriminatedUnion('kind', [
   /** Sent last, before the process ends. */
   z.object({ kind: z.literal('failed'), problem: displayText }),
 ]);
-export type ClientsWord = z.infer<typeof clientsWord>;
+export type ClientsWord = z.infer<typeof clientsMessage>;
 
 export function parseClientsOrder(value: unknown): Result<ClientsOrder, string> {
-  const parsed = clientsOrder.safeParse(value);
+  const parsed = clientsCommand.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));
 }
 
-export function parseClientsWord(value: unknown): Result<ClientsWord, string> {
-  const parsed = clientsWord.safeParse(value);
+export function parseClientsMessage(value: unknown): Result<ClientsWord, string> {
+  const parsed = clientsMessage.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));
 }

@@ -3,7 +3,7 @@ import type { ApiError } from '../../api/errors.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { workloadMessages } from '../../base/i18n/messages/workload.en.ts';
 
-export function alreadyRuns(): ApiError {
+export function alreadyRunning(): ApiError {
   return {
     code: 'wrongState',
     what: workloadMessages.alreadyRunning,
@@ -13,7 +13,7 @@ export function alreadyRuns(): ApiError {
   };
 }
 
-export function noneRuns(): ApiError {
+export function notRunning(): ApiError {
   return {
     code: 'wrongState',
     what: workloadMessages.notRunning,
@@ -23,7 +23,7 @@ export function noneRuns(): ApiError {
   };
 }
 
-export function notBegun(problem: DisplayText): ApiError {
+export function startFailed(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
     what: workloadMessages.startFailed({ problem }),
@@ -33,7 +33,7 @@ export function notBegun(problem: DisplayText): ApiError {
   };
 }
 
-export function notJudged(problem: DisplayText): ApiError {
+export function checkFailed(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
     what: workloadMessages.checkFailed({ problem }),

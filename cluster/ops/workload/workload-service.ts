@@ -19,12 +19,12 @@ import { closing } from '../../supervisor/failures.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
 import type { ClientsWord } from './messages.ts';
-import { alreadyRuns, noneRuns, notBegun, notJudged } from './refusals.ts';
+import { alreadyRunning, checkFailed, notRunning, startFailed } from './refusals.ts';
 
 /** Allows for process startup, an election and the first write on a busy machine. */
-const beginTimeoutMs = 30_000;
+const startTimeoutMs = 30_000;
 /** Time to read the members and check the history, in addition to the operation deadline. */
-const judgeTimeoutMs = 120_000;
+const checkTimeoutMs = 120_000;
 
 export interface WorkloadServiceOptions extends ClientsHost {
   view(): EnsembleView;
@@ -34,9 +34,9 @@ export interface WorkloadServiceOptions extends ClientsHost {
 }
 
 /** Receives the process's response, or an error on exit or timeout. */
-type Awaited = (said: Result<ClientsWord, DisplayText>) => void;
+type ResponseHandler = (response: Result<ClientsWord, DisplayText>) => void;
 
-const off: WorkloadView = {
+const idleView: WorkloadView = {
   state: 'off',
   problem: null,
   request: null,
@@ -49,10 +49,10 @@ const off: WorkloadView = {
 export class WorkloadService {
   readonly #options: WorkloadServiceOptions;
   readonly #listeners = new Set<() => void>();
-  #view = off;
+  #view = idleView;
   #process: ClientsProcess | null = null;
-  #awaited: Awaited | null = null;
-  #forgotten: PermittedCut[] = [];
+  #onResponse: ResponseHandler | null = null;
+  #rollbacks: PermittedCut[] = [];
 
   constructor(options: WorkloadServiceOptions) {
     this.#options = options;
@@ -72,52 +72,52 @@ export class WorkloadService {
   /** Resolves once the ensemble accepts the workload's writes. */
   async start(request: WorkloadRequest): Promise<Result<null, ApiError>> {
     if (this.#options.isClosing()) return fail(closing());
-    if (this.#view.state !== 'off' && this.#view.state !== 'failed') return fail(alreadyRuns());
+    if (this.#view.state !== 'off' && this.#view.state !== 'failed') return fail(alreadyRunning());
     const { level } = this.#options.view().health;
-    if (level === 'noQuorum' || level === 'stopped') return fail(notBegun(workloadMessages.noQuorum));
+    if (level === 'noQuorum' || level === 'stopped') return fail(startFailed(workloadMessages.noQuorum));
     const historyFile = join(clientsFolder(this.#options.dataFolder), 'history.jsonl');
-    this.#enter({ ...off, state: 'starting', request, historyFile });
-    this.#forgotten = [];
+    this.#setView({ ...idleView, state: 'starting', request, historyFile });
+    this.#rollbacks = [];
     const launched = await launchClients(this.#options, 'workload', {
-      said: (word) => this.#said(word),
-      ended: (how) => this.#ended(how),
+      onMessage: (message) => this.#handleMessage(message),
+      onExit: (reason) => this.#handleExit(reason),
     });
-    if (!launched.ok) return this.#notBegun(launched.error);
+    if (!launched.ok) return this.#failStart(launched.error);
     this.#process = launched.value;
-    const begun = this.#next(beginTimeoutMs);
+    const started = this.#waitForResponse(startTimeoutMs);
     const seed = request.seed ?? String(randomInt(2 ** 32));
     const { connect } = this.#options.view();
-    this.#process.tell({ kind: 'begin', request: { ...request, seed }, servers: connect, historyFile });
+    this.#process.send({ kind: 'begin', request: { ...request, seed }, servers: connect, historyFile });
     const unfollow = request.serverList === 'members' ? this.#followServers(connect) : () => undefined;
-    const said = await begun;
-    if (!said.ok || said.value.kind !== 'begun') {
+    const response = await started;
+    if (!response.ok || response.value.kind !== 'begun') {
       unfollow();
-      return this.#notBegun(problemOf(said));
+      return this.#failStart(problemOf(response));
     }
-    this.#enter({ ...this.#view, state: 'running', servers: this.#view.servers ?? connect });
+    this.#setView({ ...this.#view, state: 'running', servers: this.#view.servers ?? connect });
     const { profile, clients, operationsPerSecond } = request;
-    this.#tell('workloadStarted', { profile, clients, operationsPerSecond, seed });
+    this.#emit('workloadStarted', { profile, clients, operationsPerSecond, seed });
     return ok(null);
   }
 
   /** Sends the current connect string to the clients. */
   refresh(): Result<null, ApiError> {
-    if (this.#process === null) return fail(noneRuns());
-    this.#tellServers(this.#options.view().connect);
+    if (this.#process === null) return fail(notRunning());
+    this.#sendServers(this.#options.view().connect);
     return ok(null);
   }
 
   /** Records a rollback caused by a recovery or restore. */
   forgot(cut: PermittedCut): void {
-    this.#forgotten.push(cut);
+    this.#rollbacks.push(cut);
   }
 
   /** Stops and checks the workload. `permitted` is the acceptable data loss; if empty, all recorded rollbacks. */
   async stop(permitted: readonly PermittedCut[] = []): Promise<Result<WorkloadVerdict, ApiError>> {
     const process = this.#process;
-    if (process === null || this.#view.state !== 'running') return fail(noneRuns());
-    this.#enter({ ...this.#view, state: 'stopping' });
-    const judged = this.#next(judgeTimeoutMs + (this.#view.request?.deadlineMs ?? 0));
+    if (process === null || this.#view.state !== 'running') return fail(notRunning());
+    this.#setView({ ...this.#view, state: 'stopping' });
+    const checked = this.#waitForResponse(checkTimeoutMs + (this.#view.request?.deadlineMs ?? 0));
     const members = this.#options
       .view()
       .members.filter((member) => member.process.kind === 'up')
@@ -125,116 +125,116 @@ export class WorkloadService {
         name: `member ${id}`,
         server: `127.0.0.1:${clientPort}`,
       }));
-    const known = this.#forgotten;
-    process.tell({
+    const rollbacks = this.#rollbacks;
+    process.send({
       ...{ kind: 'judge', members },
-      forgotten: [...known],
-      permitted: [...(permitted.length > 0 ? permitted : known)],
+      forgotten: [...rollbacks],
+      permitted: [...(permitted.length > 0 ? permitted : rollbacks)],
     });
-    const said = await judged;
-    await this.#end();
-    if (!said.ok || said.value.kind !== 'verdict') {
-      this.#enter({ ...this.#view, state: 'off' });
-      return fail(notJudged(problemOf(said)));
+    const response = await checked;
+    await this.#stopProcess();
+    if (!response.ok || response.value.kind !== 'verdict') {
+      this.#setView({ ...this.#view, state: 'off' });
+      return fail(checkFailed(problemOf(response)));
     }
-    const { verdict } = said.value;
+    const { verdict } = response.value;
     const { acknowledged, unknown, refused, failed, lostCount } = verdict;
     // The verdict includes responses received after the last periodic report.
     const totals = { ...this.#view.totals, acknowledged, unknown, refused, failed };
-    this.#enter({ ...this.#view, state: 'off', totals });
-    this.#tell('workloadStopped', { acknowledged, lost: lostCount });
+    this.#setView({ ...this.#view, state: 'off', totals });
+    this.#emit('workloadStopped', { acknowledged, lost: lostCount });
     return ok(verdict);
   }
 
   async close(): Promise<void> {
-    await this.#end();
+    await this.#stopProcess();
     this.#listeners.clear();
   }
 
-  #said(word: ClientsWord): void {
-    switch (word.kind) {
+  #handleMessage(message: ClientsWord): void {
+    switch (message.kind) {
       case 'second': {
-        const seconds = [...this.#view.seconds, word.second].slice(-workloadSecondsKept);
-        this.#enter({ ...this.#view, seconds, totals: word.totals });
+        const seconds = [...this.#view.seconds, message.second].slice(-workloadSecondsKept);
+        this.#setView({ ...this.#view, seconds, totals: message.totals });
         break;
       }
       case 'begun':
       case 'verdict':
       case 'failed':
-        this.#awaited?.(ok(word));
-        if (word.kind === 'failed') this.#enter({ ...this.#view, problem: word.problem });
+        this.#onResponse?.(ok(message));
+        if (message.kind === 'failed') this.#setView({ ...this.#view, problem: message.problem });
         break;
       default:
-        unreachable(word);
+        unreachable(message);
     }
   }
 
-  #ended(how: DisplayText): void {
+  #handleExit(reason: DisplayText): void {
     this.#process = null;
-    this.#awaited?.(fail(workloadMessages.processExited({ reason: how })));
+    this.#onResponse?.(fail(workloadMessages.processExited({ reason })));
     if (this.#view.state !== 'running') return;
-    const problem = this.#view.problem ?? workloadMessages.processExited({ reason: how });
-    this.#enter({ ...this.#view, state: 'failed', problem });
-    this.#tell('workloadFailed', { problem }, 'warn');
+    const problem = this.#view.problem ?? workloadMessages.processExited({ reason });
+    this.#setView({ ...this.#view, state: 'failed', problem });
+    this.#emit('workloadFailed', { problem }, 'warn');
   }
 
-  async #notBegun(problem: DisplayText): Promise<Result<never, ApiError>> {
-    await this.#end();
-    this.#enter({ ...this.#view, state: 'failed', problem });
-    return fail(notBegun(problem));
+  async #failStart(problem: DisplayText): Promise<Result<never, ApiError>> {
+    await this.#stopProcess();
+    this.#setView({ ...this.#view, state: 'failed', problem });
+    return fail(startFailed(problem));
   }
 
-  async #end(): Promise<void> {
-    await this.#process?.end();
+  async #stopProcess(): Promise<void> {
+    await this.#process?.stop();
     this.#process = null;
   }
 
   /** Forwards connect string changes until the process exits. */
   #followServers(first: string): Stop {
-    let known = first;
-    const unlisten = this.#options.onChange(() => {
-      if (this.#process === null) unlisten();
+    let lastSent = first;
+    const unsubscribe = this.#options.onChange(() => {
+      if (this.#process === null) unsubscribe();
       const { connect } = this.#options.view();
-      if (connect === known) return;
-      known = connect;
-      this.#tellServers(connect);
+      if (connect === lastSent) return;
+      lastSent = connect;
+      this.#sendServers(connect);
     });
-    return unlisten;
+    return unsubscribe;
   }
 
-  #tellServers(servers: string): void {
-    this.#process?.tell({ kind: 'setServers', servers });
-    this.#enter({ ...this.#view, servers });
+  #sendServers(servers: string): void {
+    this.#process?.send({ kind: 'setServers', servers });
+    this.#setView({ ...this.#view, servers });
   }
 
   /** Waits for the next message other than periodic statistics. */
-  #next(timeoutMs: number): Promise<Result<ClientsWord, DisplayText>> {
-    return new Promise((settle) => {
+  #waitForResponse(timeoutMs: number): Promise<Result<ClientsWord, DisplayText>> {
+    return new Promise((resolve) => {
       const timer = setTimeout(
-        () => this.#awaited?.(fail(workloadMessages.responseTimeout({ seconds: timeoutMs / 1_000 }))),
+        () => this.#onResponse?.(fail(workloadMessages.responseTimeout({ seconds: timeoutMs / 1_000 }))),
         timeoutMs,
       );
-      this.#awaited = (said) => {
+      this.#onResponse = (response) => {
         clearTimeout(timer);
-        this.#awaited = null;
-        settle(said);
+        this.#onResponse = null;
+        resolve(response);
       };
     });
   }
 
-  #tell(kind: NewEvent['kind'], facts: NewEvent['facts'], level: NewEvent['level'] = 'info'): void {
+  #emit(kind: NewEvent['kind'], facts: NewEvent['facts'], level: NewEvent['level'] = 'info'): void {
     this.#options.event({ kind, level, member: null, facts });
   }
 
-  #enter(view: WorkloadView): void {
+  #setView(view: WorkloadView): void {
     this.#view = view;
     for (const listener of this.#listeners) listener();
   }
 }
 
-function problemOf(said: Result<ClientsWord, DisplayText>): DisplayText {
-  if (!said.ok) return said.error;
-  return said.value.kind === 'failed'
-    ? said.value.problem
-    : workloadMessages.unexpectedMessage({ kind: said.value.kind });
+function problemOf(response: Result<ClientsWord, DisplayText>): DisplayText {
+  if (!response.ok) return response.error;
+  return response.value.kind === 'failed'
+    ? response.value.problem
+    : workloadMessages.unexpectedMessage({ kind: response.value.kind });
 }

@@ -12,8 +12,8 @@ export function treeHandlers(tree: TreeService, inspection: InspectionService, z
   return {
     'tree.children': (input) => listChildren(input, znodes, inspection),
     'tree.natures': async ({ paths }) => {
-      const natures = await inspection.describeZnodes(paths);
-      return natures.ok ? ok([...natures.value]) : natures;
+      const types = await inspection.describeZnodes(paths);
+      return types.ok ? ok([...types.value]) : types;
     },
     'tree.search': (input) => tree.search(input),
     'tree.survey': ({ paths }) => tree.survey(paths),
@@ -22,9 +22,10 @@ export function treeHandlers(tree: TreeService, inspection: InspectionService, z
     'tree.progress': async (input) => tree.works.read(input),
     'tree.giveUp': async ({ id }) => tree.works.stop(id),
     'tree.openFile': ({ name }) => tree.files.open(name),
-    'tree.writeFile': ({ file, at, data }) => tree.files.write(file, { at, data: decodeBytes(data) }),
-    'tree.readFile': async ({ file, at }) => {
-      const read = await tree.files.read(file, at);
+    'tree.writeFile': ({ file, at: index, data }) =>
+      tree.files.write(file, { at: index, data: decodeBytes(data) }),
+    'tree.readFile': async ({ file, at: index }) => {
+      const read = await tree.files.read(file, index);
       if (!read.ok) return read;
       return ok({ data: encodeBytes(read.value.data), sizeBytes: read.value.sizeBytes });
     },
@@ -40,12 +41,12 @@ async function listChildren(
   const listing = await znodes.listing(input);
   if (!listing.ok) return listing;
   const { path, children } = listing.value;
-  const above = path === '/' ? '' : path;
-  const paths = children.map(({ name }) => `${above}/${name}`);
-  const natures = await inspection.describeZnodes(paths);
-  const natureAt = (at: number) => (natures.ok ? (natures.value[at] ?? null) : null);
+  const prefix = path === '/' ? '' : path;
+  const paths = children.map(({ name }) => `${prefix}/${name}`);
+  const types = await inspection.describeZnodes(paths);
+  const typeAt = (index: number) => (types.ok ? (types.value[index] ?? null) : null);
   return ok({
     ...listing.value,
-    children: children.map((child, at) => ({ ...child, nature: natureAt(at) })),
+    children: children.map((child, index) => ({ ...child, nature: typeAt(index) })),
   });
 }

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
 import { deletion, searchHit, searchRequest, subtreeSurvey } from '../../api/tree-work.ts';
-import { jobSource, ownersAccess, ownMoment } from '../backup/jobs.ts';
+import { ensembleSource, jobSource, ownerAccess } from '../backup/jobs.ts';
 
 /** Partial search results: the total number of matches so far, and the new hits. */
 export const searchPart = z.object({ found: z.number(), hits: z.array(searchHit) });
@@ -13,11 +13,14 @@ export const treeJobs = {
     input: z.object({ source: jobSource, query: searchRequest.omit({ from: true }) }),
     output: z.object({ zxid: decimalId, found: z.number(), looked: z.number() }),
   },
-  surveyTree: { input: z.object({ live: ownMoment, paths: z.array(z.string()) }), output: subtreeSurvey },
+  surveyTree: {
+    input: z.object({ live: ensembleSource, paths: z.array(z.string()) }),
+    output: subtreeSurvey,
+  },
   /** Deletes subtrees, except for znodes modified after the zxid `seen`. */
   deleteTrees: {
-    input: ownersAccess.extend({
-      live: ownMoment,
+    input: ownerAccess.extend({
+      live: ensembleSource,
       paths: z.array(z.string()),
       seen: decimalId,
       /** Keeps ephemeral znodes and their ancestors. */

@@ -6,9 +6,9 @@ import type { SearchHit, SearchRequest } from '../../api/tree-work.ts';
 
 /** Excerpt lengths, in characters. */
 const beforeMax = 40;
-const foundMax = 160;
+const matchMax = 160;
 const afterMax = 120;
-const unpackedBytesMax = 4 * 1024 * 1024;
+const decompressedBytesMax = 4 * 1024 * 1024;
 
 export type Query = Omit<SearchRequest, 'from' | 'path'>;
 export interface Subject extends Pick<SearchHit, 'path' | 'kind' | 'owner' | 'dataLength' | 'mtimeMs'> {
@@ -23,7 +23,7 @@ export function matcherOf(query: Query): Match {
   return ({ path, kind, owner: session, data, dataLength, mtimeMs }) => {
     if (kinds.length > 0 && !kinds.includes(kind)) return null;
     if (owner !== null && session !== owner) return null;
-    const inPath = pattern === null || where === 'value' ? null : placeIn(path, pattern);
+    const inPath = pattern === null || where === 'value' ? null : findInPath(path, pattern);
     const inValue = pattern === null || where === 'path' || inPath !== null ? null : excerptOf(data, pattern);
     if (pattern !== null && inPath === null && inValue === null) return null;
     return { path, kind, owner: session, dataLength, mtimeMs, inPath, inValue };
@@ -35,26 +35,26 @@ function patternOf({ text, syntax, matchCase }: Query): RegExp {
   return new RegExp(source, matchCase ? 'm' : 'im');
 }
 
-function placeIn(path: string, pattern: RegExp): SearchHit['inPath'] {
-  const found = pattern.exec(path);
-  return found === null ? null : { from: found.index, to: found.index + found[0].length };
+function findInPath(path: string, pattern: RegExp): SearchHit['inPath'] {
+  const match = pattern.exec(path);
+  return match === null ? null : { from: match.index, to: match.index + match[0].length };
 }
 
 function excerptOf(data: Uint8Array | null, pattern: RegExp): SearchHit['inValue'] {
   if (data === null || data.length === 0) return null;
   const text = textOf(data);
-  const found = pattern.exec(text);
-  if (found === null) return null;
-  const end = found.index + found[0].length;
+  const match = pattern.exec(text);
+  if (match === null) return null;
+  const end = match.index + match[0].length;
   return {
-    before: whole(text.slice(Math.max(0, found.index - beforeMax), found.index)),
-    found: whole(found[0].slice(0, foundMax)),
-    after: whole(text.slice(end, end + afterMax)),
+    before: trimSplitSurrogates(text.slice(Math.max(0, match.index - beforeMax), match.index)),
+    found: trimSplitSurrogates(match[0].slice(0, matchMax)),
+    after: trimSplitSurrogates(text.slice(end, end + afterMax)),
   };
 }
 
 /** Slicing can split a surrogate pair, leaving a half that cannot be displayed. */
-function whole(text: string): string {
+function trimSplitSurrogates(text: string): string {
   return text.replace(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '');
 }
 
@@ -63,7 +63,7 @@ function textOf(data: Uint8Array): string {
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes.toString('utf8');
   try {
-    return gunzipSync(bytes, { maxOutputLength: unpackedBytesMax }).toString('utf8');
+    return gunzipSync(bytes, { maxOutputLength: decompressedBytesMax }).toString('utf8');
   } catch {
     // Invalid gzip data or too large: search the raw bytes.
     return bytes.toString('utf8');

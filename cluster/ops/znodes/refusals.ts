@@ -14,7 +14,7 @@ export function notAPattern(pattern: string, problem: DisplayText): ApiError {
   };
 }
 
-export function intoItself({ from, to }: Pick<CopyRequest, 'from' | 'to'>): ApiError {
+export function destinationInsideSource({ from, to }: Pick<CopyRequest, 'from' | 'to'>): ApiError {
   return {
     code: 'badArguments',
     what: znodesMessages.destinationInsideSource({ from, to }),

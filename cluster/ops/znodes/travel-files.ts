@@ -10,18 +10,18 @@ import { filePartBytesMax, uploadBytesMax } from '../../api/tree-browsing-comman
 import { znodesMessages } from '../../base/i18n/messages/znodes.en.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { makeFolder } from '../../supervisor/make-folder.ts';
-import { onFiles } from '../backup/refusals.ts';
+import { tryFileOperation } from '../backup/refusals.ts';
 
 /** Files expire after this time without access. */
-const keptMs = 3_600_000;
+const expiryMs = 3_600_000;
 const filesMax = 32;
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
 
-export class TravelFiles {
+export class TransferFiles {
   readonly #folder: string;
   /** Last access time by path, least recent first. */
-  readonly #touched = new Map<string, number>();
+  readonly #lastAccessMs = new Map<string, number>();
 
   constructor(dataFolder: string) {
     this.#folder = join(dataFolder, 'travelling');
@@ -29,58 +29,61 @@ export class TravelFiles {
 
   /** `name` only makes the random file name recognizable. */
   open(name: string): Outcome<{ readonly file: string }> {
-    this.#forget(Date.now() - keptMs);
-    return onFiles(() => {
+    this.#evict(Date.now() - expiryMs);
+    return tryFileOperation(() => {
       makeFolder(this.#folder);
-      const readable = name.replace(/[^\w.-]+/g, '-').slice(-60);
-      const file = join(this.#folder, `${randomBytes(6).toString('hex')}-${readable}`);
+      const safeName = name.replace(/[^\w.-]+/g, '-').slice(-60);
+      const file = join(this.#folder, `${randomBytes(6).toString('hex')}-${safeName}`);
       writeFileSync(file, '', { mode: 0o600 });
-      this.#touched.set(file, Date.now());
+      this.#lastAccessMs.set(file, Date.now());
       return { file };
     });
   }
 
-  async write(file: string, part: { readonly at: number; readonly data: Uint8Array }): Outcome<null> {
+  async write(file: string, chunk: { readonly at: number; readonly data: Uint8Array }): Outcome<null> {
     if (!this.#touch(file)) return fail(noSuchFile(file));
-    if (part.at + part.data.length > uploadBytesMax) return fail(fileTooLarge());
-    const size = await onFiles(() => statSync(file).size);
+    if (chunk.at + chunk.data.length > uploadBytesMax) return fail(fileTooLarge());
+    const size = await tryFileOperation(() => statSync(file).size);
     if (!size.ok) return size;
-    if (size.value !== part.at) return fail(wrongPlace(size.value, part.at));
-    return onFiles(() => {
-      appendFileSync(file, part.data);
+    if (size.value !== chunk.at) return fail(wrongOffset(size.value, chunk.at));
+    return tryFileOperation(() => {
+      appendFileSync(file, chunk.data);
       return null;
     });
   }
 
-  async read(file: string, at: number): Outcome<{ readonly data: Uint8Array; readonly sizeBytes: number }> {
+  async read(
+    file: string,
+    index: number,
+  ): Outcome<{ readonly data: Uint8Array; readonly sizeBytes: number }> {
     if (!this.#touch(file)) return fail(noSuchFile(file));
-    return onFiles(() => {
-      const opened = openSync(file, 'r');
+    return tryFileOperation(() => {
+      const descriptor = openSync(file, 'r');
       try {
         const data = new Uint8Array(filePartBytesMax);
-        const length = readSync(opened, data, 0, data.length, at);
+        const length = readSync(descriptor, data, 0, data.length, index);
         return { data: data.subarray(0, length), sizeBytes: statSync(file).size };
       } finally {
-        closeSync(opened);
+        closeSync(descriptor);
       }
     });
   }
 
   close(): void {
-    this.#touched.clear();
+    this.#lastAccessMs.clear();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
   #touch(file: string): boolean {
-    if (!this.#touched.delete(file)) return false;
-    this.#touched.set(file, Date.now());
+    if (!this.#lastAccessMs.delete(file)) return false;
+    this.#lastAccessMs.set(file, Date.now());
     return true;
   }
 
-  #forget(untilMs: number): void {
-    for (const [file, touchedMs] of this.#touched) {
-      if (touchedMs >= untilMs && this.#touched.size < filesMax) return;
-      this.#touched.delete(file);
+  #evict(cutoffMs: number): void {
+    for (const [file, touchedMs] of this.#lastAccessMs) {
+      if (touchedMs >= cutoffMs && this.#lastAccessMs.size < filesMax) return;
+      this.#lastAccessMs.delete(file);
       rmSync(file, { force: true });
     }
   }
@@ -107,12 +110,12 @@ function fileTooLarge(): ApiError {
   };
 }
 
-function wrongPlace(expected: number, at: number): ApiError {
+function wrongOffset(expected: number, index: number): ApiError {
   return {
     code: 'refused',
-    what: znodesMessages.wrongOffset({ offset: at, expected }),
+    what: znodesMessages.wrongOffset({ offset: index, expected }),
     meaning: '',
     todo: znodesMessages.wrongOffsetAdvice,
-    facts: { expected, at },
+    facts: { expected, at: index },
   };
 }

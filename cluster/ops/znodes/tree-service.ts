@@ -14,41 +14,41 @@ import type { DisplayText } from '../../base/i18n/message.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { ownerCredential } from '../../supervisor/owner-key.ts';
 import type { NewEvent } from '../../supervisor/timeline.ts';
-import { nobodyTakesIt } from '../backup/refusals.ts';
+import { noServingMember } from '../backup/refusals.ts';
 import type { Restorer } from '../backup/restorer.ts';
-import type { Sources } from '../backup/sources.ts';
+import type { TreeSources } from '../backup/sources.ts';
 import type { ChangeEnvironment } from '../membership/environment.ts';
 import { searchPart } from './jobs.ts';
-import { intoItself, notAPattern } from './refusals.ts';
-import { TravelFiles } from './travel-files.ts';
+import { destinationInsideSource, notAPattern } from './refusals.ts';
+import { TransferFiles } from './travel-files.ts';
 import { type Reporter, Works } from './works.ts';
 
 type Outcome<Value> = Promise<Result<Value, ApiError>>;
-type WorkOf<Kind extends TreeWork['kind']> = Extract<TreeWork, { readonly kind: Kind }>;
+type TaskOf<Kind extends TreeWork['kind']> = Extract<TreeWork, { readonly kind: Kind }>;
 
 export interface TreeServiceOptions extends ChangeEnvironment {
-  readonly sources: Sources;
+  readonly sources: TreeSources;
   readonly restorer: Restorer;
   readonly backUp: () => Outcome<{ readonly name: string }>;
   readonly event: (event: NewEvent) => void;
 }
 
 export class TreeService {
-  readonly files: TravelFiles;
+  readonly files: TransferFiles;
   readonly works = new Works();
   readonly #options: TreeServiceOptions;
 
   constructor(options: TreeServiceOptions) {
     this.#options = options;
-    this.files = new TravelFiles(options.ensembleStore.path);
+    this.files = new TransferFiles(options.ensembleStore.path);
   }
 
   async search({ from, ...query }: SearchRequest): Outcome<{ readonly id: number }> {
-    const problem = query.syntax === 'pattern' ? problemOf(query.text) : null;
+    const problem = query.syntax === 'pattern' ? validatePattern(query.text) : null;
     if (problem !== null) return fail(notAPattern(query.text, problem));
-    const source = await this.#options.sources.of(from);
+    const source = await this.#options.sources.resolve(from);
     if (!source.ok) return source;
-    const begun = this.works.begin(
+    const task = this.works.begin(
       async (reporter) => {
         const input = { source: source.value, query };
         const searched = await this.#options.sources.run('searchTree', input, {
@@ -56,29 +56,31 @@ export class TreeService {
           progress: ({ part, ...progress }) => {
             reporter.step('looking');
             reporter.progress(progress);
-            const told = searchPart.safeParse(part);
-            if (told.success) reporter.found(told.data.found, told.data.hits);
+            const parsed = searchPart.safeParse(part);
+            if (parsed.success) reporter.found(parsed.data.found, parsed.data.hits);
           },
         });
         return searched.ok ? ok({ kind: 'search', zxid: searched.value.zxid }) : searched;
       },
       { endsUnread: true },
     );
-    return ok(begun);
+    return ok(task);
   }
 
   async survey(paths: readonly string[]): Outcome<SubtreeSurvey> {
     const { sources } = this.#options;
-    return sources.run('surveyTree', { live: await sources.now(), paths: [...paths] });
+    return sources.run('surveyTree', { live: await sources.current(), paths: [...paths] });
   }
 
   async planCopy(request: CopyRequest): Outcome<RestorePlan> {
-    return isWithin(request) ? fail(intoItself(request)) : this.#options.restorer.planCopy(request);
+    return isWithin(request)
+      ? fail(destinationInsideSource(request))
+      : this.#options.restorer.planCopy(request);
   }
 
-  begin(work: TreeWork): Result<{ readonly id: number }, ApiError> {
-    if (work.kind === 'copy' && isWithin(work)) return fail(intoItself(work));
-    return ok(this.works.begin((reporter) => this.#carryOut(work, reporter)));
+  begin(task: TreeWork): Result<{ readonly id: number }, ApiError> {
+    if (task.kind === 'copy' && isWithin(task)) return fail(destinationInsideSource(task));
+    return ok(this.works.begin((reporter) => this.#execute(task, reporter)));
   }
 
   close(): void {
@@ -86,51 +88,51 @@ export class TreeService {
     this.files.close();
   }
 
-  #carryOut(work: TreeWork, reporter: Reporter): Outcome<WorkOutcome> {
-    switch (work.kind) {
+  #execute(task: TreeWork, reporter: Reporter): Outcome<WorkOutcome> {
+    switch (task.kind) {
       case 'delete':
-        return this.#delete(work, reporter);
+        return this.#delete(task, reporter);
       case 'copy':
-        return this.#copy(work, reporter);
+        return this.#copy(task, reporter);
       case 'import':
-        return this.#import(work, reporter);
+        return this.#import(task, reporter);
     }
   }
 
-  async #delete({ paths, seen, withBackup }: WorkOf<'delete'>, reporter: Reporter): Outcome<WorkOutcome> {
+  async #delete({ paths, seen, withBackup }: TaskOf<'delete'>, reporter: Reporter): Outcome<WorkOutcome> {
     if (withBackup) reporter.step('backup');
     const taken = withBackup ? await this.#options.backUp() : null;
     if (taken?.ok === false) return taken;
     const backup = taken?.value.name ?? null;
-    const done = await this.#deleteAll({ paths, seen, sparesEphemerals: false }, reporter);
-    return done.ok ? ok({ kind: 'delete', ...done.value, backup }) : done;
+    const result = await this.#deleteAll({ paths, seen, sparesEphemerals: false }, reporter);
+    return result.ok ? ok({ kind: 'delete', ...result.value, backup }) : result;
   }
 
   async #copy(
-    { from, to, existing, move, confirm }: WorkOf<'copy'>,
+    { from, to, existing, move, confirm }: TaskOf<'copy'>,
     reporter: Reporter,
   ): Outcome<WorkOutcome> {
     const { restorer } = this.#options;
     const request = { from, to, existing };
     // A move must not delete znodes written after this point, because the copy may lack those writes.
-    const seen = move ? await this.survey([from]) : null;
-    if (seen?.ok === false) return seen;
+    const sourceSurvey = move ? await this.survey([from]) : null;
+    if (sourceSurvey?.ok === false) return sourceSurvey;
     reporter.step('writing');
     const copied = await restorer.copy({ ...request, confirm }, reporter);
     if (!copied.ok) return copied;
     reporter.step('comparing');
     const compared = await restorer.planCopy(request);
     if (!compared.ok) return compared;
-    const { differing, isWhole } = judge(compared.value);
+    const { differing, isComplete } = verifyMerge(compared.value);
     const { before, zxid: _zxid, beforeZxid: _beforeZxid, ...plan } = copied.value;
     const outcome = { kind: 'written', plan, before, differing, source: null } as const;
-    if (seen === null || !isWhole || reporter.signal.aborted) return ok(outcome);
-    const { zxid } = seen.value;
+    if (sourceSurvey === null || !isComplete || reporter.signal.aborted) return ok(outcome);
+    const { zxid } = sourceSurvey.value;
     const source = await this.#deleteAll({ paths: [from], seen: zxid, sparesEphemerals: true }, reporter);
     return source.ok ? ok({ ...outcome, source: source.value }) : source;
   }
 
-  async #import({ kind: _kind, ...request }: WorkOf<'import'>, reporter: Reporter): Outcome<WorkOutcome> {
+  async #import({ kind: _kind, ...request }: TaskOf<'import'>, reporter: Reporter): Outcome<WorkOutcome> {
     const { restorer } = this.#options;
     reporter.step('writing');
     const written = await restorer.import(request, reporter);
@@ -139,11 +141,21 @@ export class TreeService {
     const compared = await restorer.planImport(request);
     if (!compared.ok) return compared;
     const { before, zxid: _zxid, beforeZxid: _beforeZxid, ...plan } = written.value;
-    return ok({ kind: 'written', plan, before, differing: judge(compared.value).differing, source: null });
+    return ok({
+      kind: 'written',
+      plan,
+      before,
+      differing: verifyMerge(compared.value).differing,
+      source: null,
+    });
   }
 
   async #deleteAll(
-    what: { readonly paths: readonly string[]; readonly seen: string; readonly sparesEphemerals: boolean },
+    selection: {
+      readonly paths: readonly string[];
+      readonly seen: string;
+      readonly sparesEphemerals: boolean;
+    },
     reporter: Reporter,
   ): Outcome<Deletion> {
     const { sources, ensembleStore, view, event } = this.#options;
@@ -152,35 +164,44 @@ export class TreeService {
       .members.filter(({ process, report }) => process.kind === 'up' && report?.serving === true)
       .map(({ clientPort }) => `127.0.0.1:${clientPort}`)
       .join(',');
-    if (servers === '') return fail(nobodyTakesIt());
+    if (servers === '') return fail(noServingMember());
     const credential = ownerCredential(ensembleStore.record.secret);
-    const input = { ...what, paths: [...what.paths], live: await sources.now(), servers, credential };
-    const done = await sources.run('deleteTrees', input, {
+    const input = {
+      ...selection,
+      paths: [...selection.paths],
+      live: await sources.current(),
+      servers,
+      credential,
+    };
+    const result = await sources.run('deleteTrees', input, {
       signal: reporter.signal,
       progress: ({ part: _part, ...progress }) => {
         reporter.step('deleting');
         reporter.progress(progress);
       },
     });
-    const [path = '/', ...more] = what.paths;
-    const deleted = done.ok ? done.value.deleted : null;
-    const facts = { path, more: more.length, deleted, left: done.ok ? done.value.left : null };
+    const [path = '/', ...more] = selection.paths;
+    const deleted = result.ok ? result.value.deleted : null;
+    const facts = { path, more: more.length, deleted, left: result.ok ? result.value.left : null };
     if (deleted !== 0) event({ kind: 'treeDeleted', level: 'warn', member: null, facts });
-    return done;
+    return result;
   }
 }
 
 /** Evaluates a plan computed after the merge, which should find no remaining differences. */
-function judge({ difference }: RestorePlan): { readonly differing: number; readonly isWhole: boolean } {
+function verifyMerge({ difference }: RestorePlan): {
+  readonly differing: number;
+  readonly isComplete: boolean;
+} {
   const differing = difference.added + difference.changed + difference.removed;
-  return { differing, isWhole: differing === 0 && difference.kept === 0 };
+  return { differing, isComplete: differing === 0 && difference.kept === 0 };
 }
 
 function isWithin({ from, to }: Pick<CopyRequest, 'from' | 'to'>): boolean {
   return to === from || to.startsWith(from === '/' ? '/' : `${from}/`);
 }
 
-function problemOf(pattern: string): DisplayText | null {
+function validatePattern(pattern: string): DisplayText | null {
   try {
     new RegExp(pattern);
     return null;

@@ -6,10 +6,10 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { JobProgress } from '../jobs/jobs.ts';
 
 /** Finished tasks remain readable until this limit evicts them. */
-const worksKeptMax = 32;
+const tasksRetainedMax = 32;
 /** The console polls a search several times per second. Without polls, it is considered abandoned. */
-const unreadMs = 15_000;
-const lookPeriodMs = 2_000;
+const abandonedAfterMs = 15_000;
+const sweepIntervalMs = 2_000;
 
 export interface Reporter {
   readonly signal: AbortSignal;
@@ -18,74 +18,74 @@ export interface Reporter {
   found(count: number, hits: readonly SearchHit[]): void;
 }
 
-interface Work {
+interface Task {
   view: Omit<WorkView, 'hits'>;
   readonly hits: SearchHit[];
   readonly abort: AbortController;
-  readonly isIdle: boolean;
+  readonly requiresPolling: boolean;
   readAtMs: number;
 }
 
 export class Works {
   /** In creation order. */
-  readonly #works = new Map<number, Work>();
-  #next = 1;
+  readonly #tasks = new Map<number, Task>();
+  #nextId = 1;
   #timer: NodeJS.Timeout | null = null;
 
   begin(
     run: (reporter: Reporter) => Promise<Result<WorkOutcome, ApiError>>,
-    { endsUnread = false }: { readonly endsUnread?: boolean } = {},
+    { endsUnread: requiresPolling = false }: { readonly endsUnread?: boolean } = {},
   ): { readonly id: number } {
-    const id = this.#next;
-    this.#next += 1;
-    const work = newWork(id, endsUnread);
-    this.#works.set(id, work);
-    this.#forgetOldest();
-    this.#timer ??= setInterval(() => this.#endUnread(), lookPeriodMs);
-    void run(reporterOf(work)).then(
-      (outcome) => finish(work, outcome),
-      (defect: unknown) => finish(work, fail(defectIn(defect))),
+    const id = this.#nextId;
+    this.#nextId += 1;
+    const task = createTask(id, requiresPolling);
+    this.#tasks.set(id, task);
+    this.#evictOldest();
+    this.#timer ??= setInterval(() => this.#cancelAbandoned(), sweepIntervalMs);
+    void run(createReporter(task)).then(
+      (outcome) => finish(task, outcome),
+      (error: unknown) => finish(task, fail(internalError(error))),
     );
     return { id };
   }
 
   read({ id, after }: { readonly id: number; readonly after: number }): Result<WorkView, ApiError> {
-    const work = this.#works.get(id);
-    if (work === undefined) return fail(noSuchWork(id));
-    work.readAtMs = performance.now();
-    return ok({ ...work.view, hits: work.hits.slice(after) });
+    const task = this.#tasks.get(id);
+    if (task === undefined) return fail(noSuchTask(id));
+    task.readAtMs = performance.now();
+    return ok({ ...task.view, hits: task.hits.slice(after) });
   }
 
   stop(id: number): Result<null, ApiError> {
-    const work = this.#works.get(id);
-    if (work === undefined) return fail(noSuchWork(id));
-    work.abort.abort();
+    const task = this.#tasks.get(id);
+    if (task === undefined) return fail(noSuchTask(id));
+    task.abort.abort();
     return ok(null);
   }
 
   close(): void {
     if (this.#timer !== null) clearInterval(this.#timer);
-    for (const { abort } of this.#works.values()) abort.abort();
+    for (const { abort } of this.#tasks.values()) abort.abort();
   }
 
-  #endUnread(): void {
-    const running = [...this.#works.values()].filter(({ view }) => view.state === 'running');
-    for (const { isIdle, readAtMs, abort } of running)
-      if (isIdle && performance.now() - readAtMs > unreadMs) abort.abort();
+  #cancelAbandoned(): void {
+    const running = [...this.#tasks.values()].filter(({ view }) => view.state === 'running');
+    for (const { requiresPolling, readAtMs, abort } of running)
+      if (requiresPolling && performance.now() - readAtMs > abandonedAfterMs) abort.abort();
     if (running.length > 0 || this.#timer === null) return;
     clearInterval(this.#timer);
     this.#timer = null;
   }
 
-  #forgetOldest(): void {
-    for (const [id, { view }] of this.#works) {
-      if (this.#works.size <= worksKeptMax) return;
-      if (view.state !== 'running') this.#works.delete(id);
+  #evictOldest(): void {
+    for (const [id, { view }] of this.#tasks) {
+      if (this.#tasks.size <= tasksRetainedMax) return;
+      if (view.state !== 'running') this.#tasks.delete(id);
     }
   }
 }
 
-function newWork(id: number, isIdle: boolean): Work {
+function createTask(id: number, requiresPolling: boolean): Task {
   const counts = { done: 0, total: 0, found: 0 };
   return {
     view: {
@@ -100,30 +100,30 @@ function newWork(id: number, isIdle: boolean): Work {
     },
     hits: [],
     abort: new AbortController(),
-    isIdle,
+    requiresPolling,
     readAtMs: performance.now(),
   };
 }
 
-function reporterOf(work: Work): Reporter {
-  const change = (changed: Partial<Work['view']>): void => {
-    work.view = { ...work.view, ...changed };
+function createReporter(task: Task): Reporter {
+  const change = (changed: Partial<Task['view']>): void => {
+    task.view = { ...task.view, ...changed };
   };
   return {
-    signal: work.abort.signal,
+    signal: task.abort.signal,
     step: (step) => change({ step, done: 0, total: 0 }),
     progress: ({ done, total }) => change({ done, total }),
     found: (found, hits) => {
-      work.hits.push(...hits.slice(0, hitsListedMax - work.hits.length));
+      task.hits.push(...hits.slice(0, hitsListedMax - task.hits.length));
       change({ found });
     },
   };
 }
 
-function finish(work: Work, outcome: Result<WorkOutcome, ApiError>): void {
-  const isStopped = work.abort.signal.aborted;
-  work.view = {
-    ...work.view,
+function finish(task: Task, outcome: Result<WorkOutcome, ApiError>): void {
+  const isStopped = task.abort.signal.aborted;
+  task.view = {
+    ...task.view,
     state: isStopped ? 'stopped' : outcome.ok ? 'done' : 'failed',
     endedAtMs: Date.now(),
     outcome: outcome.ok ? outcome.value : null,
@@ -131,7 +131,7 @@ function finish(work: Work, outcome: Result<WorkOutcome, ApiError>): void {
   };
 }
 
-function noSuchWork(id: number): ApiError {
+function noSuchTask(id: number): ApiError {
   return {
     code: 'refused',
     what: znodesMessages.unknownTask({ id }),
@@ -141,10 +141,10 @@ function noSuchWork(id: number): ApiError {
   };
 }
 
-function defectIn(defect: unknown): ApiError {
+function internalError(error: unknown): ApiError {
   return {
     code: 'internal',
-    what: znodesMessages.taskFailed({ error: String(defect) }),
+    what: znodesMessages.taskFailed({ error: String(error) }),
     meaning: znodesMessages.taskFailedDetail,
     todo: znodesMessages.taskFailedAdvice,
     facts: {},

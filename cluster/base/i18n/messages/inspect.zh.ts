@@ -3,15 +3,15 @@ import type { Translation } from '../template.ts';
 import type { inspectMessages } from './inspect.en.ts';
 
 export const inspect: Translation<typeof inspectMessages> = {
-  responseTimeout: "{timeoutMs} 毫秒内没有响应",
-  expiryTimeout: "会话未能结束",
-  unknownMember: "没有成员 {member}。",
-  wordTimeout: "成员 {member} 在 {timeoutMs} 毫秒内未响应 {word}。",
-  queryFailed: "无法查询成员 {member}：{problem}。",
-  noLeader: "没有领导者，目前无法结束任何会话。",
-  noLeaderDetail: "会话过期必须由多数成员提交。",
-  noLeaderAdvice: "请启动或继续成员，或恢复网络分区，然后重试。",
-  sessionNotFound: "会话 0x{sessionId} 已不存在。",
-  sessionNotFoundDetail: "它已关闭或过期，其临时节点也已删除。",
-  sessionNotFoundAdvice: "请重新查看会话列表。",
+  responseTimeout: '{timeoutMs} 毫秒内没有响应',
+  expiryTimeout: '会话未能结束',
+  unknownMember: '没有成员 {member}。',
+  wordTimeout: '成员 {member} 在 {timeoutMs} 毫秒内未响应 {word}。',
+  queryFailed: '无法查询成员 {member}：{problem}。',
+  noLeader: '没有领导者，目前无法结束任何会话。',
+  noLeaderDetail: '会话过期必须由多数成员提交。',
+  noLeaderAdvice: '请启动或继续成员，或恢复网络分区，然后重试。',
+  sessionNotFound: '会话 0x{sessionId} 已不存在。',
+  sessionNotFoundDetail: '它已关闭或过期，其临时节点也已删除。',
+  sessionNotFoundAdvice: '请重新查看会话列表。',
 };

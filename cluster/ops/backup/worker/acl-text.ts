@@ -10,14 +10,14 @@ const letters = [
   ['a', permissions.admin],
 ] as const;
 
-export function aclText({ scheme, id, permissions: granted }: Acl): string {
-  const held = letters.filter(([, bit]) => (granted & bit) !== 0).map(([letter]) => letter);
-  return `${scheme}:${id}:${held.join('')}`;
+export function formatAcl({ scheme, id, permissions: granted }: Acl): string {
+  const grantedLetters = letters.filter(([, bit]) => (granted & bit) !== 0).map(([letter]) => letter);
+  return `${scheme}:${id}:${grantedLetters.join('')}`;
 }
 
 /** Malformed text yields an empty scheme, which ACL validation rejects. */
 export function parseAcl(text: string): Acl {
-  const [, scheme = '', id = '', held = ''] = /^([^:]*):(.*):([cdrwa]*)$/s.exec(text) ?? [];
-  const bits = letters.filter(([letter]) => held.includes(letter)).map(([, bit]) => bit);
+  const [, scheme = '', id = '', grantedLetters = ''] = /^([^:]*):(.*):([cdrwa]*)$/s.exec(text) ?? [];
+  const bits = letters.filter(([letter]) => grantedLetters.includes(letter)).map(([, bit]) => bit);
   return { scheme, id, permissions: bits.reduce((sum, bit) => sum + bit, 0) };
 }

@@ -3,19 +3,19 @@ import type { BackupTitle } from '../../../api/backups.ts';
 import { logIndex, term, type Zxid } from '../../../base/ids.ts';
 import { type LogPoint, origin } from '../../../wal/point.ts';
 import { type EntrySource, termAt } from '../../recovery/worker/replay.ts';
-import { readBackupTitle } from '../file-format.ts';
+import { readBackupHeader } from '../file-format.ts';
 import { loadJournal } from './stored-tree.ts';
-import { reading, UnusableFile } from './unusable-file.ts';
+import { UnusableFile, withFileContext } from './unusable-file.ts';
 
-export interface Archived {
+export interface ChainBackup {
   readonly file: string;
   readonly title: BackupTitle;
   readonly point: LogPoint;
 }
 
-export interface Leads {
+export interface ChainQuery {
   readonly upTo: Zxid;
-  readonly archived: readonly Archived[];
+  readonly archived: readonly ChainBackup[];
   readonly logs: readonly EntrySource[];
 }
 
@@ -23,16 +23,16 @@ export interface Leads {
  * Lists this cluster's backups, oldest first. Backups of other clusters are excluded because they can have
  * the same index and term with different content.
  */
-export async function readArchive(
+export async function listChainBackups(
   files: readonly string[],
   cluster: string,
-): Promise<{ readonly found: readonly Archived[]; readonly unusable: readonly UnusableFile[] }> {
-  const found: Archived[] = [];
+): Promise<{ readonly found: readonly ChainBackup[]; readonly unusable: readonly UnusableFile[] }> {
+  const found: ChainBackup[] = [];
   const unusable: UnusableFile[] = [];
   for (const file of files) {
     try {
-      const title = await reading(file, () => readBackupTitle(file));
-      const point = pointOf(title);
+      const title = await withFileContext(file, () => readBackupHeader(file));
+      const point = logPointOf(title);
       if (point !== null && title.cluster === cluster) found.push({ file, title, point });
     } catch (failure) {
       // One corrupt backup must not prevent the use of the others.
@@ -40,12 +40,12 @@ export async function readArchive(
       unusable.push(failure);
     }
   }
-  return { found: found.sort((one, other) => one.point.index - other.point.index), unusable };
+  return { found: found.sort((a, b) => a.point.index - b.point.index), unusable };
 }
 
 /** Returns null for a tree-only backup. */
-export function pointOf({ index, term: at }: BackupTitle): LogPoint | null {
-  return index === null || at === null ? null : { index: logIndex(index), term: term(at) };
+export function logPointOf({ index, term: termNumber }: BackupTitle): LogPoint | null {
+  return index === null || termNumber === null ? null : { index: logIndex(index), term: term(termNumber) };
 }
 
 /**
@@ -53,32 +53,32 @@ export function pointOf({ index, term: at }: BackupTitle): LogPoint | null {
  * it. Only headers are checked, so replay may still fail. After a forced recovery, two backups can have the
  * same predecessor.
  */
-export function* waysFrom(
-  at: LogPoint,
-  { upTo, archived, logs }: Leads,
+export function* chainsFrom(
+  start: LogPoint,
+  { upTo, archived, logs }: ChainQuery,
   seen = new Set<string>(),
-): Generator<readonly Archived[], void> {
-  const isInLog = logs.some((log) => termAt(log, at.index) === at.term);
+): Generator<readonly ChainBackup[], void> {
+  const isInLog = logs.some((log) => termAt(log, start.index) === start.term);
   if (isInLog) yield [];
   // The log may end before the target. It has been tried, so continue with backups only.
-  const leads = { upTo, archived, logs: isInLog ? [] : logs };
+  const query = { upTo, archived, logs: isInLog ? [] : logs };
   for (const next of archived) {
     const { title, point } = next;
-    const place = `${point.index} of ${point.term}`;
-    const isNext = title.follows?.index === at.index && title.follows.term === at.term;
-    if (!isNext || point.index <= at.index || seen.has(place)) continue;
-    seen.add(place);
+    const key = `${point.index} of ${point.term}`;
+    const isNext = title.follows?.index === start.index && title.follows.term === start.term;
+    if (!isNext || point.index <= start.index || seen.has(key)) continue;
+    seen.add(key);
     if (Number(title.zxid) >= upTo) yield [next];
-    else for (const way of waysFrom(point, leads, seen)) yield [next, ...way];
+    else for (const chain of chainsFrom(point, query, seen)) yield [next, ...chain];
   }
 }
 
 /** Throws `UnusableFile`. */
-export async function journalIn({ file, title, point }: Archived): Promise<EntrySource> {
+export async function openJournal({ file, title, point }: ChainBackup): Promise<EntrySource> {
   const entries = await loadJournal(file);
-  const { index, term: at } = title.follows ?? origin;
+  const { index, term: termNumber } = title.follows ?? origin;
   return {
-    base: { index: logIndex(index), term: term(at) },
+    base: { index: logIndex(index), term: term(termNumber) },
     last: point,
     entries: (from, count) => entries.slice(Math.max(0, from - index - 1)).slice(0, count),
   };

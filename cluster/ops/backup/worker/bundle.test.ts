@@ -11,7 +11,7 @@ import { containerOwner, nobody, type Owner, ttlOwner } from '../../../zk/owner.
 import type { Acl } from '../../../zk/records.ts';
 import { readBundle } from './read-bundle.ts';
 import { writeBundle } from './write-bundle.ts';
-import { keepUntold } from './zkui-lines.ts';
+import { preserveUnspecified } from './zkui-lines.ts';
 
 let folder: string;
 let file: string;
@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const closed = [
+const restrictedAcl = [
   { permissions: 31, scheme: 'digest', id: `ann:${'a'.repeat(27)}=` },
   { permissions: 1, scheme: 'world', id: 'anyone' },
 ];
@@ -31,9 +31,9 @@ function tree(): ForeignTree {
   const add = (
     path: string,
     data: Uint8Array | null,
-    more: { owner?: Owner; acl?: readonly Acl[]; version?: number } = {},
+    options: { owner?: Owner; acl?: readonly Acl[]; version?: number } = {},
   ) => {
-    const { owner = nobody, acl = openAcl, version = 0 } = more;
+    const { owner = nobody, acl = openAcl, version = 0 } = options;
     const times = { czxid: zxid(1), mzxid: zxid(2), pzxid: zxid(3), ctimeMs: 4, mtimeMs: 5 };
     foreign.znode({
       path,
@@ -46,7 +46,7 @@ function tree(): ForeignTree {
   add('/config', Buffer.from('größer\n"群"'), { version: 7 });
   add('/config/bytes', Buffer.from([0, 255, 128, 10]));
   add('/config/none', null);
-  add('/config/secret', Buffer.from('s'), { acl: closed });
+  add('/config/secret', Buffer.from('s'), { acl: restrictedAcl });
   add('/config/box', new Uint8Array(0), { owner: containerOwner });
   add('/config/soon', new Uint8Array(0), { owner: ttlOwner(60_000) });
   foreign.ephemeral(
@@ -102,20 +102,26 @@ describe('a text export', () => {
   it('reports the line number of truncated or invalid input', async () => {
     await write();
     const lines = readFileSync(file, 'utf8').split('\n');
-    const refusal = (changed: readonly string[]) => {
+    const expectRejection = (changed: readonly string[]) => {
       writeFileSync(file, changed.join('\n'));
       return expect(readBundle(file)).rejects;
     };
-    await refusal(lines.slice(0, 4)).toThrow('line 4: the export is truncated');
-    await refusal([...lines.slice(0, 4), '']).toThrow('line 4: the export is truncated');
-    await refusal(lines.with(2, '{"path":"/a","text":"x","base64":"eA=="}')).toThrow('line 3: both text and');
-    await refusal(lines.toSpliced(3, 1)).toThrow(/line 7: the file has 5 znodes, but its last line says 6/);
-    await refusal(lines.with(2, '{"path":"/a/b"}')).toThrow(
+    await expectRejection(lines.slice(0, 4)).toThrow('line 4: the export is truncated');
+    await expectRejection([...lines.slice(0, 4), '']).toThrow('line 4: the export is truncated');
+    await expectRejection(lines.with(2, '{"path":"/a","text":"x","base64":"eA=="}')).toThrow(
+      'line 3: both text and',
+    );
+    await expectRejection(lines.toSpliced(3, 1)).toThrow(
+      /line 7: the file has 5 znodes, but its last line says 6/,
+    );
+    await expectRejection(lines.with(2, '{"path":"/a/b"}')).toThrow(
       'line 3: /a/b is there twice, or without its parent',
     );
-    await refusal(lines.with(2, '{"path":"/a","acl":["nobody"]}')).toThrow('line 3: invalid or unsupported ACL');
-    await refusal(lines.with(2, '{"path":"/a","txt":"x"}')).toThrow(/line 3: .*txt/);
-    await refusal(lines.with(2, '{"path":')).toThrow('line 3: not JSON');
+    await expectRejection(lines.with(2, '{"path":"/a","acl":["nobody"]}')).toThrow(
+      'line 3: invalid or unsupported ACL',
+    );
+    await expectRejection(lines.with(2, '{"path":"/a","txt":"x"}')).toThrow(/line 3: .*txt/);
+    await expectRejection(lines.with(2, '{"path":')).toThrow('line 3: not JSON');
   });
 });
 
@@ -134,11 +140,11 @@ it('rejects a blank file', async () => {
 it('imports zkui properties as children of their paths', async () => {
   writeFileSync(file, '# settings\n/app/web=color=red=ish\r\n\n/=top=1\n');
   const { foreign, path } = await readBundle(file);
-  const told = ['/app', '/app/web', '/app/web/color', '/top'].map((one) => [
-    one,
-    Buffer.from(foreign.tree.get(one)?.data ?? []).toString(),
+  const values = ['/app', '/app/web', '/app/web/color', '/top'].map((znodePath) => [
+    znodePath,
+    Buffer.from(foreign.tree.get(znodePath)?.data ?? []).toString(),
   ]);
-  expect([path, told]).toEqual([
+  expect([path, values]).toEqual([
     '/',
     [
       ['/app', ''],
@@ -154,9 +160,9 @@ it('imports zkui properties as children of their paths', async () => {
 it('leaves ACLs and parent data unchanged in a zkui import', async () => {
   const live = tree().tree;
   writeFileSync(file, '/config/secret=new=1\n/config=secret=changed\n');
-  const { foreign, told } = await readBundle(file);
+  const { foreign, specified } = await readBundle(file);
   const into = { tree: live, path: '/' };
-  keepUntold(told ?? new Map(), { tree: foreign.tree, into });
+  preserveUnspecified(specified ?? new Map(), { tree: foreign.tree, into });
   const steps = [...mergeTrees({ source: { tree: foreign.tree, path: '/' }, into, existing: 'overwrite' })];
   const writes = steps.flatMap((step) => step.writes.map(({ kind, path }) => `${kind} ${path}`));
   expect(writes).toEqual(['setData /config/secret', 'create /config/secret/new']);

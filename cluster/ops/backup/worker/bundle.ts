@@ -19,12 +19,12 @@ import { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { containerOwner, nobody, type Owner, ttlMsMax, ttlOf, ttlOwner } from '../../../zk/owner.ts';
 import type { Acl } from '../../../zk/records.ts';
 import type { Znode } from '../../../zk/znode.ts';
-import { aclText, parseAcl } from './acl-text.ts';
+import { formatAcl, parseAcl } from './acl-text.ts';
 
 const versionsMax = 2 ** 31 - 1;
 const version = z.number().int().min(-1).max(versionsMax);
 
-const head = z.object({
+const headerSchema = z.object({
   format: z.literal('muster-tree'),
   version: z.literal(1),
   /** Original path of the exported subtree. */
@@ -32,10 +32,10 @@ const head = z.object({
   ensemble: z.string(),
   zxid: z.string(),
 });
-type Head = z.infer<typeof head>;
+type Header = z.infer<typeof headerSchema>;
 
 /** A znode with neither `text` nor `base64` has empty data. */
-const line = z
+const znodeSchema = z
   .strictObject({
     /** Relative to the exported subtree, whose root is `/`. */
     path: z.string().refine(isValidPath, backupMessages.invalidPath),
@@ -54,78 +54,80 @@ const line = z
     sequence: version.min(0).optional(),
   })
   .refine(({ text, base64 }) => text === undefined || base64 === undefined, backupMessages.ambiguousData);
-const end = z.strictObject({ end: z.literal(true), znodes: z.number() });
+const trailerSchema = z.strictObject({ end: z.literal(true), znodes: z.number() });
 
-export function bundleHead(content: Pick<Head, 'path' | 'ensemble' | 'zxid'>): string {
-  return JSON.stringify({ format: 'muster-tree', version: 1, ...content } satisfies Head);
+export function encodeBundleHeader(content: Pick<Header, 'path' | 'ensemble' | 'zxid'>): string {
+  return JSON.stringify({ format: 'muster-tree', version: 1, ...content } satisfies Header);
 }
 
 /** `path` is relative to the exported subtree. */
-export function bundleLine(
+export function encodeBundleZnode(
   path: string,
-  { data, acl, owner, version: ofData, aversion, childrenCreated }: Znode,
+  { data, acl, owner, version: dataVersion, aversion, childrenCreated }: Znode,
   childrenExported: number,
 ): string {
   return JSON.stringify({
     path,
-    ...dataFields(data),
-    ...(acl.acl === openAcl || acl.key === openKey ? {} : { acl: acl.acl.map(aclText) }),
+    ...encodeData(data),
+    ...(acl.acl === openAcl || acl.key === openKey ? {} : { acl: acl.acl.map(formatAcl) }),
     ...kindFields(owner),
-    ...(ofData === 0 && aversion === 0 ? {} : { versions: [ofData, aversion] }),
+    ...(dataVersion === 0 && aversion === 0 ? {} : { versions: [dataVersion, aversion] }),
     ...(childrenCreated > childrenExported ? { sequence: childrenCreated } : {}),
-  } satisfies z.infer<typeof line>);
+  } satisfies z.infer<typeof znodeSchema>);
 }
 
-export function bundleEnd(znodes: number): string {
-  return JSON.stringify({ end: true, znodes } satisfies z.infer<typeof end>);
+export function encodeBundleTrailer(znodes: number): string {
+  return JSON.stringify({ end: true, znodes } satisfies z.infer<typeof trailerSchema>);
 }
 
 export class BundleReader {
-  readonly #foreign = new ForeignTree();
-  #head: Head | null = null;
-  #isWhole = false;
+  readonly #imported = new ForeignTree();
+  #header: Header | null = null;
+  #isComplete = false;
 
-  take(text: string, at: number): void {
-    if (this.#head === null) this.#head = parse(head, text, at);
-    else if (this.#isWhole && text.trim() !== '') throw wrong(at, backupMessages.trailingContent);
-    else if (/^\s*\{\s*"(end|znodes)"/.test(text)) this.#end(text, at);
-    else if (!this.#isWhole) this.#znode(text, at);
+  readLine(text: string, lineNumber: number): void {
+    if (this.#header === null) this.#header = parse(headerSchema, text, lineNumber);
+    else if (this.#isComplete && text.trim() !== '')
+      throw lineError(lineNumber, backupMessages.trailingContent);
+    else if (/^\s*\{\s*"(end|znodes)"/.test(text)) this.#readTrailer(text, lineNumber);
+    else if (!this.#isComplete) this.#readZnode(text, lineNumber);
   }
 
-  finish(lines: number): { readonly foreign: ForeignTree; readonly path: string; readonly told: null } {
-    if (this.#head === null || !this.#isWhole) throw wrong(lines, backupMessages.exportTruncated);
-    return { foreign: this.#foreign, path: this.#head.path, told: null };
+  finish(lines: number): { readonly foreign: ForeignTree; readonly path: string; readonly specified: null } {
+    if (this.#header === null || !this.#isComplete) throw lineError(lines, backupMessages.exportTruncated);
+    return { foreign: this.#imported, path: this.#header.path, specified: null };
   }
 
-  #end(text: string, at: number): void {
-    const { znodes } = parse(end, text, at);
-    const { count } = this.#foreign.tree;
-    if (znodes !== count) throw wrong(at, backupMessages.znodeCountMismatch({ count, expected: znodes }));
-    this.#isWhole = true;
+  #readTrailer(text: string, lineNumber: number): void {
+    const { znodes } = parse(trailerSchema, text, lineNumber);
+    const { count } = this.#imported.tree;
+    if (znodes !== count)
+      throw lineError(lineNumber, backupMessages.znodeCountMismatch({ count, expected: znodes }));
+    this.#isComplete = true;
   }
 
-  #znode(text: string, at: number): void {
+  #readZnode(text: string, lineNumber: number): void {
     const {
       path,
       kind,
-      versions: [ofData, ofAcl] = [0, 0],
+      versions: [dataVersion, aclVersion] = [0, 0],
       acl,
       sequence = 0,
       ...rest
-    } = parse(line, text, at);
+    } = parse(znodeSchema, text, lineNumber);
     const owner = kind === undefined ? nobody : kind === 'container' ? containerOwner : ttlOwner(kind.ttlMs);
-    add(this.#foreign, at, {
+    addZnode(this.#imported, lineNumber, {
       path,
-      data: dataOf(rest),
+      data: decodeData(rest),
       acl: acl?.map(parseAcl) ?? openAcl,
       owner,
-      versions: [ofData, ofAcl],
+      versions: [dataVersion, aclVersion],
       sequence,
     });
   }
 }
 
-interface Told {
+interface ParsedZnode {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
@@ -134,21 +136,25 @@ interface Told {
   readonly sequence: number;
 }
 
-function add(foreign: ForeignTree, at: number, { path, data, acl, owner, versions, sequence }: Told): void {
-  if (!isResolvedAcl(acl)) throw wrong(at, backupMessages.invalidAcl);
+function addZnode(
+  imported: ForeignTree,
+  lineNumber: number,
+  { path, data, acl, owner, versions, sequence }: ParsedZnode,
+): void {
+  if (!isResolvedAcl(acl)) throw lineError(lineNumber, backupMessages.invalidAcl);
   const times = { czxid: zxid(0), mzxid: zxid(0), pzxid: zxid(0), ctimeMs: 0, mtimeMs: 0 };
   const fields = { owner, ...times, version: versions[0], aversion: versions[1], childrenCreated: sequence };
   try {
-    foreign.znode({ path, data, acl, fields });
+    imported.znode({ path, data, acl, fields });
   } catch (failure) {
-    throw failure instanceof MalformedInput ? wrong(at, errorText(failure)) : failure;
+    throw failure instanceof MalformedInput ? lineError(lineNumber, errorText(failure)) : failure;
   }
 }
 
 const openKey = JSON.stringify(openAcl.map(({ permissions, scheme, id }) => [permissions, scheme, id]));
 
 /** Uses text only if the bytes survive a UTF-8 round trip. */
-function dataFields(data: Uint8Array | null): Pick<z.infer<typeof line>, 'text' | 'base64'> {
+function encodeData(data: Uint8Array | null): Pick<z.infer<typeof znodeSchema>, 'text' | 'base64'> {
   if (data === null) return { text: null };
   if (data.length === 0) return {};
   const bytes = Buffer.from(data);
@@ -156,27 +162,30 @@ function dataFields(data: Uint8Array | null): Pick<z.infer<typeof line>, 'text' 
   return Buffer.from(text).equals(bytes) ? { text } : { base64: bytes.toString('base64') };
 }
 
-function dataOf({ text, base64 }: Pick<z.infer<typeof line>, 'text' | 'base64'>): Uint8Array | null {
+function decodeData({
+  text,
+  base64,
+}: Pick<z.infer<typeof znodeSchema>, 'text' | 'base64'>): Uint8Array | null {
   if (text === null) return null;
   return base64 === undefined ? Buffer.from(text ?? '') : Buffer.from(base64, 'base64');
 }
 
-function kindFields(owner: Owner): Pick<z.infer<typeof line>, 'kind'> {
+function kindFields(owner: Owner): Pick<z.infer<typeof znodeSchema>, 'kind'> {
   const ttlMs = ttlOf(owner);
   if (ttlMs !== null) return { kind: { ttlMs } };
   return owner === containerOwner ? { kind: 'container' } : {};
 }
 
-function parse<Value>(schema: z.ZodType<Value>, text: string, at: number): Value {
+function parse<Value>(schema: z.ZodType<Value>, text: string, lineNumber: number): Value {
   try {
     const parsed = schema.safeParse(JSON.parse(text));
     if (parsed.success) return parsed.data;
-    throw wrong(at, describeProblem(parsed.error));
+    throw lineError(lineNumber, describeProblem(parsed.error));
   } catch (failure) {
-    throw failure instanceof SyntaxError ? wrong(at, backupMessages.invalidJson) : failure;
+    throw failure instanceof SyntaxError ? lineError(lineNumber, backupMessages.invalidJson) : failure;
   }
 }
 
-export function wrong(at: number, what: DisplayText): MalformedInput {
-  return new MalformedInput(backupMessages.atLine({ line: at, problem: what }));
+export function lineError(lineNumber: number, problem: DisplayText): MalformedInput {
+  return new MalformedInput(backupMessages.atLine({ line: lineNumber, problem }));
 }

@@ -5,28 +5,31 @@ import { fail, ok } from '../../../base/result.ts';
 import { compareTrees, placeOf } from '../../../zk/merge/compare-trees.ts';
 import type { MergeStep } from '../../../zk/merge/merge-trees.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
-import { wholePlanId } from '../whole-plan.ts';
-import { identityOf, openOwn, openSource } from './open-source.ts';
-import { placeIn } from './place-in.ts';
-import { isTooLarge, tooLarge } from './too-large.ts';
-import { answering } from './unusable-file.ts';
+import { fullRestorePlanId } from '../whole-plan.ts';
+import { openEnsembleTree, openSource, treeFingerprint } from './open-source.ts';
+import { resolveSourcePath } from './place-in.ts';
+import { isTooLarge, treeTooLarge } from './too-large.ts';
+import { catchFileErrors } from './unusable-file.ts';
 
 export function compareJob({ from, to, path }: JobInput<'compareTrees'>): JobOutcome<'compareTrees'> {
-  return answering(async () => {
+  return catchFileErrors(async () => {
     const before = await openSource(from);
     if (!before.ok) return before;
     const after = await openSource(to);
     if (!after.ok) return after;
-    const count = new DifferenceCount();
-    const [one, other] = [placeIn(before.value, path), placeIn(after.value, path)];
-    if (!one.ok) return one;
-    if (!other.ok) return other;
-    const [first, second] = [
-      { tree: before.value.tree, path: one.value },
-      { tree: after.value.tree, path: other.value },
+    const counter = new DifferenceCounter();
+    const [beforePath, afterPath] = [
+      resolveSourcePath(before.value, path),
+      resolveSourcePath(after.value, path),
     ];
-    for (const { below, what } of compareTrees(first, second)) count.add(placeOf({ path }, below), what);
-    return ok(count.difference);
+    if (!beforePath.ok) return beforePath;
+    if (!afterPath.ok) return afterPath;
+    const [first, second] = [
+      { tree: before.value.tree, path: beforePath.value },
+      { tree: after.value.tree, path: afterPath.value },
+    ];
+    for (const { below, what } of compareTrees(first, second)) counter.add(placeOf({ path }, below), what);
+    return ok(counter.difference);
   });
 }
 
@@ -35,21 +38,24 @@ export function planReplacementJob({
   source,
   live,
 }: JobInput<'planReplacement'>): JobOutcome<'planReplacement'> {
-  return answering(async () => {
-    const wanted = await openSource(source);
-    if (!wanted.ok) return wanted;
-    const top = placeIn(wanted.value, '/');
-    if (!top.ok) return top;
-    if (isTooLarge(wanted.value.tree)) return fail(tooLarge(wanted.value.tree));
-    const now = await openOwn(live);
-    if (!now.ok) return now;
-    const count = new DifferenceCount();
-    const [before, after] = [now.value, wanted.value].map(({ tree }) => ({ tree, path: '/' }));
+  return catchFileErrors(async () => {
+    const desired = await openSource(source);
+    if (!desired.ok) return desired;
+    const root = resolveSourcePath(desired.value, '/');
+    if (!root.ok) return root;
+    if (isTooLarge(desired.value.tree)) return fail(treeTooLarge(desired.value.tree));
+    const current = await openEnsembleTree(live);
+    if (!current.ok) return current;
+    const counter = new DifferenceCounter();
+    const [before, after] = [current.value, desired.value].map(({ tree }) => ({ tree, path: '/' }));
     if (before !== undefined && after !== undefined)
-      for (const { below, what } of compareTrees(before, after)) count.add(placeOf(after, below), what);
-    const { difference } = count;
-    const zxid = String(wanted.value.zxid);
-    const id = wholePlanId(planId([identityOf(wanted.value)]), difference.changed + difference.removed);
+      for (const { below, what } of compareTrees(before, after)) counter.add(placeOf(after, below), what);
+    const { difference } = counter;
+    const zxid = String(desired.value.zxid);
+    const id = fullRestorePlanId(
+      planId([treeFingerprint(desired.value)]),
+      difference.changed + difference.removed,
+    );
     return ok({ id, difference, destroys: true, zxid });
   });
 }
@@ -60,7 +66,7 @@ export function planId(facts: Iterable<string>): string {
   return hash.digest('hex').slice(0, 12);
 }
 
-export class DifferenceCount {
+export class DifferenceCounter {
   readonly #counts = { added: 0, changed: 0, removed: 0, unchanged: 0, kept: 0, skipped: 0 };
   readonly #listed: TreeDifference['listed'] = [];
 

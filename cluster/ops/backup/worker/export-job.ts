@@ -4,8 +4,8 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { openSource } from './open-source.ts';
-import { placeIn } from './place-in.ts';
-import { answering } from './unusable-file.ts';
+import { resolveSourcePath } from './place-in.ts';
+import { catchFileErrors } from './unusable-file.ts';
 import { writeBundle } from './write-bundle.ts';
 
 export function exportJob({
@@ -14,14 +14,14 @@ export function exportJob({
   file,
   ensemble,
 }: JobInput<'exportTree'>): JobOutcome<'exportTree'> {
-  return answering(async () => {
+  return catchFileErrors(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
     const { tree, zxid } = opened.value;
-    const place = placeIn(opened.value, path);
-    if (!place.ok) return place;
-    if (tree.get(place.value) === undefined) return fail(noZnode(path));
-    return ok(await writeBundle(file, { tree, path: place.value, origin: path, ensemble, zxid }));
+    const localPath = resolveSourcePath(opened.value, path);
+    if (!localPath.ok) return localPath;
+    if (tree.get(localPath.value) === undefined) return fail(noZnode(path));
+    return ok(await writeBundle(file, { tree, path: localPath.value, origin: path, ensemble, zxid }));
   });
 }
 

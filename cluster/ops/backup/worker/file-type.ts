@@ -20,7 +20,8 @@ const tarMagicOffset = 257;
 /** A gzipped file has the type of its content. */
 export async function fileTypeOf(file: string): Promise<'snapshot' | keyof typeof notASnapshot> {
   for await (const start of readChunks(file)) {
-    const has = (magic: string, at = 0): boolean => start.toString('latin1', at, at + magic.length) === magic;
+    const has = (magic: string, index = 0): boolean =>
+      start.toString('latin1', index, index + magic.length) === magic;
     if (has('ZKSN') || has('\x82SNAPPY')) return 'snapshot';
     if (has('ZKLG')) return 'log';
     const text = new TextDecoder(encodingOf(start)).decode(start.subarray(0, 512));

@@ -39,10 +39,10 @@ it('lists each change with its session and value, newest first', async () => {
     upTo: null,
     from: null,
   } as const;
-  const ask = (count: number) =>
+  const readHistory = (count: number) =>
     historyJob({ moment: { ...moment, settled, directories: [], backups: [file] }, path: '/a', count });
-  const told = await ask(10);
-  expect(told).toMatchObject({
+  const history = await readHistory(10);
+  expect(history).toMatchObject({
     ok: true,
     value: {
       more: 0,
@@ -55,5 +55,5 @@ it('lists each change with its session and value, newest first', async () => {
       ],
     },
   });
-  expect(await ask(1)).toMatchObject({ value: { more: 2, changes: [{ what: 'deleted' }] } });
+  expect(await readHistory(1)).toMatchObject({ value: { more: 2, changes: [{ what: 'deleted' }] } });
 });

@@ -1,35 +1,35 @@
 /** Jobs that read the history and past values of a znode by replaying the log. */
 import { fail, ok } from '../../../base/result.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
-import { momentOf, notFound } from './moments.ts';
+import { stateUnavailable, toReplayTarget } from './moments.ts';
 import { openSource } from './open-source.ts';
-import { placeIn } from './place-in.ts';
+import { resolveSourcePath } from './place-in.ts';
 import { replayFromEarliest } from './replay-from-earliest.ts';
-import { answering } from './unusable-file.ts';
-import { ZnodeChronicle } from './znode-chronicle.ts';
+import { catchFileErrors } from './unusable-file.ts';
+import { ZnodeHistoryCollector } from './znode-chronicle.ts';
 
 export function historyJob({ moment, path, count }: JobInput<'readHistory'>): JobOutcome<'readHistory'> {
-  return answering(async () => {
-    let chronicle = new ZnodeChronicle(path, count);
-    const replayed = await replayFromEarliest(momentOf(moment), moment, (state) => {
-      chronicle = new ZnodeChronicle(path, count);
-      chronicle.begin(state);
+  return catchFileErrors(async () => {
+    let collector = new ZnodeHistoryCollector(path, count);
+    const replayed = await replayFromEarliest(toReplayTarget(moment), moment, (state) => {
+      collector = new ZnodeHistoryCollector(path, count);
+      collector.start(state);
       return {
         before: () => undefined,
-        after: (entry, applied) => chronicle.applied(state, { entry, applied }),
+        after: (entry, applied) => collector.applied(state, { entry, applied }),
       };
     });
-    if (!replayed.ok) return fail(notFound(replayed.error));
-    return ok(chronicle.history(replayed.value));
+    if (!replayed.ok) return fail(stateUnavailable(replayed.error));
+    return ok(collector.history(replayed.value));
   });
 }
 
-export function pastJob({ source, path }: JobInput<'readPast'>): JobOutcome<'readPast'> {
-  return answering(async () => {
+export function readPastValueJob({ source, path }: JobInput<'readPast'>): JobOutcome<'readPast'> {
+  return catchFileErrors(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
-    const place = placeIn(opened.value, path);
-    const znode = place.ok ? opened.value.tree.get(place.value) : undefined;
+    const localPath = resolveSourcePath(opened.value, path);
+    const znode = localPath.ok ? opened.value.tree.get(localPath.value) : undefined;
     if (znode === undefined) return ok(null);
     const data = Buffer.from(znode.data ?? []);
     return ok({

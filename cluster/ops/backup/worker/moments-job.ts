@@ -15,42 +15,45 @@ import { foundedState, type StoreState } from '../../../zk/store-state.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { replayTo } from '../../recovery/worker/replay.ts';
 import { loadSnapshot } from '../../recovery/worker/store-state.ts';
-import type { OwnMoment } from '../jobs.ts';
-import { type Archived, journalIn, readArchive } from './archive.ts';
-import { momentOf, notFound } from './moments.ts';
-import { type OpenTree, openSource } from './open-source.ts';
-import { PastActs, type Watched } from './past-acts.ts';
-import { placeIn } from './place-in.ts';
-import { soundLogs } from './state-at.ts';
+import type { EnsembleSource } from '../jobs.ts';
+import { type ChainBackup, listChainBackups, openJournal } from './archive.ts';
+import { stateUnavailable, toReplayTarget } from './moments.ts';
+import { type LoadedTree, openSource } from './open-source.ts';
+import { type ChangeFilter, ChangeGrouper } from './past-acts.ts';
+import { resolveSourcePath } from './place-in.ts';
+import { usableLogs } from './state-at.ts';
 import { loadBackup } from './stored-tree.ts';
-import { answering } from './unusable-file.ts';
+import { catchFileErrors } from './unusable-file.ts';
 
-export function actsJob({ live, before, ...watched }: JobInput<'listActs'>): JobOutcome<'listActs'> {
-  return answering(() =>
+export function listChangesJob({ live, before, ...filter }: JobInput<'listActs'>): JobOutcome<'listActs'> {
+  return catchFileErrors(() =>
     before === null
-      ? actsInLogs(live, watched)
-      : actsInBackups({ live, before: zxid(Number(before)) }, watched),
+      ? changesFromLogs(live, filter)
+      : changesFromBackups({ live, before: zxid(Number(before)) }, filter),
   );
 }
 
 /** Replays from the oldest snapshot that a usable log continues. */
-async function actsInLogs(live: OwnMoment, watched: Watched): Promise<Result<ActsView, ApiError>> {
-  const moment = momentOf(live);
+async function changesFromLogs(
+  live: EnsembleSource,
+  filter: ChangeFilter,
+): Promise<Result<ActsView, ApiError>> {
+  const target = toReplayTarget(live);
   const problems = new Set<DisplayText>();
-  for (const log of soundLogs(live.directories, { settled: moment.settled, problems })) {
-    const begun = oldestState(log, moment.settled?.index ?? log.last.index);
-    if (!begun.ok) {
-      problems.add(begun.error);
+  for (const log of usableLogs(live.directories, { settled: target.settled, problems })) {
+    const initial = oldestState(log, target.settled?.index ?? log.last.index);
+    if (!initial.ok) {
+      problems.add(initial.error);
       continue;
     }
-    const state = begun.value;
+    const state = initial.value;
     const since = state.zxid;
-    const witness = new PastActs(watched, () => state.tree);
-    const replayed = replayTo(state, [log], { ...moment, upTo: null, witness });
-    if (replayed.ok) return ok(viewOf(witness, since));
+    const observer = new ChangeGrouper(filter, () => state.tree);
+    const replayed = replayTo(state, [log], { ...target, upTo: null, observer });
+    if (replayed.ok) return ok(viewOf(observer, since));
     problems.add(replayed.error);
   }
-  return fail(notFound(joinText(uniqueTexts(problems), '; ')));
+  return fail(stateUnavailable(joinText(uniqueTexts(problems), '; ')));
 }
 
 function oldestState(log: Inspection, settled: number): Result<StoreState, DisplayText> {
@@ -63,35 +66,35 @@ function oldestState(log: Inspection, settled: number): Result<StoreState, Displ
 }
 
 /** Replays the entries of the backup that contains the last transaction before `before`. */
-async function actsInBackups(
-  { live, before }: { readonly live: OwnMoment; readonly before: Zxid },
-  watched: Watched,
+async function changesFromBackups(
+  { live, before }: { readonly live: EnsembleSource; readonly before: Zxid },
+  filter: ChangeFilter,
 ): Promise<Result<ActsView, ApiError>> {
-  const { found } = await readArchive(live.backups, live.cluster);
-  for (const next of found.filter(({ title }) => Number(title.zxid) >= before - 1)) {
-    const state = await stateBefore(next, found);
+  const { found: backups } = await listChainBackups(live.backups, live.cluster);
+  for (const next of backups.filter(({ title }) => Number(title.zxid) >= before - 1)) {
+    const state = await stateBefore(next, backups);
     if (state === null || state.zxid >= before - 1) continue;
     const since = state.zxid;
-    const witness = new PastActs(watched, () => state.tree);
+    const observer = new ChangeGrouper(filter, () => state.tree);
     const upTo = zxid(Math.min(before - 1, Number(next.title.zxid)));
-    const replayed = replayTo(state, [await journalIn(next)], { settled: null, upTo, witness });
-    if (replayed.ok) return ok(viewOf(witness, since));
+    const replayed = replayTo(state, [await openJournal(next)], { settled: null, upTo, observer });
+    if (replayed.ok) return ok(viewOf(observer, since));
   }
   return ok({ acts: [], more: false, since: null });
 }
 
 /** Returns null if the preceding backup is missing. */
 async function stateBefore(
-  { title: { follows } }: Archived,
-  found: readonly Archived[],
+  { title: { follows } }: ChainBackup,
+  backups: readonly ChainBackup[],
 ): Promise<StoreState | null> {
   if (follows === null) return null;
   if (follows.index === 0) return foundedState();
-  const earlier = found.find(({ point }) => point.index === follows.index && point.term === follows.term);
+  const earlier = backups.find(({ point }) => point.index === follows.index && point.term === follows.term);
   return earlier === undefined ? null : (await loadBackup(earlier.file)).state;
 }
 
-function viewOf({ acts, more }: PastActs, since: Zxid): ActsView {
+function viewOf({ groups: acts, more }: ChangeGrouper, since: Zxid): ActsView {
   return {
     acts: acts.slice(-pastActsMax).reverse(),
     more: more || acts.length > pastActsMax,
@@ -99,29 +102,29 @@ function viewOf({ acts, more }: PastActs, since: Zxid): ActsView {
   };
 }
 
-export function znodeJob({ from, to, path }: JobInput<'readZnode'>): JobOutcome<'readZnode'> {
-  return answering(async () => {
+export function compareZnodeJob({ from, to, path }: JobInput<'readZnode'>): JobOutcome<'readZnode'> {
+  return catchFileErrors(async () => {
     const before = await openSource(from);
     if (!before.ok) return before;
-    const one = znodeIn(before.value, path);
-    if (!one.ok) return one;
+    const oldZnode = readZnode(before.value, path);
+    if (!oldZnode.ok) return oldZnode;
     const after = await openSource(to);
     if (!after.ok) return after;
-    const other = znodeIn(after.value, path);
-    return other.ok ? ok({ from: one.value, to: other.value }) : other;
+    const newZnode = readZnode(after.value, path);
+    return newZnode.ok ? ok({ from: oldZnode.value, to: newZnode.value }) : newZnode;
   });
 }
 
-function znodeIn(opened: OpenTree, path: string): Result<PastZnode | null, ApiError> {
-  const place = placeIn(opened, path);
-  if (!place.ok) return place;
-  const znode = opened.tree.get(place.value);
+function readZnode(opened: LoadedTree, path: string): Result<PastZnode | null, ApiError> {
+  const localPath = resolveSourcePath(opened, path);
+  if (!localPath.ok) return localPath;
+  const znode = opened.tree.get(localPath.value);
   if (znode === undefined) return ok(null);
   const { data, dataLength, version, mtimeMs, acl } = znode;
   const bytes = data ?? new Uint8Array(0);
-  const isLong = dataLength > pastValueBytesMax;
+  const isTooLarge = dataLength > pastValueBytesMax;
   return ok({
-    data: isLong ? null : { base64: Buffer.from(bytes).toString('base64'), length: bytes.length },
+    data: isTooLarge ? null : { base64: Buffer.from(bytes).toString('base64'), length: bytes.length },
     dataLength,
     version,
     modifiedAtMs: mtimeMs,

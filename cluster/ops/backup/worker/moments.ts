@@ -3,17 +3,17 @@ import type { ApiError } from '../../../api/errors.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { logIndex, term, zxid } from '../../../base/ids.ts';
-import type { Moment } from '../../recovery/worker/replay.ts';
-import type { OwnMoment } from '../jobs.ts';
+import type { ReplayTarget } from '../../recovery/worker/replay.ts';
+import type { EnsembleSource } from '../jobs.ts';
 
-export function momentOf({ settled, upTo }: OwnMoment): Moment {
+export function toReplayTarget({ settled, upTo }: EnsembleSource): ReplayTarget {
   return {
     settled: settled === null ? null : { index: logIndex(settled.index), term: term(settled.term) },
     upTo: upTo === null ? null : zxid(Number(upTo)),
   };
 }
 
-export function notFound(problem: DisplayText): ApiError {
+export function stateUnavailable(problem: DisplayText): ApiError {
   return {
     code: 'refused',
     what: backupMessages.stateUnavailable({ problem }),

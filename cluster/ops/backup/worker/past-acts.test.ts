@@ -5,20 +5,20 @@ import { openAcl } from '../../../zk/acl.ts';
 import { foundedState } from '../../../zk/store-state.ts';
 import { create, remove, setAcl, setData, TestLog } from '../../../zk/testing/log.ts';
 import { replayTo } from '../../recovery/worker/replay.ts';
-import { PastActs, type Watched } from './past-acts.ts';
+import { type ChangeFilter, ChangeGrouper } from './past-acts.ts';
 
 /** Replays the entries and formats each change group as a line. */
-function actsIn(entries: readonly Entry[], watched: Watched): readonly string[] {
+function describeChanges(entries: readonly Entry[], filter: ChangeFilter): readonly string[] {
   const state = foundedState();
-  const witness = new PastActs(watched, () => state.tree);
+  const observer = new ChangeGrouper(filter, () => state.tree);
   const last = { index: entries.at(-1)?.index ?? 0, term: entries.at(-1)?.term ?? 0 } as never;
   const source = {
     base: { index: 0, term: 0 } as never,
     last,
     entries: (from: number, count: number) => entries.slice(from - 1, from - 1 + count),
   };
-  expect(replayTo(state, [source], { settled: null, upTo: null, witness })).toEqual(ok(null));
-  return witness.acts.map(({ what, path, znodes }) => `${what} ${path} ${znodes}`);
+  expect(replayTo(state, [source], { settled: null, upTo: null, observer })).toEqual(ok(null));
+  return observer.groups.map(({ what, path, znodes }) => `${what} ${path} ${znodes}`);
 }
 
 describe('change groups', () => {
@@ -33,7 +33,7 @@ describe('change groups', () => {
   for (const path of ['/config/alive', '/config/b', '/config/a', '/config']) log.write(session, remove(path));
 
   it('combine consecutive changes and omit failed requests and ephemeral znodes', () => {
-    expect(actsIn(log.entries, { path: '/', what: 'any' })).toEqual([
+    expect(describeChanges(log.entries, { path: '/', what: 'any' })).toEqual([
       'created /config 3',
       'created /other 1',
       'changed /config/a 1',
@@ -43,11 +43,11 @@ describe('change groups', () => {
   });
 
   it('can be filtered by subtree or to deletions', () => {
-    expect(actsIn(log.entries, { path: '/config/a', what: 'any' })).toEqual([
+    expect(describeChanges(log.entries, { path: '/config/a', what: 'any' })).toEqual([
       'created /config/a 1',
       'changed /config/a 1',
       'deleted /config/a 1',
     ]);
-    expect(actsIn(log.entries, { path: '/', what: 'deleted' })).toEqual(['deleted /config 3']);
+    expect(describeChanges(log.entries, { path: '/', what: 'deleted' })).toEqual(['deleted /config 3']);
   });
 });

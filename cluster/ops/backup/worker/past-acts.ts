@@ -12,42 +12,42 @@ import type { Applied } from '../../../zk/store.ts';
 import type { Tree } from '../../../zk/tree.ts';
 
 /** Heuristic limits on the gap between the transactions of a group, and on its duration. */
-const apartMs = 3_000;
-const actMsMax = 60_000;
+const groupGapMsMax = 3_000;
+const groupDurationMsMax = 60_000;
 
-type What = PastAct['what'];
+type ChangeKind = PastAct['what'];
 
-interface OpenAct {
-  readonly act: PastAct;
+interface OpenGroup {
+  readonly group: PastAct;
   readonly sessions: Set<string | null>;
 }
 
-export interface Watched {
+export interface ChangeFilter {
   /** Root of the subtree. */
   readonly path: string;
   readonly what: 'deleted' | 'any';
 }
 
-export class PastActs {
-  readonly #watched: Watched;
+export class ChangeGrouper {
+  readonly #filter: ChangeFilter;
   readonly #tree: () => Tree;
   /** Ordered by first transaction. */
-  #acts: PastAct[] = [];
+  #groups: PastAct[] = [];
   /** The latest group for each kind of change and top-level child. */
-  readonly #open = new Map<string, OpenAct>();
+  readonly #open = new Map<string, OpenGroup>();
   #dropped = 0;
   #command: StampedCommand | null = null;
   /** Paths of ephemeral znodes that the entry may delete or change. */
   #ephemeral: ReadonlySet<string> = new Set();
 
   /** `tree` is a getter because replaying a restore replaces the tree. */
-  constructor(watched: Watched, tree: () => Tree) {
-    this.#watched = watched;
+  constructor(filter: ChangeFilter, tree: () => Tree) {
+    this.#filter = filter;
     this.#tree = tree;
   }
 
-  get acts(): readonly PastAct[] {
-    return this.#acts;
+  get groups(): readonly PastAct[] {
+    return this.#groups;
   }
 
   /** Whether older groups were dropped. */
@@ -66,18 +66,19 @@ export class PastActs {
     if (command === null || applied === null) return;
     const { body, timeMs: atMs } = command;
     const transaction = { zxid: String(zxid), index, atMs };
-    const tell = (what: What, path: string): void =>
+    const record = (what: ChangeKind, path: string): void =>
       this.#add({ what, path, session: body.kind === 'write' ? String(body.session) : null, transaction });
-    if (applied.answer.kind === 'restored') tell('replaced', '/');
+    if (applied.answer.kind === 'restored') record('replaced', '/');
     if (body.kind !== 'write' && body.kind !== 'deleteContainer') return;
-    for (const path of newAcls(command, applied.answer)) if (!this.#isPassing(path)) tell('changed', path);
+    for (const path of aclChangePaths(command, applied.answer))
+      if (!this.#isOrWasEphemeral(path)) record('changed', path);
     for (const { kind, path } of events) {
-      if (kind === 'nodeChildrenChanged' || this.#isPassing(path)) continue;
-      tell(kind === 'nodeCreated' ? 'created' : kind === 'nodeDeleted' ? 'deleted' : 'changed', path);
+      if (kind === 'nodeChildrenChanged' || this.#isOrWasEphemeral(path)) continue;
+      record(kind === 'nodeCreated' ? 'created' : kind === 'nodeDeleted' ? 'deleted' : 'changed', path);
     }
   }
 
-  #isPassing(path: string): boolean {
+  #isOrWasEphemeral(path: string): boolean {
     return this.#ephemeral.has(path) || this.#isEphemeral(path);
   }
 
@@ -92,38 +93,38 @@ export class PastActs {
     session,
     transaction,
   }: {
-    readonly what: What;
+    readonly what: ChangeKind;
     readonly path: string;
     readonly session: string | null;
     readonly transaction: PastAct['first'];
   }): void {
-    const { path: top, what: wanted } = this.#watched;
-    if (wanted === 'deleted' && what !== 'deleted' && what !== 'replaced') return;
-    if (what !== 'replaced' && !isWithin(path, top)) return;
-    const key = `${what} ${partBelow(top, path)}`;
+    const { path: root, what: kindFilter } = this.#filter;
+    if (kindFilter === 'deleted' && what !== 'deleted' && what !== 'replaced') return;
+    if (what !== 'replaced' && !isWithin(path, root)) return;
+    const key = `${what} ${firstSegmentBelow(root, path)}`;
     const open = this.#open.get(key);
-    if (open !== undefined && follows(open.act, transaction)) {
-      const { act, sessions } = open;
+    if (open !== undefined && continuesGroup(open.group, transaction)) {
+      const { group, sessions } = open;
       sessions.add(session);
-      act.sessions = sessions.size;
-      act.znodes += 1;
-      act.last = transaction;
-      act.path = commonTop(act.path, path);
-      if (act.paths.length < pastActPathsMax) act.paths.push(path);
+      group.sessions = sessions.size;
+      group.znodes += 1;
+      group.last = transaction;
+      group.path = commonAncestor(group.path, path);
+      if (group.paths.length < pastActPathsMax) group.paths.push(path);
       return;
     }
     const [first, last] = [transaction, transaction];
-    const act = { what, path, znodes: 1, paths: [path], session, sessions: 1, first, last };
-    this.#open.set(key, { act, sessions: new Set([session]) });
-    this.#acts.push(act);
-    if (this.#acts.length > 2 * pastActsMax) this.#forget();
+    const group = { what, path, znodes: 1, paths: [path], session, sessions: 1, first, last };
+    this.#open.set(key, { group, sessions: new Set([session]) });
+    this.#groups.push(group);
+    if (this.#groups.length > 2 * pastActsMax) this.#evictOldest();
   }
 
-  #forget(): void {
-    this.#dropped += this.#acts.length - pastActsMax;
-    this.#acts = this.#acts.slice(-pastActsMax);
-    const kept = new Set(this.#acts);
-    for (const [key, { act }] of this.#open) if (!kept.has(act)) this.#open.delete(key);
+  #evictOldest(): void {
+    this.#dropped += this.#groups.length - pastActsMax;
+    this.#groups = this.#groups.slice(-pastActsMax);
+    const retained = new Set(this.#groups);
+    for (const [key, { group }] of this.#open) if (!retained.has(group)) this.#open.delete(key);
   }
 }
 
@@ -134,37 +135,37 @@ function pathsOf({ body }: StampedCommand): readonly string[] {
 }
 
 /** ACL changes trigger no watch events, so they are taken from the request. */
-function newAcls({ body }: StampedCommand, answer: AppliedAnswer): readonly string[] {
+function aclChangePaths({ body }: StampedCommand, response: AppliedAnswer): readonly string[] {
   if (body.kind !== 'write') return [];
   const { request } = body;
-  if (request.kind === 'setAcl') return answer.kind === 'stat' ? [request.path] : [];
-  if (request.kind !== 'multi' || answer.kind !== 'multi') return [];
-  return request.parts.flatMap(({ kind, path }, at) =>
-    kind === 'setAcl' && answer.parts[at]?.kind === 'stat' ? [path] : [],
+  if (request.kind === 'setAcl') return response.kind === 'stat' ? [request.path] : [];
+  if (request.kind !== 'multi' || response.kind !== 'multi') return [];
+  return request.parts.flatMap(({ kind, path }, index) =>
+    kind === 'setAcl' && response.parts[index]?.kind === 'stat' ? [path] : [],
   );
 }
 
-function follows({ first, last }: PastAct, { atMs }: PastAct['last']): boolean {
-  return atMs - last.atMs <= apartMs && atMs - first.atMs <= actMsMax;
+function continuesGroup({ first, last }: PastAct, { atMs }: PastAct['last']): boolean {
+  return atMs - last.atMs <= groupGapMsMax && atMs - first.atMs <= groupDurationMsMax;
 }
 
 /** The first path segment below `root`. A narrower filter therefore gives finer groups. */
-function partBelow(top: string, path: string): string {
+function firstSegmentBelow(root: string, path: string): string {
   return (
     path
-      .slice(top === '/' ? 0 : top.length)
+      .slice(root === '/' ? 0 : root.length)
       .split('/', 2)
       .at(1) ?? ''
   );
 }
 
-function isWithin(path: string, top: string): boolean {
-  return top === '/' || path === top || path.startsWith(`${top}/`);
+function isWithin(path: string, root: string): boolean {
+  return root === '/' || path === root || path.startsWith(`${root}/`);
 }
 
-function commonTop(one: string, other: string): string {
-  const [left, right] = [one.split('/'), other.split('/')];
-  const parting = left.findIndex((name, at) => name !== right[at]);
-  const shared = parting === -1 ? left : left.slice(0, parting);
+function commonAncestor(a: string, b: string): string {
+  const [left, right] = [a.split('/'), b.split('/')];
+  const divergence = left.findIndex((name, index) => name !== right[index]);
+  const shared = divergence === -1 ? left : left.slice(0, divergence);
   return shared.length <= 1 ? '/' : shared.join('/');
 }

@@ -2,18 +2,21 @@
 import type { ApiError } from '../../../api/errors.ts';
 import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import type { OpenTree } from './open-source.ts';
+import type { LoadedTree } from './open-source.ts';
 
 /** Fails if `path` is outside the exported subtree. */
-export function placeIn({ partOf }: Pick<OpenTree, 'partOf'>, path: string): Result<string, ApiError> {
-  if (partOf === null || partOf === '/') return ok(path);
-  if (path === partOf) return ok('/');
-  if (path.startsWith(`${partOf}/`)) return ok(path.slice(partOf.length));
+export function resolveSourcePath(
+  { exportRoot }: Pick<LoadedTree, 'partOf'>,
+  path: string,
+): Result<string, ApiError> {
+  if (exportRoot === null || exportRoot === '/') return ok(path);
+  if (path === exportRoot) return ok('/');
+  if (path.startsWith(`${exportRoot}/`)) return ok(path.slice(exportRoot.length));
   return fail({
     code: 'refused',
-    what: backupMessages.outsideExport({ root: partOf, path }),
+    what: backupMessages.outsideExport({ root: exportRoot, path }),
     meaning: backupMessages.outsideExportDetail,
-    todo: backupMessages.outsideExportAdvice({ root: partOf }),
-    facts: { path, partOf, reason: 'onlyPart' },
+    todo: backupMessages.outsideExportAdvice({ root: exportRoot }),
+    facts: { path, partOf: exportRoot, reason: 'onlyPart' },
   });
 }

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { decodeUtf8 } from '../../../base/utf8.ts';
-import { bundleHead } from './bundle.ts';
+import { encodeBundleHeader } from './bundle.ts';
 import { openFile } from './open-source.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'muster-import-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-const head = bundleHead({ path: '/', ensemble: 'a', zxid: '1' });
+const head = encodeBundleHeader({ path: '/', ensemble: 'a', zxid: '1' });
 
 it.each([
   ['a zkui export', '/=a=1\\n2'],

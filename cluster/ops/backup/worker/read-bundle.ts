@@ -4,27 +4,27 @@ import { backupMessages } from '../../../base/i18n/messages/backup.en.ts';
 import { readLines } from '../../../node/text-file.ts';
 import type { ForeignTree } from '../../../zk/apache-files/foreign-tree.ts';
 import { BundleReader } from './bundle.ts';
-import { type ToldParts, ZkuiReader } from './zkui-lines.ts';
+import { type SpecifiedFields, ZkuiReader } from './zkui-lines.ts';
 
 /** The data and the ACL of the largest znode, with every byte escaped. */
 const lineLengthMax = 16 * 1024 * 1024;
 const unpackedBytesMax = 64 * 1024 * 1024;
 
-export interface ReadBundle {
+export interface ParsedBundle {
   readonly foreign: ForeignTree;
   /** Original path of the subtree. */
   readonly path: string;
   /** Null if the file specifies every field of every znode. */
-  readonly told: ToldParts | null;
+  readonly specified: SpecifiedFields | null;
 }
 
 /** Throws `MalformedInput` with the line number. */
-export async function readBundle(file: string): Promise<ReadBundle> {
-  const found: { reader?: BundleReader | ZkuiReader } = {};
-  const lastLine = await readLines(file, { lineLengthMax, unpackedBytesMax }, (line, at) => {
-    found.reader ??= line.trimStart().startsWith('{') ? new BundleReader() : new ZkuiReader();
-    found.reader.take(line, at);
+export async function readBundle(file: string): Promise<ParsedBundle> {
+  const state: { reader?: BundleReader | ZkuiReader } = {};
+  const lastLine = await readLines(file, { lineLengthMax, unpackedBytesMax }, (line, lineNumber) => {
+    state.reader ??= line.trimStart().startsWith('{') ? new BundleReader() : new ZkuiReader();
+    state.reader.readLine(line, lineNumber);
   });
-  if (found.reader === undefined) throw new MalformedInput(backupMessages.fileIsEmpty);
-  return found.reader.finish(lastLine);
+  if (state.reader === undefined) throw new MalformedInput(backupMessages.fileIsEmpty);
+  return state.reader.finish(lastLine);
 }

@@ -19,9 +19,9 @@ afterEach(() => {
 });
 
 /** Starts a fake admin server that responds after reading the request. Returns its port. */
-async function member(act: (response: ServerResponse) => void): Promise<number> {
+async function startMember(respond: (response: ServerResponse) => void): Promise<number> {
   const server = createServer((request, response) => {
-    request.resume().on('end', () => act(response));
+    request.resume().on('end', () => respond(response));
   });
   servers.push(server);
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
@@ -31,43 +31,43 @@ async function member(act: (response: ServerResponse) => void): Promise<number> 
 const replace = (...ports: number[]) =>
   replaceJob({ source: { kind: 'file', file: join(folder, 'tree') }, ports, credential: 'a:b' });
 
-const takesIt = () => member((response) => response.end('{"last_zxid":7,"error":null}'));
+const startAcceptingMember = () => startMember((response) => response.end('{"last_zxid":7,"error":null}'));
 
 it('tries the next member when the connection is refused', async () => {
-  const gone = await takesIt();
+  const closedPort = await startAcceptingMember();
   await new Promise((closed) => servers.pop()?.close(closed));
-  expect(await replace(gone, await takesIt())).toEqual({ ok: true, value: { zxid: '7' } });
+  expect(await replace(closedPort, await startAcceptingMember())).toEqual({ ok: true, value: { zxid: '7' } });
 });
 
 it('retries when no member accepts the upload in the first round', async () => {
-  let asked = 0;
+  let requestCount = 0;
   const server = createServer((request, response) => {
-    asked += 1;
-    if (asked === 1) request.socket.resetAndDestroy();
+    requestCount += 1;
+    if (requestCount === 1) request.socket.resetAndDestroy();
     else request.resume().on('end', () => response.end('{"last_zxid":7,"error":null}'));
   });
   servers.push(server);
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
-  const gone = await takesIt();
+  const closedPort = await startAcceptingMember();
   await new Promise((closed) => servers.pop()?.close(closed));
-  const lines = Array.from({ length: 30_000 }, (_, at) => `/app/${at}=color=${'red'.repeat(100)}\n`);
+  const lines = Array.from({ length: 30_000 }, (_, index) => `/app/${index}=color=${'red'.repeat(100)}\n`);
   writeFileSync(join(folder, 'tree'), lines.join(''));
-  expect(await replace((server.address() as AddressInfo).port, gone)).toMatchObject({ ok: true });
-  expect(asked).toBe(2);
+  expect(await replace((server.address() as AddressInfo).port, closedPort)).toMatchObject({ ok: true });
+  expect(requestCount).toBe(2);
 });
 
 it.each([
   ['ended', (response: ServerResponse) => void response.destroy()],
   ['timed out', (response: ServerResponse) => void response.writeHead(504).end('{"error":"late"}')],
-])('does not try another member when the first %s after the complete upload', async (_, act) => {
-  let asked = 0;
-  const other = await member((response) => {
-    asked += 1;
+])('does not try another member when the first %s after the complete upload', async (_, respond) => {
+  let requestCount = 0;
+  const otherPort = await startMember((response) => {
+    requestCount += 1;
     response.end('{"last_zxid":7,"error":null}');
   });
-  expect(await replace(await member(act), other)).toMatchObject({
+  expect(await replace(await startMember(respond), otherPort)).toMatchObject({
     ok: false,
     error: { code: 'outcomeUnknown' },
   });
-  expect(asked).toBe(0);
+  expect(requestCount).toBe(0);
 });

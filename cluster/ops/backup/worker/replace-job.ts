@@ -13,22 +13,22 @@ import { adminTransferPeriodMs } from '../../../base/limits.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
-import { type OpenTree, openSource } from './open-source.ts';
-import { answering } from './unusable-file.ts';
+import { type LoadedTree, openSource } from './open-source.ts';
+import { catchFileErrors } from './unusable-file.ts';
 
-const answerTimeoutMs = 5 * 60_000;
+const responseTimeoutMs = 5 * 60_000;
 /** Several rounds allow for an election if the leader fails during the upload. */
 const roundsMax = 5;
-const betweenRoundsMs = 2_000;
+const roundDelayMs = 2_000;
 /** Attempts per member while it rate-limits transfers. */
 const attemptsMax = 3;
-const tooSoon = 429;
+const tooManyRequests = 429;
 /** The member timed out waiting for the restore to commit. */
 const gatewayTimeout = 504;
 
-const restored = z.object({ last_zxid: z.number().optional(), error: z.string().nullable() });
+const responseSchema = z.object({ last_zxid: z.number().optional(), error: z.string().nullable() });
 
-type Sent =
+type UploadResult =
   | { readonly kind: 'answered'; readonly status: number; readonly body: string }
   /** The upload was incomplete, so it cannot have been applied. */
   | { readonly kind: 'nothingDone'; readonly problem: DisplayText }
@@ -39,66 +39,67 @@ export function replaceJob({
   ports,
   credential,
 }: JobInput<'replaceTree'>): JobOutcome<'replaceTree'> {
-  return answering(async () => {
+  return catchFileErrors(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
     let problem: DisplayText = backupMessages.noAdminPort;
     for (let round = 1; round <= (ports.length === 0 ? 0 : roundsMax); round += 1) {
-      if (round > 1) await sleep(betweenRoundsMs);
+      if (round > 1) await sleep(roundDelayMs);
       for (const port of ports) {
-        const sent = await send(opened.value, { port, credential });
-        if (sent.kind === 'answered') return understood(sent);
+        const result = await uploadWithRetry(opened.value, { port, credential });
+        if (result.kind === 'answered') return parseResponse(result);
         // A second restore would undo client writes made since the first.
-        if (sent.kind === 'unknown') return fail(notKnown(sent.problem));
-        problem = sent.problem;
+        if (result.kind === 'unknown') return fail(outcomeUnknown(result.problem));
+        problem = result.problem;
       }
     }
-    return fail(notReplaced(problem));
+    return fail(restoreFailed(problem));
   });
 }
 
-async function send(
-  tree: OpenTree,
+async function uploadWithRetry(
+  tree: LoadedTree,
   { port, credential }: { readonly port: number; readonly credential: string },
-): Promise<Sent> {
+): Promise<UploadResult> {
   for (let attempt = 1; ; attempt += 1) {
-    const sent = await post(tree, { port, credential });
-    if (sent.kind !== 'answered' || sent.status !== tooSoon || attempt === attemptsMax) return sent;
+    const result = await post(tree, { port, credential });
+    if (result.kind !== 'answered' || result.status !== tooManyRequests || attempt === attemptsMax)
+      return result;
     await sleep(adminTransferPeriodMs);
   }
 }
 
 async function post(
-  { zxid, beginImage, nameOf }: OpenTree,
+  { zxid, beginImage, nameOf }: LoadedTree,
   { port, credential }: { readonly port: number; readonly credential: string },
-): Promise<Sent> {
+): Promise<UploadResult> {
   const snapshot = Readable.from(snapshotOf(beginImage, { zxid, nameOf }), { objectMode: false });
   let piped: Promise<unknown> = Promise.resolve();
-  const outcome = await new Promise<Sent>((settle) => {
-    const sent = request({
+  const outcome = await new Promise<UploadResult>((resolve) => {
+    const upload = request({
       ...{ host: '127.0.0.1', port, method: 'POST', path: '/commands/restore' },
       headers: { Authorization: `digest ${credential}` },
-      timeout: answerTimeoutMs,
+      timeout: responseTimeoutMs,
       // A keep-alive connection could close just as it is reused.
       agent: false,
     });
-    sent.on('response', (response) => {
+    upload.on('response', (response) => {
       text(response).then(
-        (body) => settle({ kind: 'answered', status: response.statusCode ?? 0, body }),
-        (failure: unknown) => settle({ kind: 'unknown', problem: errorText(failure) }),
+        (body) => resolve({ kind: 'answered', status: response.statusCode ?? 0, body }),
+        (failure: unknown) => resolve({ kind: 'unknown', problem: errorText(failure) }),
       );
     });
-    sent.on('timeout', () =>
-      sent.destroy(
-        new LocalizedError(backupMessages.responseTimeout({ seconds: answerTimeoutMs / 1_000 })),
+    upload.on('timeout', () =>
+      upload.destroy(
+        new LocalizedError(backupMessages.responseTimeout({ seconds: responseTimeoutMs / 1_000 })),
       ),
     );
-    sent.on('error', (failure: NodeJS.ErrnoException) => {
-      const isWhole = failure.code !== 'ECONNREFUSED' && sent.writableEnded;
-      settle({ kind: isWhole ? 'unknown' : 'nothingDone', problem: errorText(failure) });
+    upload.on('error', (failure: NodeJS.ErrnoException) => {
+      const isFullySent = failure.code !== 'ECONNREFUSED' && upload.writableEnded;
+      resolve({ kind: isFullySent ? 'unknown' : 'nothingDone', problem: errorText(failure) });
     });
     // A member may reject the upload before reading all of it. The `error` handler covers other failures.
-    piped = pipeline(snapshot, sent).catch(() => undefined);
+    piped = pipeline(snapshot, upload).catch(() => undefined);
   });
   // Release the image, because a retry starts another one on the same tree.
   snapshot.destroy();
@@ -106,18 +107,18 @@ async function post(
   return outcome;
 }
 
-function understood({
+function parseResponse({
   status,
   body,
-}: Extract<Sent, { readonly kind: 'answered' }>): Result<{ readonly zxid: string }, ApiError> {
-  const parsed = restored.safeParse(parseJson(body));
+}: Extract<UploadResult, { readonly kind: 'answered' }>): Result<{ readonly zxid: string }, ApiError> {
+  const parsed = responseSchema.safeParse(parseJson(body));
   if (status === gatewayTimeout)
-    return fail(notKnown(parsed.data?.error ?? backupMessages.httpStatus({ status })));
-  if (!parsed.success) return fail(notReplaced(backupMessages.httpStatus({ status })));
-  const { last_zxid: at, error } = parsed.data;
-  return at === undefined
-    ? fail(notReplaced(error ?? backupMessages.httpStatus({ status })))
-    : ok({ zxid: String(at) });
+    return fail(outcomeUnknown(parsed.data?.error ?? backupMessages.httpStatus({ status })));
+  if (!parsed.success) return fail(restoreFailed(backupMessages.httpStatus({ status })));
+  const { last_zxid: lastZxid, error } = parsed.data;
+  return lastZxid === undefined
+    ? fail(restoreFailed(error ?? backupMessages.httpStatus({ status })))
+    : ok({ zxid: String(lastZxid) });
 }
 
 function parseJson(text: string): unknown {
@@ -128,7 +129,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-function notKnown(problem: DisplayText): ApiError {
+function outcomeUnknown(problem: DisplayText): ApiError {
   return {
     code: 'outcomeUnknown',
     what: backupMessages.restoreUnknown({ problem }),
@@ -138,7 +139,7 @@ function notKnown(problem: DisplayText): ApiError {
   };
 }
 
-function notReplaced(problem: DisplayText): ApiError {
+function restoreFailed(problem: DisplayText): ApiError {
   return {
     code: 'operationFailed',
     what: backupMessages.restoreFailed({ problem }),

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { decompress, readChunks, regularFile } from '../../../node/text-file.ts';
-import { snappyBlocks, unpackSnappy } from './snappy.ts';
+import { decompressSnappy, snappyBlocks } from './snappy.ts';
 
 export interface DataFile {
   readonly path: string;
@@ -11,19 +11,19 @@ export interface DataFile {
 }
 
 const unpackedLogBytesMax = 200 * 1024 * 1024;
-const folderOfData = 'version-2';
-const name = /^(snapshot|log)\.([0-9a-f]{1,14})(\.gz|\.snappy)?$/;
+const versionFolder = 'version-2';
+const fileNamePattern = /^(snapshot|log)\.([0-9a-f]{1,14})(\.gz|\.snappy)?$/;
 
 /** Files of one kind in a server's `dataDir` or `dataLogDir`, or in the folder `version-2` itself; oldest first. */
-export function dataFiles(folder: string, kind: 'snapshot' | 'log'): readonly DataFile[] {
-  const inner = join(folder, folderOfData);
-  const place = statSync(inner, { throwIfNoEntry: false })?.isDirectory() === true ? inner : folder;
-  return readdirSync(place)
+export function listDataFiles(folder: string, kind: 'snapshot' | 'log'): readonly DataFile[] {
+  const inner = join(folder, versionFolder);
+  const directory = statSync(inner, { throwIfNoEntry: false })?.isDirectory() === true ? inner : folder;
+  return readdirSync(directory)
     .flatMap((file) => {
-      const [, what, zxid = ''] = name.exec(file) ?? [];
-      return what === kind ? [{ path: join(place, file), zxid: Number.parseInt(zxid, 16) }] : [];
+      const [, fileKind, zxid = ''] = fileNamePattern.exec(file) ?? [];
+      return fileKind === kind ? [{ path: join(directory, file), zxid: Number.parseInt(zxid, 16) }] : [];
     })
-    .sort((one, other) => one.zxid - other.zxid);
+    .sort((a, b) => a.zxid - b.zxid);
 }
 
 /** Decompresses incrementally, so a corrupt file fails early. Throws `MalformedInput`. */
@@ -34,11 +34,11 @@ export function snapshotChunks(path: string): Iterable<Uint8Array> | AsyncIterab
 /** ZooKeeper does not compress logs, but operators do. Throws `MalformedInput`. */
 export function readLogFile(path: string): Uint8Array {
   const bytes = readFileSync(regularFile(path));
-  return path.endsWith('.snappy') ? unpackSnappy(bytes) : decompress(bytes, unpackedLogBytesMax);
+  return path.endsWith('.snappy') ? decompressSnappy(bytes) : decompress(bytes, unpackedLogBytesMax);
 }
 
 /** Returns null if the snapshot file was renamed. */
 export function zxidInName(path: string): number | null {
-  const [, kind, zxid = ''] = name.exec(basename(path)) ?? [];
+  const [, kind, zxid = ''] = fileNamePattern.exec(basename(path)) ?? [];
   return kind === 'snapshot' ? Number.parseInt(zxid, 16) : null;
 }

@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-interface Written {
+interface TestZnode {
   readonly path: string;
   readonly zxid: number;
   /** ACL reference. -1 is the open ACL; other references are undefined in the file. */
@@ -24,7 +24,7 @@ interface Written {
 }
 
 /** Uses the format before ZooKeeper 3.6, which does not record the zxid at which the snapshot finished. */
-function snapshot(...znodes: readonly Written[]): Uint8Array {
+function snapshot(...znodes: readonly TestZnode[]): Uint8Array {
   const writer = new ByteWriter();
   writer.writeInt32(magic);
   writer.writeInt32(formatVersion);
@@ -52,7 +52,7 @@ function snapshot(...znodes: readonly Written[]): Uint8Array {
   return writer.finish();
 }
 
-function put(name: string, bytes: Uint8Array): string {
+function writeDataFile(name: string, bytes: Uint8Array): string {
   const file = join(folder, name);
   writeFileSync(file, bytes);
   return file;
@@ -66,45 +66,45 @@ const log = txnLog(
 const dataOf = ({ foreign }: Awaited<ReturnType<typeof read>>, path: string): string =>
   Buffer.from(foreign.tree.get(path)?.data ?? []).toString();
 
-describe("an Apache ZooKeeper snapshot", () => {
+describe('an Apache ZooKeeper snapshot', () => {
   it('is accepted without logs only if it is not fuzzy', async () => {
-    expect((await read(put('snapshot.1', snapshot({ path: '/a', zxid: 1 })))).zxid).toBe(1);
-    const fuzzy = put('snapshot.1', snapshot({ path: '/a', zxid: 2 }));
+    expect((await read(writeDataFile('snapshot.1', snapshot({ path: '/a', zxid: 1 })))).zxid).toBe(1);
+    const fuzzy = writeDataFile('snapshot.1', snapshot({ path: '/a', zxid: 2 }));
     await expect(() => read(fuzzy)).rejects.toThrow('the snapshot is fuzzy');
   });
 
   it('requires transaction logs when a directory is specified', async () => {
-    const file = put('snapshot.1', snapshot({ path: '/a', zxid: 1 }));
+    const file = writeDataFile('snapshot.1', snapshot({ path: '/a', zxid: 1 }));
     await expect(() => read()).rejects.toThrow('no transaction logs found');
     expect((await read(file)).transactions).toBe(0);
     mkdirSync(join(folder, 'logs'));
-    put('logs/log.2', log);
+    writeDataFile('logs/log.2', log);
     expect(
       (await readServerTree({ place: folder, logs: join(folder, 'logs'), upTo: null })).transactions,
     ).toBe(2);
   });
 
   it('may reference an ACL that only the transaction log defines', async () => {
-    const file = put('snapshot.1', snapshot({ path: '/a', zxid: 2, acl: 7 }));
-    put('log.2', log);
+    const file = writeDataFile('snapshot.1', snapshot({ path: '/a', zxid: 2, acl: 7 }));
+    writeDataFile('log.2', log);
     expect((await read()).foreign.tree.get('/a')?.acl.acl).toEqual(openAcl);
-    put('snapshot.1', snapshot({ path: '/b', zxid: 1, acl: 7 }));
+    writeDataFile('snapshot.1', snapshot({ path: '/b', zxid: 1, acl: 7 }));
     await expect(() => read()).rejects.toThrow('the ACL of /b is missing');
     await expect(() => read(file)).rejects.toThrow();
   });
 });
 
 it('tolerates an empty log and a torn final write', async () => {
-  put('snapshot.1', snapshot());
-  put('log.2', log);
-  const empty = put('log.4', new Uint8Array(0));
-  const whole = await read();
-  expect([dataOf(whole, '/a'), whole.passedOver.map(String)]).toEqual([
+  writeDataFile('snapshot.1', snapshot());
+  writeDataFile('log.2', log);
+  const empty = writeDataFile('log.4', new Uint8Array(0));
+  const complete = await read();
+  expect([dataOf(complete, '/a'), complete.passedOver.map(String)]).toEqual([
     'second',
     [`${empty}: incomplete final write at byte 0`],
   ]);
   rmSync(empty);
-  put('log.2', log.subarray(0, log.findLastIndex((byte) => byte !== 0) - 5));
+  writeDataFile('log.2', log.subarray(0, log.findLastIndex((byte) => byte !== 0) - 5));
   const torn = await read();
   expect([dataOf(torn, '/a'), torn.zxid, torn.passedOver.length]).toEqual(['first', 2, 1]);
 });

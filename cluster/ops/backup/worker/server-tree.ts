@@ -16,8 +16,8 @@ import { readTxnLog } from '../../../zk/apache-files/txn-log.ts';
 import { replayTxn, settle } from '../../../zk/apache-files/txn-replay.ts';
 import { type SnapshotDigest, SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
 import { fileTypeOf, notASnapshot } from './file-type.ts';
-import { type DataFile, dataFiles, readLogFile, snapshotChunks, zxidInName } from './server-files.ts';
-import { reading, UnusableFile } from './unusable-file.ts';
+import { type DataFile, listDataFiles, readLogFile, snapshotChunks, zxidInName } from './server-files.ts';
+import { UnusableFile, withFileContext } from './unusable-file.ts';
 
 export interface ServerTree {
   readonly foreign: ForeignTree;
@@ -41,33 +41,33 @@ export interface ServerFiles {
   readonly upTo: number | null;
 }
 
-interface Base {
+interface BaseSnapshot {
   readonly foreign: ForeignTree;
   readonly file: string;
   readonly zxid: number;
   /** Snapshots are fuzzy: this one may include transactions up to this zxid. */
-  readonly settledAt: number;
+  readonly endZxid: number;
   readonly digest: SnapshotDigest | null;
 }
 
 /** Throws `UnusableFile` if there is no usable snapshot or transactions are missing. */
 export async function readServerTree({ place, logs, upTo }: ServerFiles): Promise<ServerTree> {
-  if (statSync(place).isFile()) return readLoneSnapshot(place);
+  if (statSync(place).isFile()) return readStandaloneSnapshot(place);
   const passedOver: DisplayText[] = [];
   const base = await newestBase(place, { upTo: upTo ?? Number.MAX_SAFE_INTEGER, passedOver });
   const { foreign } = base;
   let last: Pick<Txn, 'zxid' | 'digest'> = { zxid: zxid(base.zxid), digest: null };
   let transactions = 0;
-  const logFiles = dataFiles(logs ?? place, 'log');
+  const logFiles = listDataFiles(logs ?? place, 'log');
   if (logFiles.length === 0) throw new UnusableFile(logs ?? place, backupMessages.noTransactionLogs);
-  for (const { txn } of transactionsBehind(base.zxid, { files: logFiles, passedOver })) {
+  for (const { txn } of transactionsAfter(base.zxid, { files: logFiles, passedOver })) {
     if (upTo !== null && txn.zxid > upTo) break;
     replayTxn(foreign, txn);
     transactions += 1;
     last = txn;
   }
-  if (last.zxid < base.settledAt) throw unsettled(base, last.zxid);
-  if (upTo !== null && last.zxid < upTo) throw notReached(place, { last: last.zxid, upTo });
+  if (last.zxid < base.endZxid) throw logsEndTooEarly(base, last.zxid);
+  if (upTo !== null && last.zxid < upTo) throw targetNotReached(place, { last: last.zxid, upTo });
   const [missing] = foreign.missingAcls;
   if (missing !== undefined) throw new UnusableFile(base.file, backupMessages.aclMissing({ path: missing }));
   const digest = compareDigest(foreign, last.digest);
@@ -76,30 +76,31 @@ export async function readServerTree({ place, logs, upTo }: ServerFiles): Promis
 }
 
 /** Without logs, a snapshot must be consistent: its digest matches, or nothing was written while it was taken. */
-async function readLoneSnapshot(file: string): Promise<ServerTree> {
-  const type = await reading(file, () => fileTypeOf(file));
+async function readStandaloneSnapshot(file: string): Promise<ServerTree> {
+  const type = await withFileContext(file, () => fileTypeOf(file));
   if (type !== 'snapshot') throw new UnusableFile(file, notASnapshot[type]);
-  const base = await reading(file, () => readBase(file));
-  const { foreign, settledAt } = base;
+  const base = await withFileContext(file, () => readBase(file));
+  const { foreign, endZxid } = base;
   const digest = compareDigest(foreign, base.digest);
-  const isOneMoment = digest === 'matches' || (digest === 'absent' && settledAt <= base.zxid);
-  if (!isOneMoment || foreign.missingAcls.size > 0) throw new UnusableFile(file, backupMessages.fuzzySnapshot);
-  const at = zxid(settledAt);
-  settle(foreign, at);
-  return { foreign, zxid: at, snapshot: file, transactions: 0, digest, passedOver: [] };
+  const isConsistent = digest === 'matches' || (digest === 'absent' && endZxid <= base.zxid);
+  if (!isConsistent || foreign.missingAcls.size > 0)
+    throw new UnusableFile(file, backupMessages.fuzzySnapshot);
+  const lastZxid = zxid(endZxid);
+  settle(foreign, lastZxid);
+  return { foreign, zxid: lastZxid, snapshot: file, transactions: 0, digest, passedOver: [] };
 }
 
 /** Finds the newest valid snapshot with no transaction after `upTo`. */
 async function newestBase(
   place: string,
   { upTo, passedOver }: { readonly upTo: number; readonly passedOver: DisplayText[] },
-): Promise<Base> {
-  const files = dataFiles(place, 'snapshot').filter((file) => file.zxid <= upTo);
+): Promise<BaseSnapshot> {
+  const files = listDataFiles(place, 'snapshot').filter((file) => file.zxid <= upTo);
   for (const { path } of files.toReversed()) {
     try {
       const base = await readBase(path);
-      if (base.settledAt <= upTo) return base;
-      passedOver.push(backupMessages.snapshotTooNew({ path, zxid: hex(base.settledAt) }));
+      if (base.endZxid <= upTo) return base;
+      passedOver.push(backupMessages.snapshotTooNew({ path, zxid: hex(base.endZxid) }));
     } catch (failure) {
       if (!(failure instanceof MalformedInput)) throw failure;
       passedOver.push(concatText`${path}: ${errorText(failure)}`);
@@ -110,7 +111,7 @@ async function newestBase(
 }
 
 /** Throws `MalformedInput` with the byte offset. */
-async function readBase(file: string): Promise<Base> {
+async function readBase(file: string): Promise<BaseSnapshot> {
   const foreign = new ForeignTree();
   const reader = new SnapshotFileReader(foreign, foreign.missingAcls);
   try {
@@ -120,29 +121,29 @@ async function readBase(file: string): Promise<Base> {
     if (!(failure instanceof MalformedInput)) throw failure;
     throw new MalformedInput(backupMessages.atByte({ offset: reader.offset, problem: errorText(failure) }));
   }
-  const named = zxidInName(file) ?? foreign.latest;
-  const settledAt = Math.max(named, foreign.latest, reader.settledAt ?? 0);
-  return { foreign, file, zxid: named, settledAt, digest: reader.digest };
+  const startZxid = zxidInName(file) ?? foreign.latest;
+  const endZxid = Math.max(startZxid, foreign.latest, reader.settledAt ?? 0);
+  return { foreign, file, zxid: startZxid, endZxid, digest: reader.digest };
 }
 
 /** Throws `UnusableFile` on a gap in the zxids. */
-function* transactionsBehind(
+function* transactionsAfter(
   after: number,
   { files, passedOver }: { readonly files: readonly DataFile[]; readonly passedOver: DisplayText[] },
 ): Generator<{ readonly offset: number; readonly txn: Txn }, void> {
   let last = after;
   const first = files.findLastIndex((file) => file.zxid <= after + 1);
   for (const { path } of files.slice(Math.max(0, first))) {
-    const logged = attempt(path, () => readTxnLog(readLogFile(path)));
+    const logged = withFileContextSync(path, () => readTxnLog(readLogFile(path)));
     for (;;) {
-      const next = attempt(path, () => logged.next());
+      const next = withFileContextSync(path, () => logged.next());
       if (next.done === true) {
         if (next.value !== null) passedOver.push(backupMessages.tornWrite({ path, offset: next.value }));
         break;
       }
       const { offset, txn } = next.value;
       if (txn.zxid <= last) continue;
-      if (!follows(last, txn.zxid)) {
+      if (!isNextZxid(last, txn.zxid)) {
         const missing = backupMessages.transactionGap({ last: hex(last), next: hex(txn.zxid) });
         throw new UnusableFile(path, backupMessages.atByte({ offset, problem: missing }));
       }
@@ -153,7 +154,7 @@ function* transactionsBehind(
 }
 
 /** The zxid counter restarts at 1 in each epoch. */
-function follows(before: number, next: number): boolean {
+function isNextZxid(before: number, next: number): boolean {
   const isNewEpoch = Math.floor(next / 2 ** 32) > Math.floor(before / 2 ** 32);
   return next === before + 1 || (isNewEpoch && next % 2 ** 32 === 1);
 }
@@ -163,7 +164,7 @@ function compareDigest(foreign: ForeignTree, expected: Txn['digest']): ServerTre
   return serverDigest(foreign, crc32) === expected.value ? 'matches' : 'differs';
 }
 
-function attempt<Value>(file: string, read: () => Value): Value {
+function withFileContextSync<Value>(file: string, read: () => Value): Value {
   try {
     return read();
   } catch (failure) {
@@ -171,12 +172,12 @@ function attempt<Value>(file: string, read: () => Value): Value {
   }
 }
 
-function unsettled({ file, settledAt }: Base, last: number): UnusableFile {
-  const what = backupMessages.logsEndBeforeSnapshot({ zxid: hex(settledAt), last: hex(last) });
-  return new UnusableFile(file, what);
+function logsEndTooEarly({ file, endZxid }: BaseSnapshot, last: number): UnusableFile {
+  const problem = backupMessages.logsEndBeforeSnapshot({ zxid: hex(endZxid), last: hex(last) });
+  return new UnusableFile(file, problem);
 }
 
-function notReached(
+function targetNotReached(
   place: string,
   { last, upTo }: { readonly last: number; readonly upTo: number },
 ): UnusableFile {

@@ -10,43 +10,44 @@ const magic = Buffer.from('\x82SNAPPY\0', 'latin1');
 /** The magic and two version numbers. */
 const headerBytes = 16;
 /** Three compressed bytes expand to at most 64. */
-const growthMax = 22;
+const expansionMax = 22;
 
 /** Throws `MalformedInput`. */
-export function unpackSnappy(packed: Buffer): Uint8Array {
-  return Buffer.concat([...snappyBlocks(packed)]);
+export function decompressSnappy(compressed: Buffer): Uint8Array {
+  return Buffer.concat([...snappyBlocks(compressed)]);
 }
 
-export function* snappyBlocks(packed: Buffer): Generator<Uint8Array, void> {
-  const isHeaded = packed.length >= headerBytes && packed.subarray(0, magic.length).equals(magic);
-  if (!isHeaded) throw new MalformedInput(backupMessages.notSnappy);
-  for (let at = headerBytes; at < packed.length; ) {
-    const length = at + 4 > packed.length ? -1 : packed.readInt32BE(at);
-    const end = at + 4 + length;
-    if (length < 0 || end > packed.length) throw new MalformedInput(backupMessages.snappyTruncated);
-    yield unpackBlock(packed.subarray(at + 4, end));
-    at = end;
+export function* snappyBlocks(compressed: Buffer): Generator<Uint8Array, void> {
+  const hasHeader = compressed.length >= headerBytes && compressed.subarray(0, magic.length).equals(magic);
+  if (!hasHeader) throw new MalformedInput(backupMessages.notSnappy);
+  for (let offset = headerBytes; offset < compressed.length; ) {
+    const length = offset + 4 > compressed.length ? -1 : compressed.readInt32BE(offset);
+    const end = offset + 4 + length;
+    if (length < 0 || end > compressed.length) throw new MalformedInput(backupMessages.snappyTruncated);
+    yield decompressBlock(compressed.subarray(offset + 4, end));
+    offset = end;
   }
 }
 
-function unpackBlock(packed: Buffer): Uint8Array {
-  const { value: length, next } = readLength(packed);
-  if (length > packed.length * growthMax) throw damaged();
-  const unpacked = new Uint8Array(length);
+function decompressBlock(compressed: Buffer): Uint8Array {
+  const { value: length, next } = readVarint(compressed);
+  if (length > compressed.length * expansionMax) throw corruptBlock();
+  const output = new Uint8Array(length);
   let filled = 0;
-  for (let at = next; at < packed.length; ) {
-    const { from, count, after, isCopy } = readElement(packed, at);
+  for (let offset = next; offset < compressed.length; ) {
+    const { from, count, after, isCopy } = readElement(compressed, offset);
     const start = isCopy ? filled - from : from;
-    const source = isCopy ? unpacked : packed;
-    const isThere = start >= 0 && (isCopy ? start < filled : after <= packed.length);
-    if (!isThere || filled + count > length) throw damaged();
+    const source = isCopy ? output : compressed;
+    const isInBounds = start >= 0 && (isCopy ? start < filled : after <= compressed.length);
+    if (!isInBounds || filled + count > length) throw corruptBlock();
     // Copy byte by byte, because a back-reference may overlap its own output.
-    for (let done = 0; done < count; done += 1) unpacked[filled + done] = source[start + done] as number;
+    for (let copied = 0; copied < count; copied += 1)
+      output[filled + copied] = source[start + copied] as number;
     filled += count;
-    at = after;
+    offset = after;
   }
-  if (filled !== length) throw damaged();
-  return unpacked;
+  if (filled !== length) throw corruptBlock();
+  return output;
 }
 
 interface Element {
@@ -58,24 +59,24 @@ interface Element {
   readonly after: number;
 }
 
-function readElement(packed: Buffer, at: number): Element {
-  const tag = packed[at] as number;
+function readElement(compressed: Buffer, offset: number): Element {
+  const tag = compressed[offset] as number;
   const size = tag >> 2;
   switch (tag & 3) {
     case 0: {
-      const more = Math.max(0, size - 59);
-      const count = 1 + (more === 0 ? size : littleEndian(packed, at + 1, more));
-      const from = at + 1 + more;
+      const lengthBytes = Math.max(0, size - 59);
+      const count = 1 + (lengthBytes === 0 ? size : readLittleEndian(compressed, offset + 1, lengthBytes));
+      const from = offset + 1 + lengthBytes;
       return { isCopy: false, from, count, after: from + count };
     }
     case 1: {
-      const from = (tag >> 5) * 256 + littleEndian(packed, at + 1, 1);
-      return copy({ from, count: 4 + (size & 7), after: at + 2 });
+      const from = (tag >> 5) * 256 + readLittleEndian(compressed, offset + 1, 1);
+      return copy({ from, count: 4 + (size & 7), after: offset + 2 });
     }
     case 2:
-      return copy({ from: littleEndian(packed, at + 1, 2), count: size + 1, after: at + 3 });
+      return copy({ from: readLittleEndian(compressed, offset + 1, 2), count: size + 1, after: offset + 3 });
     default:
-      return copy({ from: littleEndian(packed, at + 1, 4), count: size + 1, after: at + 5 });
+      return copy({ from: readLittleEndian(compressed, offset + 1, 4), count: size + 1, after: offset + 5 });
   }
 }
 
@@ -83,21 +84,21 @@ function copy(element: Omit<Element, 'isCopy'>): Element {
   return { isCopy: true, ...element };
 }
 
-function readLength(packed: Buffer): { readonly value: number; readonly next: number } {
+function readVarint(compressed: Buffer): { readonly value: number; readonly next: number } {
   let value = 0;
-  for (let at = 0; at < 5; at += 1) {
-    const byte = littleEndian(packed, at, 1);
-    value += (byte & 0x7f) * 2 ** (7 * at);
-    if (byte < 0x80) return { value, next: at + 1 };
+  for (let offset = 0; offset < 5; offset += 1) {
+    const byte = readLittleEndian(compressed, offset, 1);
+    value += (byte & 0x7f) * 2 ** (7 * offset);
+    if (byte < 0x80) return { value, next: offset + 1 };
   }
-  throw damaged();
+  throw corruptBlock();
 }
 
-function littleEndian(packed: Buffer, at: number, bytes: number): number {
-  if (at + bytes > packed.length) throw damaged();
-  return packed.readUIntLE(at, bytes);
+function readLittleEndian(compressed: Buffer, offset: number, bytes: number): number {
+  if (offset + bytes > compressed.length) throw corruptBlock();
+  return compressed.readUIntLE(offset, bytes);
 }
 
-function damaged(): MalformedInput {
+function corruptBlock(): MalformedInput {
   return new MalformedInput(backupMessages.snappyCorrupt);
 }

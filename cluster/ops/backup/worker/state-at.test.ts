@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const at = (name: string) => join(folder, name);
+const pathOf = (name: string) => join(folder, name);
 
 /** Creates one znode before each backup. All instances produce the same indexes and terms. */
 class Ensemble {
@@ -36,7 +36,7 @@ class Ensemble {
     const state = this.#state;
     const entries = this.#log.entries.slice(this.#follows.index);
     const occasion = { takenAtMs: 1, ensemble: 'test', cluster: this.cluster, why: 'asked' } as const;
-    await saveState(at(name), { state, journal: { follows: this.#follows, entries }, occasion });
+    await saveState(pathOf(name), { state, journal: { follows: this.#follows, entries }, occasion });
     this.#follows = { index: state.appliedIndex, term: state.term };
     return state.zxid;
   }
@@ -50,33 +50,43 @@ class Ensemble {
 
 async function namesAt(upTo: number, options: { cluster: string; backups: string[]; from?: string }) {
   const { cluster, backups, from } = options;
-  const places = { directories: [], backups: backups.map(at), from: from === undefined ? null : at(from) };
-  const found = await stateAt({ settled: null, upTo: zxid(upTo) }, { cluster, ...places });
-  return found.ok ? [...(found.value.state.tree.get('/')?.childNames() ?? [])].slice(1) : String(found.error);
+  const places = {
+    directories: [],
+    backups: backups.map(pathOf),
+    from: from === undefined ? null : pathOf(from),
+  };
+  const result = await stateAt({ settled: null, upTo: zxid(upTo) }, { cluster, ...places });
+  return result.ok
+    ? [...(result.value.state.tree.get('/')?.childNames() ?? [])].slice(1)
+    : String(result.error);
 }
 
 it('replays from the specified backup using only backups of the same ensemble', async () => {
-  const [one, other] = [new Ensemble('a'), new Ensemble('b')];
-  for (const name of ['a1', 'a2']) await one.backup(name);
-  for (const name of ['b1', 'b2']) await other.backup(name);
-  const last = await one.backup('a3');
-  await other.backup('b3');
+  const [source, unrelated] = [new Ensemble('a'), new Ensemble('b')];
+  for (const name of ['a1', 'a2']) await source.backup(name);
+  for (const name of ['b1', 'b2']) await unrelated.backup(name);
+  const last = await source.backup('a3');
+  await unrelated.backup('b3');
   const backups = ['b1', 'b2', 'b3', 'a1', 'a2', 'a3'];
   expect(await namesAt(last, { cluster: 'b', backups, from: 'a1' })).toEqual(['a1', 'a2', 'a3']);
   expect(await namesAt(last, { cluster: 'b', backups })).toEqual(['b1', 'b2', 'b3']);
   // The other ensemble's backup has a matching index and term but a different tree.
-  expect(await namesAt(last - 1, { cluster: 'b', backups: ['a1', 'a2', 'b3'] })).toContain('no backup covers');
-  await expect(namesAt(last - 1, { cluster: 'a', backups, from: 'a3' })).rejects.toThrow('the backup was taken at');
+  expect(await namesAt(last - 1, { cluster: 'b', backups: ['a1', 'a2', 'b3'] })).toContain(
+    'no backup covers',
+  );
+  await expect(namesAt(last - 1, { cluster: 'a', backups, from: 'a3' })).rejects.toThrow(
+    'the backup was taken at',
+  );
 });
 
 it('bypasses a corrupt backup, or reports it if there is no alternative', async () => {
   const ensemble = new Ensemble('a');
   for (const name of ['a1', 'a2']) await ensemble.backup(name);
   const last = await ensemble.backup('a3');
-  copyFileSync(at('a2'), at('copy'));
-  const bytes = readFileSync(at('a2'));
+  copyFileSync(pathOf('a2'), pathOf('copy'));
+  const bytes = readFileSync(pathOf('a2'));
   bytes[bytes.length - 20] = 1 + (bytes.at(-20) ?? 0);
-  writeFileSync(at('a2'), bytes);
+  writeFileSync(pathOf('a2'), bytes);
   const lost = await namesAt(last - 1, { cluster: 'a', backups: ['a2', 'a3'] });
   expect(lost).toContain('a2 cannot be used: the backup is corrupt');
   expect(await namesAt(last - 1, { cluster: 'a', backups: ['copy', 'a2', 'a3'] })).toEqual(['a1', 'a2']);
@@ -84,14 +94,17 @@ it('bypasses a corrupt backup, or reports it if there is no alternative', async 
 
 it('distinguishes the branches of the log after a forced recovery', async () => {
   const [lost, ensemble] = [new Ensemble('a'), new Ensemble('a')];
-  for (const one of [lost, ensemble]) await one.backup('a1');
-  const givenUp = await lost.backup('lost');
+  for (const source of [lost, ensemble]) await source.backup('a1');
+  const discardedZxid = await lost.backup('lost');
   await lost.backup('further');
   const recovered = ensemble.recover();
   await ensemble.backup('a2');
   const backups = ['a1', 'further', 'a2'];
   expect(await namesAt(recovered, { cluster: 'a', backups: [...backups, 'lost'] })).toEqual(['a1']);
   // A zxid on the discarded branch must not resolve to an earlier state of the surviving branch.
-  expect(await namesAt(givenUp, { cluster: 'a', backups: [...backups, 'lost'] })).toEqual(['a1', 'lost']);
-  expect(await namesAt(givenUp, { cluster: 'a', backups: ['a1', 'a2'] })).toContain('no backup covers');
+  expect(await namesAt(discardedZxid, { cluster: 'a', backups: [...backups, 'lost'] })).toEqual([
+    'a1',
+    'lost',
+  ]);
+  expect(await namesAt(discardedZxid, { cluster: 'a', backups: ['a1', 'a2'] })).toContain('no backup covers');
 });

@@ -18,10 +18,10 @@ import { beginStoreImage, type StoreImage } from '../../../zk/store-image.ts';
 import { StoreLoader } from '../../../zk/store-loader.ts';
 import { digestOf, type StoreState } from '../../../zk/store-state.ts';
 import type { Tree } from '../../../zk/tree.ts';
-import { readBackupTitle, readExtras, readSnapshot, writeBackup } from '../file-format.ts';
-import { reading } from './unusable-file.ts';
+import { readBackupHeader, readExtras, readSnapshot, writeBackup } from '../file-format.ts';
+import { withFileContext } from './unusable-file.ts';
 
-export type BackupOccasion = Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why' | 'early'>;
+export type BackupMetadata = Pick<BackupTitle, 'takenAtMs' | 'ensemble' | 'cluster' | 'why' | 'early'>;
 
 /** The log entries since the previous backup. */
 export interface Journal {
@@ -35,7 +35,7 @@ const znodesPerChunk = 5_000;
  * Renames the draft only after verifying it, so a killed job leaves no unverified backup. Throws
  * `UnusableFile`.
  */
-export async function keepVerified(
+export async function saveVerified(
   file: string,
   save: (draft: string) => Promise<void>,
 ): Promise<BackupTitle> {
@@ -61,7 +61,7 @@ export async function saveState(
   }: {
     readonly state: StoreState;
     readonly journal: Journal | null;
-    readonly occasion: BackupOccasion;
+    readonly occasion: BackupMetadata;
   },
 ): Promise<void> {
   const { appliedIndex: index, term, zxid } = state;
@@ -78,27 +78,27 @@ export async function saveState(
     title,
     snapshot: snapshotOf(() => beginStoreImage(state), { zxid }),
     extras: {
-      state: wholeImage(beginStoreImage({ ...state, tree: foundTree() })),
+      state: serializeImage(beginStoreImage({ ...state, tree: foundTree() })),
       journal: journal === null ? null : encodeEntries(journal.entries),
     },
   });
 }
 
-export interface LoneTree {
+export interface TreeOnlyBackup {
   readonly tree: Tree;
   readonly beginImage: () => StoreImage;
   readonly nameOf?: SessionName;
   readonly zxid: Zxid;
-  readonly occasion: BackupOccasion;
+  readonly occasion: BackupMetadata;
 }
 
 /** Saves a tree-only backup, which has no log position. */
 export async function saveTree(
   file: string,
-  { tree, beginImage, nameOf, zxid, occasion }: LoneTree,
+  { tree, beginImage, nameOf, zxid, occasion }: TreeOnlyBackup,
 ): Promise<void> {
-  const place = { zxid: String(zxid), index: null, term: null, follows: null };
-  const title = { ...occasion, ...countsOf(tree), ...place, digest: digestOfTree(tree) };
+  const position = { zxid: String(zxid), index: null, term: null, follows: null };
+  const title = { ...occasion, ...countsOf(tree), ...position, digest: digestOfTree(tree) };
   await writeBackup(file, {
     title,
     snapshot: snapshotOf(beginImage, { zxid, nameOf }),
@@ -115,15 +115,15 @@ export interface StoredTree {
 
 /** Loads a backup and checks its digest against the header. Throws `UnusableFile`. */
 export function loadBackup(file: string): Promise<StoredTree> {
-  return reading(file, async () => {
-    const title = await readBackupTitle(file);
+  return withFileContext(file, async () => {
+    const title = await readBackupHeader(file);
     const foreign = new ForeignTree();
     const reader = new SnapshotFileReader(foreign);
     for await (const bytes of readSnapshot(file)) reader.push(bytes);
     reader.finish();
     foreign.settleNumbers();
-    const rest = (await readExtras(file)).state;
-    const state = rest === null ? null : { ...loadState(rest), tree: foreign.tree };
+    const stateImage = (await readExtras(file)).state;
+    const state = stateImage === null ? null : { ...loadState(stateImage), tree: foreign.tree };
     const digest = state === null ? digestOfTree(foreign.tree) : digestOf(state);
     if (digest !== title.digest)
       throw new MalformedInput(backupMessages.digestMismatch({ actual: digest, expected: title.digest }));
@@ -133,7 +133,7 @@ export function loadBackup(file: string): Promise<StoredTree> {
 
 /** Throws `UnusableFile`. */
 export function loadJournal(file: string): Promise<readonly Entry[]> {
-  return reading(file, async () => {
+  return withFileContext(file, async () => {
     const { journal } = await readExtras(file);
     const items = readItems(new ByteReader(journal ?? new Uint8Array(0)));
     return items.flatMap((item) => (item.kind === 'entry' ? [item.entry] : []));
@@ -152,7 +152,7 @@ function loadState(image: Uint8Array): StoreState {
   return loader.finish().state;
 }
 
-function wholeImage(image: StoreImage): Uint8Array {
+function serializeImage(image: StoreImage): Uint8Array {
   const chunks: Uint8Array[] = [];
   for (let chunk = image.next(znodesPerChunk); chunk !== null; chunk = image.next(znodesPerChunk))
     chunks.push(chunk);

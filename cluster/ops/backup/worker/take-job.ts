@@ -8,63 +8,70 @@ import { beginStoreImage } from '../../../zk/store-image.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 import { type EntrySource, termAt } from '../../recovery/worker/replay.ts';
 import { backupFileName } from '../backup-store.ts';
-import type { OwnMoment } from '../jobs.ts';
-import { readArchive } from './archive.ts';
-import { momentOf, notFound } from './moments.ts';
-import { type Found, soundLogs, stateAt } from './state-at.ts';
-import { type Journal, keepVerified, loadBackup, saveState, saveTree } from './stored-tree.ts';
+import type { EnsembleSource } from '../jobs.ts';
+import { listChainBackups } from './archive.ts';
+import { stateUnavailable, toReplayTarget } from './moments.ts';
+import { type RebuiltState, stateAt, usableLogs } from './state-at.ts';
+import { type Journal, loadBackup, saveState, saveTree, saveVerified } from './stored-tree.ts';
 import { isTooLarge } from './too-large.ts';
-import { answering } from './unusable-file.ts';
+import { catchFileErrors } from './unusable-file.ts';
 
 const sliceEntries = 1_000;
 /** Limit on the entry payloads in one backup; larger than the log that members retain. */
 const journalBytesMax = 256 * 1024 * 1024;
 
-export function takeJob({ moment, folder, occasion }: JobInput<'takeBackup'>): JobOutcome<'takeBackup'> {
-  return answering(async () => {
-    const found = await stateAt(momentOf(moment), moment);
-    if (!found.ok) return fail(notFound(found.error));
-    const { state } = found.value;
+export function takeBackupJob({
+  moment: live,
+  folder,
+  occasion,
+}: JobInput<'takeBackup'>): JobOutcome<'takeBackup'> {
+  return catchFileErrors(async () => {
+    const rebuilt = await stateAt(toReplayTarget(live), live);
+    if (!rebuilt.ok) return fail(stateUnavailable(rebuilt.error));
+    const { state } = rebuilt.value;
     const { tree, zxid } = state;
     const name = backupFileName({ ...occasion, zxid: String(zxid) });
-    const title = await keepVerified(join(folder, name), async (draft) => {
-      if (moment.upTo === null)
-        await saveState(draft, { state, journal: await journalOf(found.value, moment), occasion });
+    const title = await saveVerified(join(folder, name), async (draft) => {
+      if (live.upTo === null)
+        await saveState(draft, { state, journal: await collectJournal(rebuilt.value, live), occasion });
       else await saveTree(draft, { tree, beginImage: () => beginStoreImage(state), zxid, occasion });
     });
     return ok({ name, title });
   });
 }
 
-export function verifyJob({ file }: JobInput<'verifyBackup'>): JobOutcome<'verifyBackup'> {
-  return answering(async () => {
+export function verifyBackupJob({ file }: JobInput<'verifyBackup'>): JobOutcome<'verifyBackup'> {
+  return catchFileErrors(async () => {
     const { title, foreign } = await loadBackup(file);
     return ok({ title, partsOnly: isTooLarge(foreign.tree) });
   });
 }
 
 /** Collects the entries since the newest backup that a member's log continues, or since the start of the log. */
-async function journalOf({ state, sources }: Found, moment: OwnMoment): Promise<Journal | null> {
-  const { found } = await readArchive(moment.backups, moment.cluster);
+async function collectJournal(
+  { state, sources }: RebuiltState,
+  live: EnsembleSource,
+): Promise<Journal | null> {
+  const { found } = await listChainBackups(live.backups, live.cluster);
   const earlier = found.map(({ point }) => point).filter(({ index }) => index <= state.appliedIndex);
   const points = [...earlier.toReversed(), origin];
-  for (const source of logsOf(sources, moment)) {
+  for (const source of candidateLogs(sources, live)) {
     const follows = points.find(({ index, term }) => termAt(source, index) === term);
     if (follows === undefined) continue;
-    const entries = entriesOf(source, { after: follows.index, to: state.appliedIndex });
+    const entries = readEntries(source, { after: follows.index, to: state.appliedIndex });
     return entries === null ? null : { follows, entries };
   }
   return null;
 }
 
 /** Yields the open logs, then those of other members, which may reach further back. */
-function* logsOf(sources: readonly EntrySource[], moment: OwnMoment): Generator<EntrySource, void> {
+function* candidateLogs(sources: readonly EntrySource[], live: EnsembleSource): Generator<EntrySource, void> {
   yield* sources;
-  yield* soundLogs(moment.directories, { settled: momentOf(moment).settled, problems: new Set() });
+  yield* usableLogs(live.directories, { settled: toReplayTarget(live).settled, problems: new Set() });
 }
 
 /** Returns null if entries are missing or exceed the size limit. */
-function entriesOf(
+function readEntries(
   source: EntrySource,
   { after, to }: { readonly after: LogIndex; readonly to: LogIndex },
 ): readonly Entry[] | null {

@@ -16,7 +16,7 @@ export function isTooLarge(tree: Tree): boolean {
 const setDataBytes = 20;
 
 /** Whether the data is too large even for a `setData` request of its own. */
-export function fitsNoPacket(write: TreeWrite): boolean {
+export function exceedsPacketLimit(write: TreeWrite): boolean {
   if (write.kind !== 'create' && write.kind !== 'setData') return false;
   const { path, data } = write;
   return setDataBytes + Buffer.byteLength(path) + (data?.length ?? 0) > clientFrameBytesMax;
@@ -32,7 +32,7 @@ export function valueTooLarge(path: string): ApiError {
   };
 }
 
-export function tooLarge(tree: Tree): ApiError {
+export function treeTooLarge(tree: Tree): ApiError {
   const sizeMiB = Math.ceil(recordsBytes(tree) / mebibyte);
   return {
     code: 'refused',

@@ -10,14 +10,14 @@ import { fileError, isSystemError } from '../refusals.ts';
 export class UnusableFile extends LocalizedError {
   readonly file: string;
 
-  constructor(file: string, what: DisplayText) {
-    super(what);
+  constructor(file: string, problem: DisplayText) {
+    super(problem);
     this.file = file;
   }
 }
 
 /** Rethrows parse and system errors as `UnusableFile`. */
-export async function reading<Value>(file: string, read: () => Promise<Value>): Promise<Value> {
+export async function withFileContext<Value>(file: string, read: () => Promise<Value>): Promise<Value> {
   try {
     return await read();
   } catch (failure) {
@@ -28,19 +28,19 @@ export async function reading<Value>(file: string, read: () => Promise<Value>): 
 }
 
 /** Converts `UnusableFile` and system errors into a failed result. */
-export async function answering<Value>(
-  work: () => Promise<Result<Value, ApiError>>,
+export async function catchFileErrors<Value>(
+  operation: () => Promise<Result<Value, ApiError>>,
 ): Promise<Result<Value, ApiError>> {
   try {
-    return await work();
+    return await operation();
   } catch (failure) {
-    if (failure instanceof UnusableFile) return fail(unusable(failure));
+    if (failure instanceof UnusableFile) return fail(toApiError(failure));
     if (isSystemError(failure)) return fail(fileError(failure));
     throw failure;
   }
 }
 
-function unusable({ file, message, text }: UnusableFile): ApiError {
+function toApiError({ file, message, text }: UnusableFile): ApiError {
   return {
     code: 'refused',
     what: backupMessages.unusableFile({ file, problem: text }),
@@ -49,4 +49,3 @@ function unusable({ file, message, text }: UnusableFile): ApiError {
     facts: { file, problem: message },
   };
 }
-

@@ -8,7 +8,7 @@ import { syncFolder } from '../../../supervisor/sync-folder.ts';
 import { compareTrees, type Part, placeOf } from '../../../zk/merge/compare-trees.ts';
 import { isSession } from '../../../zk/owner.ts';
 import { Tree } from '../../../zk/tree.ts';
-import { bundleEnd, bundleHead, bundleLine } from './bundle.ts';
+import { encodeBundleHeader, encodeBundleTrailer, encodeBundleZnode } from './bundle.ts';
 
 const charactersPerWrite = 1024 * 1024;
 
@@ -50,7 +50,7 @@ function* linesOf(
   { tree, path, origin, ensemble, zxid }: BundleContent,
   count: { znodes: number; skipped: number },
 ): Generator<string, void> {
-  yield bundleHead({ path: origin, ensemble, zxid: String(zxid) });
+  yield encodeBundleHeader({ path: origin, ensemble, zxid: String(zxid) });
   // Comparing with an empty tree lists every exportable znode as added.
   for (const { below, what, after } of compareTrees({ tree: new Tree(), path }, { tree, path })) {
     if (what === 'added' && after !== undefined) {
@@ -59,10 +59,10 @@ function* linesOf(
         .childNames()
         .map((name) => tree.get(childPathOf(placeOf({ path }, below), name)));
       const exported = children.filter((child) => child !== undefined && !isSession(child.owner)).length;
-      yield bundleLine(below === '' ? '/' : below, after, exported);
+      yield encodeBundleZnode(below === '' ? '/' : below, after, exported);
     } else {
       count.skipped += 1;
     }
   }
-  yield bundleEnd(count.znodes);
+  yield encodeBundleTrailer(count.znodes);
 }

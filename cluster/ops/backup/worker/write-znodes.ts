@@ -12,7 +12,7 @@ import type { ZkFailure } from '../../../client/failure.ts';
 import type { MergeStep } from '../../../zk/merge/merge-trees.ts';
 import type { TreeWrite } from '../../../zk/requests.ts';
 import type { Znode } from '../../../zk/znode.ts';
-import type { TellProgress } from '../../jobs/jobs.ts';
+import type { ReportProgress } from '../../jobs/jobs.ts';
 
 /** Small batches avoid delaying other clients. */
 const partsMax = 500;
@@ -20,7 +20,7 @@ const batchBytesMax = 256 * 1024;
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 60_000;
 
-export interface OwnersClient {
+export interface OwnerConnection {
   /** Connect string. Must list only running members, because they receive the credential. */
   readonly servers: string;
   readonly credential: string;
@@ -34,30 +34,31 @@ export interface ZnodeWrites extends Pick<MergeStep, 'path' | 'writes'> {
 /** Reports each batch before sending it, so the count is an upper bound even if the process is killed. */
 export async function write(
   znodes: readonly ZnodeWrites[],
-  { servers, credential }: OwnersClient,
-  tell: TellProgress,
+  { servers, credential }: OwnerConnection,
+  reportProgress: ReportProgress,
 ): Promise<Result<null, ApiError>> {
   const total = znodes.length;
   const client = createZkClient({ servers, sessionTimeoutMs, requestTimeoutMs });
   try {
-    const known = await client.addAuth({ scheme: 'digest', credential: encodeUtf8(credential) });
-    if (!known.ok) return fail(notWritten(known.error));
+    const authenticated = await client.addAuth({ scheme: 'digest', credential: encodeUtf8(credential) });
+    if (!authenticated.ok) return fail(writeFailed(authenticated.error));
     let done = 0;
     for (const batch of batches(znodes)) {
       const changed = await findChanged(client, batch);
-      if (!changed.ok) return fail(notWritten(changed.error));
-      if (changed.value !== null) return fail(changedMeanwhile(changed.value));
-      if (!(await tell({ done: done + batch.length, total }))) {
-        await tell({ done, total });
-        return fail(calledOff());
+      if (!changed.ok) return fail(writeFailed(changed.error));
+      if (changed.value !== null) return fail(concurrentChange(changed.value));
+      if (!(await reportProgress({ done: done + batch.length, total }))) {
+        await reportProgress({ done, total });
+        return fail(cancelled());
       }
       const written = await sendAll(
         client,
         batch.flatMap(({ writes }) => writes),
       );
       if (!written.ok) {
-        if (written.error.outcome === 'notDone' && !written.error.isPartDone) await tell({ done, total });
-        return fail(notWritten(written.error));
+        if (written.error.outcome === 'notDone' && !written.error.isPartial)
+          await reportProgress({ done, total });
+        return fail(writeFailed(written.error));
       }
       done += batch.length;
     }
@@ -73,8 +74,8 @@ function* batches(znodes: readonly ZnodeWrites[]): Generator<readonly ZnodeWrite
   let bytes = 0;
   for (const znode of znodes) {
     const { writes } = znode;
-    const ownBytes = sizeOfAll(writes);
-    if (batch.length > 0 && (parts + writes.length > partsMax || bytes + ownBytes > batchBytesMax)) {
+    const addedBytes = sizeOfAll(writes);
+    if (batch.length > 0 && (parts + writes.length > partsMax || bytes + addedBytes > batchBytesMax)) {
       yield batch;
       batch = [];
       parts = 0;
@@ -82,7 +83,7 @@ function* batches(znodes: readonly ZnodeWrites[]): Generator<readonly ZnodeWrite
     }
     batch.push(znode);
     parts += writes.length;
-    bytes += ownBytes;
+    bytes += addedBytes;
   }
   if (batch.length > 0) yield batch;
 }
@@ -99,11 +100,11 @@ async function findChanged(
   const [first] = present;
   if (first === undefined) return ok(null);
   const synced = client.sync(first.path);
-  const looks = present.map(({ path }) => client.exists(path));
-  const [known, ...stats] = await Promise.all([synced, ...looks]);
-  if (!known.ok) return known;
-  for (const [at, { path, before }] of present.entries()) {
-    const stat = stats[at];
+  const statRequests = present.map(({ path }) => client.exists(path));
+  const [syncResult, ...stats] = await Promise.all([synced, ...statRequests]);
+  if (!syncResult.ok) return syncResult;
+  for (const [index, { path, before }] of present.entries()) {
+    const stat = stats[index];
     if (stat?.ok === false) return stat;
     if (stat?.value?.mzxid !== before.mzxid || stat.value.aversion !== before.aversion) return ok(path);
   }
@@ -123,21 +124,21 @@ function sizeOf(part: TreeWrite): number {
 async function sendAll(
   client: ZkClient,
   parts: readonly TreeWrite[],
-): Promise<Result<null, ZkFailure & { readonly isPartDone: boolean }>> {
-  let isPartDone = false;
-  const fitting = parts.filter(({ kind }) => kind !== 'setAcl').flatMap(fitted);
-  for (const request of requestsOf(fitting)) {
+): Promise<Result<null, ZkFailure & { readonly isPartial: boolean }>> {
+  let isPartial = false;
+  const fitting = parts.filter(({ kind }) => kind !== 'setAcl').flatMap(splitOversizedCreate);
+  for (const request of groupIntoRequests(fitting)) {
     const sent = await send(client, request);
-    if (!sent.ok) return fail({ ...sent.error, isPartDone });
-    isPartDone = true;
+    if (!sent.ok) return fail({ ...sent.error, isPartial });
+    isPartial = true;
   }
   const acls = parts.flatMap((part) => (part.kind === 'setAcl' ? [client.setAcl(part)] : []));
-  for (const set of await Promise.all(acls)) if (!set.ok) return fail({ ...set.error, isPartDone: true });
+  for (const set of await Promise.all(acls)) if (!set.ok) return fail({ ...set.error, isPartial: true });
   return ok(null);
 }
 
 /** Data and ACL can each be set separately to sizes that do not fit in one `create`. */
-function fitted(part: TreeWrite): readonly TreeWrite[] {
+function splitOversizedCreate(part: TreeWrite): readonly TreeWrite[] {
   if (part.kind !== 'create' || sizeOf(part) <= clientFrameBytesMax) return [part];
   const { path, data } = part;
   return [
@@ -146,18 +147,18 @@ function fitted(part: TreeWrite): readonly TreeWrite[] {
   ];
 }
 
-function* requestsOf(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[], void> {
+function* groupIntoRequests(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[], void> {
   let request: TreeWrite[] = [];
   let bytes = 0;
-  for (const together of inseparable(parts)) {
-    const ownBytes = sizeOfAll(together);
-    if (request.length > 0 && bytes + ownBytes > batchBytesMax) {
+  for (const group of atomicGroups(parts)) {
+    const addedBytes = sizeOfAll(group);
+    if (request.length > 0 && bytes + addedBytes > batchBytesMax) {
       yield request;
       request = [];
       bytes = 0;
     }
-    request.push(...together);
-    bytes += ownBytes;
+    request.push(...group);
+    bytes += addedBytes;
   }
   if (request.length > 0) yield request;
 }
@@ -166,21 +167,21 @@ function* requestsOf(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[
  * Groups writes that should be atomic: a znode with its version increments, or the creation and deletion of a
  * child that only advances the sequence counter. Groups larger than a packet are split.
  */
-function* inseparable(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[], void> {
-  let together: TreeWrite[] = [];
+function* atomicGroups(parts: readonly TreeWrite[]): Generator<readonly TreeWrite[], void> {
+  let group: TreeWrite[] = [];
   for (const part of parts) {
-    const last = together.at(-1);
+    const last = group.at(-1);
     if (last !== undefined && (last.path !== part.path || last.kind === 'delete')) {
-      yield* sendable(together);
-      together = [];
+      yield* splitOversizedGroup(group);
+      group = [];
     }
-    together.push(part);
+    group.push(part);
   }
-  yield* sendable(together);
+  yield* splitOversizedGroup(group);
 }
 
-function sendable(together: readonly TreeWrite[]): readonly (readonly TreeWrite[])[] {
-  return sizeOfAll(together) <= clientFrameBytesMax ? [together] : together.map((part) => [part]);
+function splitOversizedGroup(group: readonly TreeWrite[]): readonly (readonly TreeWrite[])[] {
+  return sizeOfAll(group) <= clientFrameBytesMax ? [group] : group.map((part) => [part]);
 }
 
 function sizeOfAll(parts: readonly TreeWrite[]): number {
@@ -202,8 +203,8 @@ async function send(client: ZkClient, parts: readonly TreeWrite[]): Promise<Resu
 
 const conflicts = new Set<string>(['badVersion', 'nodeExists', 'noNode', 'notEmpty']);
 
-function notWritten({ code, path, what, outcome }: ZkFailure): ApiError {
-  if (conflicts.has(code)) return changedMeanwhile(path ?? '/');
+function writeFailed({ code, path, what, outcome }: ZkFailure): ApiError {
+  if (conflicts.has(code)) return concurrentChange(path ?? '/');
   return {
     code: 'operationFailed',
     what: backupMessages.writeFailed({ problem: what, path: path ?? backupMessages.session }),
@@ -213,7 +214,7 @@ function notWritten({ code, path, what, outcome }: ZkFailure): ApiError {
   };
 }
 
-function calledOff(): ApiError {
+function cancelled(): ApiError {
   return {
     code: 'refused',
     what: backupMessages.cancelled,
@@ -223,7 +224,7 @@ function calledOff(): ApiError {
   };
 }
 
-function changedMeanwhile(path: string): ApiError {
+function concurrentChange(path: string): ApiError {
   return {
     code: 'refused',
     what: backupMessages.conflict({ path }),

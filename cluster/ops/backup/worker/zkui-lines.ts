@@ -10,76 +10,87 @@ import { type Part, placeOf } from '../../../zk/merge/compare-trees.ts';
 import { nobody } from '../../../zk/owner.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';
-import { wrong } from './bundle.ts';
+import { lineError } from './bundle.ts';
 
 /** By path: `data` if the file specifies the data, `place` if the znode is only an implied parent. */
-export type ToldParts = ReadonlyMap<string, 'data' | 'place'>;
+export type SpecifiedFields = ReadonlyMap<string, 'data' | 'place'>;
 
 const depthMax = 1_000;
 /** Total length of the paths that a file implies as parents; it grows with the square of a path's depth. */
 const parentCharactersMax = 32_000_000;
 
-const never = { zxid: zxid(0), timeMs: 0 };
+const zeroStamp = { zxid: zxid(0), timeMs: 0 };
 
 /** Throws `MalformedInput` with the line number. */
 export class ZkuiReader {
-  readonly #foreign = new ForeignTree();
-  readonly #told = new Map<string, 'data' | 'place'>();
+  readonly #imported = new ForeignTree();
+  readonly #specified = new Map<string, 'data' | 'place'>();
   #parentCharacters = 0;
 
   constructor() {
-    this.#place(rootPath, 0);
+    this.#createWithParents(rootPath, 0);
   }
 
-  take(indented: string, at: number): void {
+  readLine(indented: string, lineNumber: number): void {
     const line = indented.trimStart();
     if (line.startsWith('#')) return;
     const [, path = '', name = '', value = ''] = /^(\/[^=]*)=([^=]+)=(.*)$/s.exec(line) ?? [];
-    if (path === '') throw wrong(at, backupMessages.zkuiInvalidLine);
-    const place = path === rootPath ? `/${name}` : `${path}/${name}`;
-    if (place.split('/', depthMax + 2).length > depthMax + 1)
-      throw wrong(at, backupMessages.zkuiPathTooDeep({ levels: depthMax }));
-    if (!isValidPath(place))
-      throw wrong(at, backupMessages.zkuiInvalidPath({ path: JSON.stringify(place.slice(0, 200)) }));
-    if (this.#told.get(place) === 'data') throw wrong(at, backupMessages.zkuiDuplicatePath({ path: place }));
-    const { tree } = this.#foreign;
-    const znode = tree.get(place) ?? this.#place(place, at);
-    tree.setData(znode, { data: Buffer.from(zkuiValue(value)), version: 0 }, never);
-    this.#told.set(place, 'data');
+    if (path === '') throw lineError(lineNumber, backupMessages.zkuiInvalidLine);
+    const znodePath = path === rootPath ? `/${name}` : `${path}/${name}`;
+    if (znodePath.split('/', depthMax + 2).length > depthMax + 1)
+      throw lineError(lineNumber, backupMessages.zkuiPathTooDeep({ levels: depthMax }));
+    if (!isValidPath(znodePath))
+      throw lineError(
+        lineNumber,
+        backupMessages.zkuiInvalidPath({ path: JSON.stringify(znodePath.slice(0, 200)) }),
+      );
+    if (this.#specified.get(znodePath) === 'data')
+      throw lineError(lineNumber, backupMessages.zkuiDuplicatePath({ path: znodePath }));
+    const { tree } = this.#imported;
+    const znode = tree.get(znodePath) ?? this.#createWithParents(znodePath, lineNumber);
+    tree.setData(znode, { data: Buffer.from(zkuiValue(value)), version: 0 }, zeroStamp);
+    this.#specified.set(znodePath, 'data');
   }
 
-  finish(): { readonly foreign: ForeignTree; readonly path: string; readonly told: ToldParts } {
-    return { foreign: this.#foreign, path: rootPath, told: this.#told };
+  finish(): { readonly foreign: ForeignTree; readonly path: string; readonly specified: SpecifiedFields } {
+    return { foreign: this.#imported, path: rootPath, specified: this.#specified };
   }
 
-  #place(path: string, at: number): Znode {
+  #createWithParents(path: string, lineNumber: number): Znode {
     const missing: string[] = [];
-    for (let above = path; !this.#told.has(above); above = parentPath(above)) {
-      if (above !== path) this.#parentCharacters += above.length;
-      if (this.#parentCharacters > parentCharactersMax) throw wrong(at, backupMessages.zkuiTooManyParents);
-      missing.push(above);
-      this.#told.set(above, 'place');
+    for (let ancestor = path; !this.#specified.has(ancestor); ancestor = parentPath(ancestor)) {
+      if (ancestor !== path) this.#parentCharacters += ancestor.length;
+      if (this.#parentCharacters > parentCharactersMax)
+        throw lineError(lineNumber, backupMessages.zkuiTooManyParents);
+      missing.push(ancestor);
+      this.#specified.set(ancestor, 'place');
     }
-    const times = { czxid: never.zxid, mzxid: never.zxid, pzxid: never.zxid, ctimeMs: 0, mtimeMs: 0 };
+    const times = {
+      czxid: zeroStamp.zxid,
+      mzxid: zeroStamp.zxid,
+      pzxid: zeroStamp.zxid,
+      ctimeMs: 0,
+      mtimeMs: 0,
+    };
     const fields = { owner: nobody, ...times, version: 0, aversion: 0, childrenCreated: 0 };
-    for (const one of missing.reverse())
-      this.#foreign.znode({ path: one, data: new Uint8Array(0), acl: openAcl, fields });
-    const placed = this.#foreign.tree.get(path);
-    assert(placed !== undefined, 'the created znode is missing', { path });
-    return placed;
+    for (const missingPath of missing.reverse())
+      this.#imported.znode({ path: missingPath, data: new Uint8Array(0), acl: openAcl, fields });
+    const created = this.#imported.tree.get(path);
+    assert(created !== undefined, 'the created znode is missing', { path });
+    return created;
   }
 }
 
 /** Copies unspecified fields from the destination tree, so that the merge leaves them unchanged. */
-export function keepUntold(
-  told: ToldParts,
+export function preserveUnspecified(
+  specified: SpecifiedFields,
   { tree, into }: { readonly tree: Tree; readonly into: Part },
 ): void {
-  for (const [path, part] of told) {
+  for (const [path, part] of specified) {
     const znode = tree.get(path);
     const live = into.tree.get(placeOf(into, path === rootPath ? '' : path));
     if (znode === undefined || live === undefined) continue;
     tree.setAcl(znode, { acl: live.acl.acl, aversion: znode.aversion });
-    if (part === 'place') tree.setData(znode, { data: live.data, version: znode.version }, never);
+    if (part === 'place') tree.setData(znode, { data: live.data, version: znode.version }, zeroStamp);
   }
 }

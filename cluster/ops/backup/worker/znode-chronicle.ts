@@ -7,18 +7,18 @@ import type { StoreState } from '../../../zk/store-state.ts';
 import type { Znode } from '../../../zk/znode.ts';
 
 /** The stat fields used to detect and describe a change. */
-type Marks = Pick<Znode, 'czxid' | 'mzxid' | 'version' | 'aversion' | 'dataLength'>;
+type ChangeStat = Pick<Znode, 'czxid' | 'mzxid' | 'version' | 'aversion' | 'dataLength'>;
 
 /** Base64 encoding is deferred, because most changes are evicted. */
-type Noted = Omit<PastChange, 'data'> & { readonly data: Buffer | null };
+type RawChange = Omit<PastChange, 'data'> & { readonly data: Buffer | null };
 
-export class ZnodeChronicle {
+export class ZnodeHistoryCollector {
   readonly #path: string;
   readonly #countMax: number;
-  #changes: Noted[] = [];
+  #changes: RawChange[] = [];
   #dropped = 0;
   #dataBytes = 0;
-  #before: Marks | null = null;
+  #before: ChangeStat | null = null;
   #reach: ZnodeHistory['reach'] = { index: 0, zxid: '0' };
 
   constructor(path: string, countMax: number) {
@@ -26,9 +26,9 @@ export class ZnodeChronicle {
     this.#countMax = countMax;
   }
 
-  begin({ tree, appliedIndex, zxid }: StoreState): void {
+  start({ tree, appliedIndex, zxid }: StoreState): void {
     this.#reach = { index: appliedIndex, zxid: String(zxid) };
-    this.#before = marksOf(tree.get(this.#path));
+    this.#before = statOf(tree.get(this.#path));
   }
 
   /** Call with the state after the entry was applied. */
@@ -40,8 +40,8 @@ export class ZnodeChronicle {
     const before = this.#before;
     if (before === null && znode === undefined) return;
     if (before !== null && znode !== undefined && isSame(before, znode)) return;
-    this.#before = marksOf(znode);
-    for (const what of whatChanged(before, znode)) this.#note(what, { entry, applied, znode, before });
+    this.#before = statOf(znode);
+    for (const what of changeKinds(before, znode)) this.#record(what, { entry, applied, znode, before });
   }
 
   /** Call with the final state of the replay. */
@@ -58,19 +58,19 @@ export class ZnodeChronicle {
     };
   }
 
-  #note(
+  #record(
     what: PastChange['what'],
-    at: {
+    context: {
       readonly entry: Entry;
       readonly applied: Applied;
       readonly znode: Znode | undefined;
-      readonly before: Marks | null;
+      readonly before: ChangeStat | null;
     },
   ): void {
-    const { entry, znode, before } = at;
-    const zxid = String(at.applied.zxid);
+    const { entry, znode, before } = context;
+    const zxid = String(context.applied.zxid);
     const { operation, session, timeMs, origin } = viewOfEntry(entry, zxid);
-    const marks = what === 'deleted' ? before : znode;
+    const stat = what === 'deleted' ? before : znode;
     const data = what === 'deleted' ? null : Buffer.from(znode?.data ?? []);
     this.#dataBytes += data?.length ?? 0;
     this.#changes.push({
@@ -82,39 +82,39 @@ export class ZnodeChronicle {
       operation,
       session,
       origin: origin ?? 0,
-      version: marks?.version ?? 0,
-      sizeBytes: marks?.dataLength ?? 0,
+      version: stat?.version ?? 0,
+      sizeBytes: stat?.dataLength ?? 0,
       data,
     });
-    this.#forget();
+    this.#evict();
   }
 
-  #forget(): void {
+  #evict(): void {
     while (this.#changes.length > this.#countMax) {
       this.#dataBytes -= this.#changes.shift()?.data?.length ?? 0;
       this.#dropped += 1;
     }
-    for (let at = 0; this.#dataBytes > historyDataBytesMax && at < this.#changes.length; at += 1) {
-      const change = this.#changes[at];
+    for (let index = 0; this.#dataBytes > historyDataBytesMax && index < this.#changes.length; index += 1) {
+      const change = this.#changes[index];
       if (change === undefined || change.data === null) continue;
       this.#dataBytes -= change.data.length;
-      this.#changes[at] = { ...change, data: null };
+      this.#changes[index] = { ...change, data: null };
     }
   }
 }
 
-function marksOf(znode: Znode | undefined): Marks | null {
+function statOf(znode: Znode | undefined): ChangeStat | null {
   if (znode === undefined) return null;
   const { czxid, mzxid, version, aversion, dataLength } = znode;
   return { czxid, mzxid, version, aversion, dataLength };
 }
 
-function isSame(one: Marks, other: Marks): boolean {
-  return one.czxid === other.czxid && one.mzxid === other.mzxid && one.aversion === other.aversion;
+function isSame(a: ChangeStat, b: ChangeStat): boolean {
+  return a.czxid === b.czxid && a.mzxid === b.mzxid && a.aversion === b.aversion;
 }
 
 /** A `multi` can make several changes to the same znode. */
-function whatChanged(before: Marks | null, after: Znode | undefined): readonly PastChange['what'][] {
+function changeKinds(before: ChangeStat | null, after: Znode | undefined): readonly PastChange['what'][] {
   if (after === undefined) return ['deleted'];
   if (before === null) return ['created'];
   if (before.czxid !== after.czxid) return ['deleted', 'created'];

@@ -5,15 +5,15 @@ import { jobsMessages } from '../../../base/i18n/messages/jobs.en.ts';
 import { fail, type Result } from '../../../base/result.ts';
 import { compareJob, planReplacementJob } from '../../backup/worker/compare-job.ts';
 import { exportJob } from '../../backup/worker/export-job.ts';
-import { historyJob, pastJob } from '../../backup/worker/history-job.ts';
+import { historyJob, readPastValueJob } from '../../backup/worker/history-job.ts';
 import { importServerJob } from '../../backup/worker/import-job.ts';
 import { mergeJob } from '../../backup/worker/merge-job.ts';
-import { actsJob, znodeJob } from '../../backup/worker/moments-job.ts';
+import { compareZnodeJob, listChangesJob } from '../../backup/worker/moments-job.ts';
 import { replaceJob } from '../../backup/worker/replace-job.ts';
-import { takeJob, verifyJob } from '../../backup/worker/take-job.ts';
+import { takeBackupJob, verifyBackupJob } from '../../backup/worker/take-job.ts';
 import { planDamageJob } from '../../faults/worker/plan-damage-job.ts';
-import { directoryJob } from '../../recovery/worker/directory-job.ts';
-import { planJob, recoverJob, refoundJob } from '../../recovery/worker/recovery-jobs.ts';
+import { editDirectoryJob } from '../../recovery/worker/directory-job.ts';
+import { planRecoveryJob, rebuildJob, recoverJob } from '../../recovery/worker/recovery-jobs.ts';
 import { deleteJob } from '../../znodes/worker/delete-job.ts';
 import { searchJob } from '../../znodes/worker/search-job.ts';
 import { surveyJob } from '../../znodes/worker/survey-job.ts';
@@ -24,30 +24,30 @@ import {
   type JobOutcome,
   type JobRequest,
   parseJobInput,
-  type TellProgress,
+  type ReportProgress,
 } from '../jobs.ts';
 
 type Handlers = {
-  readonly [Name in JobName]: (input: JobInput<Name>, tell: TellProgress) => JobOutcome<Name>;
+  readonly [Name in JobName]: (input: JobInput<Name>, reportProgress: ReportProgress) => JobOutcome<Name>;
 };
 
 const handlers: Handlers = {
   planDamage: planDamageJob,
-  actOnDirectory: directoryJob,
-  prepareRefounding: refoundJob,
-  planRecovery: planJob,
+  actOnDirectory: editDirectoryJob,
+  prepareRefounding: rebuildJob,
+  planRecovery: planRecoveryJob,
   recover: recoverJob,
-  takeBackup: takeJob,
-  verifyBackup: verifyJob,
+  takeBackup: takeBackupJob,
+  verifyBackup: verifyBackupJob,
   importServer: importServerJob,
   compareTrees: compareJob,
-  listActs: actsJob,
-  readZnode: znodeJob,
+  listActs: listChangesJob,
+  readZnode: compareZnodeJob,
   planReplacement: planReplacementJob,
   replaceTree: replaceJob,
   mergeTree: mergeJob,
   readHistory: historyJob,
-  readPast: pastJob,
+  readPast: readPastValueJob,
   exportTree: exportJob,
   searchTree: searchJob,
   surveyTree: surveyJob,
@@ -56,19 +56,19 @@ const handlers: Handlers = {
 
 export async function carryOutJob(
   { name, input }: JobRequest,
-  tell: TellProgress,
+  reportProgress: ReportProgress,
 ): Promise<Result<unknown, ApiError>> {
   return isJobName(name)
-    ? run(name, { input, tell })
+    ? run(name, { input, reportProgress })
     : fail(misunderstood(jobsMessages.unknownJob({ name })));
 }
 
 async function run<Name extends JobName>(
   name: Name,
-  { input, tell }: { readonly input: unknown; readonly tell: TellProgress },
+  { input, reportProgress }: { readonly input: unknown; readonly reportProgress: ReportProgress },
 ): JobOutcome<Name> {
   const parsed = parseJobInput(name, input);
-  return parsed.ok ? handlers[name](parsed.value, tell) : fail(misunderstood(parsed.error));
+  return parsed.ok ? handlers[name](parsed.value, reportProgress) : fail(misunderstood(parsed.error));
 }
 
 export function misunderstood(problem: DisplayText): ApiError {

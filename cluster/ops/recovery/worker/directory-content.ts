@@ -15,17 +15,17 @@ export function contentOf(inspection: Inspection): DirectoryContent {
       incarnation: identity.incarnation.toString(16),
     },
     lives,
-    term: termOf(inspection),
+    term: latestTermOf(inspection),
     votedFor: vote?.ok === true ? (vote.value.votedFor?.id ?? null) : null,
     first: base.index + 1,
     last,
     membership: {
       index,
       cause,
-      voters: named(membership.voters),
-      outgoing: named(membership.outgoing),
-      learners: named(membership.learners),
-      removed: named(membership.removed),
+      voters: formatIdentities(membership.voters),
+      outgoing: formatIdentities(membership.outgoing),
+      learners: formatIdentities(membership.learners),
+      removed: formatIdentities(membership.removed),
     },
     snapshots: snapshots.list().map((info) => ({ ...info, zxid: String(info.zxid) })),
     votingBound,
@@ -35,11 +35,11 @@ export function contentOf(inspection: Inspection): DirectoryContent {
   };
 }
 
-export function termOf({ hardState, last }: Inspection): number {
-  const read = hardState === null ? null : decodeHardState(hardState);
-  return Math.max(last.term, read?.ok === true ? read.value.term : 0);
+export function latestTermOf({ hardState, last }: Inspection): number {
+  const decoded = hardState === null ? null : decodeHardState(hardState);
+  return Math.max(last.term, decoded?.ok === true ? decoded.value.term : 0);
 }
 
-function named(seats: readonly Seat[]): DirectoryContent['membership']['voters'] {
-  return seats.map(({ id, incarnation }) => ({ id, incarnation: incarnation.toString(16) }));
+function formatIdentities(identities: readonly Seat[]): DirectoryContent['membership']['voters'] {
+  return identities.map(({ id, incarnation }) => ({ id, incarnation: incarnation.toString(16) }));
 }

@@ -2,14 +2,14 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { inEnglish } from '../../../base/testing/in-english.ts';
 import type { DirectoryAct } from '../../../api/faults.ts';
 import { clusterId, incarnation, memberId } from '../../../base/ids.ts';
+import { inEnglish } from '../../../base/testing/in-english.ts';
 import { createDisk } from '../../../node/disk.ts';
 import { memberFolders } from '../../../supervisor/data-folder.ts';
 import { readIdentity } from '../../../wal/identity.ts';
 import { initialise } from '../../../wal/initialise.ts';
-import { directoryJob } from './directory-job.ts';
+import { editDirectoryJob } from './directory-job.ts';
 
 let dataFolder: string;
 beforeEach(() => {
@@ -21,14 +21,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
-const act = async (what: DirectoryAct['act'], from: number | null = null) =>
-  inEnglish(await directoryJob({ dataFolder, act: { member: 2, act: what, from } }));
+const edit = async (action: DirectoryAct['act'], from: number | null = null) =>
+  inEnglish(await editDirectoryJob({ dataFolder, act: { member: 2, act: action, from } }));
 const data = () => memberFolders(dataFolder, 2).data;
 
 it('copies a directory including its identity', async () => {
-  expect(await act('copyFrom', 1)).toMatchObject({ ok: true });
+  expect(await edit('copyFrom', 1)).toMatchObject({ ok: true });
   expect(readIdentity(createDisk(data()))).toMatchObject({ ok: true, value: { member: 1 } });
-  expect(await act('copyFrom', 2)).toMatchObject({
+  expect(await edit('copyFrom', 2)).toMatchObject({
     ok: false,
     error: { what: expect.stringContaining('nothing to copy') },
   });
@@ -37,21 +37,21 @@ it('copies a directory including its identity', async () => {
 it('truncates and deletes log files and names the affected file', async () => {
   const [segment = ''] = readdirSync(join(data(), 'log'));
   const before = statSync(join(data(), 'log', segment)).size;
-  expect(await act('truncateLog')).toMatchObject({
+  expect(await edit('truncateLog')).toMatchObject({
     ok: true,
     value: { what: expect.stringContaining(segment) },
   });
   expect(statSync(join(data(), 'log', segment)).size).toBe(Math.floor(before / 2));
-  expect(await act('deleteNewestLog')).toMatchObject({ ok: true });
-  expect(await act('deleteNewestLog')).toMatchObject({ ok: false });
-  expect(await act('deleteSnapshots')).toMatchObject({ ok: false });
+  expect(await edit('deleteNewestLog')).toMatchObject({ ok: true });
+  expect(await edit('deleteNewestLog')).toMatchObject({ ok: false });
+  expect(await edit('deleteSnapshots')).toMatchObject({ ok: false });
 });
 
 it('moves a directory to the archive', async () => {
-  expect(await act('archive')).toMatchObject({
+  expect(await edit('archive')).toMatchObject({
     ok: true,
     value: { what: expect.stringContaining('archive/') },
   });
   expect([existsSync(data()), readdirSync(join(dataFolder, 'archive')).length]).toEqual([false, 1]);
-  expect(await act('delete')).toMatchObject({ ok: false });
+  expect(await edit('delete')).toMatchObject({ ok: false });
 });

@@ -13,17 +13,17 @@ import { verifyWal } from '../../../wal/offline/verify.ts';
 import type { JobInput, JobOutcome } from '../../jobs/jobs.ts';
 
 /** A description of the change, or the reason why there was nothing to change. */
-type Done = Result<DisplayText, DisplayText>;
+type EditResult = Result<DisplayText, DisplayText>;
 
-export async function directoryJob({
+export async function editDirectoryJob({
   dataFolder,
   act,
 }: JobInput<'actOnDirectory'>): JobOutcome<'actOnDirectory'> {
-  const done = carryOut(dataFolder, act);
-  return done.ok ? ok({ what: done.value }) : fail(nothingThere(act.member, done.error));
+  const result = execute(dataFolder, act);
+  return result.ok ? ok({ what: result.value }) : fail(nothingToEdit(act.member, result.error));
 }
 
-function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
+function execute(path: string, { member, act, from }: DirectoryAct): EditResult {
   const { data } = memberFolders(path, member);
   if (act !== 'copyFrom' && !existsSync(data)) return fail(recoveryMessages.noDataDirectory);
   switch (act) {
@@ -44,7 +44,7 @@ function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
       return ok(recoveryMessages.directoryCopied({ member, from }));
     }
     case 'deleteNewestLog': {
-      const newest = filesIn(data, 'log').at(-1);
+      const newest = listFiles(data, 'log').at(-1);
       if (newest === undefined) return fail(recoveryMessages.noLog);
       rmSync(join(data, newest));
       return ok(recoveryMessages.logDeleted({ file: newest, member }));
@@ -52,7 +52,7 @@ function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
     case 'truncateLog':
       return truncateLog(data, member);
     case 'deleteSnapshots': {
-      const snapshots = filesIn(data, 'snapshots');
+      const snapshots = listFiles(data, 'snapshots');
       for (const file of snapshots) rmSync(join(data, file));
       return snapshots.length === 0
         ? fail(recoveryMessages.noSnapshots)
@@ -64,9 +64,9 @@ function carryOut(path: string, { member, act, from }: DirectoryAct): Done {
 }
 
 /** Truncates at the first corruption, or halves the newest non-empty segment of an intact log. */
-function truncateLog(data: string, member: number): Done {
+function truncateLog(data: string, member: number): EditResult {
   const damage = verifyWal(createDisk(data)).findings.find(({ file }) => file.startsWith('log/'));
-  const newest = filesIn(data, 'log').findLast((file) => statSync(join(data, file)).size > 0);
+  const newest = listFiles(data, 'log').findLast((file) => statSync(join(data, file)).size > 0);
   const file = damage?.file ?? newest;
   if (file === undefined) return fail(recoveryMessages.logEmpty);
   const bytes = damage?.offset ?? Math.floor(statSync(join(data, file)).size / 2);
@@ -75,7 +75,7 @@ function truncateLog(data: string, member: number): Done {
 }
 
 /** Oldest first, relative to the data directory. */
-function filesIn(data: string, folder: string): readonly string[] {
+function listFiles(data: string, folder: string): readonly string[] {
   const path = join(data, folder);
   return existsSync(path)
     ? readdirSync(path)
@@ -84,7 +84,7 @@ function filesIn(data: string, folder: string): readonly string[] {
     : [];
 }
 
-function nothingThere(member: number, problem: DisplayText): ApiError {
+function nothingToEdit(member: number, problem: DisplayText): ApiError {
   return {
     code: 'refused',
     what: recoveryMessages.editFailed({ member, problem }),

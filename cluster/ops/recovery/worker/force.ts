@@ -16,7 +16,7 @@ import { makeFolder } from '../../../supervisor/make-folder.ts';
 import { forceRecovery } from '../../../wal/offline/force-recovery.ts';
 import { planRecovery, type RecoveryPlan } from '../../../wal/offline/recovery-plan.ts';
 import { planChanged } from '../refusals.ts';
-import { againstRecovery, recommended } from './preconditions.ts';
+import { checkRecovery, recommendedSurvivor } from './preconditions.ts';
 import { directoryName, type Survey, surveyFolder } from './survey.ts';
 
 export interface PlannedRecovery {
@@ -28,19 +28,22 @@ export interface PlannedRecovery {
   readonly lost: readonly number[];
 }
 
-export function planForced(survivor: number, survey: Survey): Result<PlannedRecovery, readonly Refusal[]> {
-  const refusals = againstRecovery(survivor, survey);
+export function planForcedRecovery(
+  survivor: number,
+  survey: Survey,
+): Result<PlannedRecovery, readonly Refusal[]> {
+  const refusals = checkRecovery(survivor, survey);
   const folder = survey.members.find(({ member }) => member === survivor)?.folder;
   if (refusals.length > 0 || folder === undefined) return fail(refusals);
   const planned = planRecovery(survey.comparison, {
     survivor: directoryName(survivor),
     termOf: (bytes) => {
-      const read = decodeHardState(bytes);
-      return read.ok ? read.value.term : null;
+      const decoded = decodeHardState(bytes);
+      return decoded.ok ? decoded.value.term : null;
     },
   });
-  if (!planned.ok) return fail([unplannable(survivor, planned.error.kind)]);
-  const plan = aboveUnseenTerms(withRecordedSeats(planned.value, survey.record), survey);
+  if (!planned.ok) return fail([cannotPlan(survivor, planned.error.kind)]);
+  const plan = withTermMargin(withRecordedIdentities(planned.value, survey.record), survey);
   const lost = survey.members.map(({ member }) => member).filter((member) => member !== survivor);
   return ok({ id: planId(plan, survey), survivor, folder, plan, lost });
 }
@@ -59,7 +62,7 @@ export async function recoverFolder(
 ): Promise<Result<RecoveryOutcome, Refusal>> {
   const survey = surveyFolder(path, { record, isSupervised: false });
   // Only the recommended member can be the survivor.
-  const planned = planForced(recommended(survey) ?? 0, survey);
+  const planned = planForcedRecovery(recommendedSurvivor(survey) ?? 0, survey);
   if (!planned.ok) return fail(planned.error[0] ?? planChanged(id));
   const { plan, folder, survivor, lost } = planned.value;
   if (planned.value.id !== id) return fail(planChanged(id));
@@ -67,7 +70,7 @@ export async function recoverFolder(
   try {
     makeFolder(join(path, archive));
   } catch (failure) {
-    return fail(notArchived(survivor, errorText(failure)));
+    return fail(archiveFailed(survivor, errorText(failure)));
   }
   const forced = await forceRecovery({
     disk: createDisk(folder),
@@ -82,36 +85,39 @@ export async function recoverFolder(
  * Margin added to the new term, because lost members may have reached higher terms and their clients higher
  * zxids. A heuristic bound on missed elections, small relative to the 2²¹ available terms.
  */
-export const unseenTerms = 1_000;
+export const termSafetyMargin = 1_000;
 
-function aboveUnseenTerms(plan: RecoveryPlan, { members }: Survey): RecoveryPlan {
-  const isSeen = members.every(({ finding }) => finding.kind === 'readable');
-  return isSeen ? plan : { ...plan, term: term(plan.term + unseenTerms) };
+function withTermMargin(plan: RecoveryPlan, { members }: Survey): RecoveryPlan {
+  const allReadable = members.every(({ finding }) => finding.kind === 'readable');
+  return allReadable ? plan : { ...plan, term: term(plan.term + termSafetyMargin) };
 }
 
 /** Also fences identities that are only in the ensemble record, such as a member that was about to join. */
-function withRecordedSeats(plan: RecoveryPlan, { members, removed }: EnsembleRecord): RecoveryPlan {
+function withRecordedIdentities(plan: RecoveryPlan, { members, removed }: EnsembleRecord): RecoveryPlan {
   const recorded: Seat[] = [
     ...removed.map((tombstone) => ({ id: tombstone.member, incarnation: tombstone.incarnation })),
     ...members,
-  ].map(({ id, incarnation: life }) => ({ id: memberId(id), incarnation: incarnation(life) }));
-  const isIn = (seats: readonly Seat[], { id, incarnation: life }: Seat): boolean =>
-    seats.some((seat) => seat.id === id && seat.incarnation === life);
-  const { membership, seat } = plan;
-  const more = recorded.filter((one) => !isIn([seat, ...membership.removed], one));
+  ].map(({ id, incarnation: incarnationId }) => ({
+    id: memberId(id),
+    incarnation: incarnation(incarnationId),
+  }));
+  const includes = (identities: readonly Seat[], { id, incarnation: incarnationId }: Seat): boolean =>
+    identities.some((candidate) => candidate.id === id && candidate.incarnation === incarnationId);
+  const { membership, seat: survivor } = plan;
+  const additional = recorded.filter((identity) => !includes([survivor, ...membership.removed], identity));
   return {
     ...plan,
-    membership: { ...membership, removed: [...more, ...membership.removed].slice(-removedSeatsMax) },
+    membership: { ...membership, removed: [...additional, ...membership.removed].slice(-removedSeatsMax) },
   };
 }
 
 function planId({ last, membership, lost, mayCommit }: RecoveryPlan, survey: Survey): string {
   // Excludes the term, which failed elections can raise without affecting the plan.
-  return idOfPlan({ last, membership, lost, mayCommit }, survey);
+  return hashPlan({ last, membership, lost, mayCommit }, survey);
 }
 
 /** Hashes the plan's content together with the state of every data directory. */
-export function idOfPlan(content: unknown, { members }: Survey): string {
+export function hashPlan(content: unknown, { members }: Survey): string {
   const facts = members.map(({ member, record, finding }) => {
     if (finding.kind !== 'readable' && finding.kind !== 'foreign')
       return { member, record, is: finding.kind };
@@ -125,7 +131,7 @@ export function idOfPlan(content: unknown, { members }: Survey): string {
     .slice(0, 12);
 }
 
-function unplannable(survivor: number, kind: string): Refusal {
+function cannotPlan(survivor: number, kind: string): Refusal {
   return {
     code: kind,
     what: recoveryMessages.cannotPlan({ survivor }),
@@ -134,7 +140,7 @@ function unplannable(survivor: number, kind: string): Refusal {
   };
 }
 
-function notArchived(member: number, problem: DisplayText): Refusal {
+function archiveFailed(member: number, problem: DisplayText): Refusal {
   return {
     code: 'notArchived',
     what: recoveryMessages.archiveFailed({ member, problem }),

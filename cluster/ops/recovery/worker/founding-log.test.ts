@@ -7,26 +7,26 @@ import { nobody } from '../../../zk/owner.ts';
 import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
 import { createStore, type Store } from '../../../zk/store.ts';
 import { newborn } from '../../../zk/znode-fields.ts';
-import { foundingLog } from './founding-log.ts';
+import { buildBootstrapLog } from './founding-log.ts';
 
 const membership = {
   ...emptyMembership,
   voters: [1, 2].map((id) => ({ id: memberId(id), incarnation: incarnation(id) })),
 };
 
-function found(from: Store, at: number) {
+function bootstrapFrom(from: Store, restoreTerm: number) {
   const snapshot = snapshotOf(() => from.beginImage(), { zxid: from.zxid });
-  return foundingLog({ membership, term: term(at), snapshot, nowMs: 1_000 });
+  return buildBootstrapLog({ membership, term: term(restoreTerm), snapshot, nowMs: 1_000 });
 }
 
-it.each([1, 7, 2_000])('replays to the same store in term %i', (at) => {
-  const { entries, store } = found(createStore(), at);
+it.each([1, 7, 2_000])('replays to the same store in term %i', (restoreTerm) => {
+  const { entries, store } = bootstrapFrom(createStore(), restoreTerm);
   expect(entries[0]).toMatchObject({ index: 1, term: 1, kind: 'membership' });
   const replayed = createStore();
   for (const entry of entries) replayed.apply(entry);
   expect([replayed.digest(), replayed.zxid]).toEqual([store.digest(), store.zxid]);
   expect(replayed.membership).toEqual(membership);
-  expect(replayed.zxid).toBeGreaterThan(zxidOf(term(at), 0));
+  expect(replayed.zxid).toBeGreaterThan(zxidOf(term(restoreTerm), 0));
 });
 
 it('accepts a ZooKeeper 3.4 tree without /zookeeper/config', () => {
@@ -35,7 +35,7 @@ it('accepts a ZooKeeper 3.4 tree without /zookeeper/config', () => {
   for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/app'])
     old.znode({ path, data: null, acl: openAcl, fields });
   const snapshot = snapshotOf(old.beginImage, { zxid: zxid(5) });
-  const { store } = foundingLog({ membership, term: term(1), snapshot, nowMs: 1_000 });
+  const { store } = buildBootstrapLog({ membership, term: term(1), snapshot, nowMs: 1_000 });
   expect(store.stat('/app')).not.toBeNull();
   expect(store.stat('/zookeeper/config')).not.toBeNull();
 });

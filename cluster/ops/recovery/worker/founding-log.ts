@@ -24,7 +24,7 @@ import type { RestoreStep } from '../../../zk/restore/restore-step.ts';
 import { SnapshotFileReader } from '../../../zk/snapshot-file/file-reader.ts';
 import { createStore, type Store } from '../../../zk/store.ts';
 
-export interface RebuildOptions {
+export interface BootstrapLogOptions {
   readonly membership: Membership;
   /** Term of the restore entries. */
   readonly term: Term;
@@ -33,7 +33,7 @@ export interface RebuildOptions {
   readonly nowMs: number;
 }
 
-export interface FoundingLog {
+export interface BootstrapLog {
   /** Includes entry 1, which initializing a data directory also writes. */
   readonly entries: readonly Entry[];
   /** The state after applying `entries`. */
@@ -41,14 +41,19 @@ export interface FoundingLog {
 }
 
 /** Throws `MalformedInput` if the snapshot is invalid or too large. */
-export function foundingLog({ membership, term: at, snapshot, nowMs }: RebuildOptions): FoundingLog {
-  const writer = new LogWriter({ membership, term: at, nowMs });
+export function buildBootstrapLog({
+  membership,
+  term: restoreTerm,
+  snapshot,
+  nowMs,
+}: BootstrapLogOptions): BootstrapLog {
+  const writer = new LogWriter({ membership, term: restoreTerm, nowMs });
   const restore = writer.restoreId;
   const builder = new ChunkBuilder({ latest: restore });
   const reader = new SnapshotFileReader({ znode: (znode) => builder.add(znode) });
   const digest = new RestoreDigest();
   let chunks = 0;
-  const take = (): void => {
+  const flushChunks = (): void => {
     for (let records = builder.take(); records !== null; records = builder.take()) {
       digest.add(restore, { number: chunks, records });
       writer.add({ kind: 'chunk', restore, number: chunks, records });
@@ -58,16 +63,16 @@ export function foundingLog({ membership, term: at, snapshot, nowMs }: RebuildOp
   writer.add({ kind: 'begin' });
   for (const bytes of snapshot) {
     reader.push(bytes);
-    take();
+    flushChunks();
   }
   reader.finish();
   builder.finish();
-  take();
+  flushChunks();
   writer.add({ kind: 'commit', restore, chunks, digest: digest.hex });
   return writer;
 }
 
-class LogWriter implements FoundingLog {
+class LogWriter implements BootstrapLog {
   readonly entries: Entry[] = [];
   readonly store = createStore();
   /** The zxid of the entry that begins the restore. */
@@ -77,12 +82,12 @@ class LogWriter implements FoundingLog {
   /** Uses boot count 0, which no member process has. */
   readonly #origin: Origin;
 
-  constructor({ membership, term: at, nowMs }: Omit<RebuildOptions, 'snapshot'>) {
+  constructor({ membership, term: restoreTerm, nowMs }: Omit<BootstrapLogOptions, 'snapshot'>) {
     const [first] = membership.voters;
     assert(first !== undefined, 'the membership has no voters');
-    const founder: { readonly id: MemberId; readonly incarnation: Incarnation } = first;
-    this.#origin = { member: founder.id, incarnation: founder.incarnation, life: 0 };
-    this.#term = at;
+    const author: { readonly id: MemberId; readonly incarnation: Incarnation } = first;
+    this.#origin = { member: author.id, incarnation: author.incarnation, life: 0 };
+    this.#term = restoreTerm;
     this.#nowMs = nowMs;
     this.#append({
       term: term(1),
@@ -90,7 +95,7 @@ class LogWriter implements FoundingLog {
       payload: encodeMembershipRecord({ membership, cause: 'founded' }),
     });
     // In term 1, the membership entry has taken the first zxid.
-    this.restoreId = zxidOf(at, at === 1 ? 1 : 0);
+    this.restoreId = zxidOf(restoreTerm, restoreTerm === 1 ? 1 : 0);
   }
 
   add(step: RestoreStep): void {
@@ -100,9 +105,9 @@ class LogWriter implements FoundingLog {
   }
 
   #append(entry: Omit<Entry, 'index'>): void {
-    const whole = { ...entry, index: logIndex(this.entries.length + 1) };
-    const { command } = this.store.apply(whole);
+    const indexed = { ...entry, index: logIndex(this.entries.length + 1) };
+    const { command } = this.store.apply(indexed);
     if (command?.answer.kind === 'restoreRefused') throw new MalformedInput(command.answer.reason);
-    this.entries.push(whole);
+    this.entries.push(indexed);
   }
 }

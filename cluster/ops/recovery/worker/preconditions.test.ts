@@ -13,27 +13,27 @@ import { compareDirectories } from '../../../wal/offline/compare.ts';
 import { inspectWal } from '../../../wal/offline/inspect.ts';
 import { writeRepairMark } from '../../../wal/repair-mark.ts';
 import { batch, entry, TestDirectory } from '../../../wal/testing/directory.ts';
-import { againstRecovery } from './preconditions.ts';
-import { directoryName, type Survey, type Surveyed } from './survey.ts';
+import { checkRecovery } from './preconditions.ts';
+import { directoryName, type Survey, type SurveyedMember } from './survey.ts';
 
 const cluster = clusterId(0xc1);
-const seatOf = (id: number): Seat => ({ id: memberId(id), incarnation: incarnation(id) });
-const membership = { ...emptyMembership, voters: [2, 3, 4].map(seatOf), learners: [seatOf(1)] };
+const identityOf = (id: number): Seat => ({ id: memberId(id), incarnation: incarnation(id) });
+const membership = { ...emptyMembership, voters: [2, 3, 4].map(identityOf), learners: [identityOf(1)] };
 
 /** A data directory whose log ends at index `last`. */
-function diskOf(id: number, last: number) {
+function createMemberDisk(id: number, last: number) {
   const directory = new TestDirectory(`member ${id}`, {
     cluster,
     member: memberId(id),
     incarnation: incarnation(id),
   });
-  const founding = { membership, hardState: Uint8Array.of(1) };
-  const made = initialise(
+  const bootstrap = { membership, hardState: Uint8Array.of(1) };
+  const created = initialise(
     directory.disk(),
     { cluster, member: memberId(id), incarnation: incarnation(id) },
-    founding,
+    bootstrap,
   );
-  assert(made.ok, 'an empty disk can be initialised');
+  assert(created.ok, 'an empty disk can be initialised');
   const { wal } = directory.opened();
   for (let index = 2; index <= last; index += 1) directory.append(wal, batch([entry(index, 'x')]));
   wal.close();
@@ -42,21 +42,21 @@ function diskOf(id: number, last: number) {
 
 /** Member 1 is a learner and 2 to 4 are voters. Takes the last log index of each surviving member. */
 function surveyOf(
-  lastOf: Readonly<Record<number, number>>,
+  lastIndexes: Readonly<Record<number, number>>,
   { repairing = [] }: { readonly repairing?: readonly number[] } = {},
 ): Survey {
-  const disks = Object.entries(lastOf).map(([id, last]) => ({
+  const disks = Object.entries(lastIndexes).map(([id, last]) => ({
     id: Number(id),
-    disk: diskOf(Number(id), last),
+    disk: createMemberDisk(Number(id), last),
   }));
-  for (const { id, disk } of disks.filter((one) => repairing.includes(one.id))) {
+  for (const { id, disk } of disks.filter((candidate) => repairing.includes(candidate.id))) {
     const bound = { kind: 'point', index: logIndex(2), term: term(1) } as const;
     const identity = { cluster, member: memberId(id), incarnation: incarnation(id) };
     writeRepairMark(disk, bound, identitySeed(identity));
   }
-  const members = [1, 2, 3, 4].map((id): Surveyed => {
+  const members = [1, 2, 3, 4].map((id): SurveyedMember => {
     const standing: Standing = id === 1 ? 'learner' : 'voter';
-    const disk = disks.find((one) => one.id === id)?.disk;
+    const disk = disks.find((candidate) => candidate.id === id)?.disk;
     const inspected = disk === undefined ? null : inspectWal(disk);
     const state = ok({ digest: '', znodes: 0, sessions: 0, zxid: '0' });
     return {
@@ -65,7 +65,7 @@ function surveyOf(
       record: { id, clientPort: id, peerPort: id, adminPort: 0, incarnation: id, standing },
       files: null,
       reported: null,
-      livesSeen: 0,
+      lastBootCount: 0,
       finding:
         inspected?.ok === true
           ? { kind: 'readable', inspection: inspected.value, state }
@@ -91,31 +91,31 @@ function surveyOf(
   return { record, members, running: [], isSupervised: false, comparison };
 }
 
-const against = (survivor: number, lastOf: Readonly<Record<number, number>>) =>
-  againstRecovery(survivor, surveyOf(lastOf)).map(({ code }) => code);
+const refusalCodes = (survivor: number, lastIndexes: Readonly<Record<number, number>>) =>
+  checkRecovery(survivor, surveyOf(lastIndexes)).map(({ code }) => code);
 
 describe('a learner that survives with a minority of the voters', () => {
   it('can be the survivor if it is the most up to date', () => {
-    expect(against(1, { 1: 5, 2: 3 })).toEqual([]);
-    expect(against(2, { 1: 5, 2: 3 })).toEqual(['notFurthest']);
+    expect(refusalCodes(1, { 1: 5, 2: 3 })).toEqual([]);
+    expect(refusalCodes(2, { 1: 5, 2: 3 })).toEqual(['notFurthest']);
   });
 
   it('is rejected if a voter is more up to date', () => {
-    expect(against(1, { 1: 3, 2: 5 })).toEqual(['notVoter']);
-    expect(against(2, { 1: 3, 2: 5 })).toEqual([]);
+    expect(refusalCodes(1, { 1: 3, 2: 5 })).toEqual(['notVoter']);
+    expect(refusalCodes(2, { 1: 3, 2: 5 })).toEqual([]);
   });
 });
 
 describe('a quorum that can be started', () => {
-  const left = { 2: 5, 3: 5 };
+  const survivors = { 2: 5, 3: 5 };
 
   it('prevents forced recovery', () => {
-    expect(againstRecovery(2, surveyOf(left)).map(({ code }) => code)).toEqual(['majorityStarts']);
-    const survey = surveyOf(left, { repairing: [3] });
-    expect(againstRecovery(2, survey).map(({ code }) => code)).toEqual(['majorityStarts']);
+    expect(checkRecovery(2, surveyOf(survivors)).map(({ code }) => code)).toEqual(['majorityStarts']);
+    const survey = surveyOf(survivors, { repairing: [3] });
+    expect(checkRecovery(2, survey).map(({ code }) => code)).toEqual(['majorityStarts']);
   });
 
   it('allows forced recovery if no member can lead, as after an interrupted recovery', () => {
-    expect(againstRecovery(2, surveyOf(left, { repairing: [2, 3] }))).toEqual([]);
+    expect(checkRecovery(2, surveyOf(survivors, { repairing: [2, 3] }))).toEqual([]);
   });
 });

@@ -4,41 +4,41 @@ import { type DisplayText, termText } from '../../../base/i18n/message.ts';
 import { recoveryMessages } from '../../../base/i18n/messages/recovery.en.ts';
 import { isVoter, type Membership, wasRemoved } from '../../../base/membership.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
-import { directoryName, type Survey, type Surveyed } from './survey.ts';
+import { directoryName, type Survey, type SurveyedMember } from './survey.ts';
 
 /** Returns the reasons to reject this survivor, if any. */
-export function againstRecovery(survivor: number, survey: Survey): readonly Refusal[] {
+export function checkRecovery(survivor: number, survey: Survey): readonly Refusal[] {
   const chosen = survey.members.find(({ member }) => member === survivor);
-  if (chosen === undefined) return [unknown(survivor, survey)];
+  if (chosen === undefined) return [unknownMember(survivor, survey)];
   const running = survey.isSupervised ? [] : survey.running.map(stillRunning);
-  const furthest = recommended(survey);
-  const unfit = unfitness(chosen, furthest);
-  if (unfit !== null) return [...running, unfit];
-  const starting = majorityThatStarts(survey);
-  if (starting !== null) return [...running, majorityStarts(starting)];
-  if (furthest !== null && furthest !== survivor) return [...running, notFurthest(survivor, furthest)];
+  const best = recommendedSurvivor(survey);
+  const refusal = checkSurvivor(chosen, best);
+  if (refusal !== null) return [...running, refusal];
+  const quorum = startableQuorum(survey);
+  if (quorum !== null) return [...running, quorumAvailable(quorum)];
+  if (best !== null && best !== survivor) return [...running, survivorBehind(survivor, best)];
   return running;
 }
 
 /** Rejects a rebuild while any data directory is usable, because it has writes that a backup lacks. */
-export function againstRefounding(survey: Survey): readonly Refusal[] {
+export function checkRebuild(survey: Survey): readonly Refusal[] {
   const running = survey.isSupervised ? [] : survey.running.map(stillRunning);
-  const starting = majorityThatStarts(survey);
-  const furthest = recommended(survey);
-  if (starting !== null) return [...running, majorityStarts(starting)];
-  return furthest === null ? running : [...running, survivorLeft(furthest)];
+  const quorum = startableQuorum(survey);
+  const best = recommendedSurvivor(survey);
+  if (quorum !== null) return [...running, quorumAvailable(quorum)];
+  return best === null ? running : [...running, survivorExists(best)];
 }
 
 /** The most up-to-date readable member. Ties go to an undamaged directory. */
-export function recommended({ comparison, members }: Survey): number | null {
+export function recommendedSurvivor({ comparison, members }: Survey): number | null {
   return members.find(({ member }) => directoryName(member) === comparison.recommended)?.member ?? null;
 }
 
 /** A learner qualifies if it is the most up to date, because it then has every surviving acknowledged write. */
-function unfitness({ member, record, finding }: Surveyed, furthest: number | null): Refusal | null {
-  if (record.standing === 'lost') return givenUp(member);
-  if (finding.kind === 'absent' || finding.kind === 'empty') return nothingThere(member, finding.kind);
-  if (finding.kind === 'foreign') return otherDirectory(member);
+function checkSurvivor({ member, record, finding }: SurveyedMember, best: number | null): Refusal | null {
+  if (record.standing === 'lost') return memberRemoved(member);
+  if (finding.kind === 'absent' || finding.kind === 'empty') return directoryMissing(member, finding.kind);
+  if (finding.kind === 'foreign') return identityMismatch(member);
   if (finding.kind === 'unreadable') {
     const { what, meaning, file } = finding.error;
     return {
@@ -48,59 +48,64 @@ function unfitness({ member, record, finding }: Surveyed, furthest: number | nul
       todo: recoveryMessages.damagedSurvivorAdvice,
     };
   }
-  const { identity, membership: known } = finding.inspection;
-  const seat = { id: identity.member, incarnation: identity.incarnation };
-  if (wasRemoved(known.membership, seat)) return givenUp(member);
-  if (member !== furthest && !isVoter(known.membership, seat.id)) return notVoter(member);
+  const { identity, membership: logged } = finding.inspection;
+  const memberIdentity = { id: identity.member, incarnation: identity.incarnation };
+  if (wasRemoved(logged.membership, memberIdentity)) return memberRemoved(member);
+  if (member !== best && !isVoter(logged.membership, memberIdentity.id)) return notVoter(member);
   return finding.state.ok ? null : notReplayable(member, finding.state.error);
 }
 
 /** Returns the startable members if they form a quorum and at least one can lead without first being repaired. */
-export function majorityThatStarts(survey: Survey): readonly number[] | null {
-  const furthest = survey.members.find(({ member }) => member === recommended(survey))?.finding;
-  if (furthest?.kind !== 'readable') return null;
-  const { membership } = furthest.inspection.membership;
-  const able = survey.members.filter((one) => starts(one, { membership, last: furthest.inspection.last }));
-  if (!able.some(mayLead)) return null;
-  const starting = able.map(({ member }) => member);
-  const isMajority = (seats: Membership['voters']): boolean =>
-    seats.filter(({ id }) => starting.includes(id)).length * 2 > seats.length;
-  const alsoOfTheOld = membership.outgoing.length === 0 || isMajority(membership.outgoing);
-  return isMajority(membership.voters) && alsoOfTheOld ? starting : null;
+export function startableQuorum(survey: Survey): readonly number[] | null {
+  const best = survey.members.find(({ member }) => member === recommendedSurvivor(survey))?.finding;
+  if (best?.kind !== 'readable') return null;
+  const { membership } = best.inspection.membership;
+  const startable = survey.members.filter((candidate) =>
+    canStartAndVote(candidate, { membership, last: best.inspection.last }),
+  );
+  if (!startable.some(mayLead)) return null;
+  const quorum = startable.map(({ member }) => member);
+  const isMajority = (identities: Membership['voters']): boolean =>
+    identities.filter(({ id }) => quorum.includes(id)).length * 2 > identities.length;
+  const hasOutgoingQuorum = membership.outgoing.length === 0 || isMajority(membership.outgoing);
+  return isMajority(membership.voters) && hasOutgoingQuorum ? quorum : null;
 }
 
 /**
  * Whether the member can start and vote for the most up-to-date member, whose log must cover any entries it
  * lost.
  */
-function starts(
-  { member, finding, record, livesSeen }: Surveyed,
-  furthest: { readonly membership: Membership; readonly last: Inspection['last'] },
+function canStartAndVote(
+  { member, finding, record, lastBootCount }: SurveyedMember,
+  best: { readonly membership: Membership; readonly last: Inspection['last'] },
 ): boolean {
   if (finding.kind !== 'readable' || record.standing === 'lost' || !finding.state.ok) return false;
   const { identity, fenced, votingBound, lives }: Inspection = finding.inspection;
-  if (lives < livesSeen) return false;
-  const isSeat = [...furthest.membership.voters, ...furthest.membership.outgoing].some(
-    (seat) => seat.id === member && seat.incarnation === identity.incarnation,
+  if (lives < lastBootCount) return false;
+  const isCurrentVoter = [...best.membership.voters, ...best.membership.outgoing].some(
+    (voter) => voter.id === member && voter.incarnation === identity.incarnation,
   );
-  return isSeat && fenced === null && isReached(votingBound, furthest.last);
+  return isCurrentVoter && fenced === null && satisfiesVotingBound(votingBound, best.last);
 }
 
 /** As in Raft's `mayCampaign`, a member that needs repair cannot be a candidate. */
-function mayLead({ finding }: Surveyed): boolean {
+function mayLead({ finding }: SurveyedMember): boolean {
   return finding.kind === 'readable' && finding.inspection.votingBound === null;
 }
 
-function isReached(bound: Inspection['votingBound'], last: Inspection['last']): boolean {
+function satisfiesVotingBound(bound: Inspection['votingBound'], last: Inspection['last']): boolean {
   if (bound === null) return true;
   if (bound.kind === 'unknown') return false;
   return last.term > bound.term || (last.term === bound.term && last.index >= bound.index);
 }
 
-function unknown(member: number, { members }: Survey): Refusal {
+function unknownMember(member: number, { members }: Survey): Refusal {
   return {
     code: 'unknownMember',
-    what: recoveryMessages.unknownMember({ member, members: members.map((one) => one.member).join(', ') }),
+    what: recoveryMessages.unknownMember({
+      member,
+      members: members.map((candidate) => candidate.member).join(', '),
+    }),
     meaning: recoveryMessages.unknownMemberDetail,
     todo: recoveryMessages.unknownMemberAdvice,
   };
@@ -115,7 +120,7 @@ function stillRunning(member: number): Refusal {
   };
 }
 
-function givenUp(member: number): Refusal {
+function memberRemoved(member: number): Refusal {
   return {
     code: 'givenUp',
     what: recoveryMessages.memberRemoved({ member }),
@@ -124,7 +129,7 @@ function givenUp(member: number): Refusal {
   };
 }
 
-function nothingThere(member: number, state: 'absent' | 'empty'): Refusal {
+function directoryMissing(member: number, state: 'absent' | 'empty'): Refusal {
   return {
     code: 'nothingThere',
     what: recoveryMessages.directoryMissing({ member, state: termText(state) }),
@@ -133,7 +138,7 @@ function nothingThere(member: number, state: 'absent' | 'empty'): Refusal {
   };
 }
 
-function otherDirectory(member: number): Refusal {
+function identityMismatch(member: number): Refusal {
   return {
     code: 'otherDirectory',
     what: recoveryMessages.identityMismatch({ member }),
@@ -160,7 +165,7 @@ function notReplayable(member: number, problem: DisplayText): Refusal {
   };
 }
 
-function majorityStarts(members: readonly number[]): Refusal {
+function quorumAvailable(members: readonly number[]): Refusal {
   return {
     code: 'majorityStarts',
     what: recoveryMessages.quorumAvailable({ count: members.length, members: members.join(', ') }),
@@ -169,7 +174,7 @@ function majorityStarts(members: readonly number[]): Refusal {
   };
 }
 
-function survivorLeft(survivor: number): Refusal {
+function survivorExists(survivor: number): Refusal {
   return {
     code: 'survivorLeft',
     what: recoveryMessages.survivorExists({ survivor }),
@@ -178,11 +183,11 @@ function survivorLeft(survivor: number): Refusal {
   };
 }
 
-function notFurthest(survivor: number, furthest: number): Refusal {
+function survivorBehind(survivor: number, best: number): Refusal {
   return {
     code: 'notFurthest',
-    what: recoveryMessages.survivorBehind({ recommended: furthest, survivor }),
+    what: recoveryMessages.survivorBehind({ recommended: best, survivor }),
     meaning: recoveryMessages.survivorBehindDetail,
-    todo: recoveryMessages.recoverFromSurvivor({ survivor: furthest }),
+    todo: recoveryMessages.recoverFromSurvivor({ survivor: best }),
   };
 }

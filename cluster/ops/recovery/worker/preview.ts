@@ -6,7 +6,7 @@ import { logIndex } from '../../../base/ids.ts';
 import { viewOfEntry } from '../../../replica/log-reader.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import type { EntryRange } from '../../../wal/offline/recovery-plan.ts';
-import { type PlannedRecovery, planForced } from './force.ts';
+import { type PlannedRecovery, planForcedRecovery } from './force.ts';
 import { compareWithCommit } from './known-loss.ts';
 import { termAt } from './replay.ts';
 import { directoryName, type Survey } from './survey.ts';
@@ -14,7 +14,7 @@ import { surveyView } from './survey-view.ts';
 
 /** Without a survivor, returns only the survey. */
 export function previewOf(survivor: number | null, survey: Survey): RecoveryPreview {
-  const planned = survivor === null ? null : planForced(survivor, survey);
+  const planned = survivor === null ? null : planForcedRecovery(survivor, survey);
   return {
     survey: surveyView(survey),
     plan: planned?.ok === true ? planView(planned.value, survey) : null,
@@ -24,25 +24,25 @@ export function previewOf(survivor: number | null, survey: Survey): RecoveryPrev
 
 function planView(planned: PlannedRecovery, survey: Survey): RecoveryPlan {
   const { id, survivor, lost, plan } = planned;
-  const unseen = survey.members.filter(
+  const unreadable = survey.members.filter(
     ({ member, finding }) => member !== survivor && finding.kind !== 'readable',
   );
   const inspection = inspectionOf(survey, directoryName(survivor));
-  const known = inspection === null ? [] : compareWithReports(inspection, survey);
-  const committedAtLeast = Math.max(plan.committedAtLeast, ...known.map(({ committed }) => committed));
+  const commitBounds = inspection === null ? [] : compareWithReports(inspection, survey);
+  const committedAtLeast = Math.max(plan.committedAtLeast, ...commitBounds.map(({ committed }) => committed));
   const from = logIndex(Math.max(plan.mayCommit?.from ?? plan.last.index + 1, committedAtLeast + 1));
   return {
     id,
     survivor,
     preconditions: preconditionsOf(planned, survey),
     kept: { first: 1, last: plan.last, committedAtLeast },
-    lostAtLeast: Math.max(0, ...known.map((bounds) => bounds.lost)),
+    lostAtLeast: Math.max(0, ...commitBounds.map((bounds) => bounds.lost)),
     committed: from > plan.last.index ? null : rangeView(inspection, { from, to: plan.last.index }),
     lost: plan.lost.map((range) => ({
       holder: range.holder,
       ...rangeView(inspectionOf(survey, range.holder), range),
     })),
-    unseen: unseen.map(({ member }) => member),
+    unseen: unreadable.map(({ member }) => member),
     appended: { index: plan.last.index + 1, term: plan.term },
     givenUp: [...lost],
     seatsGivenUp: plan.membership.removed.length,
@@ -88,7 +88,10 @@ function preconditionsOf(
     {
       kind: 'fence',
       state: toStop === null ? 'holds' : 'planned',
-      what: toStop === null ? recoveryMessages.fenceRemoved : recoveryMessages.stopAndFenceRemoved({ members: toStop }),
+      what:
+        toStop === null
+          ? recoveryMessages.fenceRemoved
+          : recoveryMessages.stopAndFenceRemoved({ members: toStop }),
     },
     {
       kind: 'backup',
@@ -100,8 +103,8 @@ function preconditionsOf(
 
 function rangeView(inspection: Inspection | null, { from, to }: EntryRange) {
   const first = Math.max(from, to - recoveryEntriesMax + 1);
-  const held = inspection?.entries(logIndex(first), to - first + 1) ?? [];
-  return { from, to, entries: held.map((entry) => viewOfEntry(entry, null)) };
+  const entries = inspection?.entries(logIndex(first), to - first + 1) ?? [];
+  return { from, to, entries: entries.map((entry) => viewOfEntry(entry, null)) };
 }
 
 function inspectionOf({ members }: Survey, name: string): Inspection | null {

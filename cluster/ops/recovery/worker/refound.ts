@@ -19,16 +19,16 @@ import { failedDisk, type WalError } from '../../../wal/error.ts';
 import { initialise } from '../../../wal/initialise.ts';
 import { openWal } from '../../../wal/open.ts';
 import { snapshotOf } from '../../../zk/snapshot-file/snapshot-of.ts';
-import { identityOf, type OpenTree, openFile } from '../../backup/worker/open-source.ts';
-import { reading } from '../../backup/worker/unusable-file.ts';
+import { type LoadedTree, openFile, treeFingerprint } from '../../backup/worker/open-source.ts';
+import { withFileContext } from '../../backup/worker/unusable-file.ts';
 import { withTombstones } from '../../membership/standings.ts';
-import { decideRefounding, refoundingFolders } from '../refounding.ts';
-import { refoundingChanged } from '../refusals.ts';
-import { termOf } from './directory-content.ts';
-import { idOfPlan, unseenTerms } from './force.ts';
-import { foundingLog } from './founding-log.ts';
-import { againstRefounding } from './preconditions.ts';
-import type { Finding, Survey } from './survey.ts';
+import { commitRebuild, rebuildFolders } from '../refounding.ts';
+import { rebuildPlanChanged } from '../refusals.ts';
+import { latestTermOf } from './directory-content.ts';
+import { hashPlan, termSafetyMargin } from './force.ts';
+import { buildBootstrapLog } from './founding-log.ts';
+import { checkRebuild } from './preconditions.ts';
+import type { DirectoryFinding, Survey } from './survey.ts';
 
 /** Gives writes of a few megabytes. */
 const entriesPerWrite = 100;
@@ -49,25 +49,28 @@ export interface RebuildOptions extends Pick<RebuildSource, 'epoch'> {
  * Stages and commits the rebuild; `finishRebuild` installs it. `file` is a backup or an Apache ZooKeeper
  * snapshot. Throws `UnusableFile`.
  */
-export async function refoundFrom(file: string, wish: RebuildOptions): Promise<Result<Refounding, Refusal>> {
-  const { path, survey, epoch } = wish;
-  const [refusal] = againstRefounding(survey);
+export async function stageRebuild(
+  file: string,
+  options: RebuildOptions,
+): Promise<Result<Refounding, Refusal>> {
+  const { path, survey, epoch } = options;
+  const [refusal] = checkRebuild(survey);
   if (refusal !== undefined) return fail(refusal);
   const tree = await openFile(file);
-  if (tree.partOf !== null) return fail(onlyPart(file));
+  if (tree.exportRoot !== null) return fail(subtreeOnly(file));
   // Excludes the term, which failed elections can raise without affecting the plan.
-  const plan = idOfPlan({ from: identityOf(tree), epoch }, survey);
-  if (wish.plan !== null && wish.plan !== plan) return fail(refoundingChanged(wish.plan));
+  const plan = hashPlan({ from: treeFingerprint(tree), epoch }, survey);
+  if (options.plan !== null && options.plan !== plan) return fail(rebuildPlanChanged(options.plan));
   const nowMs = Date.now();
-  const begun = epoch === 'new' ? termAbove(tree, wish) : termBefore(tree);
-  const record = recordAfter(survey.record, { begun, nowMs });
+  const initialTerm = epoch === 'new' ? termForNewEpoch(tree, options) : termForKeptEpoch(tree);
+  const record = rebuiltRecord(survey.record, { initialTerm, nowMs });
   const membership = membershipOf(record.members);
   const { beginImage, nameOf } = tree;
   const snapshot = snapshotOf(beginImage, { zxid: tree.zxid, nameOf });
-  const founding = async () => foundingLog({ membership, term: begun, snapshot, nowMs });
-  const { entries, store } = await reading(file, founding);
-  if (wish.plan !== null) {
-    const prepared = await prepareFolder(path, { record, membership, entries, begun });
+  const buildLog = async () => buildBootstrapLog({ membership, term: initialTerm, snapshot, nowMs });
+  const { entries, store } = await withFileContext(file, buildLog);
+  if (options.plan !== null) {
+    const prepared = await prepareFolder(path, { record, membership, entries, initialTerm });
     if (!prepared.ok) return prepared;
   }
   const archived = survey.members.flatMap(({ member, finding }) =>
@@ -77,7 +80,7 @@ export async function refoundFrom(file: string, wish: RebuildOptions): Promise<R
     plan,
     zxid: String(tree.zxid),
     znodes: store.znodeCount,
-    term: begun,
+    term: initialTerm,
     preconditions: preconditionsOf(survey, archived),
     members: record.members.map(({ id }) => id),
     archived,
@@ -85,29 +88,34 @@ export async function refoundFrom(file: string, wish: RebuildOptions): Promise<R
 }
 
 /** A term above any that clients may have seen, with a margin for unrecorded elections. */
-function termAbove(tree: OpenTree, { survey: { record, members }, termSeen }: RebuildOptions): Term {
-  const left = members.map(({ finding }) => (finding.kind === 'foreign' ? termOf(finding.inspection) : 0));
+function termForNewEpoch(tree: LoadedTree, { survey: { record, members }, termSeen }: RebuildOptions): Term {
+  const mismatchedTerms = members.map(({ finding }) =>
+    finding.kind === 'foreign' ? latestTermOf(finding.inspection) : 0,
+  );
   const epoch = epochOf(tree);
-  return term(Math.max(epoch > epochMax ? 0 : epoch, record.recoveredTerm, termSeen, ...left) + unseenTerms);
+  return term(
+    Math.max(epoch > epochMax ? 0 : epoch, record.recoveredTerm, termSeen, ...mismatchedTerms) +
+      termSafetyMargin,
+  );
 }
 
 /** A term from which the first election returns to the backup's epoch. */
-function termBefore(tree: OpenTree): Term {
+function termForKeptEpoch(tree: LoadedTree): Term {
   return term(Math.max(1, Math.min(epochOf(tree), epochMax) - 1));
 }
 
-function epochOf({ zxid }: OpenTree): number {
+function epochOf({ zxid }: LoadedTree): number {
   return Math.floor(zxid / 2 ** 32);
 }
 
 /** A new cluster ID and secret keep members with old directories from connecting, even without tombstones. */
-function recordAfter(
+function rebuiltRecord(
   record: EnsembleRecord,
-  { begun, nowMs }: { readonly begun: Term; readonly nowMs: number },
+  { initialTerm, nowMs }: { readonly initialTerm: Term; readonly nowMs: number },
 ): EnsembleRecord {
-  const buried: Tombstone[] = record.members.map(({ id, incarnation: life }) => ({
+  const tombstones: Tombstone[] = record.members.map(({ id, incarnation: incarnationId }) => ({
     member: id,
-    incarnation: life,
+    incarnation: incarnationId,
     why: 'recovered',
     atMs: nowMs,
     archive: null,
@@ -122,38 +130,38 @@ function recordAfter(
       incarnation: drawIncarnation(),
       standing: 'voter' as const,
     })),
-    removed: withTombstones(record.removed, buried),
-    recoveredTerm: Math.max(record.recoveredTerm, begun),
+    removed: withTombstones(record.removed, tombstones),
+    recoveredTerm: Math.max(record.recoveredTerm, initialTerm),
     change: null,
   };
 }
 
 function membershipOf(members: readonly MemberRecord[]): Membership {
-  const voters: Seat[] = members.map(({ id, incarnation: life }) => ({
+  const voters: Seat[] = members.map(({ id, incarnation: incarnationId }) => ({
     id: memberId(id),
-    incarnation: incarnation(life),
+    incarnation: incarnation(incarnationId),
   }));
   return { voters, outgoing: [], learners: [], removed: [] };
 }
 
-interface Founding {
+interface Bootstrap {
   readonly record: EnsembleRecord;
   readonly membership: Membership;
   readonly entries: readonly Entry[];
-  readonly begun: Term;
+  readonly initialTerm: Term;
 }
 
 /** Removes the draft of any earlier attempt, and its own draft on failure. */
-async function prepareFolder(path: string, founding: Founding): Promise<Result<null, WalError>> {
-  const { draft } = refoundingFolders(path);
+async function prepareFolder(path: string, bootstrap: Bootstrap): Promise<Result<null, WalError>> {
+  const { draft } = rebuildFolders(path);
   const clear = (): void => rmSync(draft, { recursive: true, force: true });
   clear();
   try {
-    for (const member of founding.record.members) {
-      const made = await makeDirectory(path, { ...founding, member });
-      if (!made.ok) return made;
+    for (const member of bootstrap.record.members) {
+      const created = await makeDirectory(path, { ...bootstrap, member });
+      if (!created.ok) return created;
     }
-    decideRefounding(path, founding.record);
+    commitRebuild(path, bootstrap.record);
     return ok(null);
   } finally {
     clear();
@@ -162,9 +170,9 @@ async function prepareFolder(path: string, founding: Founding): Promise<Result<n
 
 async function makeDirectory(
   path: string,
-  { record, member, membership, entries, begun }: Founding & { readonly member: MemberRecord },
+  { record, member, membership, entries, initialTerm }: Bootstrap & { readonly member: MemberRecord },
 ): Promise<Result<null, WalError>> {
-  const folder = join(refoundingFolders(path).draft, String(member.id));
+  const folder = join(rebuildFolders(path).draft, String(member.id));
   makeFolder(folder);
   const disk = createDisk(folder);
   const identity = {
@@ -172,23 +180,23 @@ async function makeDirectory(
     member: memberId(member.id),
     incarnation: incarnation(member.incarnation),
   };
-  const hardState = encodeHardState({ term: begun, votedFor: null });
-  const made = initialise(disk, identity, { membership, hardState });
-  if (!made.ok) return made;
+  const hardState = encodeHardState({ term: initialTerm, votedFor: null });
+  const created = initialise(disk, identity, { membership, hardState });
+  if (!created.ok) return created;
   const opened = openWal(disk, identity);
   if (!opened.ok) return opened;
   const { wal } = opened.value;
   // Initialization has already written the first entry.
-  for (let at = 1; at < entries.length; at += entriesPerWrite) {
-    const batch = { hardState: null, entries: entries.slice(at, at + entriesPerWrite) };
-    const failure = await new Promise<DiskFailure | null>((done) => wal.append([batch], done));
+  for (let index = 1; index < entries.length; index += entriesPerWrite) {
+    const batch = { hardState: null, entries: entries.slice(index, index + entriesPerWrite) };
+    const failure = await new Promise<DiskFailure | null>((resolve) => wal.append([batch], resolve));
     if (failure !== null) return failedDisk(failure);
   }
   wal.close();
   return ok(null);
 }
 
-function onlyPart(file: string): Refusal {
+function subtreeOnly(file: string): Refusal {
   return {
     code: 'onlyPart',
     what: recoveryMessages.subtreeOnly({ file }),
@@ -198,7 +206,7 @@ function onlyPart(file: string): Refusal {
 }
 
 /** Includes the read error: it may be temporary, which the operator must know before confirming. */
-function stateOf(finding: Finding): DisplayText {
+function describeDirectory(finding: DirectoryFinding): DisplayText {
   return finding.kind === 'unreadable'
     ? recoveryMessages.unreadable({ problem: finding.error.what })
     : finding.kind;
@@ -208,7 +216,7 @@ function preconditionsOf(
   { members, running }: Survey,
   archived: readonly number[],
 ): Refounding['preconditions'] {
-  const states = members.map(({ member, finding }) => concatText`${member} (${stateOf(finding)})`);
+  const states = members.map(({ member, finding }) => concatText`${member} (${describeDirectory(finding)})`);
   return [
     {
       kind: 'permanence',
@@ -218,7 +226,10 @@ function preconditionsOf(
     {
       kind: 'fence',
       state: running.length === 0 ? 'holds' : 'planned',
-      what: running.length === 0 ? recoveryMessages.newIdentity : recoveryMessages.newIdentityAfterStop({ members: running.join(', ') }),
+      what:
+        running.length === 0
+          ? recoveryMessages.newIdentity
+          : recoveryMessages.newIdentityAfterStop({ members: running.join(', ') }),
     },
     {
       kind: 'backup',

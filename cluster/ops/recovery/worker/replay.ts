@@ -25,7 +25,7 @@ export interface EntrySource {
   entries(from: LogIndex, count: number): readonly Entry[];
 }
 
-export interface Moment {
+export interface ReplayTarget {
   /** The commit point; later entries are ignored. Null replays the entire log. */
   readonly settled: LogPoint | null;
   /**
@@ -35,7 +35,7 @@ export interface Moment {
   readonly upTo: Zxid | null;
 }
 
-export interface Witness {
+export interface ReplayObserver {
   before(entry: Entry): void;
   after(entry: Entry, applied: Applied): void;
 }
@@ -46,7 +46,7 @@ const sliceEntries = 1_000;
 export function replayTo(
   state: StoreState,
   sources: readonly EntrySource[],
-  { settled, upTo, witness }: Moment & { readonly witness?: Witness },
+  { settled, upTo, observer }: ReplayTarget & { readonly observer?: ReplayObserver },
 ): Result<null, DisplayText> {
   const store = createStore(state);
   for (;;) {
@@ -54,26 +54,30 @@ export function replayTo(
     const [next] = entries;
     if (next === undefined) break;
     for (const entry of entries) {
-      if (settled !== null && entry.index > settled.index) return atSettled(state, settled, upTo);
+      if (settled !== null && entry.index > settled.index) return checkCommitPoint(state, settled, upTo);
       if (upTo !== null && zxidAfter(state, entry) > upTo)
-        return state.zxid === upTo || isLastOfTerm(upTo) ? ok(null) : fail(hasNone(state, upTo));
-      witness?.before(entry);
+        return state.zxid === upTo || isLastOfTerm(upTo) ? ok(null) : fail(targetSkipped(state, upTo));
+      observer?.before(entry);
       const applied = store.apply(entry);
-      witness?.after(entry, applied);
+      observer?.after(entry, applied);
     }
   }
-  if (upTo === null) return settled === null ? ok(null) : atSettled(state, settled, upTo);
-  return state.zxid === upTo ? ok(null) : fail(endsBefore(state, upTo));
+  if (upTo === null) return settled === null ? ok(null) : checkCommitPoint(state, settled, upTo);
+  return state.zxid === upTo ? ok(null) : fail(targetAfterEnd(state, upTo));
 }
 
-function atSettled(state: StoreState, settled: LogPoint, upTo: Zxid | null): Result<null, DisplayText> {
-  if (upTo !== null && state.zxid !== upTo) return fail(endsBefore(state, upTo));
+function checkCommitPoint(
+  state: StoreState,
+  settled: LogPoint,
+  upTo: Zxid | null,
+): Result<null, DisplayText> {
+  if (upTo !== null && state.zxid !== upTo) return fail(targetAfterEnd(state, upTo));
   if (state.appliedIndex === settled.index && state.term === settled.term) return ok(null);
   return fail(recoveryMessages.commitPointNotReached({ index: settled.index, term: settled.term }));
 }
 
 /** The zxid may be on a branch discarded by a forced recovery, so the preceding state is no substitute. */
-function hasNone({ zxid }: StoreState, upTo: Zxid): DisplayText {
+function targetSkipped({ zxid }: StoreState, upTo: Zxid): DisplayText {
   return recoveryMessages.targetSkipped({ zxid: hex(zxid), target: hex(upTo) });
 }
 
@@ -81,7 +85,7 @@ function isLastOfTerm(upTo: Zxid): boolean {
   return (upTo + 1) % zxidOf(term(1), 0) === 0;
 }
 
-function endsBefore({ zxid }: StoreState, upTo: Zxid): DisplayText {
+function targetAfterEnd({ zxid }: StoreState, upTo: Zxid): DisplayText {
   return recoveryMessages.targetAfterEnd({ zxid: hex(zxid), target: hex(upTo) });
 }
 
@@ -89,9 +93,9 @@ function endsBefore({ zxid }: StoreState, upTo: Zxid): DisplayText {
 function nextEntries(state: StoreState, sources: readonly EntrySource[]): readonly Entry[] {
   const { appliedIndex, term } = state;
   const source = sources.find(
-    (one) =>
-      one.last.index > appliedIndex &&
-      (appliedIndex === 0 ? one.base.index === 0 : termAt(one, appliedIndex) === term),
+    (candidate) =>
+      candidate.last.index > appliedIndex &&
+      (appliedIndex === 0 ? candidate.base.index === 0 : termAt(candidate, appliedIndex) === term),
   );
   return source?.entries(nextIndex(appliedIndex), sliceEntries) ?? [];
 }

@@ -10,7 +10,7 @@ import { StoreLoader } from '../../../zk/store-loader.ts';
 import { digestOf, foundedState, type StoreState as ReplicatedState } from '../../../zk/store-state.ts';
 import { replayTo } from './replay.ts';
 
-export interface StoreState {
+export interface StoreSummary {
   /** Decimal. */
   readonly zxid: string;
   /** 16 hexadecimal digits. */
@@ -19,7 +19,7 @@ export interface StoreState {
   readonly sessions: number;
 }
 
-export function rebuildStore(inspection: Inspection): Result<StoreState, DisplayText> {
+export function rebuildStore(inspection: Inspection): Result<StoreSummary, DisplayText> {
   const newest = inspection.snapshots.list()[0] ?? null;
   if (newest === null && inspection.base.index !== 0)
     return fail(recoveryMessages.snapshotMissing({ index: inspection.base.index }));

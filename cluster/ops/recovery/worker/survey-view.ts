@@ -5,30 +5,30 @@ import { zxidOf } from '../../../base/ids.ts';
 import type { Inspection } from '../../../wal/offline/inspect.ts';
 import { termStarts } from '../../../wal/offline/term-starts.ts';
 import { contentOf } from './directory-content.ts';
-import { majorityThatStarts, recommended } from './preconditions.ts';
-import type { Finding, Survey } from './survey.ts';
+import { recommendedSurvivor, startableQuorum } from './preconditions.ts';
+import type { DirectoryFinding, Survey } from './survey.ts';
 
 const termEndsMax = 32;
 
 export function surveyView(survey: Survey): RecoverySurvey {
-  const majority = majorityThatStarts(survey);
+  const majority = startableQuorum(survey);
   return {
-    recommended: recommended(survey),
+    recommended: recommendedSurvivor(survey),
     majority: majority === null ? null : [...majority],
-    members: survey.members.map(({ member, folder, record, finding, livesSeen, files }) => ({
+    members: survey.members.map(({ member, folder, record, finding, lastBootCount, files }) => ({
       member,
       folder,
       standing: record.standing,
       recordedIncarnation: record.incarnation.toString(16),
       runs: survey.running.includes(member),
-      olderCopy: finding.kind === 'readable' && finding.inspection.lives < livesSeen,
+      olderCopy: finding.kind === 'readable' && finding.inspection.lives < lastBootCount,
       files,
       directory: directoryView(finding),
     })),
   };
 }
 
-function directoryView(finding: Finding): SurveyedDirectory {
+function directoryView(finding: DirectoryFinding): SurveyedDirectory {
   switch (finding.kind) {
     case 'absent':
     case 'empty':
@@ -55,10 +55,10 @@ function termEndsOf(inspection: Inspection): string[] {
   // Older snapshots name terms whose ends are no longer in the log.
   const starts = [...termStarts(inspection)]
     .filter(([term]) => term >= inspection.base.term)
-    .sort(([one], [other]) => one - other);
+    .sort(([a], [b]) => a - b);
   return starts
-    .map(([term, start], at) =>
-      String(zxidOf(term, Math.max(0, (starts[at + 1]?.[1] ?? inspection.last.index + 1) - start - 1))),
+    .map(([term, start], index) =>
+      String(zxidOf(term, Math.max(0, (starts[index + 1]?.[1] ?? inspection.last.index + 1) - start - 1))),
     )
     .slice(-termEndsMax);
 }

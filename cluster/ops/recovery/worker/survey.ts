@@ -11,9 +11,9 @@ import { runningProcess } from '../../../supervisor/process-record.ts';
 import type { WalError } from '../../../wal/error.ts';
 import { type Comparison, compareSurveys } from '../../../wal/offline/compare.ts';
 import { type Inspection, inspectWal } from '../../../wal/offline/inspect.ts';
-import { rebuildStore, type StoreState } from './store-state.ts';
+import { rebuildStore, type StoreSummary } from './store-state.ts';
 
-export type Finding =
+export type DirectoryFinding =
   | { readonly kind: 'absent' }
   | { readonly kind: 'empty' }
   | { readonly kind: 'unreadable'; readonly error: WalError }
@@ -23,24 +23,24 @@ export type Finding =
       readonly kind: 'readable';
       readonly inspection: Inspection;
       /** The store after the last log entry. */
-      readonly state: Result<StoreState, DisplayText>;
+      readonly state: Result<StoreSummary, DisplayText>;
     };
 
-export interface Surveyed {
+export interface SurveyedMember {
   readonly member: number;
   readonly folder: string;
   readonly record: MemberRecord;
   /** The last boot count that the supervisor recorded, or 0 if unknown. */
-  readonly livesSeen: number;
+  readonly lastBootCount: number;
   readonly reported: ReportedCommit | null;
   /** Null if the directory is missing or has no files. */
   readonly files: { readonly sizeBytes: number; readonly changedAtMs: number } | null;
-  readonly finding: Finding;
+  readonly finding: DirectoryFinding;
 }
 
 export interface Survey {
   readonly record: EnsembleRecord;
-  readonly members: readonly Surveyed[];
+  readonly members: readonly SurveyedMember[];
   /** IDs of running members. */
   readonly running: readonly number[];
   /** Whether a supervisor will stop the running members before anything is written. */
@@ -69,15 +69,19 @@ export function surveyFolder(
       member: member.id,
       folder: data,
       record: member,
-      livesSeen: livesSeen(lifeFile, member.incarnation),
+      lastBootCount: livesSeen(lifeFile, member.incarnation),
       reported: readLife(lifeFile, member.incarnation.toString(16))?.committed ?? null,
-      files: filesIn(data),
-      finding: look(path, { member, record, attempts: running.includes(member.id) ? attemptsMax : 1 }),
+      files: summarizeFiles(data),
+      finding: inspectDirectory(path, {
+        member,
+        record,
+        attempts: running.includes(member.id) ? attemptsMax : 1,
+      }),
     };
   });
-  const belonging = members.filter(({ record: { standing } }) => standing !== 'lost');
+  const activeMembers = members.filter(({ record: { standing } }) => standing !== 'lost');
   const comparison = compareSurveys(
-    belonging.flatMap(({ member, finding }) =>
+    activeMembers.flatMap(({ member, finding }) =>
       finding.kind === 'readable' || finding.kind === 'unreadable'
         ? [{ name: directoryName(member), ...finding }]
         : [],
@@ -87,11 +91,11 @@ export function surveyFolder(
 }
 
 /** Skips files that a running member deletes concurrently. */
-function filesIn(folder: string): Surveyed['files'] {
+function summarizeFiles(folder: string): SurveyedMember['files'] {
   if (statSync(folder, { throwIfNoEntry: false }) === undefined) return null;
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => statSync(join(folder, name), { throwIfNoEntry: false }))
-    .filter((found) => found?.isFile() === true);
+    .filter((stats) => stats?.isFile() === true);
   if (files.length === 0) return null;
   return {
     sizeBytes: files.reduce((sum, file) => sum + (file?.size ?? 0), 0),
@@ -99,24 +103,25 @@ function filesIn(folder: string): Surveyed['files'] {
   };
 }
 
-function look(
+function inspectDirectory(
   path: string,
   {
     member,
     record,
     attempts,
   }: { readonly member: MemberRecord; readonly record: EnsembleRecord; readonly attempts: number },
-): Finding {
+): DirectoryFinding {
   const state = dataDirectoryState(path, member.id);
   if (state === 'absent' || state === 'empty') return { kind: state };
   const inspected = inspectWal(createDisk(memberFolders(path, member.id).data));
-  if (!inspected.ok && attempts > 1) return look(path, { member, record, attempts: attempts - 1 });
+  if (!inspected.ok && attempts > 1)
+    return inspectDirectory(path, { member, record, attempts: attempts - 1 });
   if (!inspected.ok) return { kind: 'unreadable', error: inspected.error };
   const { identity } = inspected.value;
-  const isOurs =
+  const identityMatches =
     identity.cluster === record.clusterId &&
     identity.member === member.id &&
     identity.incarnation === member.incarnation;
-  if (!isOurs) return { kind: 'foreign', inspection: inspected.value };
+  if (!identityMatches) return { kind: 'foreign', inspection: inspected.value };
   return { kind: 'readable', inspection: inspected.value, state: rebuildStore(inspected.value) };
 }

@@ -14,48 +14,50 @@ export class EphemeralZnodes {
   /** A path ending in `-` creates a sequential znode. */
   async register(path: string, fields: Fields): Outcome<{ readonly path: string; readonly stat: Stat }> {
     const mode = path.endsWith('-') ? 'ephemeralSequential' : 'ephemeral';
-    const made = await this.#session.measured('wrote', () =>
+    const created = await this.#session.measure('wrote', () =>
       this.#session.zk.createWithStat({ path, data: bytesOf(fields), mode }),
     );
-    if (made.ok) {
-      const { path: key, stat } = made.value;
+    if (created.ok) {
+      const { path: key, stat } = created.value;
       this.#session.note({ f: 'appeared', key, zxid: stat.czxid });
     }
-    return made;
+    return created;
   }
 
   update(path: string, fields: Fields): Outcome<Stat> {
-    return this.#session.measured('wrote', () => this.#session.zk.setData({ path, data: bytesOf(fields) }));
+    return this.#session.measure('wrote', () => this.#session.zk.setData({ path, data: bytesOf(fields) }));
   }
 
-  withdraw(path: string): Outcome<null> {
-    return this.#session.measured('wrote', () => this.#session.zk.delete({ path }));
+  remove(path: string): Outcome<null> {
+    return this.#session.measure('wrote', () => this.#session.zk.delete({ path }));
   }
 
   /** Reads after a sync and records the owner session in the history. */
-  async look(path: string): Outcome<ReadZnode> {
+  async readOwner(path: string): Outcome<ReadZnode> {
     const calledAt = this.#session.history.events;
-    const answer = await this.#session.measured('read', () => this.#session.latest(path));
-    if (answer.ok) {
-      const owner = answer.value.stat.ephemeralOwner;
+    const response = await this.#session.measure('read', () => this.#session.readLatest(path));
+    if (response.ok) {
+      const owner = response.value.stat.ephemeralOwner;
       this.#session.note({ f: 'owned', key: path, owner }, calledAt);
     }
-    return answer;
+    return response;
   }
 
   list(path: string): Outcome<readonly string[]> {
-    return this.#session.measured('read', () => this.#session.zk.getChildren(path));
+    return this.#session.measure('read', () => this.#session.zk.getChildren(path));
   }
 
   /** Lists the children. Calls `changed` once, when they change or the watch is lost. */
-  async follow(path: string, changed: () => void): Outcome<readonly string[]> {
+  async watchChildren(path: string, changed: () => void): Outcome<readonly string[]> {
     let since: number | null = null;
-    const told = (): void => {
-      const { known } = this.#session;
+    const onWatchEvent = (): void => {
+      const { lastZxid: known } = this.#session;
       if (since !== null) this.#session.note({ f: 'watched', key: path, of: 'children', since, known });
       changed();
     };
-    const listed = await this.#session.measured('read', () => this.#session.zk.getChildren(path, told));
+    const listed = await this.#session.measure('read', () =>
+      this.#session.zk.getChildren(path, onWatchEvent),
+    );
     if (listed.ok) since = listed.zxid;
     return listed;
   }

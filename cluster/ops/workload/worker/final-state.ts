@@ -9,7 +9,7 @@ import { createZkClient, type ZkClient } from '../../../client/client.ts';
 const serveTimeoutMs = 6_000;
 const requestTimeoutMs = 20_000;
 /** Maximum concurrent requests; below the client's queue limit. */
-const batch = 2_000;
+const batchSize = 2_000;
 
 /** Syncs, then reads the subtree, parents first. */
 export async function readTree(
@@ -17,26 +17,31 @@ export async function readTree(
   root: string,
 ): Promise<Result<readonly FoundZnode[], DisplayText>> {
   const client = createZkClient({ servers: server, requestTimeoutMs });
-  const late = sleep(serveTimeoutMs, null, { ref: false });
-  const synced = await Promise.race([client.sync(root), late]);
+  const timeout = sleep(serveTimeoutMs, null, { ref: false });
+  const synced = await Promise.race([client.sync(root), timeout]);
   const found = synced?.ok
-    ? await read(client, root)
+    ? await readSubtree(client, root)
     : fail(synced?.error.what ?? `not serving after ${serveTimeoutMs / 1_000} s`);
   void client.close();
   return found;
 }
 
-async function read(client: ZkClient, root: string): Promise<Result<readonly FoundZnode[], DisplayText>> {
+async function readSubtree(
+  client: ZkClient,
+  root: string,
+): Promise<Result<readonly FoundZnode[], DisplayText>> {
   const found: FoundZnode[] = [];
   for (let paths = [root]; paths.length > 0; ) {
     const next: string[] = [];
-    for (let at = 0; at < paths.length; at += batch) {
-      const answers = await Promise.all(paths.slice(at, at + batch).map((path) => readOne(client, path)));
-      for (const answer of answers) {
-        if (!answer.ok) return answer;
-        if (answer.value === null) continue;
-        found.push(answer.value.znode);
-        next.push(...answer.value.children);
+    for (let index = 0; index < paths.length; index += batchSize) {
+      const responses = await Promise.all(
+        paths.slice(index, index + batchSize).map((path) => readZnode(client, path)),
+      );
+      for (const response of responses) {
+        if (!response.ok) return response;
+        if (response.value === null) continue;
+        found.push(response.value.znode);
+        next.push(...response.value.children);
       }
     }
     paths = next;
@@ -45,13 +50,13 @@ async function read(client: ZkClient, root: string): Promise<Result<readonly Fou
 }
 
 /** The result is null if the znode was deleted concurrently. */
-async function readOne(
+async function readZnode(
   client: ZkClient,
   path: string,
 ): Promise<Result<{ readonly znode: FoundZnode; readonly children: readonly string[] } | null, DisplayText>> {
-  const got = await client.getData(path);
-  if (!got.ok) return got.error.code === 'noNode' ? ok(null) : fail(got.error.what);
-  const { data, stat } = got.value;
+  const response = await client.getData(path);
+  if (!response.ok) return response.error.code === 'noNode' ? ok(null) : fail(response.error.what);
+  const { data, stat } = response.value;
   const listed = stat.numChildren > 0 ? await client.getChildren(path) : { ok: true as const, value: [] };
   if (!listed.ok) return listed.error.code === 'noNode' ? ok(null) : fail(listed.error.what);
   const children = listed.value.map((name) => `${path}/${name}`);

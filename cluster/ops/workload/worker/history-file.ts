@@ -7,7 +7,7 @@ import { steadyWallMs } from './clock.ts';
 
 /** About 500,000 operations. Later operations are measured but not checked. */
 const historyBytesMax = 128 * 1024 * 1024;
-const writePeriodMs = 200;
+const flushIntervalMs = 200;
 
 export class HistoryFile {
   readonly #file: string;
@@ -23,7 +23,7 @@ export class HistoryFile {
     this.#file = file;
     this.#bytesMax = bytesMax;
     this.#descriptor = openSync(file, 'w', 0o600);
-    this.#timer = setInterval(() => this.#write(), writePeriodMs);
+    this.#timer = setInterval(() => this.#flush(), flushIntervalMs);
   }
 
   get isFull(): boolean {
@@ -37,7 +37,7 @@ export class HistoryFile {
 
   event(event: Omit<HistoryEvent, 'timeMs'>): void {
     this.#events += 1;
-    this.#take({ ...event, timeMs: steadyWallMs() });
+    this.#append({ ...event, timeMs: steadyWallMs() });
   }
 
   /** Records a client's observation. `calledAt` is the history position of its request. */
@@ -45,26 +45,26 @@ export class HistoryFile {
     process: string,
     { calledAt, observed }: { readonly calledAt: number; readonly observed: Observed },
   ): void {
-    this.#take({ type: 'note', process, calledAt, timeMs: steadyWallMs(), observed });
+    this.#append({ type: 'note', process, calledAt, timeMs: steadyWallMs(), observed });
   }
 
   /** Closes the file and reads it back for the checkers. */
   async finish(): Promise<HistoryReader> {
     clearInterval(this.#timer);
-    this.#write();
+    this.#flush();
     closeSync(this.#descriptor);
     const reader = new HistoryReader();
     for await (const line of createInterface({ input: createReadStream(this.#file) })) reader.take(line);
     return reader;
   }
 
-  #take(record: HistoryEvent | WrittenNote): void {
+  #append(record: HistoryEvent | WrittenNote): void {
     const line = `${JSON.stringify(record)}\n`;
     this.#bytes += line.length;
     this.#lines.push(line);
   }
 
-  #write(): void {
+  #flush(): void {
     if (this.#lines.length > 0) writeSync(this.#descriptor, this.#lines.join(''));
     this.#lines = [];
   }

@@ -3,7 +3,7 @@ import type { HistoryEvent, Value } from '../../../check/history.ts';
 import { serialIn, valueWith } from '../../../check/workload/values.ts';
 import type { Answer, Outcome } from '../../../client/client.ts';
 import type { Stat } from '../../../zk/records.ts';
-import { endingOf, type MeasuredSession } from './measured-session.ts';
+import { classifyOutcome, type MeasuredSession } from './measured-session.ts';
 
 export type Fields = Readonly<Record<string, string | number>>;
 
@@ -21,13 +21,13 @@ export interface Change {
 
 /** An operation in the checker's `znode` model. */
 type Call = Pick<HistoryEvent, 'f' | 'key' | 'value'>;
-type Told = { readonly [name: string]: Value };
+type RecordedResult = { readonly [name: string]: Value };
 
-export class LastingZnodes {
+export class PersistentZnodes {
   readonly #session: MeasuredSession;
   #serials = 0;
   /** Free logical process names. Concurrent operations must have different processes in the history. */
-  readonly #idle: string[] = [];
+  readonly #idleProcesses: string[] = [];
   #processes = 0;
 
   constructor(session: MeasuredSession) {
@@ -38,7 +38,7 @@ export class LastingZnodes {
   create(path: string, fields: Fields): Outcome<{ readonly path: string; readonly stat: Stat }> {
     const serial = this.#nextSerial();
     const mode = path.endsWith('-') ? 'persistentSequential' : 'persistent';
-    return this.#written(
+    return this.#recordWrite(
       { f: 'create', key: path, value: { data: serial } },
       () => this.#session.zk.createWithStat({ path, data: bytesOf(serial, fields), mode }),
       ({ stat }) => ({ zxid: stat.czxid }),
@@ -47,7 +47,7 @@ export class LastingZnodes {
 
   set({ path, fields, version }: Change): Outcome<Stat> {
     const serial = this.#nextSerial();
-    return this.#written(
+    return this.#recordWrite(
       { f: 'setData', key: path, value: { data: serial, version } },
       () => this.#session.zk.setData({ path, data: bytesOf(serial, fields), version }),
       (stat) => ({ version: stat.version, zxid: stat.mzxid }),
@@ -55,26 +55,26 @@ export class LastingZnodes {
   }
 
   /** Applies the changes atomically. */
-  async setTogether(changes: readonly Change[]): Promise<Answer<unknown>> {
+  async setAtomically(changes: readonly Change[]): Promise<Answer<unknown>> {
     const parts = changes.map((change) => ({ ...change, serial: this.#nextSerial() }));
-    const noted = parts.map(({ path, serial, version }) =>
-      this.#begin({ f: 'setData', key: path, value: { data: serial, version } }),
+    const completions = parts.map(({ path, serial, version }) =>
+      this.#recordInvocation({ f: 'setData', key: path, value: { data: serial, version } }),
     );
-    const answer = await this.#session.measured('wrote', () =>
+    const response = await this.#session.measure('wrote', () =>
       this.#session.zk.multi(
         parts.map(({ path, serial, fields, version }) => {
           return { kind: 'setData', path, data: bytesOf(serial, fields), version };
         }),
       ),
     );
-    for (const [at, end] of noted.entries()) {
-      const part = answer.ok ? answer.value[at] : undefined;
+    for (const [index, complete] of completions.entries()) {
+      const part = response.ok ? response.value[index] : undefined;
       const stat = part?.kind === 'stat' ? part.stat : null;
       // A version mismatch reveals nothing about the other znodes, so record every part as failed.
-      if (answer.ok) end('ok', { version: stat?.version ?? 0, zxid: stat?.mzxid ?? 0 });
-      else end(endingOf(answer) === 'unknown' ? 'info' : 'fail', null);
+      if (response.ok) complete('ok', { version: stat?.version ?? 0, zxid: stat?.mzxid ?? 0 });
+      else complete(classifyOutcome(response) === 'unknown' ? 'info' : 'fail', null);
     }
-    return answer;
+    return response;
   }
 
   /** `label` is the history key: the path without its sequence suffix. */
@@ -82,7 +82,7 @@ export class LastingZnodes {
     path: string,
     { label = path, version = -1 }: { readonly label?: string; readonly version?: number } = {},
   ): Outcome<null> {
-    return this.#written(
+    return this.#recordWrite(
       { f: 'delete', key: label, value: { serial: this.#nextSerial(), version } },
       () => this.#session.zk.delete({ path, version }),
       (_, zxid) => ({ zxid }),
@@ -91,9 +91,9 @@ export class LastingZnodes {
 
   /** A linearizable read. */
   readLatest(path: string): Outcome<ReadZnode> {
-    return this.#observed(
+    return this.#recordOperation(
       { f: 'getData', key: path, value: null },
-      () => this.#session.measured('read', () => this.#session.latest(path)),
+      () => this.#session.measure('read', () => this.#session.readLatest(path)),
       ({ data, stat }, zxid) => {
         const text = textOf(data);
         return { data: serialIn(text) ?? text, version: stat.version, written: stat.mzxid, zxid };
@@ -102,50 +102,50 @@ export class LastingZnodes {
   }
 
   /** A possibly stale read from the connected member. See `remove` for `label`. */
-  async readHere(path: string, label = path): Outcome<ReadZnode> {
-    const { known, history } = this.#session;
+  async readLocal(path: string, label = path): Outcome<ReadZnode> {
+    const { lastZxid: known, history } = this.#session;
     const calledAt = history.events;
-    const answer = await this.#session.measured('read', () => this.#session.zk.getData(path));
-    const { zxid } = answer;
-    if (zxid === null || (!answer.ok && answer.error.code !== 'noNode')) return answer;
-    const seen = answer.ok
-      ? { serial: serialIn(textOf(answer.value.data)), zxid: answer.value.stat.mzxid }
+    const response = await this.#session.measure('read', () => this.#session.zk.getData(path));
+    const { zxid } = response;
+    if (zxid === null || (!response.ok && response.error.code !== 'noNode')) return response;
+    const seen = response.ok
+      ? { serial: serialIn(textOf(response.value.data)), zxid: response.value.stat.mzxid }
       : null;
     this.#session.note({ f: 'read', key: label, seen, zxid, known }, calledAt);
-    return answer;
+    return response;
   }
 
-  #written<Answered>(
+  #recordWrite<Output>(
     call: Call,
-    ask: () => Outcome<Answered>,
-    told: (value: Answered, zxid: number) => Told,
-  ): Outcome<Answered> {
-    return this.#observed(call, () => this.#session.measured('wrote', ask), told);
+    send: () => Outcome<Output>,
+    toRecord: (value: Output, zxid: number) => RecordedResult,
+  ): Outcome<Output> {
+    return this.#recordOperation(call, () => this.#session.measure('wrote', send), toRecord);
   }
 
-  async #observed<Answered>(
+  async #recordOperation<Output>(
     call: Call,
-    ask: () => Outcome<Answered>,
-    told: (value: Answered, zxid: number) => Told,
-  ): Outcome<Answered> {
-    const end = this.#begin(call);
-    const answer = await ask();
-    const zxid = answer.zxid ?? 0;
-    const ending = endingOf(answer);
-    if (answer.ok) end('ok', told(answer.value, zxid));
-    else if (ending === 'refused') end('ok', { error: answer.error.code, zxid });
-    else end(ending === 'unknown' ? 'info' : 'fail', null);
-    return answer;
+    send: () => Outcome<Output>,
+    toRecord: (value: Output, zxid: number) => RecordedResult,
+  ): Outcome<Output> {
+    const complete = this.#recordInvocation(call);
+    const response = await send();
+    const zxid = response.zxid ?? 0;
+    const outcome = classifyOutcome(response);
+    if (response.ok) complete('ok', toRecord(response.value, zxid));
+    else if (outcome === 'refused') complete('ok', { error: response.error.code, zxid });
+    else complete(outcome === 'unknown' ? 'info' : 'fail', null);
+    return response;
   }
 
   /** Records an invocation and returns a function that records its completion. */
-  #begin({ f, key, value }: Call): (type: HistoryEvent['type'], value: Value) => void {
+  #recordInvocation({ f, key, value }: Call): (type: HistoryEvent['type'], value: Value) => void {
     const { history } = this.#session;
-    const process = this.#idle.pop() ?? this.#nextProcess();
+    const process = this.#idleProcesses.pop() ?? this.#nextProcess();
     history.event({ process, type: 'invoke', f, key, value });
-    return (type, answer) => {
-      history.event({ process, type, f, key, value: answer });
-      this.#idle.push(process);
+    return (type, response) => {
+      history.event({ process, type, f, key, value: response });
+      this.#idleProcesses.push(process);
     };
   }
 

@@ -3,12 +3,12 @@ import type { WorkloadRequest } from '../../../api/workload.ts';
 import type { Observed } from '../../../check/workload/records.ts';
 import { type Answer, createZkClient, type Outcome, type ZkClient } from '../../../client/client.ts';
 import type { HistoryFile } from './history-file.ts';
-import type { Ending, Meter } from './meter.ts';
+import type { Meter, OperationOutcome } from './meter.ts';
 
 /** Timeout per server before the client tries the next. */
 const connectTimeoutMs = 1_000;
 /** Errors that reflect znode state rather than an outage. */
-const observations: ReadonlySet<string> = new Set(['noNode', 'nodeExists', 'badVersion', 'notEmpty']);
+const stateErrors: ReadonlySet<string> = new Set(['noNode', 'nodeExists', 'badVersion', 'notEmpty']);
 
 export interface SessionOptions {
   /** Unique among the clients. */
@@ -27,7 +27,7 @@ export class MeasuredSession {
   readonly history: HistoryFile;
   readonly #options: SessionOptions;
   #lateMs = 0;
-  #known = 0;
+  #lastZxid = 0;
   #id = 0;
 
   constructor(options: SessionOptions) {
@@ -44,9 +44,9 @@ export class MeasuredSession {
     });
     this.zk.onState((state) => {
       if (state.kind === 'connected') this.#id = this.zk.sessionId;
-      const isOver = state.kind === 'expired' || (state.kind === 'closed' && state.ended);
+      const hasEnded = state.kind === 'expired' || (state.kind === 'closed' && state.ended);
       if (state.kind === 'expired') meter.sessionExpired();
-      if (!isOver || this.#id === 0) return;
+      if (!hasEnded || this.#id === 0) return;
       this.note({ f: 'ended', session: this.#id });
       this.#id = 0;
     });
@@ -58,8 +58,8 @@ export class MeasuredSession {
   }
 
   /** The highest zxid seen in a response. */
-  get known(): number {
-    return this.#known;
+  get lastZxid(): number {
+    return this.#lastZxid;
   }
 
   /** `calledAt` is the history position of the request. */
@@ -71,34 +71,34 @@ export class MeasuredSession {
    * Adds `lateMs` to the latency of requests that the callback issues synchronously, to avoid coordinated
    * omission.
    */
-  belated<Begun>(lateMs: number, begin: () => Begun): Begun {
+  withDelay<Value>(lateMs: number, start: () => Value): Value {
     this.#lateMs = lateMs;
-    const begun = begin();
+    const result = start();
     this.#lateMs = 0;
-    return begun;
+    return result;
   }
 
-  async measured<Told>(kind: 'read' | 'wrote', ask: () => Outcome<Told>): Outcome<Told> {
+  async measure<Value>(kind: 'read' | 'wrote', send: () => Outcome<Value>): Outcome<Value> {
     const dueMs = performance.now() - this.#lateMs;
-    const answer = await ask();
-    this.#options.meter[kind](endingOf(answer), performance.now() - dueMs);
-    this.#known = Math.max(this.#known, answer.zxid ?? 0);
-    if (!answer.ok && answer.error.operation === 'create' && answer.error.code === 'noNode')
+    const response = await send();
+    this.#options.meter[kind](classifyOutcome(response), performance.now() - dueMs);
+    this.#lastZxid = Math.max(this.#lastZxid, response.zxid ?? 0);
+    if (!response.ok && response.error.operation === 'create' && response.error.code === 'noNode')
       this.#options.folderMissing();
-    return answer;
+    return response;
   }
 
   /** A linearizable read: `sync` followed by `getData`. */
-  async latest(path: string): ReturnType<ZkClient['getData']> {
-    const asked = this.zk.sync(path);
-    const answer = await this.zk.getData(path);
-    const synced = await asked;
-    return synced.ok ? answer : synced;
+  async readLatest(path: string): ReturnType<ZkClient['getData']> {
+    const pendingSync = this.zk.sync(path);
+    const response = await this.zk.getData(path);
+    const synced = await pendingSync;
+    return synced.ok ? response : synced;
   }
 }
 
-export function endingOf(answer: Answer<unknown>): Ending {
-  if (answer.ok) return 'done';
-  if (observations.has(answer.error.code)) return 'refused';
-  return answer.error.outcome === 'unknown' ? 'unknown' : 'failed';
+export function classifyOutcome(response: Answer<unknown>): OperationOutcome {
+  if (response.ok) return 'done';
+  if (stateErrors.has(response.error.code)) return 'refused';
+  return response.error.outcome === 'unknown' ? 'unknown' : 'failed';
 }

@@ -2,33 +2,33 @@
 import type { WorkloadSecond, WorkloadView } from '../../../api/workload.ts';
 
 /** `refused` is an error response such as BadVersion. `failed` means that the request was not executed. */
-export type Ending = 'done' | 'refused' | 'failed' | 'unknown';
+export type OperationOutcome = 'done' | 'refused' | 'failed' | 'unknown';
 
 class Tally {
   #ok = 0;
   #failed = 0;
   #unknown = 0;
-  readonly #tookMs: number[] = [];
+  readonly #latenciesMs: number[] = [];
   readonly #deadlineMs: number;
 
   constructor(deadlineMs: number) {
     this.#deadlineMs = deadlineMs;
   }
 
-  add(ending: Ending, tookMs: number): void {
-    if (ending === 'failed') this.#failed += 1;
-    else if (ending === 'unknown') this.#unknown += 1;
+  add(outcome: OperationOutcome, tookMs: number): void {
+    if (outcome === 'failed') this.#failed += 1;
+    else if (outcome === 'unknown') this.#unknown += 1;
     else this.#ok += 1;
-    const isAnswered = ending === 'done' || ending === 'refused';
+    const hasResponse = outcome === 'done' || outcome === 'refused';
     // Failures count as at least the deadline. Omitting them would improve the percentiles during an outage.
-    this.#tookMs.push(isAnswered ? tookMs : Math.max(tookMs, this.#deadlineMs));
+    this.#latenciesMs.push(hasResponse ? tookMs : Math.max(tookMs, this.#deadlineMs));
   }
 
-  figures(): WorkloadSecond['writes'] {
-    const sorted = this.#tookMs.sort((a, b) => a - b);
-    const at = (share: number) => sorted[Math.ceil(sorted.length * share) - 1] ?? null;
-    const spread = { p50Ms: at(0.5), p99Ms: at(0.99), p999Ms: at(0.999) };
-    return { ok: this.#ok, failed: this.#failed, unknown: this.#unknown, ...spread };
+  summarize(): WorkloadSecond['writes'] {
+    const sorted = this.#latenciesMs.sort((a, b) => a - b);
+    const percentile = (fraction: number) => sorted[Math.ceil(sorted.length * fraction) - 1] ?? null;
+    const percentiles = { p50Ms: percentile(0.5), p99Ms: percentile(0.99), p999Ms: percentile(0.999) };
+    return { ok: this.#ok, failed: this.#failed, unknown: this.#unknown, ...percentiles };
   }
 }
 
@@ -40,7 +40,7 @@ export class Meter {
   #reads: Tally;
   #expired = 0;
   #skipped = 0;
-  #beganMs: number;
+  #intervalStartMs: number;
   #acknowledgedMs: number;
   #gap: WorkloadSecond['gap'];
 
@@ -50,28 +50,28 @@ export class Meter {
     this.#deadlineMs = deadlineMs;
     this.#writes = new Tally(deadlineMs);
     this.#reads = new Tally(deadlineMs);
-    this.#beganMs = nowMs();
-    this.#acknowledgedMs = this.#beganMs;
-    this.#gap = { fromMs: this.#beganMs, toMs: this.#beganMs };
+    this.#intervalStartMs = nowMs();
+    this.#acknowledgedMs = this.#intervalStartMs;
+    this.#gap = { fromMs: this.#intervalStartMs, toMs: this.#intervalStartMs };
   }
 
   get totals(): WorkloadView['totals'] {
     return { ...this.#totals };
   }
 
-  read(ending: Ending, tookMs: number): void {
-    this.#reads.add(ending, tookMs);
+  read(outcome: OperationOutcome, tookMs: number): void {
+    this.#reads.add(outcome, tookMs);
     this.#totals.reads += 1;
   }
 
-  wrote(ending: Ending, tookMs: number): void {
-    this.#writes.add(ending, tookMs);
-    if (ending === 'failed') this.#totals.failed += 1;
-    if (ending === 'unknown') this.#totals.unknown += 1;
-    else if (ending !== 'done') this.#totals.refused += 1;
+  wrote(outcome: OperationOutcome, tookMs: number): void {
+    this.#writes.add(outcome, tookMs);
+    if (outcome === 'failed') this.#totals.failed += 1;
+    if (outcome === 'unknown') this.#totals.unknown += 1;
+    else if (outcome !== 'done') this.#totals.refused += 1;
     else {
       this.#totals.acknowledged += 1;
-      this.#lookAtGap();
+      this.#updateGap();
       this.#acknowledgedMs = this.#nowMs();
     }
   }
@@ -87,11 +87,11 @@ export class Meter {
 
   /** Returns the statistics since the last call and resets them. */
   nextSecond(probe: WorkloadSecond['probe']): WorkloadSecond {
-    this.#lookAtGap();
+    this.#updateGap();
     const second: WorkloadSecond = {
-      atMs: Math.round(this.#beganMs),
-      writes: this.#writes.figures(),
-      reads: this.#reads.figures(),
+      atMs: Math.round(this.#intervalStartMs),
+      writes: this.#writes.summarize(),
+      reads: this.#reads.summarize(),
       probe,
       expiredSessions: this.#expired,
       skipped: this.#skipped,
@@ -101,12 +101,12 @@ export class Meter {
     this.#reads = new Tally(this.#deadlineMs);
     this.#expired = 0;
     this.#skipped = 0;
-    this.#beganMs = this.#nowMs();
+    this.#intervalStartMs = this.#nowMs();
     this.#gap = { fromMs: this.#acknowledgedMs, toMs: this.#acknowledgedMs };
     return second;
   }
 
-  #lookAtGap(): void {
+  #updateGap(): void {
     const toMs = this.#nowMs();
     if (toMs - this.#acknowledgedMs > this.#gap.toMs - this.#gap.fromMs)
       this.#gap = { fromMs: this.#acknowledgedMs, toMs };

@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest';
-import { atRate } from './pace.ts';
+import { runAtRate } from './pace.ts';
 
 it('reports late and skipped operations after the process stalls', async () => {
-  const late: number[] = [];
-  let left = 0;
-  const stop = await new Promise<() => void>((settle) => {
-    const stopped = atRate(20, {
-      begin: (lateMs) => {
-        late.push(lateMs);
-        settle(stopped);
+  const delays: number[] = [];
+  let skippedCount = 0;
+  const stop = await new Promise<() => void>((resolve) => {
+    const cancel = runAtRate(20, {
+      start: (lateMs) => {
+        delays.push(lateMs);
+        resolve(cancel);
       },
       skipped: (count) => {
-        left += count;
+        skippedCount += count;
       },
     });
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_500);
   });
   stop();
-  expect(late).toHaveLength(20);
-  expect(late[0]).toBeGreaterThan(800);
-  expect(late.at(-1)).toBe(0);
-  expect(left).toBeGreaterThanOrEqual(10);
+  expect(delays).toHaveLength(20);
+  expect(delays[0]).toBeGreaterThan(800);
+  expect(delays.at(-1)).toBe(0);
+  expect(skippedCount).toBeGreaterThanOrEqual(10);
 });

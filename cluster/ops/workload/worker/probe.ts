@@ -6,7 +6,7 @@ export class Probe {
   readonly #client: ZkClient;
   readonly #path: string;
   #count = 0;
-  #good = false;
+  #succeeded = false;
 
   /** Starts the first probe. `client` must have a one-second request timeout. */
   constructor(client: ZkClient, path: string) {
@@ -17,20 +17,20 @@ export class Probe {
 
   /** Returns the result of the previous probe and starts the next. */
   next(): WorkloadSecond['probe'] {
-    const before = this.#good ? 'good' : 'bad';
-    this.#good = false;
+    const previous = this.#succeeded ? 'good' : 'bad';
+    this.#succeeded = false;
     this.#count += 1;
-    void this.#look(this.#count);
-    return before;
+    void this.#probe(this.#count);
+    return previous;
   }
 
-  async #look(count: number): Promise<void> {
+  async #probe(count: number): Promise<void> {
     const [written, synced, read] = await Promise.all([
       this.#client.setData({ path: this.#path, data: Uint8Array.from(Buffer.from(`{"probes":${count}}`)) }),
       this.#client.sync(this.#path),
       this.#client.getData(this.#path),
     ]);
     // Ignore late responses: that probe has already been reported as failed.
-    if (count === this.#count) this.#good = written.ok && synced.ok && read.ok;
+    if (count === this.#count) this.#succeeded = written.ok && synced.ok && read.ok;
   }
 }

@@ -1,19 +1,19 @@
 /** One workload client: its session and znode operations. */
 import { EphemeralZnodes } from './ephemeral-znodes.ts';
-import { LastingZnodes } from './lasting-znodes.ts';
+import { PersistentZnodes } from './lasting-znodes.ts';
 import { MeasuredSession, type SessionOptions } from './measured-session.ts';
 
-export class Worker {
+export class WorkloadClient {
   /** Zero-based. */
   readonly number: number;
   readonly session: MeasuredSession;
-  readonly lasting: LastingZnodes;
+  readonly persistent: PersistentZnodes;
   readonly ephemeral: EphemeralZnodes;
 
   constructor(number: number, options: SessionOptions) {
     this.number = number;
     this.session = new MeasuredSession(options);
-    this.lasting = new LastingZnodes(this.session);
+    this.persistent = new PersistentZnodes(this.session);
     this.ephemeral = new EphemeralZnodes(this.session);
   }
 

@@ -16,20 +16,20 @@ import type { Activity } from './activities/activity.ts';
 import { steadyWallMs } from './clock.ts';
 import { deleteTree } from './delete-tree.ts';
 import { readTree } from './final-state.ts';
-import { Folders } from './folders.ts';
+import { WorkloadSubtree } from './folders.ts';
 import { HistoryFile } from './history-file.ts';
 import { Meter } from './meter.ts';
-import { atRate } from './pace.ts';
+import { runAtRate } from './pace.ts';
 import { Probe } from './probe.ts';
-import { scenes } from './scenes/scenes.ts';
-import { Worker } from './worker.ts';
+import { profiles } from './scenes/scenes.ts';
+import { WorkloadClient } from './worker.ts';
 
 /** A probe must complete within its one-second interval. */
 const probeTimeoutMs = 1_000;
 /** How long stopping waits for operations in flight. */
-const lastAnswersMs = 5_000;
+const drainTimeoutMs = 5_000;
 /** Most histories are checked within a second. The budget is generous because a timeout is inconclusive. */
-const judgeBudgetMs = 60_000;
+const checkBudgetMs = 60_000;
 
 export interface WorkloadOptions {
   readonly request: WorkloadRequest & { readonly seed: string };
@@ -45,68 +45,75 @@ export interface ReadableMember {
 }
 
 /** Rollbacks that occurred (`forgotten`), and those whose data loss is acceptable (`permitted`). */
-export interface Cuts {
+export interface Rollbacks {
   readonly forgotten: readonly PermittedCut[];
   readonly permitted: readonly PermittedCut[];
 }
 
-interface Parts {
+interface Resources {
   readonly client: ZkClient;
-  readonly folders: Folders;
+  readonly folders: WorkloadSubtree;
   readonly history: HistoryFile;
 }
 
 /** Resolves once the ensemble accepts writes. */
 export async function beginWorkload(options: WorkloadOptions): Promise<Workload> {
   const { request, servers, historyFile } = options;
-  const scene = scenes[request.profile];
+  const profile = profiles[request.profile];
   const client = createZkClient({
     ...{ servers, sessionTimeoutMs: request.sessionTimeoutMs },
     requestTimeoutMs: probeTimeoutMs,
     connectTimeoutMs: probeTimeoutMs / 2,
     onExpiry: 'renew',
   });
-  const folders = await Folders.make(client, { name: scene.name, folders: scene.folders });
+  const folders = await WorkloadSubtree.create(client, { name: profile.name, folders: profile.folders });
   return new Workload(options, { client, folders, history: new HistoryFile(historyFile) });
 }
 
 export class Workload {
   readonly #options: WorkloadOptions;
-  readonly #parts: Parts;
+  readonly #resources: Resources;
   readonly #meter: Meter;
   readonly #probe: Probe;
   readonly #random: SeededRandom;
-  readonly #workers: readonly Worker[];
+  readonly #workers: readonly WorkloadClient[];
   /** Each activity is repeated according to its weight. */
   readonly #activities: readonly Activity[];
   readonly #stops: readonly Stop[];
-  readonly #underWay = new Set<Promise<unknown>>();
+  readonly #inFlight = new Set<Promise<unknown>>();
   /** Writes acknowledged after the history was full. */
   #unrecorded = 0;
 
-  constructor(options: WorkloadOptions, parts: Parts) {
+  constructor(options: WorkloadOptions, resources: Resources) {
     const { request, servers } = options;
-    const { folders, history, client } = parts;
-    const scene = scenes[request.profile];
+    const { folders, history, client } = resources;
+    const profile = profiles[request.profile];
     this.#options = options;
-    this.#parts = parts;
+    this.#resources = resources;
     this.#meter = new Meter({ nowMs: steadyWallMs, deadlineMs: request.deadlineMs });
     this.#probe = new Probe(client, folders.root);
     this.#random = createSeededRandom(request.seed);
-    this.#workers = Array.from({ length: request.clients }, (_, at) => {
-      const name = `${scene.client}-${at + 1}`;
-      const folderMissing = () => void folders.mend();
-      return new Worker(at, { name, servers, request, history, meter: this.#meter, folderMissing });
+    this.#workers = Array.from({ length: request.clients }, (_, index) => {
+      const name = `${profile.client}-${index + 1}`;
+      const folderMissing = () => void folders.repair();
+      return new WorkloadClient(index, {
+        name,
+        servers,
+        request,
+        history,
+        meter: this.#meter,
+        folderMissing,
+      });
     });
-    this.#activities = scene
+    this.#activities = profile
       .activities(folders.root, request.clients)
       .flatMap(({ weight, activity }) => Array.from({ length: weight }, () => activity));
-    const seconds = setInterval(() => this.#tell(), 1_000);
-    const paced = atRate(request.operationsPerSecond, {
-      begin: (lateMs) => this.#begin(lateMs),
+    const reportTimer = setInterval(() => this.#reportSecond(), 1_000);
+    const stopScheduler = runAtRate(request.operationsPerSecond, {
+      start: (lateMs) => this.#startOperation(lateMs),
       skipped: (count) => this.#meter.skipped(count),
     });
-    this.#stops = [paced, () => clearInterval(seconds)];
+    this.#stops = [stopScheduler, () => clearInterval(reportTimer)];
   }
 
   get totals(): WorkloadView['totals'] {
@@ -114,16 +121,16 @@ export class Workload {
   }
 
   setServers(servers: string): void {
-    this.#parts.client.setServers(servers);
+    this.#resources.client.setServers(servers);
     for (const { session } of this.#workers) session.zk.setServers(servers);
   }
 
   /** Stops without checking. Deletes the workload's znodes if the ensemble is reachable. */
   async abandon(): Promise<void> {
     for (const stop of this.#stops) stop();
-    await Promise.race([Promise.all(this.#underWay), sleep(probeTimeoutMs)]);
+    await Promise.race([Promise.all(this.#inFlight), sleep(probeTimeoutMs)]);
     for (const { session } of this.#workers) void session.zk.close();
-    const { client, folders } = this.#parts;
+    const { client, folders } = this.#resources;
     if (client.state.kind === 'connected') await deleteTree(client, folders.root);
     await client.close();
   }
@@ -131,17 +138,19 @@ export class Workload {
   /** Drains the clients and checks the history. Deletes the workload's znodes if no check fails. */
   async judge(
     members: readonly ReadableMember[],
-    { forgotten, permitted }: Cuts = { forgotten: [], permitted: [] },
+    { forgotten, permitted }: Rollbacks = { forgotten: [], permitted: [] },
   ): Promise<WorkloadVerdict> {
     for (const stop of this.#stops) stop();
-    const last = [...this.#underWay, this.#parts.folders.disown()];
-    await Promise.race([Promise.all(last), sleep(lastAnswersMs, undefined, { ref: false })]);
+    const pending = [...this.#inFlight, this.#resources.folders.removeMarker()];
+    await Promise.race([Promise.all(pending), sleep(drainTimeoutMs, undefined, { ref: false })]);
     await Promise.all(
-      [this.#parts.client, ...this.#workers.map(({ session }) => session.zk)].map((client) => client.close()),
+      [this.#resources.client, ...this.#workers.map(({ session }) => session.zk)].map((client) =>
+        client.close(),
+      ),
     );
     const [history, { trees, unread }] = await Promise.all([
-      this.#parts.history.finish(),
-      this.#read(members),
+      this.#resources.history.finish(),
+      this.#readMemberTrees(members),
     ]);
     const verdict = judgeWorkload(
       {
@@ -149,56 +158,56 @@ export class Workload {
         totals: this.totals,
         trees: trees.map(({ member, znodes }) => ({
           member,
-          znodes: znodes.filter(({ path }) => !this.#parts.folders.has(path)),
+          znodes: znodes.filter(({ path }) => !this.#resources.folders.has(path)),
         })),
         unread,
         unrecorded: this.#unrecorded,
-        ...{ forgotten: forgotten.map(cutOf), permitted: permitted.map(cutOf) },
+        ...{ forgotten: forgotten.map(parseRollback), permitted: permitted.map(parseRollback) },
       },
-      { monotonicMs: () => performance.now(), budgetMs: judgeBudgetMs },
+      { monotonicMs: () => performance.now(), budgetMs: checkBudgetMs },
     );
-    if (this.#parts.history.isFull) {
+    if (this.#resources.history.isFull) {
       const { linearizability } = verdict;
       if (linearizability.verdict === 'ok') linearizability.verdict = 'unknown';
       linearizability.summary += ' The history was full, so later operations were not checked.';
     }
-    if (isGood(verdict)) await this.#remove(members);
+    if (hasPassed(verdict)) await this.#remove(members);
     return verdict;
   }
 
   async #remove(members: readonly ReadableMember[]): Promise<void> {
     const client = createZkClient({ servers: members.map(({ server }) => server).join(',') });
-    await deleteTree(client, this.#parts.folders.root);
+    await deleteTree(client, this.#resources.folders.root);
     await client.close();
   }
 
-  #begin(lateMs: number): void {
+  #startOperation(lateMs: number): void {
     const worker = this.#random.pick(this.#workers);
-    const turn = worker.session.belated(lateMs, () =>
-      this.#parts.history.isFull
-        ? this.#onlyMeasure(worker)
-        : this.#random.pick(this.#activities).turn(worker, this.#random),
+    const operation = worker.session.withDelay(lateMs, () =>
+      this.#resources.history.isFull
+        ? this.#runUnrecorded(worker)
+        : this.#random.pick(this.#activities).step(worker, this.#random),
     );
-    this.#underWay.add(turn);
-    void turn.finally(() => this.#underWay.delete(turn));
+    this.#inFlight.add(operation);
+    void operation.finally(() => this.#inFlight.delete(operation));
   }
 
   /** Keeps generating load, without recording it, once the history is full. */
-  async #onlyMeasure({ session }: Worker): Promise<void> {
-    const { root: path } = this.#parts.folders;
+  async #runUnrecorded({ session }: WorkloadClient): Promise<void> {
+    const { root: path } = this.#resources.folders;
     if (this.#random.chance(0.5)) {
-      const written = await session.measured('wrote', () =>
+      const written = await session.measure('wrote', () =>
         session.zk.setData({ path, data: new Uint8Array(0) }),
       );
       if (written.ok) this.#unrecorded += 1;
-    } else await session.measured('read', () => session.latest(path));
+    } else await session.measure('read', () => session.readLatest(path));
   }
 
-  #tell(): void {
+  #reportSecond(): void {
     this.#options.onSecond(this.#meter.nextSecond(this.#probe.next()), this.totals);
   }
 
-  async #read(
+  async #readMemberTrees(
     members: readonly ReadableMember[],
   ): Promise<{ readonly trees: readonly MemberTree[]; readonly unread: readonly DisplayText[] }> {
     if (members.length === 0) return { trees: [], unread: ['no member is running'] };
@@ -206,7 +215,7 @@ export class Workload {
     const unread: DisplayText[] = [];
     await Promise.all(
       members.map(async ({ name, server }) => {
-        const read = await readTree(server, this.#parts.folders.root);
+        const read = await readTree(server, this.#resources.folders.root);
         if (read.ok) trees.push({ member: name, znodes: read.value });
         else unread.push(concatText`${name}: ${read.error}`);
       }),
@@ -215,14 +224,14 @@ export class Workload {
   }
 }
 
-const cutOf = ({ zxid, termEnds = [], fromMs, toMs }: PermittedCut) => ({
+const parseRollback = ({ zxid, termEnds = [], fromMs, toMs }: PermittedCut) => ({
   zxid: Number(zxid),
   termEnds: termEnds.map(Number),
   fromMs,
   toMs,
 });
 
-function isGood(verdict: WorkloadVerdict): boolean {
+function hasPassed(verdict: WorkloadVerdict): boolean {
   const { lostCount, phantom, duplicate, broken, unread, linearizability } = verdict;
   if (unread.length > 0) return false;
   return lostCount + phantom + duplicate + broken.length === 0 && linearizability.verdict !== 'illegal';

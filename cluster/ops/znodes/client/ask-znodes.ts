@@ -16,12 +16,12 @@ export type Ask = <Value>(
   operation: (client: ZkClient) => Promise<Result<Value, ZkFailure>>,
 ) => Promise<Result<Value, ApiError>>;
 
-export function createAsk(ensemble: ServingEnsemble, session: SharedSession): Ask {
+export function createRequestRunner(ensemble: ServingEnsemble, session: SharedSession): Ask {
   return async (path, operation) => {
     if (!(await ensemble.untilServing())) return fail(noQuorum(path));
     const release = session.hold();
     try {
-      const outcome = await attempt(() => operation(session.client));
+      const outcome = await withRetries(() => operation(session.client));
       return outcome.ok ? outcome : fail(znodeFailure(outcome.error, ensemble.silence()));
     } finally {
       release();
@@ -29,19 +29,19 @@ export function createAsk(ensemble: ServingEnsemble, session: SharedSession): As
   };
 }
 
-async function attempt<Value>(
+async function withRetries<Value>(
   operation: () => Promise<Result<Value, ZkFailure>>,
 ): Promise<Result<Value, ZkFailure>> {
   const startedMs = performance.now();
   let outcome = await operation();
-  for (let made = 1; made < attemptsMax && mayRepeat(outcome); made += 1) {
+  for (let attempts = 1; attempts < attemptsMax && isSafeToRetry(outcome); attempts += 1) {
     if (performance.now() - startedMs > consoleOperationMs) break;
     outcome = await operation();
   }
   return outcome;
 }
 
-function mayRepeat(outcome: Result<unknown, ZkFailure>): boolean {
+function isSafeToRetry(outcome: Result<unknown, ZkFailure>): boolean {
   if (outcome.ok || outcome.error.outcome !== 'notDone') return false;
   return outcome.error.code === 'connectionLoss' || outcome.error.code === 'sessionExpired';
 }

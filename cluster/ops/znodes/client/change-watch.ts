@@ -22,129 +22,129 @@ import type { Ask } from './ask-znodes.ts';
 import { encodeBytes } from './znode-convert.ts';
 
 /** Changed znodes are read in periodic batches. Events beyond `pendingMax` are only counted. */
-const lookPeriodMs = 100;
+const readIntervalMs = 100;
 const readsMax = 32;
 const pendingMax = 1_000;
 const retryPauseMs = 1_000;
 
 export class ChangeWatch {
   readonly #scope: ChangesScope;
-  readonly #ask: Ask;
+  readonly #runRequest: Ask;
   readonly #listener: WatchListener<ChangesWatch>;
   readonly #sinceMs = Date.now();
-  readonly #known = new Map<string, SeenValue>();
+  readonly #values = new Map<string, SeenValue>();
   readonly #pending = new Set<string>();
-  readonly #pace = createPace(lookPeriodMs, () => void this.#look());
-  #kept: SeenChange[] = [];
-  #fresh: SeenChange[] = [];
+  readonly #throttle = createPace(readIntervalMs, () => void this.#refresh());
+  #retained: SeenChange[] = [];
+  #unsent: SeenChange[] = [];
   #sequence = 0;
   #missed = 0;
   #complete = false;
   /** Set after the initial scan, which establishes the baseline and reports no changes. */
-  #begun = false;
-  #everything = true;
-  #looking = false;
+  #isInitialized = false;
+  #needsScan = true;
+  #isRefreshing = false;
   #stopped = false;
   #retry: NodeJS.Timeout | null = null;
 
   constructor(
     scope: ChangesScope,
-    { ask, listener }: { readonly ask: Ask; readonly listener: WatchListener<ChangesWatch> },
+    { runRequest, listener }: { readonly runRequest: Ask; readonly listener: WatchListener<ChangesWatch> },
   ) {
     this.#scope = scope;
-    this.#ask = ask;
+    this.#runRequest = runRequest;
     this.#listener = listener;
-    this.#pace.request();
+    this.#throttle.request();
   }
 
   /** Call after a reconnect or a lost watch. */
-  lookAgain(): void {
-    this.#everything = true;
-    this.#pace.request();
+  rescan(): void {
+    this.#needsScan = true;
+    this.#throttle.request();
   }
 
   /** All retained changes. */
-  get whole(): ChangesWatch {
-    return this.#told(this.#kept);
+  get snapshot(): ChangesWatch {
+    return this.#toView(this.#retained);
   }
 
-  get isBegun(): boolean {
-    return this.#begun;
+  get isInitialized(): boolean {
+    return this.#isInitialized;
   }
 
   readonly stop: Stop = () => {
     this.#stopped = true;
-    this.#pace.stop();
+    this.#throttle.stop();
     if (this.#retry !== null) clearTimeout(this.#retry);
     const { path, below } = this.#scope;
     const watcherKind = below ? 'persistentRecursive' : 'persistent';
-    void this.#ask(path, (client) => client.removeWatches({ path, watcherKind }));
+    void this.#runRequest(path, (client) => client.removeWatches({ path, watcherKind }));
   };
 
-  readonly #noticed = (notice: WatchNotice): void => {
+  readonly #onWatchEvent = (notice: WatchNotice): void => {
     if (this.#stopped || notice.kind === 'nodeChildrenChanged') return;
-    if (notice.kind === 'watchLost') return this.lookAgain();
+    if (notice.kind === 'watchLost') return this.rescan();
     if (this.#pending.size >= pendingMax && !this.#pending.has(notice.path)) this.#missed += 1;
     else this.#pending.add(notice.path);
-    this.#pace.request();
+    this.#throttle.request();
   };
 
-  async #look(): Promise<void> {
-    if (this.#looking || this.#stopped) return;
-    this.#looking = true;
-    const problem = this.#everything ? await this.#lookAtEverything() : await this.#lookAtPending();
-    this.#looking = false;
+  async #refresh(): Promise<void> {
+    if (this.#isRefreshing || this.#stopped) return;
+    this.#isRefreshing = true;
+    const problem = this.#needsScan ? await this.#scan() : await this.#readPending();
+    this.#isRefreshing = false;
     if (this.#stopped) return;
     if (problem !== null) {
-      this.#everything = true;
+      this.#needsScan = true;
       this.#listener({ ok: false, error: problem });
-      this.#retry = setTimeout(this.#pace.request, retryPauseMs);
+      this.#retry = setTimeout(this.#throttle.request, retryPauseMs);
       return;
     }
-    this.#listener({ ok: true, value: this.#told(this.#fresh) });
-    this.#fresh = [];
-    if (this.#pending.size > 0 || this.#everything) this.#pace.request();
+    this.#listener({ ok: true, value: this.#toView(this.#unsent) });
+    this.#unsent = [];
+    if (this.#pending.size > 0 || this.#needsScan) this.#throttle.request();
   }
 
-  async #lookAtEverything(): Promise<ApiError | null> {
-    this.#everything = false;
+  async #scan(): Promise<ApiError | null> {
+    this.#needsScan = false;
     const { path, below } = this.#scope;
     const mode = below ? 'persistentRecursive' : 'persistent';
-    const watched = await this.#ask(path, (client) =>
-      client.addWatch({ path, mode, watcher: this.#noticed }),
+    const watched = await this.#runRequest(path, (client) =>
+      client.addWatch({ path, mode, watcher: this.#onWatchEvent }),
     );
     if (!watched.ok) return watched.error;
-    const seen = new Set<string>();
-    const left = [path];
-    while (left.length > 0 && seen.size < watchedZnodesMax) {
-      const batch = left.splice(0, Math.min(readsMax, watchedZnodesMax - seen.size));
-      for (const one of batch) seen.add(one);
-      const answers = await Promise.all(batch.map((one) => this.#visit(one)));
-      for (const answer of answers) {
-        if (!answer.ok) return answer.error;
-        for (const child of answer.value) left.push(child);
+    const visited = new Set<string>();
+    const queue = [path];
+    while (queue.length > 0 && visited.size < watchedZnodesMax) {
+      const batch = queue.splice(0, Math.min(readsMax, watchedZnodesMax - visited.size));
+      for (const znodePath of batch) visited.add(znodePath);
+      const responses = await Promise.all(batch.map((znodePath) => this.#visit(znodePath)));
+      for (const response of responses) {
+        if (!response.ok) return response.error;
+        for (const child of response.value) queue.push(child);
       }
     }
-    this.#complete = left.length === 0;
-    for (const path of [...this.#known.keys()]) {
-      const problem = seen.has(path) ? null : await this.#read(path, true);
+    this.#complete = queue.length === 0;
+    for (const path of [...this.#values.keys()]) {
+      const problem = visited.has(path) ? null : await this.#read(path, true);
       if (problem !== null) return problem;
     }
-    this.#begun = true;
+    this.#isInitialized = true;
     return null;
   }
 
   /** Reads a znode and, for a recursive watch, returns the paths of its children. */
   async #visit(path: string): Promise<Result<readonly string[], ApiError>> {
-    const problem = await this.#read(path, this.#begun);
+    const problem = await this.#read(path, this.#isInitialized);
     if (problem !== null) return { ok: false, error: problem };
-    if (!this.#scope.below || !this.#known.has(path)) return { ok: true, value: [] };
-    const listed = await this.#ask(path, (client) => client.getChildren(path));
-    if (!listed.ok) return mayBePassedOver(listed.error) ? { ok: true, value: [] } : listed;
+    if (!this.#scope.below || !this.#values.has(path)) return { ok: true, value: [] };
+    const listed = await this.#runRequest(path, (client) => client.getChildren(path));
+    if (!listed.ok) return isSkippable(listed.error) ? { ok: true, value: [] } : listed;
     return { ok: true, value: listed.value.map((name) => `${path === '/' ? '' : path}/${name}`) };
   }
 
-  async #lookAtPending(): Promise<ApiError | null> {
+  async #readPending(): Promise<ApiError | null> {
     const batch = [...this.#pending].slice(0, readsMax);
     for (const path of batch) this.#pending.delete(path);
     const problems = await Promise.all(batch.map((path) => this.#read(path, false)));
@@ -152,44 +152,44 @@ export class ChangeWatch {
   }
 
   async #read(path: string, late: boolean): Promise<ApiError | null> {
-    const answer = await this.#ask(path, (client) => client.getData(path));
-    if (!answer.ok && !mayBePassedOver(answer.error)) return answer.error;
-    if (!answer.ok && answer.error.code === 'noAuth') return null;
-    const after = answer.ok ? seen(answer.value) : null;
-    const before = this.#known.get(path) ?? null;
-    if (after === null) this.#known.delete(path);
-    else if (before !== null || this.#known.size < watchedZnodesMax) this.#known.set(path, after);
-    if (!this.#begun || before?.mzxid === after?.mzxid) return null;
+    const response = await this.#runRequest(path, (client) => client.getData(path));
+    if (!response.ok && !isSkippable(response.error)) return response.error;
+    if (!response.ok && response.error.code === 'noAuth') return null;
+    const after = response.ok ? toSeenValue(response.value) : null;
+    const before = this.#values.get(path) ?? null;
+    if (after === null) this.#values.delete(path);
+    else if (before !== null || this.#values.size < watchedZnodesMax) this.#values.set(path, after);
+    if (!this.#isInitialized || before?.mzxid === after?.mzxid) return null;
     const isNew = before === null && after !== null && after.mzxid === after.czxid;
-    this.#note({ path, atMs: Date.now(), before, after, isNew, late });
+    this.#record({ path, atMs: Date.now(), before, after, isNew, late });
     return null;
   }
 
-  #note(change: Omit<SeenChange, 'sequence'>): void {
+  #record(change: Omit<SeenChange, 'sequence'>): void {
     this.#sequence += 1;
     const numbered = { sequence: this.#sequence, ...change };
-    this.#fresh.push(numbered);
-    this.#kept = [...this.#kept, numbered].slice(-seenChangesMax);
+    this.#unsent.push(numbered);
+    this.#retained = [...this.#retained, numbered].slice(-seenChangesMax);
   }
 
-  #told(changes: readonly SeenChange[]): ChangesWatch {
+  #toView(changes: readonly SeenChange[]): ChangesWatch {
     return {
       ...this.#scope,
       sinceMs: this.#sinceMs,
-      known: this.#known.size,
+      known: this.#values.size,
       complete: this.#complete,
       missed: this.#missed,
-      changes: withinBound(changes),
+      changes: limitDataSize(changes),
     };
   }
 }
 
 /** A deleted or inaccessible znode does not abort the scan. */
-function mayBePassedOver({ code }: ApiError): boolean {
+function isSkippable({ code }: ApiError): boolean {
   return code === 'noNode' || code === 'noAuth';
 }
 
-function seen({
+function toSeenValue({
   stat,
   data,
 }: {
@@ -206,15 +206,15 @@ function seen({
 }
 
 /** Limit on base64 data per message. Older changes are sent without their values. */
-const toldCharactersMax = 1024 * 1024;
+const messageDataMax = 1024 * 1024;
 
-function withinBound(changes: readonly SeenChange[]): SeenChange[] {
-  let left = toldCharactersMax;
+function limitDataSize(changes: readonly SeenChange[]): SeenChange[] {
+  let remaining = messageDataMax;
   return changes
     .toReversed()
     .map((change) => {
-      left -= (change.before?.data?.base64.length ?? 0) + (change.after?.data?.base64.length ?? 0);
-      if (left > 0) return change;
+      remaining -= (change.before?.data?.base64.length ?? 0) + (change.after?.data?.base64.length ?? 0);
+      if (remaining > 0) return change;
       return { ...change, before: withoutData(change.before), after: withoutData(change.after) };
     })
     .reverse();

@@ -6,17 +6,17 @@ import type { WatchListener } from '../../../server/ports.ts';
 import type { Ask } from './ask-znodes.ts';
 import { ChangeWatch } from './change-watch.ts';
 
-interface Shared {
+interface SharedWatch {
   readonly watch: ChangeWatch;
   readonly listeners: Set<WatchListener<ChangesWatch>>;
 }
 
 export class ChangeWatches {
-  readonly #ask: Ask;
-  readonly #shared = new Map<string, Shared>();
+  readonly #runRequest: Ask;
+  readonly #shared = new Map<string, SharedWatch>();
 
-  constructor(ask: Ask) {
-    this.#ask = ask;
+  constructor(runRequest: Ask) {
+    this.#runRequest = runRequest;
   }
 
   /** The listener receives the retained changes first, then new ones. */
@@ -24,7 +24,7 @@ export class ChangeWatches {
     const key = `${scope.below} ${scope.path}`;
     const shared = this.#shared.get(key) ?? this.#open(key, scope);
     shared.listeners.add(listener);
-    if (shared.watch.isBegun) listener(ok(shared.watch.whole));
+    if (shared.watch.isInitialized) listener(ok(shared.watch.snapshot));
     return () => {
       if (!shared.listeners.delete(listener) || shared.listeners.size > 0) return;
       this.#shared.delete(key);
@@ -32,16 +32,16 @@ export class ChangeWatches {
     };
   }
 
-  lookAgain(): void {
-    for (const { watch } of this.#shared.values()) watch.lookAgain();
+  rescan(): void {
+    for (const { watch } of this.#shared.values()) watch.rescan();
   }
 
-  #open(key: string, scope: ChangesScope): Shared {
-    const listeners: Shared['listeners'] = new Set();
-    const listener: WatchListener<ChangesWatch> = (told) => {
-      for (const one of listeners) one(told);
+  #open(key: string, scope: ChangesScope): SharedWatch {
+    const listeners: SharedWatch['listeners'] = new Set();
+    const listener: WatchListener<ChangesWatch> = (update) => {
+      for (const subscriber of listeners) subscriber(update);
     };
-    const shared = { watch: new ChangeWatch(scope, { ask: this.#ask, listener }), listeners };
+    const shared = { watch: new ChangeWatch(scope, { runRequest: this.#runRequest, listener }), listeners };
     this.#shared.set(key, shared);
     return shared;
   }

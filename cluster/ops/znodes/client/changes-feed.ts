@@ -13,18 +13,18 @@ export function openChangesFeed(
   let hasSnapshot = false;
   let stopWatching: Stop = () => undefined;
 
-  function told(told: Result<ChangesWatch, ApiError>): void {
-    if (!told.ok) sink.trouble(told.error);
-    else if (hasSnapshot) sink.delta({ view: 'changes', watch: told.value });
-    else hasSnapshot = sink.snapshot({ view: 'changes', watch: told.value });
+  function onUpdate(update: Result<ChangesWatch, ApiError>): void {
+    if (!update.ok) sink.trouble(update.error);
+    else if (hasSnapshot) sink.delta({ view: 'changes', watch: update.value });
+    else hasSnapshot = sink.snapshot({ view: 'changes', watch: update.value });
   }
 
   /** Subscribes before unsubscribing, so that the shared watch keeps its retained changes. */
   function watch(): void {
     hasSnapshot = false;
-    const before = stopWatching;
-    stopWatching = znodes.watchChanges(scope, told);
-    before();
+    const stopPrevious = stopWatching;
+    stopWatching = znodes.watchChanges(scope, onUpdate);
+    stopPrevious();
   }
 
   watch();

@@ -9,14 +9,14 @@ import { ok, type Result } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import type { Stat } from '../../../zk/records.ts';
-import { type Arranged, arrange, isGood } from './arrange-children.ts';
+import { type Arranged, arrange, isCacheValid } from './arrange-children.ts';
 import { statView } from './znode-convert.ts';
 
 /** Cache limits: about 20 MB with short names. */
 const listsMax = 16;
 const namesMax = 500_000;
 
-interface List {
+interface CachedList {
   readonly stat: Stat;
   readonly names: readonly string[];
   /** The result of the most recent filter and sort. */
@@ -25,7 +25,7 @@ interface List {
 
 export class ChildrenPages {
   /** Least recently used first. */
-  readonly #lists = new Map<string, List>();
+  readonly #lists = new Map<string, CachedList>();
 
   async page(
     client: ZkClient,
@@ -35,9 +35,9 @@ export class ChildrenPages {
     const list = await this.#list(client, path);
     if (!list.ok) return list;
     const { names, stat } = list.value;
-    const shown = names.slice(offset, offset + limit);
+    const pageNames = names.slice(offset, offset + limit);
     const children = await Promise.all(
-      shown.map((name) => this.#child(client, { parent: path, name, detail })),
+      pageNames.map((name) => this.#child(client, { parent: path, name, detail })),
     );
     return ok({ path, stat: statView(stat), total: names.length, offset, children });
   }
@@ -47,16 +47,16 @@ export class ChildrenPages {
     const { path, limit, around } = input;
     const list = await this.#list(client, path);
     if (!list.ok) return list;
-    const { stat, names, arranged: known } = list.value;
-    const arranged = isGood(known, input)
-      ? known
+    const { stat, names, arranged: cached } = list.value;
+    const arranged = isCacheValid(cached, input)
+      ? cached
       : await arrange(names, input, (name) => this.#child(client, { parent: path, name, detail: 'stats' }));
-    this.#keep(path, { ...list.value, arranged });
-    const at = around === null ? -1 : arranged.names.indexOf(around);
-    const offset = at === -1 ? input.offset : at - (at % limit);
-    const shown = arranged.names.slice(offset, offset + limit);
+    this.#cache(path, { ...list.value, arranged });
+    const index = around === null ? -1 : arranged.names.indexOf(around);
+    const offset = index === -1 ? input.offset : index - (index % limit);
+    const pageNames = arranged.names.slice(offset, offset + limit);
     const children = await Promise.all(
-      shown.map((name) => this.#child(client, { parent: path, name, detail: 'stats' })),
+      pageNames.map((name) => this.#child(client, { parent: path, name, detail: 'stats' })),
     );
     return ok({
       path,
@@ -73,18 +73,18 @@ export class ChildrenPages {
   async #list(
     client: ZkClient,
     path: string,
-  ): Promise<Result<List, ZkFailure> & { readonly zxid: Stat['pzxid'] | null }> {
-    const known = this.#lists.get(path);
-    if (known !== undefined) {
+  ): Promise<Result<CachedList, ZkFailure> & { readonly zxid: Stat['pzxid'] | null }> {
+    const cached = this.#lists.get(path);
+    if (cached !== undefined) {
       const stat = await client.exists(path);
       if (!stat.ok) return stat;
-      if (stat.value !== null && sameList(stat.value, known.stat))
-        return { ...ok(this.#keep(path, { ...known, stat: stat.value })), zxid: stat.zxid };
+      if (stat.value !== null && sameList(stat.value, cached.stat))
+        return { ...ok(this.#cache(path, { ...cached, stat: stat.value })), zxid: stat.zxid };
     }
     const read = await client.getChildrenWithStat(path);
     if (!read.ok) return read;
     const { stat, names } = read.value;
-    return { ...ok(this.#keep(path, { stat, names: [...names].sort(), arranged: null })), zxid: read.zxid };
+    return { ...ok(this.#cache(path, { stat, names: [...names].sort(), arranged: null })), zxid: read.zxid };
   }
 
   async #child(
@@ -93,24 +93,24 @@ export class ChildrenPages {
   ): Promise<ChildrenPage['children'][number]> {
     const { parent, name, detail } = child;
     if (detail === 'names') return { name, stat: null };
-    const found = await client.exists(parent === '/' ? `/${name}` : `${parent}/${name}`);
-    return { name, stat: found.ok && found.value !== null ? statView(found.value) : null };
+    const response = await client.exists(parent === '/' ? `/${name}` : `${parent}/${name}`);
+    return { name, stat: response.ok && response.value !== null ? statView(response.value) : null };
   }
 
-  #keep(path: string, list: List): List {
+  #cache(path: string, list: CachedList): CachedList {
     this.#lists.delete(path);
     this.#lists.set(path, list);
-    let names = [...this.#lists.values()].reduce((sum, kept) => sum + kept.names.length, 0);
-    for (const [oldest, kept] of this.#lists) {
+    let names = [...this.#lists.values()].reduce((sum, entry) => sum + entry.names.length, 0);
+    for (const [oldest, entry] of this.#lists) {
       if (this.#lists.size <= listsMax && names <= namesMax) break;
       if (oldest === path) break;
       this.#lists.delete(oldest);
-      names -= kept.names.length;
+      names -= entry.names.length;
     }
     return list;
   }
 }
 
-function sameList(one: Stat, other: Stat): boolean {
-  return one.czxid === other.czxid && one.cversion === other.cversion && one.pzxid === other.pzxid;
+function sameList(a: Stat, b: Stat): boolean {
+  return a.czxid === b.czxid && a.cversion === b.cversion && a.pzxid === b.pzxid;
 }

@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import type { ZkClient } from '../../../client/client.ts';
 import { apiFailure } from '../../../server/failures.ts';
 
-type Wish = CommandInput<'identity.add'>['identity'];
+type IdentityRequest = CommandInput<'identity.add'>['identity'];
 
 const credentialsMax = 16;
 
@@ -16,47 +16,49 @@ export class ConsoleIdentities {
   readonly #credentials: Set<string>;
 
   /** `ownerCredential` is null for a remote ensemble. */
-  constructor(ownerCredential: (() => string) | null, first: string | null) {
+  constructor(ownerCredential: (() => string) | null, initialCredential: string | null) {
     this.#ownerCredential = ownerCredential;
-    this.#credentials = new Set(first === null ? [] : [first]);
+    this.#credentials = new Set(initialCredential === null ? [] : [initialCredential]);
   }
 
   /** The locally known identities, without passwords. */
-  get own(): { readonly scheme: string; readonly id: string }[] {
+  get local(): { readonly scheme: string; readonly id: string }[] {
     return [...this.#credentials].map((credential) => ({
       scheme: 'digest',
       id: credential.slice(0, credential.indexOf(':')),
     }));
   }
 
-  proveAll(client: ZkClient): void {
-    for (const credential of this.#credentials) void this.#prove(client, credential);
+  authenticateAll(client: ZkClient): void {
+    for (const credential of this.#credentials) void this.#authenticate(client, credential);
   }
 
-  async add(client: ZkClient, wish: Wish): Promise<Result<null, ApiError>> {
-    const credential = wish.kind === 'owner' ? this.#ownerCredential?.() : `${wish.user}:${wish.password}`;
+  async add(client: ZkClient, request: IdentityRequest): Promise<Result<null, ApiError>> {
+    const credential =
+      request.kind === 'owner' ? this.#ownerCredential?.() : `${request.user}:${request.password}`;
     if (credential === undefined) return fail(apiFailure('refused', znodesMessages.noOwnerCredential));
     if (this.#credentials.has(credential)) return ok(null);
     if (this.#credentials.size >= credentialsMax)
       return fail(apiFailure('tooMany', znodesMessages.tooManyIdentities({ limit: credentialsMax })));
     this.#credentials.add(credential);
-    const proved = await this.#prove(client, credential);
-    if (proved) return ok(null);
+    const isAccepted = await this.#authenticate(client, credential);
+    if (isAccepted) return ok(null);
     this.#credentials.delete(credential);
     return fail(apiFailure('noAuth', znodesMessages.authenticationFailed));
   }
 
-  forget(client: ZkClient | null): void {
+  clear(client: ZkClient | null): void {
     this.#credentials.clear();
     client?.forgetAuth();
   }
 
   /** Retries on connection loss and timeout, so that a slow connection does not drop a credential. */
-  async #prove(client: ZkClient, credential: string): Promise<boolean> {
+  async #authenticate(client: ZkClient, credential: string): Promise<boolean> {
     while (this.#credentials.has(credential)) {
-      const answer = await client.addAuth({ scheme: 'digest', credential: Buffer.from(credential) });
-      if (answer.ok) return true;
-      if (answer.error.code !== 'connectionLoss' && answer.error.code !== 'operationTimeout') return false;
+      const response = await client.addAuth({ scheme: 'digest', credential: Buffer.from(credential) });
+      if (response.ok) return true;
+      if (response.error.code !== 'connectionLoss' && response.error.code !== 'operationTimeout')
+        return false;
     }
     return false;
   }

@@ -8,44 +8,44 @@ import type { ConsoleIdentities } from './identities.ts';
 import type { SharedSession } from './shared-session.ts';
 
 /** The decimal session ID, or null before the first connection. */
-export function sessionNameOf(client: ZkClient | null): string | null {
+export function sessionIdOf(client: ZkClient | null): string | null {
   const id = client?.exactSessionId ?? 0n;
   return id === 0n ? null : String(id);
 }
 
 export function createIdentity(
-  ask: Ask,
+  runRequest: Ask,
   {
     session,
     identities,
-    isTold,
+    supportsWhoAmI,
   }: {
     readonly session: SharedSession;
     readonly identities: ConsoleIdentities;
-    readonly isTold: () => boolean;
+    readonly supportsWhoAmI: () => boolean;
   },
 ): Pick<Znodes, 'identity'> {
   async function read(): Outcome<ConsoleIdentity> {
-    if (!isTold()) return ok({ session: sessionNameOf(session.current), identities: identities.own });
-    const known = await ask('/', (client) => client.whoAmI());
-    if (!known.ok) return known;
-    const shown = known.value.map(({ scheme, id }) => ({ scheme, id }));
-    return ok({ session: sessionNameOf(session.current), identities: shown });
+    if (!supportsWhoAmI()) return ok({ session: sessionIdOf(session.current), identities: identities.local });
+    const response = await runRequest('/', (client) => client.whoAmI());
+    if (!response.ok) return response;
+    const reported = response.value.map(({ scheme, id }) => ({ scheme, id }));
+    return ok({ session: sessionIdOf(session.current), identities: reported });
   }
   return {
     identity: {
       read,
-      async add(wish) {
+      async add(request) {
         const release = session.hold();
         try {
-          const added = await identities.add(session.client, wish);
+          const added = await identities.add(session.client, request);
           return added.ok ? await read() : added;
         } finally {
           release();
         }
       },
       forget() {
-        identities.forget(session.current);
+        identities.clear(session.current);
         return read();
       },
     },

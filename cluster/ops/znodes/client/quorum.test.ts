@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { Health } from '../../../api/health.ts';
 import { StandInSupervisor } from '../../../app/testing/stand-in.ts';
-import { untilQuorum } from './quorum.ts';
+import { waitForQuorum } from './quorum.ts';
 
 const level = (name: Health['level']): { readonly health: Health } => ({
   health: { level: name, working: 0, total: 1, tolerance: 0, sinceMs: 0, reasons: [] },
@@ -10,13 +10,13 @@ const level = (name: Health['level']): { readonly health: Health } => ({
 
 describe('waiting for quorum', () => {
   it('succeeds immediately when there is a quorum', async () => {
-    expect(await untilQuorum(new StandInSupervisor())).toBe(true);
+    expect(await waitForQuorum(new StandInSupervisor())).toBe(true);
   });
 
   it('waits for an election', async () => {
     const supervisor = new StandInSupervisor();
     supervisor.change(level('noQuorum'));
-    const waiting = untilQuorum(supervisor);
+    const waiting = waitForQuorum(supervisor);
     supervisor.change(level('degraded'));
     expect(await waiting).toBe(true);
     expect(supervisor.listeners).toBe(0);
@@ -28,13 +28,13 @@ describe('waiting for quorum', () => {
       .view()
       .members.map((member) => ({ ...member, process: { kind: 'stopped' } as const }));
     supervisor.change({ ...level('noQuorum'), members });
-    expect(await Promise.race([untilQuorum(supervisor), setImmediate('still waiting')])).toBe(false);
+    expect(await Promise.race([waitForQuorum(supervisor), setImmediate('still waiting')])).toBe(false);
   });
 
   it('times out when no leader is elected', async () => {
     const supervisor = new StandInSupervisor();
     supervisor.change(level('noQuorum'));
-    expect(await untilQuorum(supervisor)).toBe(false);
+    expect(await waitForQuorum(supervisor)).toBe(false);
     expect(supervisor.listeners).toBe(0);
   });
 });

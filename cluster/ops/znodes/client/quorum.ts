@@ -23,7 +23,7 @@ export function supervised(source: QuorumSource): ServingEnsemble {
   return {
     connect: () => source.view().connect,
     onChange: (listener) => source.onChange(listener),
-    untilServing: () => untilQuorum(source),
+    untilServing: () => waitForQuorum(source),
     silence: () => (hasQuorum(source.view()) ? 'deadline' : 'noQuorum'),
   };
 }
@@ -33,21 +33,21 @@ export function hasQuorum({ health }: EnsembleView): boolean {
 }
 
 /** Resolves to whether there is a quorum. Waits for an election only if enough voters are running. */
-export function untilQuorum(source: QuorumSource): Promise<boolean> {
+export function waitForQuorum(source: QuorumSource): Promise<boolean> {
   if (hasQuorum(source.view())) return Promise.resolve(true);
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     const finish = (): void => {
       clearTimeout(timer);
-      unlisten();
-      settle(hasQuorum(source.view()));
+      unsubscribe();
+      resolve(hasQuorum(source.view()));
     };
-    const look = (): void => {
+    const check = (): void => {
       const view = source.view();
       if (hasQuorum(view) || !mayElect(view)) finish();
     };
     const timer = setTimeout(finish, electionGraceMs);
-    const unlisten = source.onChange(look);
-    look();
+    const unsubscribe = source.onChange(check);
+    check();
   });
 }
 

@@ -5,11 +5,11 @@ export class Rereads {
   readonly #byPath = new Map<string, Set<() => void>>();
 
   add(path: string, readAgain: () => void): Stop {
-    const known = this.#byPath.get(path) ?? new Set();
-    this.#byPath.set(path, known.add(readAgain));
+    const callbacks = this.#byPath.get(path) ?? new Set();
+    this.#byPath.set(path, callbacks.add(readAgain));
     return () => {
-      known.delete(readAgain);
-      if (known.size === 0 && this.#byPath.get(path) === known) this.#byPath.delete(path);
+      callbacks.delete(readAgain);
+      if (callbacks.size === 0 && this.#byPath.get(path) === callbacks) this.#byPath.delete(path);
     };
   }
 

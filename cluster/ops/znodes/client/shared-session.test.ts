@@ -37,7 +37,7 @@ it('opens on first use and closes after the idle timeout', () => {
 
 it('returns a closed client after shutdown', async () => {
   const { session, events } = tracedSession();
-  await session.end();
+  await session.close();
   const late = session.hold();
   expect(session.client).not.toBeNull();
   late();

@@ -10,8 +10,8 @@ export class SharedSession {
   readonly #idleMs: number;
   #client: ZkClient | null = null;
   #holders = 0;
-  #ended = false;
-  #idle: NodeJS.Timeout | null = null;
+  #isClosed = false;
+  #idleTimer: NodeJS.Timeout | null = null;
 
   constructor(options: { readonly open: () => ZkClient; readonly idleMs: number }) {
     this.#open = options.open;
@@ -25,32 +25,32 @@ export class SharedSession {
   /** Opens the session on demand. Returns a closed client after shutdown. */
   get client(): ZkClient {
     this.#client ??= this.#open();
-    if (this.#ended) void this.#client.close();
+    if (this.#isClosed) void this.#client.close();
     return this.#client;
   }
 
   /** Keeps the session open until the returned function is called. */
   hold(): Stop {
-    if (this.#idle !== null) clearTimeout(this.#idle);
-    this.#idle = null;
+    if (this.#idleTimer !== null) clearTimeout(this.#idleTimer);
+    this.#idleTimer = null;
     this.#holders += 1;
     let held = true;
     return () => {
       if (!held) return;
       held = false;
       this.#holders -= 1;
-      if (this.#holders > 0 || this.#ended) return;
-      this.#idle = setTimeout(() => void this.#rest(), this.#idleMs);
+      if (this.#holders > 0 || this.#isClosed) return;
+      this.#idleTimer = setTimeout(() => void this.#closeClient(), this.#idleMs);
     };
   }
 
-  async end(): Promise<void> {
-    this.#ended = true;
-    await this.#rest();
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#closeClient();
   }
 
-  async #rest(): Promise<void> {
-    if (this.#idle !== null) clearTimeout(this.#idle);
+  async #closeClient(): Promise<void> {
+    if (this.#idleTimer !== null) clearTimeout(this.#idleTimer);
     const client = this.#client;
     this.#client = null;
     await client?.close();

@@ -14,23 +14,23 @@ afterEach(() => {
 
 describe('a throttle', () => {
   it('runs immediately, then once per period, and never drops the last request', () => {
-    let acted = 0;
-    const pace = createPace(100, () => {
-      acted += 1;
+    let calls = 0;
+    const throttle = createPace(100, () => {
+      calls += 1;
     });
-    pace.request();
-    expect(acted).toBe(1);
-    for (let request = 0; request < 10; request += 1) pace.request();
-    expect(acted).toBe(1);
+    throttle.request();
+    expect(calls).toBe(1);
+    for (let request = 0; request < 10; request += 1) throttle.request();
+    expect(calls).toBe(1);
     vi.advanceTimersByTime(100);
-    expect(acted).toBe(2);
+    expect(calls).toBe(2);
     vi.advanceTimersByTime(1_000);
-    expect(acted).toBe(2);
-    pace.request();
-    pace.stop();
-    pace.request();
+    expect(calls).toBe(2);
+    throttle.request();
+    throttle.stop();
+    throttle.request();
     vi.advanceTimersByTime(1_000);
-    expect(acted).toBe(3);
+    expect(calls).toBe(3);
   });
 });
 
@@ -38,20 +38,20 @@ describe('a watched value', () => {
   it('is read again after a change, at most once per period', async () => {
     let value = 0;
     let changed: () => void = () => undefined;
-    const told: Result<number, ApiError>[] = [];
+    const received: Result<number, ApiError>[] = [];
     const read = async (watch: () => void): Promise<Result<number, ApiError>> => {
       changed = watch;
       return ok(value);
     };
-    const stop = watchValue(read, { listener: (seen) => told.push(seen), periodMs: 100 });
+    const stop = watchValue(read, { listener: (result) => received.push(result), periodMs: 100 });
     await vi.advanceTimersByTimeAsync(0);
     for (value = 1; value < 5; value += 1) changed();
     await vi.advanceTimersByTimeAsync(100);
-    expect(told).toEqual([ok(0), ok(5)]);
+    expect(received).toEqual([ok(0), ok(5)]);
     stop();
     changed();
     await vi.advanceTimersByTimeAsync(1_000);
-    expect(told).toHaveLength(2);
+    expect(received).toHaveLength(2);
   });
 
   it('is retried after a failed read', async () => {
@@ -59,13 +59,13 @@ describe('a watched value', () => {
       { ok: false, error: apiFailure('noQuorum', 'none') },
       ok(1),
     ];
-    const told: boolean[] = [];
+    const received: boolean[] = [];
     const read = async (): Promise<Result<number, ApiError>> => outcomes.shift() ?? ok(2);
-    const stop = watchValue(read, { listener: (seen) => told.push(seen.ok), periodMs: 100 });
+    const stop = watchValue(read, { listener: (result) => received.push(result.ok), periodMs: 100 });
     await vi.advanceTimersByTimeAsync(900);
-    expect(told).toEqual([false]);
+    expect(received).toEqual([false]);
     await vi.advanceTimersByTimeAsync(200);
-    expect(told).toEqual([false, true]);
+    expect(received).toEqual([false, true]);
     stop();
   });
 });

@@ -16,30 +16,30 @@ export function watchValue<Value>(
   { listener, periodMs }: { readonly listener: WatchListener<Value>; readonly periodMs: number },
 ): Stop {
   let reading = false;
-  let again = false;
+  let isDirty = false;
   let stopped = false;
   let retry: NodeJS.Timeout | null = null;
 
   async function readOnce(): Promise<void> {
     if (reading) {
-      again = true;
+      isDirty = true;
       return;
     }
     reading = true;
-    again = false;
-    const value = await read(pace.request);
+    isDirty = false;
+    const value = await read(throttle.request);
     reading = false;
     if (stopped) return;
     listener(value);
-    if (!value.ok) retry = setTimeout(pace.request, retryPauseMs);
-    else if (again) pace.request();
+    if (!value.ok) retry = setTimeout(throttle.request, retryPauseMs);
+    else if (isDirty) throttle.request();
   }
 
-  const pace = createPace(periodMs, () => void readOnce());
-  pace.request();
+  const throttle = createPace(periodMs, () => void readOnce());
+  throttle.request();
   return () => {
     stopped = true;
-    pace.stop();
+    throttle.stop();
     if (retry !== null) clearTimeout(retry);
   };
 }

@@ -5,8 +5,8 @@ import { znodesMessages } from '../../../base/i18n/messages/znodes.en.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import { apiFailure } from '../../../server/failures.ts';
 
-export function znodeFailure(failure: ZkFailure, silence: ApiErrorCode): ApiError {
-  return apiFailure(codeOf(failure, silence), sentence(failure), {
+export function znodeFailure(failure: ZkFailure, timeoutCode: ApiErrorCode): ApiError {
+  return apiFailure(codeOf(failure, timeoutCode), describeFailure(failure), {
     path: failure.path,
     operation: failure.operation,
   });
@@ -21,7 +21,7 @@ export function noQuorum(path: string): ApiError {
 }
 
 /** Codes that the API also defines pass through unchanged. */
-function codeOf(failure: ZkFailure, silence: ApiErrorCode): ApiErrorCode {
+function codeOf(failure: ZkFailure, timeoutCode: ApiErrorCode): ApiErrorCode {
   const shared = apiErrorCode.safeParse(failure.code);
   if (shared.success) return shared.data;
   switch (failure.code) {
@@ -29,7 +29,7 @@ function codeOf(failure: ZkFailure, silence: ApiErrorCode): ApiErrorCode {
     case 'operationTimeout':
     case 'sessionExpired':
       if (failure.outcome === 'unknown') return 'outcomeUnknown';
-      return silence;
+      return timeoutCode;
     case 'clientClosed':
       return 'closing';
     case 'tooManyRequests':
@@ -41,12 +41,10 @@ function codeOf(failure: ZkFailure, silence: ApiErrorCode): ApiErrorCode {
   }
 }
 
-function sentence({ code, operation, path, what }: ZkFailure): DisplayText {
+function describeFailure({ code, operation, path, what }: ZkFailure): DisplayText {
   switch (code) {
     case 'noNode':
-      return operation === 'create'
-        ? znodesMessages.noParent({ path })
-        : znodesMessages.noNode({ path });
+      return operation === 'create' ? znodesMessages.noParent({ path }) : znodesMessages.noNode({ path });
     case 'nodeExists':
       return znodesMessages.nodeExists({ path });
     case 'badVersion':

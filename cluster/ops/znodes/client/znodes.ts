@@ -10,11 +10,11 @@ import { createZkClient, openAcl } from '../../../client/client.ts';
 import type { ZkClientOptions } from '../../../client/client-options.ts';
 import type { ClientState } from '../../../client/session.ts';
 import type { Outcome, Znodes } from '../../../server/ports.ts';
-import { type Ask, createAsk } from './ask-znodes.ts';
+import { type Ask, createRequestRunner } from './ask-znodes.ts';
 import { ChangeWatches } from './change-watches.ts';
 import { ChildrenPages } from './children-pages.ts';
 import { ConsoleIdentities } from './identities.ts';
-import { createIdentity, sessionNameOf } from './own-identity.ts';
+import { createIdentity, sessionIdOf } from './own-identity.ts';
 import type { ServingEnsemble } from './quorum.ts';
 import { Rereads } from './rereads.ts';
 import { SharedSession } from './shared-session.ts';
@@ -69,101 +69,107 @@ export function createZnodes(options: {
         requestTimeoutMs: consoleOperationMs,
         onExpiry: 'renew',
       });
-      identities.proveAll(client);
+      identities.authenticateAll(client);
       return client;
     },
     idleMs: sessionIdleMs,
   });
-  const unlisten = ensemble.onChange(() => {
-    const now = ensemble.connect();
+  const unsubscribe = ensemble.onChange(() => {
+    const servers = ensemble.connect();
     // The list is empty while no member is serving. Keep the previous one.
-    if (now === connect || now === '') return;
-    connect = now;
+    if (servers === connect || servers === '') return;
+    connect = servers;
     session.current?.setServers(connect);
   });
-  const ask = createAsk(ensemble, session);
+  const runRequest = createRequestRunner(ensemble, session);
   return {
     get session() {
-      return sessionNameOf(session.current);
+      return sessionIdOf(session.current);
     },
     get connection() {
       return session.current?.state ?? null;
     },
-    ask,
-    ...createReads(ask),
-    ...createWrites(ask, { session, rereads }),
-    ...createWatches(ask, { session, rereads }),
-    ...createIdentity(ask, { session, identities, isTold: options.tellsIdentities ?? (() => true) }),
+    ask: runRequest,
+    ...createReads(runRequest),
+    ...createWrites(runRequest, { session, rereads }),
+    ...createWatches(runRequest, { session, rereads }),
+    ...createIdentity(runRequest, {
+      session,
+      identities,
+      supportsWhoAmI: options.tellsIdentities ?? (() => true),
+    }),
     close: () => {
-      unlisten();
-      return closeSoon(session);
+      unsubscribe();
+      return closeWithTimeout(session);
     },
   };
 }
 
-function createReads(ask: Ask): Pick<Znodes, 'get' | 'stat' | 'acl' | 'sync' | 'children' | 'listing'> {
+function createReads(
+  runRequest: Ask,
+): Pick<Znodes, 'get' | 'stat' | 'acl' | 'sync' | 'children' | 'listing'> {
   const pages = new ChildrenPages();
   return {
     async get({ path }) {
-      const read = await ask(path, (client) => client.getData(path));
+      const read = await runRequest(path, (client) => client.getData(path));
       if (!read.ok) return read;
       return ok({ path, stat: statView(read.value.stat), data: encodeBytes(read.value.data) });
     },
     async stat({ path }) {
-      const read = await ask(path, (client) => client.exists(path));
+      const read = await runRequest(path, (client) => client.exists(path));
       if (!read.ok) return read;
       return read.value === null ? fail(noZnode(path)) : ok({ path, stat: statView(read.value) });
     },
     async acl({ path }) {
-      const read = await ask(path, (client) => client.getAcl(path));
+      const read = await runRequest(path, (client) => client.getAcl(path));
       if (!read.ok) return read;
       return ok({ path, stat: statView(read.value.stat), acl: [...read.value.acl] });
     },
-    sync: ({ path }) => ask(path, (client) => client.sync(path)),
-    children: (input) => ask(input.path, (client) => pages.page(client, input)),
-    listing: (input) => ask(input.path, (client) => pages.listing(client, input)),
+    sync: ({ path }) => runRequest(path, (client) => client.sync(path)),
+    children: (input) => runRequest(input.path, (client) => pages.page(client, input)),
+    listing: (input) => runRequest(input.path, (client) => pages.listing(client, input)),
   };
 }
 
 function createWrites(
-  ask: Ask,
+  runRequest: Ask,
   { session, rereads }: { readonly session: SharedSession; readonly rereads: Rereads },
 ): Pick<Znodes, 'create' | 'set' | 'setAcl' | 'remove'> {
   return {
     async create({ path, data, mode, acl }) {
       const bytes = decodeBytes(data);
       const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
-      const made = await ask(path, async (client) => {
-        const answer = await client.create({ path, data: bytes, mode, acl: acl ?? openAcl });
+      const created = await runRequest(path, async (client) => {
+        const response = await client.create({ path, data: bytes, mode, acl: acl ?? openAcl });
         // Hold the session permanently, because closing it would delete the ephemeral znode.
-        if (isEphemeral && (answer.ok || answer.error.outcome === 'unknown')) session.hold();
-        return answer;
+        if (isEphemeral && (response.ok || response.error.outcome === 'unknown')) session.hold();
+        return response;
       });
-      return made.ok ? ok({ path: made.value }) : made;
+      return created.ok ? ok({ path: created.value }) : created;
     },
     async set({ path, data, version }) {
       const bytes = decodeBytes(data);
-      const set = await ask(path, (client) => client.setData({ path, data: bytes, version }));
+      const set = await runRequest(path, (client) => client.setData({ path, data: bytes, version }));
       return set.ok ? ok({ path, stat: statView(set.value) }) : set;
     },
     async setAcl({ path, acl, version }) {
-      const set = await ask(path, (client) => client.setAcl({ path, acl, version }));
+      const set = await runRequest(path, (client) => client.setAcl({ path, acl, version }));
       if (!set.ok) return set;
       rereads.run(path);
       return ok({ path, stat: statView(set.value) });
     },
-    remove: ({ path, version }) => ask(path, (client) => client.delete({ path, version })),
+    remove: ({ path, version }) => runRequest(path, (client) => client.delete({ path, version })),
   };
 }
 
 function createWatches(
-  ask: Ask,
+  runRequest: Ask,
   { session, rereads }: { readonly session: SharedSession; readonly rereads: Rereads },
 ): Pick<Znodes, 'watchZnode' | 'watchChildren' | 'watchChanges'> {
-  const changes = new ChangeWatches(ask);
+  const changes = new ChangeWatches(runRequest);
 
   /** Keeps the session open for as long as the watch is active. */
-  function held(watch: Stop): Stop {
+  function withSessionHeld(watch: Stop): Stop {
     const release = session.hold();
     return () => {
       watch();
@@ -172,29 +178,29 @@ function createWatches(
   }
 
   async function readZnode(path: string, changed: () => void): Outcome<ZnodeWatch> {
-    const read = await ask(path, (client) => client.getData(path, changed));
+    const read = await runRequest(path, (client) => client.getData(path, changed));
     if (read.ok) {
       const { stat, data } = read.value;
       return ok({ kind: 'present', value: { path, stat: statView(stat), data: encodeBytes(data) } });
     }
-    return read.error.code === 'noNode' ? untilCreated(path, changed) : read;
+    return read.error.code === 'noNode' ? watchForCreation(path, changed) : read;
   }
 
   async function readChildren(path: string, changed: () => void): Outcome<ChildrenWatch> {
-    const read = await ask(path, (client) => client.getChildrenWithStat(path, changed));
+    const read = await runRequest(path, (client) => client.getChildrenWithStat(path, changed));
     if (read.ok) {
       const { stat, names } = read.value;
       return ok({ kind: 'present', path, stat: statView(stat), total: names.length });
     }
-    return read.error.code === 'noNode' ? untilCreated(path, changed) : read;
+    return read.error.code === 'noNode' ? watchForCreation(path, changed) : read;
   }
 
   /** Only `exists` can set a watch on a missing znode. */
-  async function untilCreated(
+  async function watchForCreation(
     path: string,
     changed: () => void,
   ): Outcome<{ readonly kind: 'absent'; readonly path: string }> {
-    const found = await ask(path, (client) => client.exists(path, changed));
+    const found = await runRequest(path, (client) => client.exists(path, changed));
     if (!found.ok) return found;
     // The znode was just created. Read again, because this data watch would miss child changes.
     if (found.value !== null) changed();
@@ -208,31 +214,33 @@ function createWatches(
         readAgain = changed;
         return readZnode(path, changed);
       };
-      const release = held(watchValue(read, { listener, periodMs: valuePeriodMs }));
-      const forget = rereads.add(path, () => readAgain());
+      const release = withSessionHeld(watchValue(read, { listener, periodMs: valuePeriodMs }));
+      const unregister = rereads.add(path, () => readAgain());
       return () => {
-        forget();
+        unregister();
         release();
       };
     },
     watchChanges: (scope, listener) => {
-      const release = held(changes.add(scope, listener));
-      const unlisten = session.client.onState(({ kind }) => kind === 'connected' && changes.lookAgain());
+      const release = withSessionHeld(changes.add(scope, listener));
+      const unsubscribe = session.client.onState(({ kind }) => kind === 'connected' && changes.rescan());
       return () => {
-        unlisten();
+        unsubscribe();
         release();
       };
     },
     watchChildren: (path, listener) =>
-      held(watchValue((changed) => readChildren(path, changed), { listener, periodMs: childrenPeriodMs })),
+      withSessionHeld(
+        watchValue((changed) => readChildren(path, changed), { listener, periodMs: childrenPeriodMs }),
+      ),
   };
 }
 
-async function closeSoon(session: SharedSession): Promise<void> {
+async function closeWithTimeout(session: SharedSession): Promise<void> {
   let timer: NodeJS.Timeout | null = null;
-  const late = new Promise<void>((settle) => {
-    timer = setTimeout(settle, closeTimeoutMs);
+  const timeout = new Promise<void>((resolve) => {
+    timer = setTimeout(resolve, closeTimeoutMs);
   });
-  await Promise.race([session.end(), late]);
+  await Promise.race([session.close(), timeout]);
   if (timer !== null) clearTimeout(timer);
 }

@@ -5,16 +5,16 @@ import { encodeUtf8 } from '../../../base/utf8.ts';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 import type { ZkFailure } from '../../../client/failure.ts';
 import type { Stat } from '../../../zk/records.ts';
-import type { OwnersClient } from '../../backup/worker/write-znodes.ts';
-import type { TellProgress } from '../../jobs/jobs.ts';
+import type { OwnerConnection } from '../../backup/worker/write-znodes.ts';
+import type { ReportProgress } from '../../jobs/jobs.ts';
 
 /** Small batches avoid delaying other clients. */
 const batchMax = 500;
-const leftListedMax = 200;
+const skippedListedMax = 200;
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 60_000;
 
-export interface Doomed {
+export interface DeleteCandidate {
   readonly path: string;
   /** The mzxid when the tree was read. */
   readonly mzxid: number;
@@ -26,21 +26,21 @@ export interface DeletionRule {
   readonly sparesEphemerals: boolean;
 }
 
-interface Condemned {
+interface ConditionalDelete {
   readonly path: string;
   readonly version: number;
 }
 
-type Fate = 'deleted' | 'gone' | LeftAlone['why'];
+type DeleteOutcome = 'deleted' | 'gone' | LeftAlone['why'];
 
 export class Deleter {
   readonly #rule: DeletionRule;
   /** Znodes that cannot be deleted because a descendant is kept. */
-  readonly #staying = new Set<string>();
-  readonly #listed: LeftAlone[] = [];
+  readonly #blockedParents = new Set<string>();
+  readonly #skippedZnodes: LeftAlone[] = [];
   #deleted = 0;
-  #gone = 0;
-  #left = 0;
+  #alreadyDeleted = 0;
+  #skipped = 0;
 
   constructor(rule: DeletionRule) {
     this.#rule = rule;
@@ -49,33 +49,33 @@ export class Deleter {
   get result(): Deletion {
     return {
       deleted: this.#deleted,
-      goneAlready: this.#gone,
-      left: this.#left,
-      leftListed: this.#listed,
+      goneAlready: this.#alreadyDeleted,
+      left: this.#skipped,
+      leftListed: this.#skippedZnodes,
     };
   }
 
   /** `candidates` must list children before their parents. Stops between batches if cancelled. */
   async run(
-    doomed: readonly Doomed[],
-    { servers, credential }: OwnersClient,
-    tell: TellProgress,
+    candidates: readonly DeleteCandidate[],
+    { servers, credential }: OwnerConnection,
+    reportProgress: ReportProgress,
   ): Promise<void> {
     const client = createZkClient({ servers, sessionTimeoutMs, requestTimeoutMs });
     try {
       await client.addAuth({ scheme: 'digest', credential: encodeUtf8(credential) });
-      const total = doomed.length;
-      for (let at = 0; at < total; at += batchMax) {
-        if (!(await tell({ done: at, total }))) return;
-        await this.#deleteAll(client, doomed.slice(at, at + batchMax));
+      const total = candidates.length;
+      for (let index = 0; index < total; index += batchMax) {
+        if (!(await reportProgress({ done: index, total }))) return;
+        await this.#deleteAll(client, candidates.slice(index, index + batchMax));
       }
-      await tell({ done: total, total });
+      await reportProgress({ done: total, total });
     } finally {
       await client.close();
     }
   }
 
-  async #deleteAll(client: ZkClient, batch: readonly Doomed[]): Promise<void> {
+  async #deleteAll(client: ZkClient, batch: readonly DeleteCandidate[]): Promise<void> {
     const [first] = batch;
     if (first === undefined) return;
     // Sync first, because the connected member may lag behind the leader.
@@ -83,59 +83,61 @@ export class Deleter {
       client.sync(first.path),
       ...batch.map(({ path }) => client.exists(path)),
     ]);
-    const condemned: Condemned[] = [];
-    for (const [at, { path, mzxid }] of batch.entries()) {
-      const stat = stats[at];
+    const deletes: ConditionalDelete[] = [];
+    for (const [index, { path, mzxid }] of batch.entries()) {
+      const stat = stats[index];
       if (stat?.ok !== true) this.#count(path, 'failed');
       else if (stat.value === null) this.#count(path, 'gone');
       else {
-        const reason = this.#reasonToStay(path, { mzxid, stat: stat.value });
-        if (reason === null) condemned.push({ path, version: stat.value.version });
+        const reason = this.#skipReason(path, { mzxid, stat: stat.value });
+        if (reason === null) deletes.push({ path, version: stat.value.version });
         else this.#count(path, reason);
       }
     }
-    if (condemned.length === 0) return;
-    const parts = condemned.map((one) => ({ kind: 'delete', ...one }) as const);
-    const together = await client.multi(parts);
-    if (together.ok) this.#deleted += condemned.length;
-    else await this.#deleteEach(client, condemned, together.error);
+    if (deletes.length === 0) return;
+    const parts = deletes.map((request) => ({ kind: 'delete', ...request }) as const);
+    const batchResult = await client.multi(parts);
+    if (batchResult.ok) this.#deleted += deletes.length;
+    else await this.#deleteEach(client, deletes, batchResult.error);
   }
 
-  #reasonToStay(
+  #skipReason(
     path: string,
     { mzxid, stat }: { readonly mzxid: number; readonly stat: Stat },
   ): LeftAlone['why'] | null {
     if (stat.mzxid !== mzxid || stat.mzxid > this.#rule.seen) return 'changed';
     if (this.#rule.sparesEphemerals && stat.ephemeralOwner !== 0) return 'ephemeral';
-    return this.#staying.has(path) ? 'hasChildren' : null;
+    return this.#blockedParents.has(path) ? 'hasChildren' : null;
   }
 
   /** Fallback after the `multi` hit a concurrent change or its response was lost. */
   async #deleteEach(
     client: ZkClient,
-    condemned: readonly Condemned[],
+    deletes: readonly ConditionalDelete[],
     { outcome }: Pick<ZkFailure, 'outcome'>,
   ): Promise<void> {
-    for (const one of condemned) {
-      const done = this.#staying.has(one.path) ? 'hasChildren' : fateOf(await client.delete(one));
-      this.#count(one.path, done === 'gone' && outcome === 'unknown' ? 'deleted' : done);
+    for (const request of deletes) {
+      const result = this.#blockedParents.has(request.path)
+        ? 'hasChildren'
+        : classifyDelete(await client.delete(request));
+      this.#count(request.path, result === 'gone' && outcome === 'unknown' ? 'deleted' : result);
     }
   }
 
-  #count(path: string, fate: Fate): void {
-    if (fate === 'deleted') this.#deleted += 1;
-    else if (fate === 'gone') this.#gone += 1;
+  #count(path: string, outcome: DeleteOutcome): void {
+    if (outcome === 'deleted') this.#deleted += 1;
+    else if (outcome === 'gone') this.#alreadyDeleted += 1;
     else {
-      this.#left += 1;
-      this.#staying.add(parentPath(path));
-      if (this.#listed.length < leftListedMax) this.#listed.push({ path, why: fate });
+      this.#skipped += 1;
+      this.#blockedParents.add(parentPath(path));
+      if (this.#skippedZnodes.length < skippedListedMax) this.#skippedZnodes.push({ path, why: outcome });
     }
   }
 }
 
-function fateOf(answer: Awaited<ReturnType<ZkClient['delete']>>): Fate {
-  if (answer.ok) return 'deleted';
-  switch (answer.error.code) {
+function classifyDelete(response: Awaited<ReturnType<ZkClient['delete']>>): DeleteOutcome {
+  if (response.ok) return 'deleted';
+  switch (response.error.code) {
     case 'noNode':
       return 'gone';
     case 'badVersion':

@@ -5,8 +5,8 @@ import { rootPath, systemPath } from '../../../base/path.ts';
 export function outermost(paths: readonly string[]): readonly string[] {
   const chosen = new Set(paths);
   const isInside = (path: string): boolean => {
-    for (let at = path.lastIndexOf('/'); at > 0; at = path.lastIndexOf('/', at - 1))
-      if (chosen.has(path.slice(0, at))) return true;
+    for (let index = path.lastIndexOf('/'); index > 0; index = path.lastIndexOf('/', index - 1))
+      if (chosen.has(path.slice(0, index))) return true;
     return path !== rootPath && chosen.has(rootPath);
   };
   return [...chosen].filter((path) => !isInside(path)).sort();

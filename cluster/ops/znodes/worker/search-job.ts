@@ -3,54 +3,54 @@ import { hitsListedMax, type SearchHit } from '../../../api/tree-work.ts';
 import { ok } from '../../../base/result.ts';
 import { isSession } from '../../../zk/owner.ts';
 import { openSource } from '../../backup/worker/open-source.ts';
-import { placeIn } from '../../backup/worker/place-in.ts';
-import { answering } from '../../backup/worker/unusable-file.ts';
-import type { JobInput, JobOutcome, TellProgress } from '../../jobs/jobs.ts';
+import { resolveSourcePath } from '../../backup/worker/place-in.ts';
+import { catchFileErrors } from '../../backup/worker/unusable-file.ts';
+import type { JobInput, JobOutcome, ReportProgress } from '../../jobs/jobs.ts';
 import { matcherOf, type Subject } from '../matcher.ts';
-import { kindOf, type Walked, walkTree } from './walk-tree.ts';
+import { kindOf, type VisitedZnode, walkTree } from './walk-tree.ts';
 
-const tellPeriodMs = 100;
-const znodesPerLook = 256;
+const reportIntervalMs = 100;
+const znodesPerClockCheck = 256;
 
 export function searchJob(
   { source, query }: JobInput<'searchTree'>,
-  tell: TellProgress,
+  reportProgress: ReportProgress,
 ): JobOutcome<'searchTree'> {
-  return answering(async () => {
+  return catchFileErrors(async () => {
     const opened = await openSource(source);
     if (!opened.ok) return opened;
     const { tree, zxid } = opened.value;
-    const top = placeIn(opened.value, query.path);
-    if (!top.ok) return top;
-    const total = (tree.get(top.value)?.znodesBelow ?? -1) + 1;
+    const root = resolveSourcePath(opened.value, query.path);
+    if (!root.ok) return root;
+    const total = (tree.get(root.value)?.znodesBelow ?? -1) + 1;
     const match = matcherOf(query);
     let hits: SearchHit[] = [];
     let found = 0;
-    let looked = 0;
-    let toldMs = performance.now();
+    let scanned = 0;
+    let reportedMs = performance.now();
     const report = (): Promise<boolean> => {
       const part = { found, hits };
       hits = [];
-      toldMs = performance.now();
-      return tell({ done: looked, total, part });
+      reportedMs = performance.now();
+      return reportProgress({ done: scanned, total, part });
     };
     await report();
-    for (const walked of walkTree(tree, top.value)) {
-      looked += 1;
-      const hit = match(subjectOf(walked));
+    for (const visited of walkTree(tree, root.value)) {
+      scanned += 1;
+      const hit = match(toCandidate(visited));
       if (hit !== null) {
         found += 1;
         if (found <= hitsListedMax) hits.push(hit);
       }
-      const isDue = looked % znodesPerLook === 0 && performance.now() - toldMs > tellPeriodMs;
+      const isDue = scanned % znodesPerClockCheck === 0 && performance.now() - reportedMs > reportIntervalMs;
       if (isDue && !(await report())) break;
     }
     await report();
-    return ok({ zxid: String(zxid), found, looked });
+    return ok({ zxid: String(zxid), found, looked: scanned });
   });
 }
 
-function subjectOf({ path, znode }: Walked): Subject {
+function toCandidate({ path, znode }: VisitedZnode): Subject {
   const { owner, data, dataLength, mtimeMs } = znode;
   const session = isSession(owner) ? String(owner) : null;
   return { path, kind: kindOf(znode), owner: session, data, dataLength, mtimeMs };

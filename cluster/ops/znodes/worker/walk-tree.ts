@@ -5,22 +5,23 @@ import { isSession, nobody, ttlOf } from '../../../zk/owner.ts';
 import type { Tree } from '../../../zk/tree.ts';
 import type { Znode } from '../../../zk/znode.ts';
 
-export interface Walked {
+export interface VisitedZnode {
   readonly path: string;
   readonly znode: Znode;
 }
 
 /** The yielded znodes are valid until the tree changes. */
-export function* walkTree(tree: Tree, top: string): Generator<Walked, void> {
-  const left = [top];
-  for (let path = left.pop(); path !== undefined; path = left.pop()) {
+export function* walkTree(tree: Tree, root: string): Generator<VisitedZnode, void> {
+  const stack = [root];
+  for (let path = stack.pop(); path !== undefined; path = stack.pop()) {
     const znode = tree.get(path);
     if (znode === undefined) continue;
     yield { path, znode };
     if (znode.childCount === 0) continue;
     // Push in reverse, so that the stack pops them in name order.
     const names = [...znode.childNames()].sort();
-    for (let at = names.length - 1; at >= 0; at -= 1) left.push(childPathOf(path, names[at] ?? ''));
+    for (let index = names.length - 1; index >= 0; index -= 1)
+      stack.push(childPathOf(path, names[index] ?? ''));
   }
 }
 

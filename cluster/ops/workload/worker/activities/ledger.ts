@@ -4,7 +4,7 @@
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Fields } from '../lasting-znodes.ts';
-import type { Worker } from '../worker.ts';
+import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
 /** Total across all clients. The oldest entries are deleted above this limit. */
@@ -14,7 +14,7 @@ export interface LedgerOptions {
   /** Path of an existing parent znode. */
   readonly folder: string;
   /** Name prefix of an entry, such as `order`. */
-  readonly noun: string;
+  readonly prefix: string;
   readonly clients: number;
   readonly fields: (random: SeededRandom) => Fields;
 }
@@ -26,29 +26,29 @@ interface Entry {
 
 export class Ledger implements Activity {
   readonly #options: LedgerOptions;
-  readonly #entries = new Map<Worker, Entry[]>();
+  readonly #entries = new Map<WorkloadClient, Entry[]>();
   #count = 0;
 
   constructor(options: LedgerOptions) {
     this.#options = options;
   }
 
-  turn(worker: Worker, random: SeededRandom): Promise<unknown> {
-    const own = this.#entries.get(worker) ?? [];
-    this.#entries.set(worker, own);
-    const newest = own.at(-1);
+  step(worker: WorkloadClient, random: SeededRandom): Promise<unknown> {
+    const entries = this.#entries.get(worker) ?? [];
+    this.#entries.set(worker, entries);
+    const newest = entries.at(-1);
     if (newest !== undefined && random.chance(0.15))
-      return worker.lasting.readHere(newest.path, newest.label);
-    const oldest = own.length > entriesKept / this.#options.clients ? own.shift() : undefined;
-    if (oldest !== undefined) return worker.lasting.remove(oldest.path, { label: oldest.label });
-    return this.#add(worker, own, random);
+      return worker.persistent.readLocal(newest.path, newest.label);
+    const oldest = entries.length > entriesKept / this.#options.clients ? entries.shift() : undefined;
+    if (oldest !== undefined) return worker.persistent.remove(oldest.path, { label: oldest.label });
+    return this.#add(worker, entries, random);
   }
 
-  async #add(worker: Worker, own: Entry[], random: SeededRandom): Promise<void> {
-    const { folder, noun, fields } = this.#options;
+  async #add(worker: WorkloadClient, entries: Entry[], random: SeededRandom): Promise<void> {
+    const { folder, prefix, fields } = this.#options;
     this.#count += 1;
-    const label = `${folder}/${noun}-${worker.name}-${this.#count}-`;
-    const created = await worker.lasting.create(label, fields(random));
-    if (created.ok) own.push({ label, path: created.value.path });
+    const label = `${folder}/${prefix}-${worker.name}-${this.#count}-`;
+    const created = await worker.persistent.create(label, fields(random));
+    if (created.ok) entries.push({ label, path: created.value.path });
   }
 }

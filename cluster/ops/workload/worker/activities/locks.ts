@@ -4,7 +4,7 @@
  */
 import { numberIn } from '../../../../check/workload/values.ts';
 import { textOf } from '../lasting-znodes.ts';
-import type { Worker } from '../worker.ts';
+import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
 const sequenceDigits = 10;
@@ -19,46 +19,46 @@ export interface LockOptions {
 export class Locks implements Activity {
   readonly #options: LockOptions;
   /** Each holder's queue znode and acquisition time. */
-  readonly #held = new Map<Worker, { readonly place: string; readonly sinceMs: number }>();
+  readonly #held = new Map<WorkloadClient, { readonly queueNode: string; readonly sinceMs: number }>();
 
   constructor(options: LockOptions) {
     this.#options = options;
   }
 
-  async turn(worker: Worker): Promise<void> {
+  async step(worker: WorkloadClient): Promise<void> {
     const { folder, names, holdMs } = this.#options;
     const lock = `${folder}/${names[worker.number % names.length]}`;
     const listed = await worker.ephemeral.list(lock);
     if (!listed.ok) {
-      if (listed.error.code === 'noNode') await worker.lasting.create(lock, { token: 0, holder: '' });
+      if (listed.error.code === 'noNode') await worker.persistent.create(lock, { token: 0, holder: '' });
       return;
     }
     // Searching by name also finds a znode whose create response was lost.
-    const own = listed.value.find((name) => name.startsWith(`${worker.name}-`));
+    const ownNode = listed.value.find((name) => name.startsWith(`${worker.name}-`));
     const [first] = [...listed.value].sort((a, b) => sequenceOf(a) - sequenceOf(b));
     const held = this.#held.get(worker);
-    if (own === undefined) await worker.ephemeral.register(`${lock}/${worker.name}-`, {});
-    else if (own !== first) return;
-    else if (held?.place !== own) await this.#take(worker, { lock, place: own });
-    else if (performance.now() - held.sinceMs > holdMs) await worker.ephemeral.withdraw(`${lock}/${own}`);
+    if (ownNode === undefined) await worker.ephemeral.register(`${lock}/${worker.name}-`, {});
+    else if (ownNode !== first) return;
+    else if (held?.queueNode !== ownNode) await this.#acquire(worker, { lock, queueNode: ownNode });
+    else if (performance.now() - held.sinceMs > holdMs) await worker.ephemeral.remove(`${lock}/${ownNode}`);
   }
 
-  async #take(
-    worker: Worker,
-    { lock, place }: { readonly lock: string; readonly place: string },
+  async #acquire(
+    worker: WorkloadClient,
+    { lock, queueNode }: { readonly lock: string; readonly queueNode: string },
   ): Promise<void> {
-    const queued = await worker.ephemeral.look(`${lock}/${place}`);
-    const guarded = await worker.lasting.readLatest(lock);
+    const queued = await worker.ephemeral.readOwner(`${lock}/${queueNode}`);
+    const guarded = await worker.persistent.readLatest(lock);
     if (!queued.ok || !guarded.ok) return;
     const token = queued.value.stat.czxid;
     const { data, stat } = guarded.value;
     // This client's session expired and another client has since acquired the lock.
     if (numberIn(textOf(data), 'token') > token) return;
     const fields = { token, holder: worker.name };
-    const taken = await worker.lasting.set({ path: lock, fields, version: stat.version });
-    if (!taken.ok) return;
-    worker.session.note({ f: 'fenced', key: lock, token, zxid: taken.value.mzxid });
-    this.#held.set(worker, { place, sinceMs: performance.now() });
+    const written = await worker.persistent.set({ path: lock, fields, version: stat.version });
+    if (!written.ok) return;
+    worker.session.note({ f: 'fenced', key: lock, token, zxid: written.value.mzxid });
+    this.#held.set(worker, { queueNode, sinceMs: performance.now() });
   }
 }
 

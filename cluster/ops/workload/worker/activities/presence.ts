@@ -4,70 +4,70 @@
  */
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Fields } from '../lasting-znodes.ts';
-import type { Worker } from '../worker.ts';
+import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
 /** Registrations per step. Spreads the recovery of thousands of devices over a few seconds. */
-const batch = 5;
+const batchSize = 5;
 
 export interface PresenceOptions {
   /** Paths that a client registers. Their parents must exist. */
-  readonly pathsOf: (worker: Worker) => readonly string[];
+  readonly pathsOf: (worker: WorkloadClient) => readonly string[];
   /** Parent znodes that clients watch. */
   readonly folders: readonly string[];
-  readonly fields: (random: SeededRandom, worker: Worker) => Fields;
+  readonly fields: (random: SeededRandom, worker: WorkloadClient) => Fields;
 }
 
 export class Presence implements Activity {
   readonly #options: PresenceOptions;
   /** Owner session by path. */
   readonly #registered = new Map<string, number>();
-  readonly #underWay = new Set<string>();
+  readonly #inFlight = new Set<string>();
   /** Client and path of each active child watch. */
-  readonly #followed = new Set<string>();
+  readonly #watched = new Set<string>();
 
   constructor(options: PresenceOptions) {
     this.#options = options;
   }
 
-  async turn(worker: Worker, random: SeededRandom): Promise<unknown> {
+  async step(worker: WorkloadClient, random: SeededRandom): Promise<unknown> {
     const { pathsOf, folders, fields } = this.#options;
     const paths = pathsOf(worker);
     const isMissing = (path: string) =>
-      this.#registered.get(path) !== worker.session.id && !this.#underWay.has(path);
+      this.#registered.get(path) !== worker.session.id && !this.#inFlight.has(path);
     const missing = paths.filter(isMissing);
     if (missing.length > 0)
-      return Promise.all(missing.slice(0, batch).map((path) => this.#register(worker, path, random)));
+      return Promise.all(missing.slice(0, batchSize).map((path) => this.#register(worker, path, random)));
     const kind = random.below(10);
     if (kind < 6) return worker.ephemeral.update(random.pick(paths), fields(random, worker));
-    if (kind < 8) return worker.ephemeral.look(random.pick([...this.#registered.keys(), ...paths]));
-    return this.#follow(worker, random.pick(folders));
+    if (kind < 8) return worker.ephemeral.readOwner(random.pick([...this.#registered.keys(), ...paths]));
+    return this.#watch(worker, random.pick(folders));
   }
 
-  async #register(worker: Worker, path: string, random: SeededRandom): Promise<void> {
-    this.#underWay.add(path);
-    await this.#make(worker, path, random);
-    this.#underWay.delete(path);
+  async #register(worker: WorkloadClient, path: string, random: SeededRandom): Promise<void> {
+    this.#inFlight.add(path);
+    await this.#create(worker, path, random);
+    this.#inFlight.delete(path);
   }
 
-  async #make(worker: Worker, path: string, random: SeededRandom): Promise<void> {
-    const made = await worker.ephemeral.register(path, this.#options.fields(random, worker));
-    if (made.ok) this.#registered.set(path, made.value.stat.ephemeralOwner);
-    if (made.ok || made.error.code !== 'nodeExists') return;
+  async #create(worker: WorkloadClient, path: string, random: SeededRandom): Promise<void> {
+    const created = await worker.ephemeral.register(path, this.#options.fields(random, worker));
+    if (created.ok) this.#registered.set(path, created.value.stat.ephemeralOwner);
+    if (created.ok || created.error.code !== 'nodeExists') return;
     // Either a create response was lost, or the previous session has not expired yet.
-    const found = await worker.ephemeral.look(path);
-    if (found.ok) this.#registered.set(path, found.value.stat.ephemeralOwner);
+    const existing = await worker.ephemeral.readOwner(path);
+    if (existing.ok) this.#registered.set(path, existing.value.stat.ephemeralOwner);
   }
 
-  async #follow(worker: Worker, folder: string): Promise<void> {
+  async #watch(worker: WorkloadClient, folder: string): Promise<void> {
     const name = `${worker.name} ${folder}`;
-    if (this.#followed.has(name)) {
+    if (this.#watched.has(name)) {
       await worker.ephemeral.list(folder);
       return;
     }
-    this.#followed.add(name);
-    const changed = () => void this.#followed.delete(name);
-    const listed = await worker.ephemeral.follow(folder, changed);
+    this.#watched.add(name);
+    const changed = () => void this.#watched.delete(name);
+    const listed = await worker.ephemeral.watchChildren(folder, changed);
     if (!listed.ok) changed();
   }
 }

@@ -5,15 +5,15 @@
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import type { Answer } from '../../../../client/client.ts';
 import type { Fields } from '../lasting-znodes.ts';
-import type { Worker } from '../worker.ts';
+import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
-const lastMs = 8_000;
+const generationMs = 8_000;
 /** Old generations are deleted after four minutes. */
 const generationsKept = 30;
 /** Limits per znode. */
-const atOnceMax = 3;
-const unansweredMax = 3;
+const inFlightMax = 3;
+const unknownOutcomesMax = 3;
 const operationsMax = 300;
 
 export interface RegisterOptions {
@@ -22,7 +22,7 @@ export interface RegisterOptions {
   readonly names: readonly string[];
   readonly fields: (name: string, random: SeededRandom) => Fields;
   /** Runs while every register is at a limit. */
-  readonly otherwise: Activity;
+  readonly fallback: Activity;
 }
 
 interface Register {
@@ -30,8 +30,8 @@ interface Register {
   readonly path: string;
   /** The version that each client last saw, for conditional writes. */
   readonly versions: Map<string, number>;
-  underWay: number;
-  unanswered: number;
+  inFlight: number;
+  unknownOutcomes: number;
   operations: number;
 }
 
@@ -45,61 +45,63 @@ export class Registers implements Activity {
     this.#options = options;
   }
 
-  async turn(worker: Worker, random: SeededRandom): Promise<unknown> {
-    const generation = 1 + Math.floor((performance.now() - this.#startedMs) / lastMs);
-    if (generation > this.#generation) return this.#begin(generation, worker, random);
+  async step(worker: WorkloadClient, random: SeededRandom): Promise<unknown> {
+    const generation = 1 + Math.floor((performance.now() - this.#startedMs) / generationMs);
+    if (generation > this.#generation) return this.#startGeneration(generation, worker, random);
     const free = this.#registers.filter(
-      ({ underWay, unanswered, operations }) =>
-        underWay < atOnceMax && unanswered < unansweredMax && operations < operationsMax,
+      ({ inFlight, unknownOutcomes, operations }) =>
+        inFlight < inFlightMax && unknownOutcomes < unknownOutcomesMax && operations < operationsMax,
     );
-    if (free.length === 0) return this.#options.otherwise.turn(worker, random);
+    if (free.length === 0) return this.#options.fallback.step(worker, random);
     const register = random.pick(free);
-    return counted(register, () => this.#operate(register, worker, random));
+    return trackOperation(register, () => this.#operate(register, worker, random));
   }
 
   async #operate(
     { name, path, versions }: Register,
-    worker: Worker,
+    worker: WorkloadClient,
     random: SeededRandom,
   ): Promise<Answer<unknown>> {
     const version = random.chance(0.5) ? (versions.get(worker.name) ?? -1) : -1;
     const fields = this.#options.fields(name, random);
     const kind = random.below(20);
-    if (kind < 1) return worker.lasting.remove(path, { version });
-    if (kind < 3) return worker.lasting.create(path, fields);
+    if (kind < 1) return worker.persistent.remove(path, { version });
+    if (kind < 3) return worker.persistent.create(path, fields);
     if (kind < 10) {
-      const set = await worker.lasting.set({ path, fields, version });
+      const set = await worker.persistent.set({ path, fields, version });
       if (set.ok) versions.set(worker.name, set.value.version);
       return set;
     }
-    if (kind < 12) return worker.lasting.readHere(path);
-    const read = await worker.lasting.readLatest(path);
+    if (kind < 12) return worker.persistent.readLocal(path);
+    const read = await worker.persistent.readLatest(path);
     if (read.ok) versions.set(worker.name, read.value.stat.version);
     return read;
   }
 
-  #begin(generation: number, worker: Worker, random: SeededRandom): Promise<unknown> {
+  #startGeneration(generation: number, worker: WorkloadClient, random: SeededRandom): Promise<unknown> {
     const { names, fields } = this.#options;
-    const pathOf = (name: string, of: number): string => `${this.#options.folder}/${name}-v${of}`;
+    const pathOf = (name: string, version: number): string => `${this.#options.folder}/${name}-v${version}`;
     this.#generation = generation;
     this.#registers = names.map((name) => {
       const path = pathOf(name, generation);
-      return { name, path, versions: new Map(), underWay: 0, unanswered: 0, operations: 0 };
+      return { name, path, versions: new Map(), inFlight: 0, unknownOutcomes: 0, operations: 0 };
     });
-    const gone = generation - generationsKept;
+    const expired = generation - generationsKept;
     return Promise.all([
       ...this.#registers.map((register) =>
-        counted(register, () => worker.lasting.create(register.path, fields(register.name, random))),
+        trackOperation(register, () =>
+          worker.persistent.create(register.path, fields(register.name, random)),
+        ),
       ),
-      ...(gone > 0 ? names.map((name) => worker.lasting.remove(pathOf(name, gone))) : []),
+      ...(expired > 0 ? names.map((name) => worker.persistent.remove(pathOf(name, expired))) : []),
     ]);
   }
 }
 
-async function counted(register: Register, operate: () => Promise<Answer<unknown>>): Promise<void> {
-  register.underWay += 1;
+async function trackOperation(register: Register, operate: () => Promise<Answer<unknown>>): Promise<void> {
+  register.inFlight += 1;
   register.operations += 1;
-  const answer = await operate();
-  register.underWay -= 1;
-  if (!answer.ok && answer.error.outcome === 'unknown') register.unanswered += 1;
+  const response = await operate();
+  register.inFlight -= 1;
+  if (!response.ok && response.error.outcome === 'unknown') register.unknownOutcomes += 1;
 }

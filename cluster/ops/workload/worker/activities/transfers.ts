@@ -2,7 +2,7 @@
 import type { SeededRandom } from '../../../../base/seeded-random.ts';
 import { numberIn } from '../../../../check/workload/values.ts';
 import { textOf } from '../lasting-znodes.ts';
-import type { Worker } from '../worker.ts';
+import type { WorkloadClient } from '../worker.ts';
 import type { Activity } from './activity.ts';
 
 const openingBalance = 1_000;
@@ -23,7 +23,7 @@ export class Transfers implements Activity {
     this.#options = options;
   }
 
-  async turn(worker: Worker, random: SeededRandom): Promise<unknown> {
+  async step(worker: WorkloadClient, random: SeededRandom): Promise<unknown> {
     if (!this.#opened) return this.#open(worker);
     if (random.below(transfersPerAudit + 1) === 0) return this.#audit(worker);
     const { owners } = this.#options;
@@ -36,20 +36,20 @@ export class Transfers implements Activity {
   }
 
   /** Transfers start only after all accounts exist. */
-  async #open(worker: Worker): Promise<void> {
+  async #open(worker: WorkloadClient): Promise<void> {
     const opened = await Promise.all(
       this.#options.owners.map((owner) =>
-        worker.lasting.create(this.#path(owner), { owner, balance: openingBalance }),
+        worker.persistent.create(this.#path(owner), { owner, balance: openingBalance }),
       ),
     );
-    this.#opened ||= opened.every((one) => one.ok || one.error.code === 'nodeExists');
+    this.#opened ||= opened.every((result) => result.ok || result.error.code === 'nodeExists');
   }
 
   async #transfer(
-    worker: Worker,
+    worker: WorkloadClient,
     { from, to, amount }: { readonly from: string; readonly to: string; readonly amount: number },
   ): Promise<void> {
-    const [payer, payee] = await Promise.all([from, to].map((path) => worker.lasting.readLatest(path)));
+    const [payer, payee] = await Promise.all([from, to].map((path) => worker.persistent.readLatest(path)));
     if (!payer?.ok || !payee?.ok) {
       // The ensemble was rolled back to before the accounts were created.
       if (payer?.ok === false && payer.error.code === 'noNode') this.#opened = false;
@@ -60,15 +60,20 @@ export class Transfers implements Activity {
       const owner = path.slice(path.lastIndexOf('/') + 1);
       return { path, fields: { owner, balance }, version: stat.version };
     };
-    await worker.lasting.setTogether([change(from, payer.value, -amount), change(to, payee.value, amount)]);
+    await worker.persistent.setAtomically([
+      change(from, payer.value, -amount),
+      change(to, payee.value, amount),
+    ]);
   }
 
   /** An audit is recorded only if no account changed between the first and last read. */
-  async #audit(worker: Worker): Promise<void> {
+  async #audit(worker: WorkloadClient): Promise<void> {
     const { folder, owners } = this.#options;
-    const read = await Promise.all(owners.map((owner) => worker.lasting.readLatest(this.#path(owner))));
+    const read = await Promise.all(owners.map((owner) => worker.persistent.readLatest(this.#path(owner))));
     const asOf = read[0]?.zxid ?? 0;
-    const accounts = read.flatMap((one) => (one.ok && one.value.stat.mzxid <= asOf ? one.value : []));
+    const accounts = read.flatMap((result) =>
+      result.ok && result.value.stat.mzxid <= asOf ? result.value : [],
+    );
     if (accounts.length < owners.length) return;
     const sum = accounts.reduce((total, { data }) => total + numberIn(textOf(data), 'balance'), 0);
     worker.session.note({ f: 'audited', folder, sum, due: owners.length * openingBalance });

@@ -2,16 +2,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ZkClient } from '../../../../client/client.ts';
 
-const lookPeriodMs = 250;
+const pollIntervalMs = 250;
 
-export class Flag {
+export class FeatureFlag {
   #isOn = false;
   #stopped = false;
 
   /** A null `path` means always on. */
   constructor(client: ZkClient, path: string | null) {
     if (path === null) this.#isOn = true;
-    else void this.#follow(client, path);
+    else void this.#poll(client, path);
   }
 
   get isOn(): boolean {
@@ -22,12 +22,12 @@ export class Flag {
     this.#stopped = true;
   }
 
-  async #follow(client: ZkClient, path: string): Promise<void> {
+  async #poll(client: ZkClient, path: string): Promise<void> {
     while (!this.#stopped) {
       const read = await client.getData(path);
       if (read.ok) this.#isOn = Buffer.from(read.value.data).toString().trim() === 'on';
       else if (read.error.code === 'noNode') this.#isOn = false;
-      await sleep(lookPeriodMs);
+      await sleep(pollIntervalMs);
     }
   }
 }

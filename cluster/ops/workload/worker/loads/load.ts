@@ -4,15 +4,15 @@ import type { Stop } from '../../../../base/scope.ts';
 import { createZkClient, type ZkClient } from '../../../../client/client.ts';
 import { znodesOfLoad } from '../../../../fault/load-znodes.ts';
 import { deleteTree } from '../delete-tree.ts';
-import { atRate } from '../pace.ts';
-import { Flag } from './flag.ts';
-import { impatienceMs, storms } from './storms.ts';
+import { runAtRate } from '../pace.ts';
+import { FeatureFlag } from './flag.ts';
+import { retryTimeoutMs, storms } from './storms.ts';
 
 const requestTimeoutMs = 5_000;
 /** Concurrent operations per client. More would only queue in the client. */
-const actsMax = 10;
+const inFlightMax = 10;
 const growPeriodMs = 1_000;
-const crowdMax = 64;
+const multiplierMax = 64;
 
 export interface Load {
   setServers(servers: string): void;
@@ -23,60 +23,60 @@ export interface Load {
 export function beginLoad(load: LoadFault, servers: string): Load {
   const count = load.how === 'deleteTree' ? 1 : load.clients;
   const open = () => createZkClient({ servers, requestTimeoutMs, onExpiry: 'renew' });
-  const [keeper, ...clients] = [open(), ...Array.from({ length: count }, open)];
-  const flag = new Flag(keeper, load.flag);
+  const [controlClient, ...clients] = [open(), ...Array.from({ length: count }, open)];
+  const flag = new FeatureFlag(controlClient, load.flag);
   const stop =
     load.how === 'deleteTree'
       ? deleteOnce(load, { clients, flag })
-      : rage({ ...load, how: load.how }, { clients, keeper, flag });
+      : startStorm({ ...load, how: load.how }, { clients, controlClient, flag });
   return {
     setServers: (text) => {
-      for (const client of [keeper, ...clients]) client.setServers(text);
+      for (const client of [controlClient, ...clients]) client.setServers(text);
     },
     async stop() {
       flag.stop();
       stop();
       // Requests in flight may still complete, but they create no new znodes.
-      await Promise.all([keeper, ...clients].map((client) => client.close()));
+      await Promise.all([controlClient, ...clients].map((client) => client.close()));
     },
   };
 }
 
-function rage(
+function startStorm(
   load: LoadFault & { readonly how: keyof typeof storms },
-  parts: {
+  context: {
     readonly clients: readonly ZkClient[];
-    readonly keeper: ZkClient;
-    readonly flag: Flag;
+    readonly controlClient: ZkClient;
+    readonly flag: FeatureFlag;
   },
 ): Stop {
-  const { clients, keeper, flag } = parts;
+  const { clients, controlClient, flag } = context;
   const [parent = '/', ...znodes] = znodesOfLoad(load);
-  for (const path of [parent, ...znodes]) void keeper.create({ path });
-  const act = storms[load.how](znodes, clients);
-  const underWay = new Map<ZkClient, number>();
-  const crowd = new Crowd();
+  for (const path of [parent, ...znodes]) void controlClient.create({ path });
+  const operation = storms[load.how](znodes, clients);
+  const inFlight = new Map<ZkClient, number>();
+  const multiplier = new LoadMultiplier();
   let number = 0;
-  const begin = (): void => {
+  const startOperation = (): void => {
     const client = clients[number % clients.length];
     number += 1;
-    const most = actsMax * crowd.size;
-    const busy = client === undefined ? most : (underWay.get(client) ?? 0);
-    if (client === undefined || busy >= most || !flag.isOn) return;
-    underWay.set(client, busy + 1);
-    const begunMs = performance.now();
-    void act(client, number).then(() => {
-      underWay.set(client, (underWay.get(client) ?? 1) - 1);
-      crowd.answered(performance.now() - begunMs);
+    const limit = inFlightMax * multiplier.factor;
+    const busy = client === undefined ? limit : (inFlight.get(client) ?? 0);
+    if (client === undefined || busy >= limit || !flag.isOn) return;
+    inFlight.set(client, busy + 1);
+    const startedMs = performance.now();
+    void operation(client, number).then(() => {
+      inFlight.set(client, (inFlight.get(client) ?? 1) - 1);
+      multiplier.recordLatency(performance.now() - startedMs);
     });
   };
   const stops = [
-    atRate(load.perSecond, {
-      begin: () => {
-        for (let one = 0; one < crowd.size; one += 1) begin();
+    runAtRate(load.perSecond, {
+      start: () => {
+        for (let index = 0; index < multiplier.factor; index += 1) startOperation();
       },
     }),
-    load.grows ? crowd.grow() : () => undefined,
+    load.grows ? multiplier.grow() : () => undefined,
   ];
   return () => {
     for (const stop of stops) stop();
@@ -84,20 +84,20 @@ function rage(
 }
 
 /** The factor by which a growing load exceeds its initial rate. */
-class Crowd {
-  size = 1;
+class LoadMultiplier {
+  factor = 1;
   #inTime = 0;
   #late = 0;
 
-  answered(tookMs: number): void {
-    if (tookMs < impatienceMs) this.#inTime += 1;
+  recordLatency(tookMs: number): void {
+    if (tookMs < retryTimeoutMs) this.#inTime += 1;
     else this.#late += 1;
   }
 
   /** Doubles the factor every second while most responses arrive in time. */
   grow(): Stop {
     const timer = setInterval(() => {
-      if (this.#inTime > this.#late) this.size = Math.min(crowdMax, this.size * 2);
+      if (this.#inTime > this.#late) this.factor = Math.min(multiplierMax, this.factor * 2);
       this.#inTime = 0;
       this.#late = 0;
     }, growPeriodMs);
@@ -108,7 +108,7 @@ class Crowd {
 /** Deletes the subtree as soon as the flag is on. */
 function deleteOnce(
   { path, perSecond }: LoadFault,
-  { clients: [client], flag }: { readonly clients: readonly ZkClient[]; readonly flag: Flag },
+  { clients: [client], flag }: { readonly clients: readonly ZkClient[]; readonly flag: FeatureFlag },
 ): Stop {
   const timer = setInterval(() => {
     if (!flag.isOn || client === undefined) return;

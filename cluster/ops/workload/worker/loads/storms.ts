@@ -4,36 +4,37 @@ import type { LoadFault } from '../../../../api/faults.ts';
 import type { ZkClient } from '../../../../client/client.ts';
 
 /** `number` is a running count of operations. */
-export type Act = (client: ZkClient, number: number) => Promise<unknown>;
+export type StormOperation = (client: ZkClient, number: number) => Promise<unknown>;
 
-type Storm = (znodes: readonly string[], clients: readonly ZkClient[]) => Act;
+type Storm = (znodes: readonly string[], clients: readonly ZkClient[]) => StormOperation;
 
 /** Clients retry after this time without backoff, so slow responses increase the load. */
-export const impatienceMs = 100;
+export const retryTimeoutMs = 100;
 const triesMax = 5;
 const retriedBytes = 1_024;
 /** Just below the members' packet size limit. */
 const largeBytes = 900 * 1024;
 
-const oneOf = (znodes: readonly string[], number: number): string => znodes[number % znodes.length] ?? '/';
+const pickZnode = (znodes: readonly string[], number: number): string =>
+  znodes[number % znodes.length] ?? '/';
 
 const retryStorm: Storm = (znodes) => async (client, number) => {
   const data = new Uint8Array(retriedBytes).fill(0x78);
   for (let tries = 0; tries < triesMax; tries += 1) {
-    const written = client.setData({ path: oneOf(znodes, number), data }).then(() => 'answered');
-    if ((await Promise.race([written, sleep(impatienceMs)])) === 'answered') return;
+    const written = client.setData({ path: pickZnode(znodes, number), data }).then(() => 'answered');
+    if ((await Promise.race([written, sleep(retryTimeoutMs)])) === 'answered') return;
   }
 };
 
 /** Herd effect: every write notifies all clients, and all of them read the znode again. */
 const watchStorm: Storm = (znodes, clients) => {
-  const path = oneOf(znodes, 0);
-  const look = (client: ZkClient): void => {
+  const path = pickZnode(znodes, 0);
+  const readAndWatch = (client: ZkClient): void => {
     void client.getData(path, ({ kind }) => {
-      if (kind !== 'watchLost') look(client);
+      if (kind !== 'watchLost') readAndWatch(client);
     });
   };
-  for (const client of clients) look(client);
+  for (const client of clients) readAndWatch(client);
   return (client, number) =>
     number % clients.length === 0
       ? client.setData({ path, data: Uint8Array.from(Buffer.from(String(number))) })
@@ -41,7 +42,7 @@ const watchStorm: Storm = (znodes, clients) => {
 };
 
 const largeZnodes: Storm = (znodes) => (client, number) =>
-  client.setData({ path: oneOf(znodes, number), data: new Uint8Array(largeBytes).fill(number % 256) });
+  client.setData({ path: pickZnode(znodes, number), data: new Uint8Array(largeBytes).fill(number % 256) });
 
 export const storms: Readonly<Record<Exclude<LoadFault['how'], 'deleteTree'>, Storm>> = {
   retryStorm,

@@ -3,17 +3,17 @@ import { Ledger } from '../activities/ledger.ts';
 import { Locks } from '../activities/locks.ts';
 import { Presence } from '../activities/presence.ts';
 import { Registers } from '../activities/registers.ts';
-import type { Scene } from './scene.ts';
+import type { Profile } from './scene.ts';
 
 const services = ['checkout', 'catalogue', 'payments', 'search'];
 
-export const cloud: Scene = {
+export const cloud: Profile = {
   name: 'cloud',
   client: 'instance',
   folders: ['services', ...services.map((name) => `services/${name}`), 'leaders', 'config', 'deployments'],
   activities: (root, clients) => {
     const deployments = new Ledger({
-      ...{ folder: `${root}/deployments`, noun: 'deployment', clients },
+      ...{ folder: `${root}/deployments`, prefix: 'deployment', clients },
       fields: (random) => ({
         service: random.pick(services),
         version: `3.${random.below(40)}.${random.below(10)}`,
@@ -31,7 +31,7 @@ export const cloud: Scene = {
       folder: `${root}/config`,
       names: services,
       fields: (_, random) => ({ replicas: 1 + random.below(9), logLevel: random.pick(['info', 'warn']) }),
-      otherwise: deployments,
+      fallback: deployments,
     });
     const leaders = new Locks({ folder: `${root}/leaders`, names: services, holdMs: 5_000 });
     return [

@@ -3,18 +3,18 @@ import { Ledger } from '../activities/ledger.ts';
 import { Locks } from '../activities/locks.ts';
 import { Presence } from '../activities/presence.ts';
 import { Registers } from '../activities/registers.ts';
-import type { Scene } from './scene.ts';
+import type { Profile } from './scene.ts';
 
 const goods = ['espresso', 'lamp', 'bicycle bell', 'notebook', 'umbrella', 'tea pot'];
 const towns = ['Lisbon', 'Oslo', 'Pune', 'Quito', 'Riga'];
 
-export const mixed: Scene = {
+export const mixed: Profile = {
   name: 'shop',
   client: 'web',
   folders: ['settings', 'orders', 'servers', 'jobs'],
   activities: (root, clients) => {
     const orders = new Ledger({
-      ...{ folder: `${root}/orders`, noun: 'order', clients },
+      ...{ folder: `${root}/orders`, prefix: 'order', clients },
       fields: (random) => ({
         item: random.pick(goods),
         quantity: 1 + random.below(4),
@@ -25,7 +25,7 @@ export const mixed: Scene = {
       folder: `${root}/settings`,
       names: ['free-shipping-from', 'checkout-timeout', 'basket-limit', 'search-depth', 'banner'],
       fields: (_, random) => ({ value: random.below(1_000) }),
-      otherwise: orders,
+      fallback: orders,
     });
     const servers = new Presence({
       pathsOf: ({ name }) => [`${root}/servers/${name}`],

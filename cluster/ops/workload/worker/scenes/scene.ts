@@ -1,7 +1,7 @@
 /** A workload profile: its znode layout and weighted client activities. */
 import type { Activity } from '../activities/activity.ts';
 
-export interface Scene {
+export interface Profile {
   readonly name: string;
   /** Prefix of client names. */
   readonly client: string;

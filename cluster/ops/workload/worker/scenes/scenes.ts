@@ -4,6 +4,6 @@ import { cloud } from './cloud.ts';
 import { finance } from './finance.ts';
 import { iot } from './iot.ts';
 import { mixed } from './mixed.ts';
-import type { Scene } from './scene.ts';
+import type { Profile } from './scene.ts';
 
-export const scenes: Readonly<Record<WorkloadProfile, Scene>> = { mixed, cloud, iot, finance };
+export const profiles: Readonly<Record<WorkloadProfile, Profile>> = { mixed, cloud, iot, finance };
