@@ -58,7 +58,7 @@ function createRestorer(script: (readonly JobMessage[])[]) {
     sources: new TreeSources({ ...environment, offline, backupStore: new BackupStore(dataFolder) }),
     takeSafetyBackup: async () => fail(conflict),
     event: (event) => events.push(event),
-    onRollback: () => undefined,
+    forgot: () => undefined,
   });
   return { restorer, events };
 }

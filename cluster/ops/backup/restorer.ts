@@ -38,7 +38,7 @@ export interface RestorerOptions extends ChangeEnvironment {
   readonly takeSafetyBackup: (upTo: string | null) => Outcome<BackupView>;
   readonly event: (event: NewEvent) => void;
   /** Reports that a restore rolled the ensemble back. */
-  readonly onRollback: (cut: PermittedCut) => void;
+  readonly forgot: (cut: PermittedCut) => void;
 }
 
 /** Full restores include the source's last zxid. */
@@ -149,7 +149,7 @@ export class Restorer {
     const ports = serving.flatMap(({ report }) => report?.adminPort ?? []);
     const replaced = await sources.run('replaceTree', { source, ports, credential: this.#credential });
     if (replaced.ok || indeterminateCodes.has(replaced.error.code))
-      this.#options.onRollback({ zxid: plan.zxid ?? '0', fromMs, toMs: Date.now() });
+      this.#options.forgot({ zxid: plan.zxid ?? '0', fromMs, toMs: Date.now() });
     if (!replaced.ok) return replaced;
     const { zxid } = replaced.value;
     // Clients kept writing after the first safety backup, so save the state just before the restore too.

@@ -39,7 +39,7 @@ export function askWord(
     const timer = setTimeout(
       () =>
         finish(
-          fail({ problem: 'silent', message: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) }),
+          fail({ problem: 'silent', words: inspectMessages.responseTimeout({ timeoutMs: deadlineMs }) }),
         ),
       deadlineMs,
     );
@@ -55,7 +55,7 @@ export function askWord(
     });
     socket.on('end', () => complete(false));
     socket.on('error', (failure) =>
-      finish(fail({ problem: classifySocketError(failure), message: failure.message })),
+      finish(fail({ problem: classifySocketError(failure), words: failure.message })),
     );
   });
 }

@@ -22,10 +22,10 @@ export function treeHandlers(tree: TreeService, inspection: InspectionService, z
     'tree.progress': async (input) => tree.works.read(input),
     'tree.giveUp': async ({ id }) => tree.works.stop(id),
     'tree.openFile': ({ name }) => tree.files.open(name),
-    'tree.writeFile': ({ file, at: index, data }) =>
-      tree.files.write(file, { at: index, data: decodeBytes(data) }),
-    'tree.readFile': async ({ file, at: index }) => {
-      const read = await tree.files.read(file, index);
+    'tree.writeFile': ({ file, at: offset, data }) =>
+      tree.files.write(file, { at: offset, data: decodeBytes(data) }),
+    'tree.readFile': async ({ file, at: offset }) => {
+      const read = await tree.files.read(file, offset);
       if (!read.ok) return read;
       return ok({ data: encodeBytes(read.value.data), sizeBytes: read.value.sizeBytes });
     },

@@ -54,14 +54,14 @@ export class TransferFiles {
 
   async read(
     file: string,
-    index: number,
+    offset: number,
   ): Outcome<{ readonly data: Uint8Array; readonly sizeBytes: number }> {
     if (!this.#touch(file)) return fail(noSuchFile(file));
     return tryFileOperation(() => {
       const descriptor = openSync(file, 'r');
       try {
         const data = new Uint8Array(filePartBytesMax);
-        const length = readSync(descriptor, data, 0, data.length, index);
+        const length = readSync(descriptor, data, 0, data.length, offset);
         return { data: data.subarray(0, length), sizeBytes: statSync(file).size };
       } finally {
         closeSync(descriptor);
@@ -110,12 +110,12 @@ function fileTooLarge(): ApiError {
   };
 }
 
-function wrongOffset(expected: number, index: number): ApiError {
+function wrongOffset(expected: number, offset: number): ApiError {
   return {
     code: 'refused',
-    what: znodesMessages.wrongOffset({ offset: index, expected }),
+    what: znodesMessages.wrongOffset({ offset, expected }),
     meaning: '',
     todo: znodesMessages.wrongOffsetAdvice,
-    facts: { expected, at: index },
+    facts: { expected, at: offset },
   };
 }

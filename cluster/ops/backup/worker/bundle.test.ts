@@ -122,6 +122,7 @@ describe('a text export', () => {
     );
     await expectRejection(lines.with(2, '{"path":"/a","txt":"x"}')).toThrow(/line 3: .*txt/);
     await expectRejection(lines.with(2, '{"path":')).toThrow('line 3: not JSON');
+    await expectRejection(lines.with(2, '{"path":"a"}')).toThrow('line 3: invalid path');
   });
 });
 

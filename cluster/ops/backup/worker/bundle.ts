@@ -28,32 +28,30 @@ const headerSchema = z.object({
   format: z.literal('muster-tree'),
   version: z.literal(1),
   /** Original path of the exported subtree. */
-  path: z.string().refine(isValidPath, backupMessages.invalidPath),
+  path: z.string(),
   ensemble: z.string(),
   zxid: z.string(),
 });
 type Header = z.infer<typeof headerSchema>;
 
 /** A znode with neither `text` nor `base64` has empty data. */
-const znodeSchema = z
-  .strictObject({
-    /** Relative to the exported subtree, whose root is `/`. */
-    path: z.string().refine(isValidPath, backupMessages.invalidPath),
-    /** ZooKeeper distinguishes null data from empty data. */
-    text: z.string().nullable().optional(),
-    base64: z.base64().optional(),
-    /** Defaults to the open ACL. */
-    acl: z.array(z.string()).min(1).optional(),
-    /** Defaults to persistent. */
-    kind: z
-      .union([z.literal('container'), z.strictObject({ ttlMs: z.number().int().min(1).max(ttlMsMax) })])
-      .optional(),
-    /** Data version and ACL version. Both default to 0. */
-    versions: z.tuple([version, version]).optional(),
-    /** The next sequence number. Defaults to the number of children in this file. */
-    sequence: version.min(0).optional(),
-  })
-  .refine(({ text, base64 }) => text === undefined || base64 === undefined, backupMessages.ambiguousData);
+const znodeSchema = z.strictObject({
+  /** Relative to the exported subtree, whose root is `/`. */
+  path: z.string(),
+  /** ZooKeeper distinguishes null data from empty data. */
+  text: z.string().nullable().optional(),
+  base64: z.base64().optional(),
+  /** Defaults to the open ACL. */
+  acl: z.array(z.string()).min(1).optional(),
+  /** Defaults to persistent. */
+  kind: z
+    .union([z.literal('container'), z.strictObject({ ttlMs: z.number().int().min(1).max(ttlMsMax) })])
+    .optional(),
+  /** Data version and ACL version. Both default to 0. */
+  versions: z.tuple([version, version]).optional(),
+  /** The next sequence number. Defaults to the number of children in this file. */
+  sequence: version.min(0).optional(),
+});
 const trailerSchema = z.strictObject({ end: z.literal(true), znodes: z.number() });
 
 export function encodeBundleHeader(content: Pick<Header, 'path' | 'ensemble' | 'zxid'>): string {
@@ -176,11 +174,16 @@ function kindFields(owner: Owner): Pick<z.infer<typeof znodeSchema>, 'kind'> {
   return owner === containerOwner ? { kind: 'container' } : {};
 }
 
-function parse<Value>(schema: z.ZodType<Value>, text: string, lineNumber: number): Value {
+function parse<Value extends object>(schema: z.ZodType<Value>, text: string, lineNumber: number): Value {
   try {
     const parsed = schema.safeParse(JSON.parse(text));
-    if (parsed.success) return parsed.data;
-    throw lineError(lineNumber, describeProblem(parsed.error));
+    if (!parsed.success) throw lineError(lineNumber, describeProblem(parsed.error));
+    const { data } = parsed;
+    // Checked outside the schemas, because Zod issues cannot carry translatable messages.
+    if ('path' in data && !isValidPath(String(data.path)))
+      throw lineError(lineNumber, backupMessages.invalidPath);
+    if ('text' in data && 'base64' in data) throw lineError(lineNumber, backupMessages.ambiguousData);
+    return data;
   } catch (failure) {
     throw failure instanceof SyntaxError ? lineError(lineNumber, backupMessages.invalidJson) : failure;
   }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { resolveSourcePath } from './place-in.ts';
 
 it('maps paths into an exported subtree and rejects paths outside it', () => {
-  const part = { partOf: '/config' };
+  const part = { exportRoot: '/config' };
   expect(resolveSourcePath(part, '/config')).toEqual({ ok: true, value: '/' });
   expect(resolveSourcePath(part, '/config/a/b')).toEqual({ ok: true, value: '/a/b' });
   for (const path of ['/', '/configuration', '/other'])

@@ -6,7 +6,7 @@ import type { LoadedTree } from './open-source.ts';
 
 /** Fails if `path` is outside the exported subtree. */
 export function resolveSourcePath(
-  { exportRoot }: Pick<LoadedTree, 'partOf'>,
+  { exportRoot }: Pick<LoadedTree, 'exportRoot'>,
   path: string,
 ): Result<string, ApiError> {
   if (exportRoot === null || exportRoot === '/') return ok(path);

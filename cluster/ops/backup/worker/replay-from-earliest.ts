@@ -88,7 +88,7 @@ async function replay(
   try {
     const initial = await state();
     if (!initial.ok) return initial;
-    const target = { ...options.target, witness: options.createObserver(initial.value) };
+    const target = { ...options.target, observer: options.createObserver(initial.value) };
     for (const backup of chain) {
       const reached = replayTo(initial.value, [await openJournal(backup)], target);
       if (reached.ok) return initial;
