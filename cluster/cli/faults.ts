@@ -1,5 +1,6 @@
 /** `fault list|inject|heal`, `heal` and `repair`. */
 import { Argument, type Command, InvalidArgumentError } from 'commander';
+import { bilingual } from '../base/i18n/chinese.ts';
 import {
   type FaultRecord,
   faultRequest,
@@ -55,7 +56,8 @@ function listKinds(options: InstanceOptions): void {
   const kinds = faultKinds.map((kind) => ({
     kind,
     ...faultCatalogue[kind],
-    what: faultCatalogue[kind].what.en,
+    what: String(faultCatalogue[kind].what),
+ undo: bilingual(faultCatalogue[kind].undo),
     settings: describeSettings(kind),
   }));
   // Settings get their own row so that the table fits the terminal.
@@ -148,7 +150,7 @@ function heal(id: string | null, options: InstanceOptions): Promise<void> {
 /** Lists members that could not be checked because they are down for a reason other than a fault. */
 function skippedCheckLines(probes: HealReport['probes']): readonly string[] {
   return probes.flatMap(({ what, ok: isOk, found }) =>
-    isOk && (found === 'stopped' || found === 'crashed')
+    isOk && ['stopped', 'crashed'].includes(String(found))
       ? [`Not checked: ${what} is ${found}, but not because of an injected fault.`]
       : [],
   );

@@ -42,7 +42,7 @@ it('wraps pages between words and preserves paragraphs and lists', () => {
 });
 
 it('has the standard sections on every page', () => {
-  const headings = ['How it looks', 'Why', 'What to check', 'What to do', 'What never to do'];
+  const headings = ['Symptoms', 'Cause', 'Diagnosis', 'Resolution', 'What to avoid'];
   for (const [name, text] of pages) {
     expect(text, name).toMatch(/^# .+\n/);
     expect(

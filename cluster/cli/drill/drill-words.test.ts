@@ -32,9 +32,9 @@ describe('the briefing of a running drill', () => {
   it('states how long the success conditions must hold', () => {
     const request = { run: 'r1', seed: '1', operator: 'person', autopilot: false, holdMs: null };
     const plan = planRun({ ...request, drill: sampleDrill });
-    if (!plan.ok) throw new Error(plan.error);
+    if (!plan.ok) throw new Error(String(plan.error));
     const run = new DrillRun(plan.value);
-    const facts = factsOf(run, { startedWallMs: 0, overAtMs: 0, actions: [], seconds: [] });
+    const facts = factsOf(run, { startedWallMs: 0, endedAtMs: 0, actions: [], seconds: [] });
     const view = runView(run, { facts, nowMs: 0 });
     expect(statusText(view)).toContain('The drill ends when the success conditions have held for 30 s.');
     expect(statusText({ ...view, holdLeftMs: 4_200 })).toContain('must hold for another 5 s.');

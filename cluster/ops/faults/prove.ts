@@ -108,7 +108,7 @@ function processProbe(
     );
   if (hasStartStep || hasCrashed)
     return { what, ok: false, found: faultsMessages.processDown({ state: termText(state.kind), id }) };
-  return { what, ok: state.kind !== 'starting', found: state.kind };
+  return { what, ok: state.kind !== 'starting', found: termText(state.kind) };
 }
 
 /** Checks for apply progress and divergence. Healing cannot restore skipped writes. */

@@ -19,6 +19,7 @@ export const terms = {
   start: '启动',
   resume: '继续',
   restart: '重启',
+  joining: '正在加入',
   learner: '学习者',
   voter: '投票成员',
   making: '正在加入的成员',
