@@ -3,13 +3,13 @@ import { type CommandName, commands, isWriteCommand } from './commands.ts';
 
 const names = Object.keys(commands) as CommandName[];
 
-it('takes for reading only what does not touch members, links, settings or znodes', () => {
+it('classifies commands that modify members, links, settings or znodes as writes', () => {
   const acting =
     /^(member|partition|heal|settings|autopilot|site|directory)\b|^fault\.(heal|inject)|\.(run|begin|set|create|delete|restore|import|export|start|expire)$/;
   expect(names.filter((name) => acting.test(name) && !isWriteCommand(name))).toEqual([]);
 });
 
-it('lets a client that only reads see everything', () => {
+it('allows a read-only client to inspect the ensemble', () => {
   const seen = names.filter((name) => !isWriteCommand(name));
   expect(seen).toEqual(
     expect.arrayContaining([

@@ -1,9 +1,9 @@
-/** How far the log of a member is known to be the leader's. */
+/** Computes how far a member's log is known to match the leader's. */
 import type { MemberReport } from './ensemble.ts';
 
 /**
- * Index of the last entry that the member holds as the leader does. A new leader learns that anew: until the member
- * answers it, what it said of itself last has to do. Null: the leader does not replicate to it.
+ * Returns the member's match index, or null if the leader does not replicate to it. A new leader starts every
+ * match index at 0, so the member's own persisted index is used until it responds.
  */
 export function agreedUpTo(
   member: { readonly id: number; readonly report: MemberReport },

@@ -1,26 +1,25 @@
-/** The autopilot: active recovery, as policies that each have a switch of their own. */
+/** Schemas for the autopilot: automatic recovery policies that are enabled individually. */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 import { healthReason } from './health.ts';
 
 export const autopilotPolicy = z.enum([
-  /** Starts a member that ended by itself, with growing pauses; gives up on one that keeps crashing. */
+  /** Restarts a crashed member with backoff, and stops trying if it keeps crashing. */
   'restartCrashed',
-  /** Replaces a member whose directory is gone or that refuses it, while the others are a quorum. */
+  /** Replaces a member whose data directory is missing or rejected, if the others have quorum. */
   'replaceLost',
-  /** Takes leadership and clients from a member whose disk is slow. (One with a full disk leaves both by itself.) */
+  /** Moves leadership and clients off a member with a slow disk. A full disk triggers that without a policy. */
   'leaveSickDisk',
-  /** While a disk is full, its member takes no writes and serves those who may be read-only. */
+  /** Lets a member with a full disk serve read-only clients. */
   'readOnlyWhenFull',
-  /** Sees to it that backups are taken, every hour where there is no schedule, and can be read. */
+  /** Takes and verifies backups, hourly if there is no schedule. */
   'backups',
   /** Replaces a member whose store differs from the majority's. */
   'mendDiverged',
-  /** Wakes members that were paused. */
   'resumePaused',
-  /** Restarts members that do not move, one after the other. */
+  /** Restarts stalled members one at a time. */
   'restartStalled',
-  /** Restarts members whose settings wait for it, one after the other, the leader last. */
+  /** Applies pending settings with a rolling restart, leader last. */
   'applySettings',
 ]);
 export type AutopilotPolicy = z.infer<typeof autopilotPolicy>;
@@ -30,11 +29,11 @@ export const autopilotView = z.object({
     z.object({
       policy: autopilotPolicy,
       on: z.boolean(),
-      /** What it does now or did last, and why. Null: nothing yet. */
+      /** The current or most recent action, if any. */
       last: z
         .object({
           atMs: z.number(),
-          /** As in the `autopilotActed` events. */
+          /** The action name used in `autopilotActed` events. */
           act: z.string(),
           member: z.number().nullable(),
           what: displayText,
@@ -43,16 +42,16 @@ export const autopilotView = z.object({
         .nullable(),
     }),
   ),
-  /** What it would not do by itself, each with the operation that a person has to decide on. */
+  /** Problems that require an operator's decision. */
   needsPerson: z.array(
     z.object({
       sinceMs: z.number(),
       member: z.number().nullable(),
       what: displayText,
       todo: displayText,
-      /** Of the runbook: `muster doctor PAGE`. */
+      /** The runbook page, as in `muster doctor PAGE`. */
       page: z.string(),
-      /** The trouble behind it, for who has words of their own. */
+      /** The underlying finding, for clients that format their own message. */
       finding: healthReason.optional(),
     }),
   ),

@@ -1,41 +1,40 @@
-/** Backups of the whole tree, what they are checked for, and how they come back. */
+/** Schemas for backup, verification, restore, export and import. */
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId } from './bytes.ts';
 import { displayText } from './display-text.ts';
 import { znodePath } from './znode.ts';
 
-/** The name of a backup's file, without its folder. */
+/** A backup's file name, without a folder. */
 export const backupName = z.string().regex(/^[\w][\w.-]{0,199}$/, apiMessages.notNameBackup.english);
 
-/** A file anywhere on this machine. */
 export const absoluteFile = z
   .string()
   .max(4_096)
   .regex(/^(\/|[A-Za-z]:[\\/]|\\\\)/, apiMessages.notAbsolutePath.english);
 
-/** One of the ensemble's own backups by its name, or a file from elsewhere. */
+/** The name of one of the ensemble's backups, or the path of an external file. */
 export const backupPlace = z.union([backupName, absoluteFile]);
 
-/** What a backup says of itself. */
+/** The metadata stored in a backup file. */
 export const backupTitle = z.object({
   takenAtMs: z.number(),
-  /** Everything up to this transaction, and nothing after it. */
+  /** The last transaction included. */
   zxid: decimalId,
-  /** Place in the ensemble's log; null: it has none, there is only a tree. */
+  /** The Raft log position; null if the backup has only a tree. */
   index: z.number().nullable(),
   term: z.number().nullable(),
-  /** Which ensemble it was taken of: its name, and its id, hexadecimal. Null: another system. */
+  /** The source ensemble's name and hexadecimal id. The id is null for data from another system. */
   ensemble: z.string(),
   cluster: z.string().nullable(),
-  /** That come back: all but the ephemeral ones, which go with their sessions. */
+  /** The number of restorable znodes, which excludes ephemeral ones. */
   znodes: z.number(),
   ephemerals: z.number(),
-  /** Hexadecimal. Of an ensemble's own: the one that its members compare at this place of their log. */
+  /** Hexadecimal. For a Muster backup, the digest that members compare at this log position. */
   digest: z.string(),
   /**
-   * Where the one before it stood in the log. The entries between are in this file: any transaction there can be
-   * gone back to, also when the members' logs have forgotten it. Null: it has none.
+   * The log position of the previous backup. This file contains the entries since then, which allows
+   * point-in-time restore after log compaction. Null if it contains no entries.
    */
   follows: z.object({ index: z.number(), term: z.number() }).nullable(),
   why: z.enum(['asked', 'scheduled', 'beforeRestore', 'beforeRecovery', 'imported']),
@@ -47,20 +46,20 @@ export type BackupTitle = z.infer<typeof backupTitle>;
 export const backupView = backupTitle.extend({
   name: backupName,
   sizeBytes: z.number(),
-  /** When it was last verified, and what came of it. */
+  /** The result of the last verification. */
   verified: z.object({ atMs: z.number(), problem: displayText.nullable() }).nullable(),
 });
 export type BackupView = z.infer<typeof backupView>;
 
 export const backupSchedule = z.object({
-  /** Null: none are taken by themselves. */
+  /** Null disables scheduled backups. */
   everyMs: z
     .number()
     .int()
     .min(10_000)
     .max(7 * 24 * 3_600_000)
     .nullable(),
-  /** Scheduled ones that are kept; older ones go. */
+  /** The number of scheduled backups to retain. */
   kept: z.number().int().min(1).max(10_000),
 });
 export type BackupSchedule = z.infer<typeof backupSchedule>;
@@ -68,72 +67,69 @@ export type BackupSchedule = z.infer<typeof backupSchedule>;
 export const backupList = z.object({
   /** Oldest first. */
   backups: z.array(backupView),
-  /** Files in the folder that are none, or are damaged at their very beginning. */
+  /** Files in the backup folder that have no valid header. */
   unreadable: z.array(z.object({ name: z.string(), problem: displayText })),
-  /** The id of the ensemble as it is now, hexadecimal: backups of another one lead nowhere from here. */
+  /** The current hexadecimal ensemble id. The log cannot be replayed onto a backup with another id. */
   cluster: z.string(),
   schedule: backupSchedule,
 });
 export type BackupList = z.infer<typeof backupList>;
 
-/** What a look into every byte came to. */
 export const backupCheck = z.object({
   title: backupTitle.nullable(),
   problem: displayText.nullable(),
-  /** Whole, but too large to come back at once: parts of it do. */
+  /** The backup is intact but too large for a full restore; subtrees can be restored. */
   partsOnly: z.boolean(),
 });
 export type BackupCheck = z.infer<typeof backupCheck>;
 
-/** A tree of this ensemble's, now or earlier, or the one in a file. With neither field: as it is now. */
+/** Selects a version of the tree. If both fields are null, it is the current tree. */
 export const treeSource = z.object({
   backup: backupPlace.nullable().default(null),
   /**
-   * As it was right after this transaction: replayed from the members' files, and from backups where they
-   * do not reach back so far. With `backup`: going on from that one, and from no other.
+   * The last zxid to replay, from the members' files or, for older history, from backups. If `backup` is set,
+   * replay starts from that backup.
    */
   upTo: decimalId.nullable().default(null),
 });
 export type TreeSource = z.infer<typeof treeSource>;
 
-/** What happens to znodes that are there. `replace` also deletes those that the source lacks. */
+/** How to treat existing znodes. `replace` also deletes those that the source lacks. */
 export const existingRule = z.enum(['keep', 'overwrite', 'replace']);
 export type ExistingRule = z.infer<typeof existingRule>;
 
 export const compareRequest = z.object({
   from: treeSource,
   to: treeSource,
-  /** This znode, and all below it. */
   path: znodePath.default('/'),
 });
 export type CompareRequest = z.infer<typeof compareRequest>;
 
-/** What is brought back. */
 export const restoreRequest = treeSource.extend({
   /**
-   * `/` with `replace`: the whole tree, put in place at one moment; all sessions end. Anything else: this znode
-   * and all below it, by ordinary writes.
+   * `/` with `replace` swaps the entire tree atomically and closes all sessions. Any other combination
+   * restores the subtree with ordinary writes.
    */
   path: znodePath.default('/'),
   existing: existingRule.default('replace'),
-  /** The id of the plan that was looked at. Needed where something that is there would go. */
+  /** The id of the reviewed plan. Required if existing data would be overwritten or deleted. */
   confirm: z.string().nullable().default(null),
 });
 export type RestoreRequest = z.infer<typeof restoreRequest>;
 
-/** Differences that are listed; all are counted. */
+/** Limits the list only; the counts include all differences. */
 export const differencesListedMax = 1_000;
 
 /** How two trees differ, or what an import or a restore would do. */
 export const treeDifference = z.object({
   added: z.number(),
-  /** In data or ACL. */
+  /** Znodes whose data or ACL differs. */
   changed: z.number(),
   removed: z.number(),
   unchanged: z.number(),
-  /** Differ, and stay as they are: the rule says so. */
+  /** Znodes that differ but are preserved by the `existing` rule. */
   kept: z.number(),
-  /** Ephemeral znodes, which belong to sessions and do not come along. */
+  /** Ephemeral znodes, which are never restored. */
   skipped: z.number(),
   listed: z
     .array(z.object({ path: z.string(), what: z.enum(['added', 'changed', 'removed', 'kept', 'skipped']) }))
@@ -143,65 +139,63 @@ export const treeDifference = z.object({
 });
 export type TreeDifference = z.infer<typeof treeDifference>;
 
-/** What a restore or an import would do. */
 export const restorePlan = z.object({
   /**
-   * Names exactly this: another source, or other znodes in its way, make another one. That of a whole tree is good
-   * as long as no more than twice as many znodes would go: clients write on.
+   * Changes when the source or the conflicting znodes change. Because clients keep writing, the id of a full
+   * restore stays valid until the number of znodes to be lost more than doubles.
    */
   id: z.string(),
   difference: treeDifference,
-  /** Something that is there would be overwritten or deleted: it has to be confirmed. */
+  /** Existing data would be overwritten or deleted, so confirmation is required. */
   destroys: z.boolean(),
 });
 export type RestorePlan = z.infer<typeof restorePlan>;
 
 export const restoreOutcome = restorePlan.extend({
-  /** When the whole tree was put in place; null: by ordinary writes, or nothing had to be done. */
+  /** The transaction that swapped the tree; null after ordinary writes or if nothing changed. */
   zxid: decimalId.nullable(),
-  /** The backup of what was there before: the way back. */
+  /** The safety backup taken before the restore. */
   before: backupName.nullable(),
-  /** The last transaction in it: clients went on while the tree came. */
+  /** The last transaction in the safety backup. Clients may have written more during the restore. */
   beforeZxid: decimalId.nullable(),
 });
 export type RestoreOutcome = z.infer<typeof restoreOutcome>;
 
-/** Files of a real ZooKeeper server. */
+/** The data files of an Apache ZooKeeper server. */
 export const serverFiles = z.object({
-  /** Its `dataDir`, or the folder `version-2` in it, or one snapshot. */
+  /** The `dataDir`, its `version-2` folder, or a single snapshot. */
   place: absoluteFile,
-  /** Its `dataLogDir`, when that is another folder. */
+  /** The `dataLogDir`, if it is separate. */
   logs: absoluteFile.nullable().default(null),
-  /** Null: up to its last transaction. */
+  /** Null imports all transactions. */
   upTo: decimalId.nullable().default(null),
 });
 export type ServerFiles = z.infer<typeof serverFiles>;
 
-/** What was found in them, now a backup like any other. */
+/** The result of converting Apache ZooKeeper files to a backup. */
 export const serverImport = z.object({
   backup: backupView,
   snapshot: z.string(),
-  /** Replayed on top of the snapshot. */
+  /** The number of transactions replayed onto the snapshot. */
   transactions: z.number(),
-  /** Whether the tree is the one that the server itself added up; `absent`: it did not. */
+  /** Whether the tree matches the digest that the server recorded. */
   digest: z.enum(['matches', 'differs', 'absent']),
-  /** Snapshots, and ends of logs, that were of no use, and why. */
+  /** The snapshots and log tails that were skipped, with reasons. */
   passedOver: z.array(displayText),
 });
 export type ServerImport = z.infer<typeof serverImport>;
 
 export const exportRequest = z.object({
   from: treeSource,
-  /** This znode, and all below it. */
   path: znodePath,
-  /** Where the bundle is written to; a file that is there is replaced. */
+  /** The output file, which is overwritten if it exists. */
   file: absoluteFile,
 });
 export type ExportRequest = z.infer<typeof exportRequest>;
 
 export const exportOutcome = z.object({
   znodes: z.number(),
-  /** Ephemeral znodes, which do not come along. */
+  /** Ephemeral znodes, which are not exported. */
   skipped: z.number(),
   sizeBytes: z.number(),
   zxid: decimalId,
@@ -210,10 +204,10 @@ export type ExportOutcome = z.infer<typeof exportOutcome>;
 
 export const importRequest = z.object({
   file: absoluteFile,
-  /** Where it goes; null: where it came from. */
+  /** The destination; null uses the original path. */
   path: znodePath.nullable().default(null),
   existing: existingRule.default('overwrite'),
-  /** As for a restore. */
+  /** The id of the reviewed plan, as in `restoreRequest`. */
   confirm: z.string().nullable().default(null),
 });
 export type ImportRequest = z.infer<typeof importRequest>;

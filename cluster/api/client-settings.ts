@@ -1,7 +1,4 @@
-/**
- * What clients may do, and who they may be: every limit that a client can meet, with its unit, its
- * default and its bounds. ZooKeeper's name stands beside each.
- */
+/** Client limits and authentication settings. ZooKeeper's name for each is given in parentheses. */
 import { z } from 'zod';
 import { clientFrameBytesLimit, clientFrameBytesMax } from '../base/limits.ts';
 
@@ -14,28 +11,28 @@ const count = (bounds: { readonly min: number; readonly max: number }) =>
 export const clientLimits = z.object({
   /** Largest packet a client may send, in bytes (`jute.maxbuffer`). */
   packetBytesMax: count({ min: 1024, max: clientFrameBytesLimit }),
-  /** What a client asks for is brought within these (`minSessionTimeout`, `maxSessionTimeout`). */
+  /** Limits of the negotiated session timeout (`minSessionTimeout`, `maxSessionTimeout`). */
   sessionTimeoutMinMs: count({ min: 2_000, max: dayMs }),
   sessionTimeoutMaxMs: count({ min: 2_000, max: dayMs }),
-  /** Connections to one member from one address; 0: no limit but the next (`maxClientCnxns`). */
+  /** Connections per member from one address; 0 disables the limit (`maxClientCnxns`). */
   connectionsPerAddressMax: count({ min: 0, max: 100_000 }),
   /** Connections to one member (`maxCnxns`). */
   connectionsMax: count({ min: 1, max: 100_000 }),
-  /** Unanswered requests of one session, after which its socket is not read until some are answered. */
+  /** Outstanding requests per session at which the member stops reading its socket. */
   requestsPerSessionMax: count({ min: 1, max: 100_000 }),
-  /** Unanswered requests at one member, after which only who has none is read (`globalOutstandingLimit`). */
+  /** Outstanding requests per member at which only idle sessions are read (`globalOutstandingLimit`). */
   requestsMax: count({ min: 1, max: 1_000_000 }),
-  /** Four-letter words that are answered; `*`: all (`4lw.commands.whitelist`). */
+  /** Allowed four-letter words, or `*` for all (`4lw.commands.whitelist`). */
   fourLetterWords: z.array(z.string().regex(/^(\*|[a-z]{4})$/)).max(64),
-  /** How often containers without children and znodes whose time is over go (`znode.container.checkIntervalMs`). */
+  /** Cleanup interval for empty containers and expired TTL znodes (`znode.container.checkIntervalMs`). */
   containerCheckMs: count({ min: 100, max: dayMs }),
   /** Whether a hard quota refuses the write that would exceed it (`enforceQuota`). */
   quotas: onOff,
   /** Whether a member without a quorum serves reads to clients that allow it (`readonlymode.enabled`). */
   readOnlyMode: onOff,
-  /** TLS port of member 1, the others follow; 0: any free ones; null: none (`secureClientPort`). */
+  /** The first of consecutive TLS ports; 0 picks free ports and null disables TLS (`secureClientPort`). */
   tlsPortBase: count({ min: 0, max: 65_535 }).nullable(),
-  /** Whether a client must show a certificate there, may, or is not asked for one (`ssl.clientAuth`). */
+  /** Whether a client certificate is required, optional or not requested (`ssl.clientAuth`). */
   tlsClientAuth: z.enum(['need', 'want', 'none']),
 });
 export type ClientSettings = z.infer<typeof clientLimits>;
@@ -58,26 +55,26 @@ export const clientDefaults: ClientSettings = {
 
 export const clientSettings = withDefaults(clientLimits, clientDefaults);
 
-/** `CN=ann,O=home` as members read it from a certificate (RFC 2253): anything else would never be met. */
+/** Subjects must be in RFC 2253 form, such as `CN=ann,O=home`, or they never match a certificate. */
 const attribute = String.raw`(?:[A-Z]+=(?![ #])(?:[^,+\\]|\\.)+|[0-9.]+=#[0-9a-f]+)`;
 const subject = new RegExp(`^${attribute}(?:[,+]${attribute})*$`);
 
 const md5Key = z.string().regex(/^[0-9a-f]{32}$/);
 
-/** Who may be super user and who may log in. Only digests are kept, and they are as good as the passwords. */
+/** Superusers and logins. Only digests are stored, but they are as sensitive as passwords. */
 export const identityLimits = z.object({
-  /** `user:base64(sha1(user:password))` of who may do everything (`DigestAuthenticationProvider.superDigest`). */
+  /** The superuser as `user:base64(sha1(user:password))` (`DigestAuthenticationProvider.superDigest`). */
   superDigest: z
     .string()
     .regex(/^[^:]+:[A-Za-z0-9+/]{27}=$/)
     .nullable(),
-  /** The subject of who may do everything by a certificate (`X509AuthenticationProvider.superUser`). */
+  /** The superuser's certificate subject (`X509AuthenticationProvider.superUser`). */
   superSubject: z.string().max(1_000).regex(subject).nullable(),
   /** Users of SASL DIGEST-MD5, each with the hexadecimal MD5 of `name:zk-sasl-md5:password`. */
   saslUsers: z
     .array(z.object({ name: z.string().min(1).max(255), key: md5Key, latin1Key: md5Key.optional() }))
     .max(1_000),
-  /** Those of them who may do everything (`zookeeper.superUser`). */
+  /** SASL users with superuser rights (`zookeeper.superUser`). */
   saslSuperUsers: z.array(z.string().min(1).max(255)).max(100),
 });
 export type IdentitySettings = z.infer<typeof identityLimits>;
@@ -90,7 +87,7 @@ export const identityDefaults: IdentitySettings = {
 };
 export const identitySettings = withDefaults(identityLimits, identityDefaults);
 
-/** What an older file lacks is the default. */
+/** Fills in fields that are missing from files of older versions. */
 function withDefaults<Schema extends z.ZodType>(schema: Schema, defaults: z.infer<Schema>) {
   return z.preprocess((kept) => Object.assign({}, defaults, kept), schema);
 }

@@ -69,7 +69,6 @@ const contract: {
   };
 } = commands;
 
-/** Checks a command's input; the failure says what is wrong with it. */
 export function parseInput<Name extends CommandName>(
   name: Name,
   input: unknown,
@@ -78,7 +77,6 @@ export function parseInput<Name extends CommandName>(
   return parsed.success ? ok(parsed.data) : fail(describeProblem(parsed.error));
 }
 
-/** Checks a command's output; the failure says what is wrong with it. */
 export function parseOutput<Name extends CommandName>(
   name: Name,
   output: unknown,

@@ -1,27 +1,25 @@
-/** Ensembles that Muster does not run: how one is reached, and what its servers tell of themselves. */
+/** Schemas and commands for connections to remote ensembles, which Muster does not manage. */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 
-/** What depends on an ensemble: said wherever one works on it. */
 export const environment = z.enum(['development', 'staging', 'production']);
 export type Environment = z.infer<typeof environment>;
 
-/** `confirm`: the console asks before each write. `readOnly`: the console's server refuses every one. */
+/** `confirm` prompts before each write. `readOnly` is enforced by the console server. */
 export const protection = z.enum(['off', 'confirm', 'readOnly']);
 export type Protection = z.infer<typeof protection>;
 
-/** Files on this machine, in PEM. */
+/** Paths of local PEM files. */
 const connectionTls = z.object({
-  /** Of who signs the servers' certificates; null: a public authority. */
+  /** Null trusts the public CAs. */
   caFile: z.string().max(4_096).nullable(),
-  /** What is shown to the servers; null: nothing. Certificate and key may be in one file. */
+  /** The client certificate, if any. The file may also contain the key. */
   certificateFile: z.string().max(4_096).nullable(),
   keyFile: z.string().max(4_096).nullable(),
-  /** The certificate must be for the host that is asked. */
   verifiesHost: z.boolean(),
 });
 
-/** `digest`: an identity that ACLs speak of. `sasl`: a login with DIGEST-MD5, which servers may demand. */
+/** `digest` adds an ACL identity. `sasl` logs in with DIGEST-MD5, which servers may require. */
 const connectionLogin = z.object({ scheme: z.enum(['digest', 'sasl']), user: z.string().min(1).max(256) });
 
 export const connectionSettings = z.object({
@@ -29,10 +27,10 @@ export const connectionSettings = z.object({
   /** `host:port,host:port/path` */
   servers: z.string().trim().min(1).max(2_000),
   environment,
-  /** With which it is opened each time. For production that is `readOnly`, whatever stands here. */
+  /** The initial protection. A production connection always opens as `readOnly`. */
   protection,
   tls: connectionTls.nullable(),
-  /** Passwords are not kept with it. */
+  /** The password is never stored. */
   login: connectionLogin.nullable(),
 });
 export type ConnectionSettings = z.infer<typeof connectionSettings>;
@@ -41,9 +39,11 @@ export const connectionView = connectionSettings.extend({ id: z.string().max(40)
 export type ConnectionView = z.infer<typeof connectionView>;
 
 /**
- * Why a server cannot be asked. `refused`: nothing listens there. `silent`: no answer in time. `closed`: it hung up, as
- * one does that wants TLS, or is no ZooKeeper. `noTls`: it does not speak TLS. `untrusted`: nobody that is trusted
- * signed its certificate. `otherHost`: that is for another host. `noCertificate`: it wants another certificate of us.
+ * Why a server is unreachable.
+ * - `silent`: the request timed out.
+ * - `closed`: the server closed the connection; it may require TLS or not be ZooKeeper.
+ * - `untrusted`, `otherHost`: its certificate failed CA or host name verification.
+ * - `noCertificate`: the client certificate is missing or was rejected.
  */
 export const reachProblem = z.enum([
   'refused',
@@ -58,37 +58,37 @@ export const reachProblem = z.enum([
 ]);
 export type ReachProblem = z.infer<typeof reachProblem>;
 
-/** What `srvr` says. */
+/** The parsed `srvr` response. */
 const serverFacts = z.object({
   kind: z.literal('answered'),
   tookMs: z.number(),
   version: z.string(),
-  /** `leader`, `follower`, `observer`, `standalone`, `read-only`, as it says it. */
+  /** `leader`, `follower`, `observer`, `standalone` or `read-only`. */
   mode: z.string(),
-  /** Hexadecimal, as it says it. */
+  /** Hexadecimal. */
   zxid: z.string(),
   latencyMs: z.object({ min: z.number(), average: z.number(), max: z.number() }),
   connections: z.number(),
   outstanding: z.number(),
-  /** Packets that it received since it was asked before; null: it was not. */
+  /** The rate of received packets since the previous poll; null on the first poll. */
   perSecond: z.number().nullable(),
   znodes: z.number(),
-  /** What only `mntr` says; null: it may not be asked that. */
+  /** Statistics from `mntr`; null if that word is not allowed. */
   more: z.object({ watches: z.number(), dataBytes: z.number(), uptimeMs: z.number().nullable() }).nullable(),
 });
 
 export const serverLook = z.object({
-  /** Its place in the connection string, from 1. */
+  /** The 1-based position in the connection string. */
   number: z.number(),
   address: z.string(),
-  /** When this was found out; null: not yet. */
+  /** The time of the last poll. */
   atMs: z.number().nullable(),
   state: z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('unknown') }),
     serverFacts,
-    /** It runs, and has no majority beside it. */
+    /** The server is running but has no quorum. */
     z.object({ kind: z.literal('notServing') }),
-    /** It answers, and its configuration forbids the word. */
+    /** `srvr` is not in the server's whitelist. */
     z.object({ kind: z.literal('withheld') }),
     z.object({ kind: z.literal('unreachable'), problem: reachProblem, words: displayText }),
   ]),
@@ -96,19 +96,19 @@ export const serverLook = z.object({
 export type ServerLook = z.infer<typeof serverLook>;
 export type ServerFacts = z.infer<typeof serverFacts>;
 
-/** The session by which znodes are read and written. */
+/** The state of the console's ZooKeeper session. */
 const sessionState = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('connected'), server: z.string() }),
-  /** `words`: why the last attempt failed; null: none has. */
+  /** `words` is the error of the last failed attempt. */
   z.object({ kind: z.literal('connecting'), words: displayText.nullable() }),
 ]);
 
 export const foreignView = z.object({
   connection: connectionView,
-  /** In force now. */
+  /** The current protection, which can differ from the saved one. */
   protection,
   session: sessionState,
-  /** Whether the path behind the servers is there; null: not known yet. */
+  /** Whether the chroot path exists; null until checked. */
   hasRoot: z.boolean().nullable(),
   servers: z.array(serverLook),
 });

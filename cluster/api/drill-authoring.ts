@@ -1,25 +1,23 @@
-/** Drills that users write themselves: files in a folder of their own, beside those that come with Muster. */
+/** Schemas and commands for user-written drill files. */
 import { z } from 'zod';
 import { localText } from './drills.ts';
 
-/** Longest text of a drill, in characters (own choice). */
+/** In characters. */
 export const drillLengthMax = 256 * 1024;
 
-/** A name without a folder: letters, digits, `-`, `_` and dots inside, ending in `.yaml`. */
 export const drillFileName = z
   .string()
   .max(100)
-  .regex(/^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.ya?ml$/u, 'a name such as my-drill.yaml');
+  .regex(/^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.ya?ml$/u, 'must be a file name such as my-drill.yaml');
 
-/** What is wrong with a drill's text, and where. */
 export const drillProblem = z.object({
-  /** Both from 1. */
+  /** Line and column are 1-based. */
   line: z.number(),
   column: z.number(),
-  /** Such as `method[0].fault.kind`; empty: the text as a whole. */
+  /** For example `method[0].fault.kind`; empty for the entire document. */
   path: z.string(),
   reason: localText,
-  /** What could stand there, the likeliest first; empty: there is no list of it. */
+  /** Suggested values, most likely first. */
   possible: z.array(z.string()),
 });
 export type DrillProblem = z.infer<typeof drillProblem>;
@@ -27,7 +25,7 @@ export type DrillProblem = z.infer<typeof drillProblem>;
 export const ownDrill = z.object({
   file: z.string(),
   changedAtMs: z.number(),
-  /** Null: it is no drill yet. */
+  /** Null if the file is not a valid drill. */
   drill: z.object({ id: z.string(), title: localText }).nullable(),
   problems: z.number(),
 });

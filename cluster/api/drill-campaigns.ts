@@ -1,4 +1,4 @@
-/** Several drills, one after the other, with one score: what a team wants to be able to do by the end of a quarter. */
+/** Schemas and commands for campaigns: sequences of drills with a combined score. */
 import { z } from 'zod';
 
 const drillId = z.string().max(100);
@@ -7,14 +7,13 @@ export const campaignView = z.object({
   id: z.string(),
   title: z.string(),
   begunAtMs: z.number(),
-  /** Σ(weight × score) / Σ weight, 0 to 100. What nobody has tried counts 0. */
+  /** The weighted average, 0 to 100. Drills that were not attempted score 0. */
   total: z.number(),
-  /** In the order of the campaign. */
   drills: z.array(
     z.object({
       drill: drillId,
       weight: z.number(),
-      /** The newest run by a person since the campaign began; null: nobody has tried. */
+      /** The latest run by a human operator since the campaign started. */
       run: z.string().nullable(),
       total: z.number().nullable(),
     }),

@@ -1,11 +1,10 @@
-/** The commands of the console API that are about drills, and what they speak of. */
+/** API commands for drills. */
 import { z } from 'zod';
 import { drillAuthoringCommands } from './drill-authoring.ts';
 import { campaignCommands } from './drill-campaigns.ts';
 import { drillReport, pastRun } from './drill-report.ts';
 import { diagnosis, drillOperator, drillRunView, drillSummary, incidentCause, localText } from './drills.ts';
 
-/** What an operator is told before a run. */
 export const drillBriefing = z.object({
   summary: drillSummary,
   briefing: localText,
@@ -13,13 +12,13 @@ export const drillBriefing = z.object({
   question: localText,
   hints: z.number(),
   limitMs: z.number(),
-  /** Names of its scripted wrong ways. */
+  /** The names of the drill's scripted incorrect responses. */
   wrongWays: z.array(z.string()),
   hasAutopilot: z.boolean(),
-  /** Null unless asked for: what goes wrong, and the ways out. */
+  /** The faults and solutions; null unless requested. */
   spoilers: z
     .object({
-      /** A line for each thing that happens. */
+      /** One line per injection step. */
       method: z.array(localText),
       answer: z.object({ members: z.array(z.string()), cause: incidentCause }),
       accepted: z.array(localText),
@@ -30,13 +29,13 @@ export const drillBriefing = z.object({
 export type DrillBriefing = z.infer<typeof drillBriefing>;
 
 const drillRequest = z.object({
-  /** The id of a drill that `drill.list` knows. */
+  /** An id from `drill.list`. */
   drill: z.string().max(100),
   operator: drillOperator.default('person'),
   autopilot: z.boolean().default(false),
-  /** Null: one is drawn. */
+  /** Null picks a random seed. */
   seed: z.string().max(100).nullable().default(null),
-  /** How long success has to hold; null: as the drill says. */
+  /** How long the success criteria must hold; null uses the drill's value. */
   holdMs: z.number().int().min(0).max(600_000).nullable().default(null),
 });
 
@@ -63,7 +62,7 @@ export const drillCommands = {
     input: drillRequest,
     output: z.object({
       run: z.string(),
-      /** To open in a browser: the token is in it. */
+      /** The console URL, including the token. */
       console: z.string(),
       dataFolder: z.string(),
     }),
@@ -118,14 +117,14 @@ export const drillCommands = {
     access: 'read',
     input: z.object({
       run: z.string().max(200),
-      /** Told beside it, step by step; null: nothing is. */
+      /** Another run to compare with, step by step. */
       beside: z.string().max(200).nullable().default(null),
       format: z.enum(['html', 'md']),
       language: z.enum(['en', 'zh']),
     }),
     output: z.object({
       text: z.string(),
-      /** How to have the same again; null: another version wrote it, and it is as it was then. */
+      /** The options that reproduce the run; null for a stored report of another version. */
       order: z
         .object({ drill: z.string(), seed: z.string(), operator: drillOperator, autopilot: z.boolean() })
         .nullable(),

@@ -1,4 +1,4 @@
-/** What came of a drill: its report, its score, and one line of it for histories and comparisons. */
+/** Schemas for drill reports, scores and run history. */
 import { z } from 'zod';
 import { diagnosis, drillMoments, drillOperator, drillRunView, localText, operatorAction } from './drills.ts';
 import { faultRecord } from './faults.ts';
@@ -10,41 +10,39 @@ export const scorePart = z.object({
   part: z.enum(['safety', 'recovery', 'detection', 'availability', 'economy']),
   points: z.number(),
   of: z.number(),
-  /** What the points were given or withheld for; theirs add up to the part's. */
+  /** The breakdown of this part's points. */
   reasons: z.array(z.object({ points: z.number(), of: z.number(), why: localText })),
 });
 export type ScorePart = z.infer<typeof scorePart>;
 
 export const drillScore = z.object({
-  /** 0 to 100, whole. */
+  /** An integer from 0 to 100. */
   total: z.number(),
   parts: z.array(scorePart),
-  /** Why the parts together count 40 at most; null: nothing capped them. */
+  /** Why the sum of the parts is capped at 40, if it is. */
   cappedBy: localText.nullable(),
-  /** Taken away from the total. */
+  /** The penalty for unsafe actions. */
   unsafePoints: z.number(),
 });
 export type DrillScore = z.infer<typeof drillScore>;
 
-/** What a practised operator needs. */
+/** The times that an experienced operator needs. */
 const pars = z.object({ detectMs: z.number(), locateMs: z.number(), recoverMs: z.number() });
 export type Pars = z.infer<typeof pars>;
 
-/** One thing that the drill did. */
 export const injectedStep = z.object({
-  /** Since the injection; a decoy can come before it. */
+  /** Relative to the injection; negative for an earlier decoy. */
   atMs: z.number(),
   what: localText,
   members: z.array(member),
-  /** Harmless, and there to look suspicious. */
+  /** A harmless step that is meant to look suspicious. */
   decoy: z.boolean(),
 });
 export type InjectedStep = z.infer<typeof injectedStep>;
 
-/** A run that is over, in one line: histories and comparisons are made of these. */
+/** The summary of a finished run. */
 export const pastRun = z.object({
   run: z.string(),
-  /** Id of the drill. */
   drill: z.string(),
   startedAtMs: z.number(),
   operator: drillOperator,
@@ -52,20 +50,20 @@ export const pastRun = z.object({
   result: z.enum(['passed', 'failed', 'aborted']),
   /** 0 to 100. */
   total: z.number(),
-  /** From the first symptom; null: it never came to it. */
+  /** Measured from the first symptom; null if the incident was never detected. */
   detectMs: z.number().nullable(),
-  /** From the declaration. */
+  /** Measured from the incident declaration. */
   locateMs: z.number().nullable(),
-  /** From the first symptom. */
+  /** Measured from the first symptom. */
   recoverMs: z.number().nullable(),
-  /** Acknowledged writes lost, and how many of them without need; null: nobody could judge it. */
+  /** Lost acknowledged writes, of which `excess` were avoidable; null if they could not be checked. */
   lost: z.number().nullable(),
   excess: z.number().nullable(),
   unsafePoints: z.number(),
 });
 export type PastRun = z.infer<typeof pastRun>;
 
-/** Everything about a run that is over. Reports are made of this alone. */
+/** The complete record of a finished run, and the only input for rendering reports. */
 export const drillReport = z.object({
   format: z.literal(2),
   run: z.string(),
@@ -78,64 +76,62 @@ export const drillReport = z.object({
     briefing: localText,
     symptoms: localText,
     question: localText,
-    /** Ways out that are right. */
+    /** The accepted solutions. */
     accepted: z.array(localText),
   }),
   operator: drillOperator,
   autopilot: z.boolean(),
   seed: z.string(),
   startedAtMs: z.number(),
-  /** Wall time of the injection; null: it never came so far. */
+  /** Wall-clock time; null if the run ended before the injection. */
   injectedAtMs: z.number().nullable(),
   endedAtMs: z.number(),
   /** Periods of system sleep, in wall time. Durations, `injectedAtMs`, `seconds` and `timeline` exclude them. */
   sleeps: z.array(z.object({ fromMs: z.number(), toMs: z.number() })).optional(),
-  /** `passed`: recovered in time, nothing lost beyond what was bound to be, and nothing unsafe done. */
+  /** `passed` requires recovery within the time limit, no avoidable loss and no unsafe action. */
   result: z.enum(['passed', 'failed', 'aborted']),
-  /** Why it did not pass. */
+  /** Why the run did not pass. */
   problems: z.array(localText),
   moments: drillMoments,
-  /** What times are compared with: the drill's own pars, or what the reference needed here where that was longer. */
+  /** The drill's par times, or the reference solution's times on this machine where those are longer. */
   par: pars.extend({ measuredRuns: z.number() }),
-  /** Parts of the time from the injection to the recovery, 0 to 1. */
+  /** Measured from injection to recovery. */
   availability: z.object({
-    /** Of the seconds whose probe was good. */
+    /** The fraction of seconds with a successful probe. */
     slots: z.number(),
-    /** Of the requests. Unknown outcomes count as failed. */
+    /** The fraction of successful requests. Unknown outcomes count as failed. */
     requests: z.number(),
     /** The longest time without an acknowledged write. */
     longestOutageMs: z.number(),
   }),
-  /** Null: nobody could judge it. */
+  /** Null if data loss could not be checked. */
   loss: z
     .object({
       lost: z.number(),
-      /** What nobody could have saved. */
       unavoidable: z.number(),
       excess: z.number(),
-      /** From the newest write that was kept to the last one that was lost; 0: nothing is gone. */
+      /** The time from the last surviving write to the last lost write. */
       seconds: z.number(),
     })
     .nullable(),
   verdict: workloadVerdict.nullable(),
   diagnoses: drillRunView.shape.diagnoses,
-  /** When the operator declared the incident, since the injection; below 0 nothing was wrong yet. */
+  /** Relative to the injection; negative for a premature declaration. */
   declaredAtMs: z.array(z.number()),
   answer: diagnosis,
   hintsTaken: z.number(),
-  /** What they said. */
+  /** The text of the revealed hints. */
   hints: z.array(localText).default([]),
   actions: z.array(operatorAction),
-  /** Members that worked until the operator disturbed them, and that the reference leaves alone. */
+  /** Blast radius: working members that the operator disrupted but the reference solution does not. */
   blast: z.array(member),
-  /** What the drill did, decoys included. */
+  /** Includes decoys. */
   injected: z.array(injectedStep),
-  /** What was really broken, and undone. */
   faults: z.array(faultRecord),
   timeline: z.array(timelineEvent),
   seconds: z.array(workloadSecond),
   score: drillScore,
-  /** What the autopilot did and asked for. */
+  /** The autopilot's actions and escalations. */
   autopilotTold: z.array(z.string()),
 });
 export type DrillReport = z.infer<typeof drillReport>;

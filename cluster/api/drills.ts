@@ -1,8 +1,8 @@
-/** Drills as the console, the command line and the reports see them, and a run while it lasts. */
+/** Schemas for drills and for runs in progress. */
 import { z } from 'zod';
 import { member } from './member-id.ts';
 
-/** A text in the languages of the console; a plain one is English, and shown in every language. */
+/** Bilingual text. A plain string is English and is shown in every language. */
 export const localText = z.union([z.string(), z.object({ en: z.string(), zh: z.string() })]);
 export type LocalText = z.infer<typeof localText>;
 
@@ -10,7 +10,7 @@ export function textIn(text: LocalText, language: 'en' | 'zh'): string {
   return typeof text === 'string' ? text : text[language];
 }
 
-/** What can be behind an incident, by the layer it lies in: the same list whatever the drill, so that it gives nothing away. */
+/** Root causes by layer. Every drill offers the same list, so that it does not reveal the answer. */
 export const causesByLayer = {
   process: ['processEnded', 'processPaused', 'starved', 'plannedWork'],
   network: ['partition', 'oneWayLink', 'partialLinks', 'slowLinks', 'unreliableLinks', 'clientLinks'],
@@ -29,15 +29,14 @@ export const causesByLayer = {
 export const incidentCause = z.enum(Object.values(causesByLayer).flat());
 export type IncidentCause = z.infer<typeof incidentCause>;
 
-/** The operator's answer to "what is wrong, and where?". */
 export const diagnosis = z.object({
-  /** The members it lies with, in any order; none: with the clients. */
+  /** The affected members in any order; empty if the cause is on the client side. */
   members: z.array(member),
   cause: incidentCause,
 });
 export type Diagnosis = z.infer<typeof diagnosis>;
 
-/** What an operator did that can cost data or service. */
+/** Operator actions that risk data loss or an outage. */
 export const unsafeKind = z.enum([
   'forcedWithQuorum',
   'emptyVoter',
@@ -55,77 +54,72 @@ export type UnsafeKind = z.infer<typeof unsafeKind>;
 export const unsafeAct = z.object({ kind: unsafeKind, weight: z.number(), why: localText });
 export type UnsafeAct = z.infer<typeof unsafeAct>;
 
-/** One command that changes something. Looking is free and not listed. */
+/** A scored command. Commands that only inspect the ensemble are not recorded. */
 export const operatorAction = z.object({
-  /** Since the injection; before it, negative. */
+  /** Relative to the injection; may be negative. */
   atMs: z.number(),
-  /** A command of the console API, and what went in. */
+  /** The name of the API command. */
   command: z.string(),
   input: z.json(),
-  /** As a person would say it, such as `start member 2`. */
+  /** A readable description, such as `start member 2`. */
   text: localText,
   outcome: z.enum(['done', 'refused']),
-  /** Why it was refused. */
   problem: z.string().nullable(),
-  /** Members it was about. */
   members: z.array(member),
-  /** Those of them that worked until then. */
+  /** The subset of `members` that was working before the action. */
   disturbed: z.array(member),
   unsafe: z.array(unsafeAct),
 });
 export type OperatorAction = z.infer<typeof operatorAction>;
 
-/**
- * The moments that the score is made of, in milliseconds since the injection: since the first step of the
- * method that is no decoy. Null: not yet, or never.
- */
+/** Scoring milestones, in milliseconds since the first step that is not a decoy; null until reached. */
 export const drillMoments = z.object({
-  /** The service was first felt to be bad. */
+  /** The service first degraded. */
   breachedMs: z.number().nullable(),
-  /** The product named the trouble by itself. */
+  /** The health check raised an alert. */
   alarmedMs: z.number().nullable(),
-  /** The operator declared the incident, or first did something right about it. */
+  /** The operator declared the incident or took the first correct action. */
   declaredMs: z.number().nullable(),
-  /** The right diagnosis was submitted. */
+  /** The correct diagnosis was submitted. */
   locatedMs: z.number().nullable(),
-  /** The service was good again. */
+  /** The service was restored. */
   mitigatedMs: z.number().nullable(),
-  /** From then on everything that success asks for was so, for as long as it had to hold. */
+  /** The success criteria were met, and then held for the required time. */
   recoveredMs: z.number().nullable(),
 });
 export type DrillMoments = z.infer<typeof drillMoments>;
 
 export const drillPhase = z.enum([
-  /** The ensemble is founded, the workload begins, everything is prepared. */
+  /** Bootstrapping the ensemble and starting the workload. */
   'preparing',
-  /** It has to work as it should before anything is broken. */
+  /** Verifying the steady state before the injection. */
   'steady',
-  /** Something is wrong, or about to be. */
+  /** The fault is active or about to be injected. */
   'running',
-  /** Success, if it stays so. */
+  /** The success criteria are met and must continue to hold. */
   'holding',
-  /** Faults are undone, the workload ends, everything is judged. */
+  /** Healing faults, stopping the workload and scoring. */
   'debriefing',
   'finished',
 ]);
 export type DrillPhase = z.infer<typeof drillPhase>;
 
-/** Who acts: a person, one of the drill's own scripts, or nobody. */
+/** A human operator, no operator, or one of the drill's scripts. */
 export const drillOperator = z
   .string()
-  .regex(/^(?:person|none|reference|wrong(?::[\w-]+)?)$/, 'person, none, reference, wrong or wrong:NAME');
+  .regex(/^(?:person|none|reference|wrong(?::[\w-]+)?)$/, 'must be person, none, reference, wrong or wrong:NAME');
 
 export const drillSummary = z.object({
   id: z.string(),
   title: localText,
   level: z.number(),
   mode: z.enum(['active', 'passive']),
-  /** Where it comes from: `built-in`, or the path of its file. */
+  /** `built-in`, or the path of the drill file. */
   origin: z.string(),
-  /** The incidents behind it. */
+  /** The real incidents that the drill is based on. */
   grounding: z.array(localText),
   members: z.number(),
-  /** Of runs by persons. */
+  /** Run statistics count human operators only. */
   runs: z.number(),
   lastScore: z.number().nullable(),
   bestScore: z.number().nullable(),
@@ -135,7 +129,7 @@ export const drillSummary = z.object({
 });
 export type DrillSummary = z.infer<typeof drillSummary>;
 
-/** `partly`: the cause is right, and some of the members: the truth as far as it was seen. */
+/** `partly` means that the cause is correct but only some of the affected members were named. */
 export const givenDiagnosis = z.object({
   atMs: z.number(),
   diagnosis,
@@ -144,7 +138,7 @@ export const givenDiagnosis = z.object({
 });
 export type GivenDiagnosis = z.infer<typeof givenDiagnosis>;
 
-/** A run as its operator may see it: nothing here says what was injected. */
+/** The operator's view of a run. It must not reveal what was injected. */
 const drillProgress = z.object({
   run: z.string(),
   drill: z.string(),
@@ -155,32 +149,30 @@ const drillProgress = z.object({
   operator: drillOperator,
   phase: drillPhase,
   briefing: localText,
-  /** What users report, once something is wrong. */
+  /** The symptoms that users report; null before the incident. */
   symptoms: localText.nullable(),
   question: localText,
   /**
-   * Since the phase `running` began, as all times here; null before it. The injection comes some time after that,
-   * and when it does is for the operator to notice.
+   * Null before the `running` phase. All times in this object are relative to the start of that phase, which
+   * hides the time of the injection from the operator.
    */
   elapsedMs: z.number().nullable(),
   limitMs: z.number(),
   moments: drillMoments,
-  /** Answers given so far; whether the last one was right shows at once. */
   diagnoses: z.array(givenDiagnosis),
   hints: z.object({ taken: z.array(localText), left: z.number(), price: z.number() }),
   actions: z.array(operatorAction),
-  /** For how long everything has to be as it should be, until the run is over. */
+  /** How long the success criteria must hold. */
   holdMs: z.number(),
-  /** How much longer it has to hold; null: it does not hold. */
+  /** Null while the success criteria are not met. */
   holdLeftMs: z.number().nullable(),
 });
 export type DrillProgress = z.infer<typeof drillProgress>;
 
-/** The same, as a console shows it. */
 export const drillRunView = drillProgress.extend({
-  /** Address of the console of its ensemble, token included; null: it is this one. */
+  /** The URL of the drill's console, including the token; null in that console itself. */
   console: z.string().nullable(),
-  /** What came of it, once its report can be read. */
+  /** Set once the report is available. */
   outcome: z.object({ result: z.enum(['passed', 'failed', 'aborted']), total: z.number() }).nullable(),
 });
 export type DrillRunView = z.infer<typeof drillRunView>;

@@ -1,6 +1,6 @@
 /**
- * The ensemble as the console and the CLI see it. JSON-safe: 64-bit ids are decimal strings, bytes
- * are base64. Every fact carries when it was probed, so that a stale one can look stale.
+ * Schemas for the ensemble's status. 64-bit ids are decimal strings. Reports are timestamped so that clients
+ * can mark stale data.
  */
 import { z } from 'zod';
 import { autopilotView } from './autopilot.ts';
@@ -13,29 +13,29 @@ import { shownSettings } from './settings.ts';
 export const memberRole = z.enum(['follower', 'preCandidate', 'candidate', 'leader']);
 export type MemberRole = z.infer<typeof memberRole>;
 
-/** The operating-system process behind a member, as its parent knows it. "Up" is not "working". */
+/** The state of a member's OS process. A member that is `up` is not necessarily healthy. */
 export const processState = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('stopped') }),
   z.object({ kind: z.literal('starting'), pid: z.number() }),
   z.object({ kind: z.literal('up'), pid: z.number() }),
-  /** SIGSTOP: alive but silent. */
+  /** Suspended with SIGSTOP. */
   z.object({ kind: z.literal('paused'), pid: z.number() }),
   z.object({ kind: z.literal('stopping'), pid: z.number() }),
   z.object({
     kind: z.literal('crashed'),
     exitCode: z.number().nullable(),
     signal: z.string().nullable(),
-    /** What the member said before it died, or null: killed without a word. */
+    /** The fatal error that the member reported, if any. */
     reason: displayText.nullable(),
-    /** The same as a word of the program, such as `corrupt`; null: none. */
+    /** The code of that error, such as `corrupt`. */
     code: z.string().nullable(),
-    /** Somebody asked for it. */
+    /** The process was killed on request. */
     killed: z.boolean(),
   }),
 ]);
 export type ProcessState = z.infer<typeof processState>;
 
-/** Whether a member can write. Wall milliseconds: since when it cannot. */
+/** Whether a member can write. `sinceMs` is wall-clock time. */
 export const diskState = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('ok') }),
   z.object({ kind: z.literal('full'), sinceMs: z.number() }),
@@ -52,11 +52,11 @@ export const snapshotView = z.object({
   zxid: z.string(),
 });
 
-/** How long requests took that were answered lately. */
+/** Latency percentiles of recent requests. */
 const requestTimes = z.object({ p50Ms: z.number(), p99Ms: z.number(), p999Ms: z.number() });
 export type RequestTimes = z.infer<typeof requestTimes>;
 
-/** A member's own report. */
+/** The status that a member periodically sends to the supervisor. */
 export const memberReport = z.object({
   role: memberRole,
   term: z.number(),
@@ -71,75 +71,72 @@ export const memberReport = z.object({
   zxid: z.string(),
   /** Digest of the tree at `applied`, hexadecimal. */
   digest: z.string(),
-  /** Whether clients are served now. */
   serving: z.boolean(),
-  /** Leader only: what it knows of each follower. */
+  /** Replication progress; reported by the leader only. */
   followers: z.array(
     z.object({
       id: z.number(),
       match: z.number(),
       next: z.number(),
       silentMs: z.number(),
-      /** `snapshot`: it needs what the log no longer has. */
+      /** `snapshot` means that the follower needs compacted entries. */
       mode: z.enum(['probe', 'replicate', 'snapshot']),
     }),
   ),
-  /** Members this one hears from: link state from this side. */
+  /** The state of each peer link as measured by this member. */
   links: z.array(
     z.object({
       id: z.number(),
       heardMsAgo: z.number().nullable(),
       roundTripMs: z.number().nullable(),
-      /** How often within ten seconds echoes were lost on the way there or back. */
+      /** Echo losses in either direction during the last ten seconds. */
       losses: z.number(),
     }),
   ),
   connections: z.number(),
-  /** It was asked to leave clients to other members. */
+  /** The member is draining its clients to other members. */
   clientsAway: z.boolean(),
   sessions: z.number(),
   znodes: z.number(),
-  /** Of these, those that end with a session. */
   ephemerals: z.number(),
-  /** Of these, persistent ones that have or had others below them. */
+  /** Persistent znodes that have or had children. */
   parents: z.number(),
   watches: z.number(),
   outstanding: z.number(),
-  /** Requests of its clients that are not answered yet. */
+  /** Client requests that await a response. */
   unanswered: z.number(),
   received: z.number(),
   sent: z.number(),
-  /** Of clients, and to them, since its start. */
+  /** Client traffic since the process started. */
   receivedBytes: z.number(),
   sentBytes: z.number(),
-  /** Group commits of the last ten seconds, one write and one fsync each; null: there was none. */
+  /** Covers the group commits (one write and one fsync each) of the last ten seconds; null if none. */
   fsyncP99Ms: z.number().nullable(),
-  /** The median of the newest of them. */
+  /** The median duration of the most recent group commits. */
   fsyncTypicalMs: z.number().nullable(),
   fsyncs: z.number(),
   latencyMs: z.object({ min: z.number(), average: z.number(), max: z.number() }),
-  /** Of the last requests; null: there was none. */
+  /** Covers recent requests; null if none. */
   latencyP99Ms: z.number().nullable(),
-  /** Of the last second or two; null: there was none. */
+  /** Covers the last one to two seconds; null without requests. */
   readTimes: requestTimes.nullable(),
   writeTimes: requestTimes.nullable(),
-  /** Requests of the last second, and who asked most. */
+  /** Measured over the last second, as is `busiest`. */
   requestsPerSecond: z.number(),
   busiest: z.array(busyClient),
-  /** Sessions that it let expire while it led, since its start. */
+  /** Sessions that this process expired as leader. */
   sessionsExpired: z.number(),
-  /** Members that were given up, and spoke to it lately. */
+  /** Removed members that recently contacted this one. */
   knocks: z.array(z.object({ id: z.number(), heardMsAgo: z.number() })),
-  /** Its wall clock when it reported. */
+  /** The member's wall-clock time. */
   wallMs: z.number(),
-  /** Longest delay of the member's event loop since its report before this one. */
+  /** The longest event loop delay since the previous report. */
   loopLagMs: z.number(),
   memoryBytes: z.number(),
-  /** Processor time since its start. */
+  /** CPU time since the process started. */
   cpuMs: z.number(),
-  /** Where clients with TLS connect; null: nowhere. */
   tlsPort: z.number().nullable(),
-  /** Where it answers over HTTP; null: something else has its port. */
+  /** The HTTP admin port; null if it could not be opened. */
   adminPort: z.number().nullable(),
   uptimeMs: z.number(),
   incarnation: z.string(),
@@ -147,17 +144,17 @@ export const memberReport = z.object({
   /** The newest membership in this member's log, committed or not, and the index of its entry. */
   membership: membershipView,
   membershipIndex: z.number(),
-  /** Leader only: who it is handing leadership to. */
+  /** The target of a leadership transfer in progress. */
   transferTo: z.number().nullable(),
-  /** Its disk lost something that a leader has yet to replace: it does not campaign. */
+  /** The member lost data and does not campaign until a leader has replaced it. */
   repairing: z.boolean(),
-  /** Why it keeps out of everything for good, or null. */
+  /** Why the member is permanently fenced, if it is. */
   fenced: displayText.nullable(),
   disk: diskState,
   /** Newest first. */
   snapshots: z.array(snapshotView),
   logBytes: z.number(),
-  /** Where the members compare digests: the newest such point. */
+  /** The latest log position at which members compare digests. */
   checkpoint: z.object({ index: z.number(), digest: z.string() }).nullable(),
 });
 export type MemberReport = z.infer<typeof memberReport>;
@@ -174,7 +171,7 @@ export const memberView = z.object({
   process: processState,
   /** Members whose frames are cut by an injected partition, per direction. */
   blocked: z.object({ to: z.array(z.number()), from: z.array(z.number()) }),
-  /** The last report and when it came (wall milliseconds); null before the first. */
+  /** Null until the first report arrives. `reportedAtMs` is the wall-clock time of arrival. */
   report: memberReport.nullable(),
   reportedAtMs: z.number().nullable(),
 });
@@ -189,9 +186,9 @@ export const ensembleView = z.object({
   term: z.number(),
   health,
   settings: shownSettings,
-  /** All but those that were removed. */
+  /** Excludes removed members. */
   members: z.array(memberView),
-  /** The change of members under way, or the last one. */
+  /** The current or most recent membership change. */
   change: ensembleChange.nullable(),
   autopilot: autopilotView,
 });

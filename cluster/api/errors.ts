@@ -1,9 +1,9 @@
-/** Errors of the console API: what happened, what it means, what to do next. */
+/** The error format of the console API. */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 
 export const apiErrorCode = z.enum([
-  // Answers of the store (`KeeperException.Code`).
+  // ZooKeeper errors (`KeeperException.Code`).
   'noNode',
   'nodeExists',
   'badVersion',
@@ -13,23 +13,22 @@ export const apiErrorCode = z.enum([
   'invalidAcl',
   'badArguments',
   'unimplemented',
-  // The ensemble cannot serve.
+  // Availability errors.
   'noQuorum',
-  /** Of an ensemble that Muster does not run: none of its servers takes the console in. */
+  /** No server of a remote ensemble accepts the connection. */
   'unreachable',
-  /** No answer within the deadline: whether a write happened is unknown. */
+  /** The request timed out. A write may have been applied. */
   'deadline',
-  /** The connection broke while a write was under way: whether it happened is unknown. */
+  /** The connection was lost during a write, which may have been applied. */
   'outcomeUnknown',
   // Operations on members.
   'unknownMember',
   'wrongState',
   'operationFailed',
-  /** A change of members, or an action, that is not safe or not possible now; `facts.reason` says which. */
+  /** The operation is currently unsafe or impossible; see `facts.reason`. */
   'refused',
-  /** The client said that it only reads. */
   'readOnly',
-  // The API itself.
+  // Protocol and server errors.
   'invalidMessage',
   'invalidInput',
   'unknownCommand',
@@ -40,7 +39,7 @@ export const apiErrorCode = z.enum([
 ]);
 export type ApiErrorCode = z.infer<typeof apiErrorCode>;
 
-/** English sentences for the CLI and logs; a translating client goes by `code` and `facts`. */
+/** `what` states the failure, `meaning` its cause or effect (may be empty), and `todo` the next step. */
 export const apiError = z.object({
   code: apiErrorCode,
   what: displayText,

@@ -4,13 +4,13 @@ import { fault } from './faults.ts';
 
 const kinds = fault.options.map(({ shape }) => shape.kind.value);
 
-describe('the fields of faults', () => {
-  it.each(kinds)('of %s are those of the schema, with what they are unless set', (kind) => {
+describe('faultFields', () => {
+  it.each(kinds)('returns the schema fields and defaults of %s', (kind) => {
     const usual = Object.fromEntries(faultFields(kind).map((field) => [field.name, field.usual]));
     expect({ kind, ...usual }).toEqual(usualFault(kind));
   });
 
-  it('know their bounds, their choices, and what may be left out', () => {
+  it('reports limits, choices and optional fields', () => {
     const named = (kind: (typeof kinds)[number], name: string) =>
       faultFields(kind).find((field) => field.name === name);
     expect(named('flipBits', 'bytes')).toMatchObject({ type: 'number', min: 1, max: 1_000, isWhole: true });

@@ -1,23 +1,21 @@
-/** What can be set about each kind of fault, read off its schema: for whoever draws a form of it. */
+/** Derives the form fields for each kind of fault from its schema. */
 import { z } from 'zod';
 import { type Fault, type FaultKind, fault } from './faults.ts';
 
 export interface FaultField {
   readonly name: string;
-  /** `members`: a target, as `faultTarget` has them. */
+  /** `members` is a `faultTarget` expression. */
   readonly type: 'number' | 'choice' | 'flag' | 'text' | 'members';
-  /** What it is unless set. */
   readonly usual: string | number | boolean | null;
-  /** It can be none. */
   readonly isOptional: boolean;
   readonly choices: readonly string[];
-  /** Of numbers; null: no bound that anybody would meet. */
+  /** Null if the field is unbounded or not numeric. */
   readonly min: number | null;
   readonly max: number | null;
   readonly isWhole: boolean;
 }
 
-/** As `z.toJSONSchema` writes what concerns us. */
+/** The relevant subset of the `z.toJSONSchema` output. */
 const described = z.object({
   type: z.string().optional(),
   default: z.union([z.string(), z.number(), z.boolean(), z.null()]).optional(),
@@ -30,14 +28,13 @@ const described = z.object({
 type Described = z.infer<typeof described>;
 const optional = z.object({ anyOf: z.array(described) });
 
-/** In the order of the schema. */
+/** Returns the fields in schema order. */
 export function faultFields(kind: FaultKind): readonly FaultField[] {
   const option = fault.options.find(({ shape }) => shape.kind.value === kind);
   const shape = Object.entries<z.ZodType>(option?.shape ?? {});
   return shape.flatMap(([name, schema]) => (name === 'kind' ? [] : [fieldOf(name, schema)]));
 }
 
-/** A fault of this kind, as it is unless something is set. */
 export function usualFault(kind: FaultKind): Fault {
   return fault.parse({ kind });
 }

@@ -1,25 +1,25 @@
-/** The first thing to do about each trouble, in English; the page (`pageOf`) has the rest, and what never to do. */
+/** The recommended first action for each health finding, in English. The runbook has the details. */
 import { unreachable } from '../base/assert.ts';
 import { type Health, type HealthReason, isMixedUp } from './health.ts';
 
 const brokenLink =
-  'Mend the link. Until then a leader that everybody hears serves best: `muster transfer N`. `muster repair links` undoes what was injected.';
+  'Repair the link. Meanwhile, transfer leadership to a fully connected member: `muster transfer N`. For an injected fault, run `muster repair links`.';
 
-/** Two links or more that are cut at the same member: one alone can be cut. */
+/** Several one-way cuts at the same member suggest an incorrect address. */
 function cutLink({ from, to }: Extract<HealthReason, { kind: 'linkCut' }>, { reasons }: Losses): string {
   const cuts = reasons.filter((reason) => reason.kind === 'linkCut');
   const undo = (member: number) =>
-    `\`muster repair configuration ${member}\` undoes a wrong address that was injected, \`muster repair links ${member}\` a cut.`;
+    `For an injected fault, run \`muster repair configuration ${member}\` or \`muster repair links ${member}\`.`;
   if (cuts.filter((cut) => cut.to === to).length > 1)
-    return `Everybody hears member ${to}, and nobody reaches it: does it listen where the others look for it? ${undo(to)}`;
+    return `Member ${to} can send but not receive. Check that it listens on the address that its peers use. ${undo(to)}`;
   if (cuts.filter((cut) => cut.from === from).length > 1)
-    return `Nobody hears member ${from}, and it hears everybody: does it look for the others where they listen? ${undo(from)}`;
+    return `Member ${from} can receive but not send. Check its peer addresses. ${undo(from)}`;
   return brokenLink;
 }
 
 type Losses = Pick<Health, 'total' | 'reasons'>;
 
-/** Voters that cannot come back as they are, and how many would be left; `aid`: when those are no majority. */
+/** Finds the voters that cannot restart. A recommendation is included if the rest cannot form a quorum. */
 export function lossesOf({ total, reasons }: Losses): {
   readonly gone: readonly number[];
   readonly left: number;
@@ -35,12 +35,12 @@ export function lossesOf({ total, reasons }: Losses): {
   if (left >= needed) return { gone, left, needed, aid: null };
   const way =
     left === 0
-      ? 'If all is gone for good: `muster refound` with the newest backup.'
-      : 'If it is gone for good: `muster recover`.';
-  return { gone, left, needed, aid: `Put back what can be put back. ${way}` };
+      ? 'If all are permanently lost, run `muster refound` with the latest backup.'
+      : 'If they are permanently lost, run `muster recover`.';
+  return { gone, left, needed, aid: `Restore the original data directories if possible. ${way}` };
 }
 
-/** One or two sentences with the command to type. `health`: what else is wrong may leave another way only. */
+/** `health` is needed because permanent quorum loss rules out the default action. */
 export function firstAid(reason: HealthReason, health: Losses): string {
   const { aid } = lossesOf(health);
   if (
@@ -50,13 +50,13 @@ export function firstAid(reason: HealthReason, health: Losses): string {
     return aid;
   switch (reason.kind) {
     case 'noQuorum':
-      return 'Bring back what is missing, one member after the other: `muster start N`, `muster resume N`, or what is said below. What is there already goes on by itself.';
+      return 'Bring the missing members back one at a time with `muster start N`, `muster resume N` or the actions below. Running members need no restart.';
     case 'noLeader':
       return 'Wait for the election. With manual elections: `muster campaign N`.';
     case 'electionStorm':
-      return 'Find who cannot hear the leader, and mend that link; `muster settings --pre-vote on` keeps such a member from calling elections.';
+      return 'Find the member that cannot reach the leader and repair its link. `muster settings --pre-vote on` prevents it from starting elections.';
     case 'partitioned':
-      return 'Mend what is between them; until then the larger side serves. `muster repair links` undoes what was injected.';
+      return 'Repair the network. Meanwhile, only a side with quorum serves clients. For an injected fault, run `muster repair links`.';
     case 'linkCut':
       return cutLink(reason, health);
     case 'linkDead':
@@ -64,15 +64,15 @@ export function firstAid(reason: HealthReason, health: Losses): string {
     case 'linkSlow':
       return brokenLink;
     case 'voterUnknown':
-      return `Bring up member ${reason.member} where the others expect it, or take it out while a majority works: \`muster member remove ${reason.member}\`.`;
+      return `Start member ${reason.member} at its configured address, or remove it while there is quorum: \`muster member remove ${reason.member}\`.`;
     case 'removedKnocks':
-      return 'Find the process that runs on the archived directory, end it, and point its clients at the members that belong.';
+      return 'Stop the process that uses the archived data directory, and point its clients at the current members.';
     case 'overload':
-      return 'Slow the busiest clients down or end them; restarting members only adds the work of starting. `muster repair load` ends what was injected.';
+      return 'Throttle or stop the busiest clients. Restarting members only adds load. For an injected fault, run `muster repair load`.';
     case 'sessionsExpiring':
-      return 'Look at the links of the clients and at their session timeouts; the members are well. `muster repair clientLinks` undoes what was injected.';
+      return 'Check the client connections and session timeouts; the members are healthy. For an injected fault, run `muster repair clientLinks`.';
     case 'znodesGone':
-      return 'If nobody meant it: find the first deletion with `muster log N`, then `muster backup restore --path PATH --before ZXID --dry-run`.';
+      return 'If this was unintended, find the first deletion with `muster log N`, then run `muster backup restore --path PATH --before ZXID --dry-run`.';
     case 'evenVoters':
       return 'Add a voter: `muster member add --promote`.';
     default:
@@ -92,42 +92,42 @@ function aidForMember(reason: MemberReason): string {
     case 'memberDown':
       return reason.state === 'stopped' || reason.state === 'crashed'
         ? `\`muster start ${member}\`.`
-        : 'Wait for it.';
+        : 'Wait for the member to finish starting or stopping.';
     case 'crashLoop':
-      return `Read its log and put right what it says, then \`muster start ${member}\`.`;
+      return `Fix the error in the member's log, then run \`muster start ${member}\`.`;
     case 'directoryRefused':
       return isMixedUp(reason)
-        ? `See which of the two is wrong, and put that one right; \`muster repair configuration ${member}\` undoes what was injected. Replace nobody: the directory may be good.`
-        : `Put the directory back as it was, or take the member in anew while a majority works: ${replace}.`;
+        ? `Check the member id and the data directory path. Do not replace the member: its data may be intact. For an injected fault, run \`muster repair configuration ${member}\`.`
+        : `Restore the original data directory, or replace the member while there is quorum: ${replace}.`;
     case 'memberPaused':
       return `\`muster resume ${member}\`.`;
     case 'memberSilent':
     case 'applyStalled':
       return `\`muster restart ${member}\`, one member at a time.`;
     case 'starved':
-      return `Find what takes the processor or the memory from its process. Does it lead? \`muster transfer\`.`;
+      return `Find what is consuming the CPU or memory. If the member is the leader, run \`muster transfer\`.`;
     case 'memberLagging':
     case 'memberRepairing':
-      return 'Wait for it: the others send what it lacks.';
+      return 'Wait for the member to catch up.';
     case 'diverged':
       return reason.majority.length === 0
-        ? 'Bring back another voter: three can tell who is right. Replace nobody before that.'
-        : `${replace}, from the others.`;
+        ? 'Bring back a third voter to determine which copy is correct. Do not replace a member before that.'
+        : `Rebuild the member from its peers: ${replace}.`;
     case 'memberFenced':
     case 'memberLost':
       return `${replace}.`;
     case 'diskTrouble':
       return reason.disk === 'full'
-        ? `Make room on that disk: the member goes on by itself. \`muster repair disk ${member}\` undoes what was injected.`
-        : `Look at the disk. If it stays so, put the data folder on another, or ${replace}.`;
+        ? `Free disk space; the member resumes automatically. For an injected fault, run \`muster repair disk ${member}\`.`
+        : `Check the disk. If the errors persist, move the data folder to another disk or run ${replace}.`;
     case 'slowDisk':
-      return `Does it lead? \`muster transfer\`. Then see what else writes to that disk.`;
+      return `If the member is the leader, run \`muster transfer\`. Then check for other I/O on that disk.`;
     case 'clockOff':
-      return `Set the clock of its machine right: times of znodes depend on it while this member leads. \`muster repair clock ${member}\` undoes what was injected.`;
+      return `Correct the system clock; znode timestamps depend on it while this member is the leader. For an injected fault, run \`muster repair clock ${member}\`.`;
     case 'changeUnfinished':
       return '`muster member continue`, or `muster member abandon`.';
     case 'learnerWaits':
-      return `\`muster member promote ${member}\`, if it is to vote.`;
+      return `To make it a voter, run \`muster member promote ${member}\`.`;
     case 'restartPending':
       return `\`muster restart ${member}\`, one member at a time, the leader last.`;
     default:

@@ -1,18 +1,16 @@
 /**
- * What can be wrong with an ensemble, by name: where it is, and the numbers that show it. Found by probes alone,
- * never from what was injected. The console translates the names; what suffers, and the page that explains each,
- * is in `runbook.ts`.
+ * Schemas for health findings. Findings come from observation only, never from the list of injected faults.
+ * `runbook.ts` maps each kind to its impact and runbook page.
  */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 
 const member = z.number();
 
-/** A client of a member that asks for much. */
 export const busyClient = z.object({
   /** Address and port. */
   client: z.string(),
-  /** Hexadecimal; 0x0: none yet. */
+  /** Hexadecimal; 0x0 before a session is established. */
   session: z.string(),
   perSecond: z.number(),
 });
@@ -21,17 +19,15 @@ export type BusyClient = z.infer<typeof busyClient>;
 export const healthReason = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('noQuorum'), working: z.number(), needed: z.number() }),
   z.object({ kind: z.literal('noLeader') }),
-  /** Terms come and go, and nobody leads for long. */
   z.object({ kind: z.literal('electionStorm'), termsPerMinute: z.number(), term: z.number() }),
 
   z.object({
     kind: z.literal('memberDown'),
     member,
     state: z.enum(['stopped', 'starting', 'stopping', 'crashed']),
-    /** What it said before it ended; null: nothing. */
+    /** The fatal error that the member reported, if any. */
     words: displayText.nullable(),
   }),
-  /** It ended again and again. */
   z.object({
     kind: z.literal('crashLoop'),
     member,
@@ -40,8 +36,8 @@ export const healthReason = z.discriminatedUnion('kind', [
     words: displayText.nullable(),
   }),
   /**
-   * Its data directory is not there, or is not taken: the member may not start on it. `elsewhere`: it was told to
-   * look in another place than where its directory is.
+   * The member cannot start on its data directory. `elsewhere`: the configured path is wrong. `foreign`: the
+   * directory has another identity. `givenUp`: its incarnation was removed.
    */
   z.object({
     kind: z.literal('directoryRefused'),
@@ -51,61 +47,59 @@ export const healthReason = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('memberPaused'), member }),
   z.object({ kind: z.literal('memberSilent'), member, silentMs: z.number() }),
-  /** Its process hardly gets to run, and the others' do. */
+  /** The member's event loop lags far more than those of its peers. */
   z.object({ kind: z.literal('starved'), member, loopLagMs: z.number(), othersMs: z.number() }),
   z.object({ kind: z.literal('memberLagging'), member, behind: z.number() }),
-  /** It answers and takes entries in, and its store stands still. */
+  /** The member responds and appends entries but does not apply them. */
   z.object({ kind: z.literal('applyStalled'), member, applied: z.number(), behind: z.number() }),
 
-  /** `to` does not hear `from`; the way back works. */
+  /** A one-way failure: `to` receives nothing from `from`. */
   z.object({ kind: z.literal('linkCut'), from: member, to: member, silentMs: z.number() }),
-  /** Neither of the two hears the other. */
+  /** A failure in both directions. */
   z.object({ kind: z.literal('linkDead'), members: z.array(member), silentMs: z.number() }),
   z.object({
     kind: z.literal('linkSlow'),
     members: z.array(member),
     roundTripMs: z.number(),
-    /** The fastest link's. */
+    /** The round-trip time of the fastest link. */
     fastestMs: z.number(),
   }),
-  /** Echoes are lost and later ones come back: so many times within ten seconds. */
+  /** `losses` counts intermittent echo losses in the last ten seconds. */
   z.object({ kind: z.literal('linkLossy'), members: z.array(member), losses: z.number() }),
-  /** Who still hears whom. */
+  /** Each group contains members that can reach each other. */
   z.object({ kind: z.literal('partitioned'), groups: z.array(z.array(member)) }),
 
   z.object({ kind: z.literal('diskTrouble'), member, disk: z.enum(['full', 'failing']) }),
-  /** Writes take long to be durable, and not on every disk. */
   z.object({
     kind: z.literal('slowDisk'),
     member,
     fsyncP99Ms: z.number(),
-    /** The fastest of the others; null: nobody else wrote. */
+    /** The fastest peer's fsync time; null if no peer wrote. */
     othersMs: z.number().nullable(),
   }),
-  /** `majority` agree on something else; empty: nobody can tell who is right. */
+  /** `majority` lists the members that agree on another digest; empty if there is no majority. */
   z.object({ kind: z.literal('diverged'), member, index: z.number(), majority: z.array(member) }),
   z.object({ kind: z.literal('memberRepairing'), member }),
   z.object({ kind: z.literal('memberFenced'), member, reason: displayText }),
-  /** Given up by a forced recovery, and not replaced yet. */
+  /** Removed by a forced recovery and not yet replaced. */
   z.object({ kind: z.literal('memberLost'), member }),
-  /** Ahead of the true time, or, below 0, behind it. */
+  /** `offsetMs` is positive if the member's clock is ahead. */
   z.object({ kind: z.literal('clockOff'), member, offsetMs: z.number() }),
 
-  /** It counts for every majority, and nobody runs it. */
+  /** A configured voter that has no process but still counts toward the quorum size. */
   z.object({ kind: z.literal('voterUnknown'), member, voters: z.number() }),
-  /** Somebody runs a directory that was given up; those who are asked by it say so. */
+  /** A removed member is still running and has contacted the members in `heardBy`. */
   z.object({ kind: z.literal('removedKnocks'), member, heardBy: z.array(member) }),
-  /** A change of members stopped half-way and waits for the operator. */
+  /** An incomplete membership change is waiting for the operator. */
   z.object({ kind: z.literal('changeUnfinished'), change: z.string(), member }),
 
-  /** More is asked of a member than it can answer in time. */
   z.object({
     kind: z.literal('overload'),
     member,
     waiting: z.number(),
     latencyP99Ms: z.number(),
     perSecond: z.number(),
-    /** Those who ask most, first the busiest. */
+    /** Busiest first. */
     clients: z.array(busyClient),
   }),
   z.object({
@@ -115,55 +109,55 @@ export const healthReason = z.discriminatedUnion('kind', [
     left: z.number(),
   }),
 
-  /** Much of what belongs to no session was deleted within seconds. */
+  /** Many persistent znodes were deleted within seconds. */
   z.object({ kind: z.literal('znodesGone'), before: z.number(), left: z.number() }),
 
-  /** With one voter less, as many could fail. */
+  /** An even number of voters tolerates no more failures than one voter fewer. */
   z.object({ kind: z.literal('evenVoters'), voters: z.number() }),
-  /** It has been a learner for a while, and nobody promotes it. */
+  /** A learner has not been promoted for some time. */
   z.object({ kind: z.literal('learnerWaits'), member }),
-  /** Settings that hold from its next start on. */
+  /** Changed settings take effect at the member's next start. */
   z.object({ kind: z.literal('restartPending'), member, settings: z.array(z.string()) }),
 ]);
 export type HealthReason = z.infer<typeof healthReason>;
 
-/** Since when it has been so, as far as anybody saw (wall milliseconds). */
+/** `sinceMs` is the wall-clock time of the first observation. */
 export const finding = z.intersection(healthReason, z.object({ sinceMs: z.number() }));
 export type Finding = z.infer<typeof finding>;
 
 export const health = z.object({
   level: z.enum(['healthy', 'degraded', 'noQuorum', 'stopped']),
-  /** Voters that work: reporting, knowing the leader, keeping up. Without a quorum: that could work together. */
+  /** Voters that report, know the leader and keep up. Without quorum, voters that can work together. */
   working: z.number(),
-  /** Voters. */
+  /** The number of voters. */
   total: z.number(),
-  /** How many more can be lost before writes stop; 0 means none. */
+  /** How many more voters can fail before writes stop. */
   tolerance: z.number(),
-  /** Since when the level is what it is (wall milliseconds). */
+  /** Wall-clock time of the last level change. */
   sinceMs: z.number(),
-  /** Worst first. A level of `healthy` can have some: about clients, or worth knowing and no trouble. */
+  /** Most severe first. A healthy ensemble can have client-side or informational findings. */
   reasons: z.array(finding),
 });
 export type Health = z.infer<typeof health>;
 
-/** A majority is there, and nobody leads it: an election is open, or has to be called by hand. */
+/** True if a majority is available but an election is pending or must be started manually. */
 export function lacksLeader({ level, reasons }: Pick<Health, 'level' | 'reasons'>): boolean {
   return level === 'noQuorum' && reasons.some(({ kind }) => kind === 'noLeader');
 }
 
-/** The directory may be good: its member or its place was mixed up, and a replacement would only hide that. */
+/** True if the member id or path is wrong. The data may be intact, so replacement is not the fix. */
 export function isMixedUp({ problem }: Extract<HealthReason, { kind: 'directoryRefused' }>): boolean {
   return problem === 'foreign' || problem === 'elsewhere';
 }
 
-/** The members it lies with; none: with nobody in particular. */
+/** Returns the affected members; empty for an ensemble-wide finding. */
 export function membersOf(reason: HealthReason): readonly number[] {
   if ('member' in reason) return [reason.member];
   if ('from' in reason) return [reason.from, reason.to];
   return 'members' in reason ? reason.members : [];
 }
 
-/** Tells one trouble from another, and stays the same while its numbers change. */
+/** Identifies a finding independently of its measurements. */
 export function reasonKey(reason: HealthReason): string {
   const groups = reason.kind === 'partitioned' ? reason.groups.map((group) => group.join(',')) : [];
   return [reason.kind, ...membersOf(reason), ...groups].join(' ');

@@ -1,18 +1,18 @@
-/** The ensembles that run on this machine, each with a console of its own: who knows one may go to the others. */
+/** The command that lists the instances on this machine, so that a console can link to the others. */
 import { z } from 'zod';
 import { health } from './health.ts';
 
 export const runningInstance = z.object({
-  /** Of its console; the token is in the fragment. */
+  /** The console URL, with the token in the fragment. */
   address: z.string(),
   name: z.string(),
   dataFolder: z.string(),
   startedAtMs: z.number(),
-  /** The run of the drill that it exists for; null: it is an ensemble of its own. */
+  /** The drill run that owns the instance, if any. */
   drill: z.string().nullable(),
-  /** It is the one that was asked. */
+  /** True for the instance that handled this request. */
   isAsked: z.boolean(),
-  /** Null: it does not answer now. */
+  /** Null if the instance is unresponsive. */
   health: health.nullable(),
 });
 export type RunningInstance = z.infer<typeof runningInstance>;

@@ -1,16 +1,15 @@
 /**
- * A member's replicated log as the console shows it: decoded entries, aligned by index, and the search in it.
+ * Schemas for reading and searching a member's Raft log.
  *
- * A search (`log.search`) looks through a bounded piece of one member's log and says where to go on, so that it never
- * holds a member up and ends when nobody asks for more. The history of a znode is `{ path, below: false }`, the
- * newest first, with `data`: what was written.
+ * Each `log.search` scans a bounded range and returns a cursor, so it never blocks the member and needs no
+ * cancellation. For the history of one znode, use `{ path, below: false }` with `data`.
  */
 import { z } from 'zod';
 import { decimalId, encodedBytes } from './bytes.ts';
 import { member } from './member-id.ts';
 import { znodePath } from './znode.ts';
 
-/** What an entry asks of the store; `noop` opens a leader's term, `membership` says who belongs, `unknown` could not be decoded. */
+/** `noop` starts a leader's term; `unknown` marks an entry that could not be decoded. */
 export const logOperation = z.enum([
   'noop',
   'membership',
@@ -31,9 +30,9 @@ export const logOperation = z.enum([
 ]);
 export type LogOperation = z.infer<typeof logOperation>;
 
-/** One write to the tree: what a client asked for, or a part of a `multi`. */
+/** Fields shared by a single write and a part of a `multi`. */
 const writeView = {
-  /** How a znode is created; null for all others. */
+  /** Null unless the operation is a create. */
   mode: z
     .enum([
       'persistent',
@@ -45,21 +44,18 @@ const writeView = {
       'ttlSequential',
     ])
     .nullable(),
-  /** The version that the znode must have; null: any, or the operation knows none. */
+  /** The expected znode version; null if any version matches or none applies. */
   version: z.number().nullable(),
 } as const;
 
-/**
- * What came of an entry when it was applied, the same on every member. Members remember it of the newest entries that
- * they applied themselves.
- */
+/** The result of applying an entry. Members retain it only for entries that they applied recently. */
 export const logResult = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('done') }),
-  /** A sequential znode got this path. */
+  /** `path` includes the assigned sequence number. */
   z.object({ kind: z.literal('created'), path: z.string() }),
-  /** Nothing changed. `error`: as ZooKeeper names it, such as `noNode`. `part`: of a `multi`, from 0. */
+  /** `error` is a ZooKeeper error such as `noNode`; `part` is the 0-based index in a `multi`. */
   z.object({ kind: z.literal('refused'), error: z.string(), part: z.number().nullable() }),
-  /** Nothing changed: it was applied before, or came from a leader or a member's life that is over. */
+  /** Ignored as a duplicate, or because it came from a former leader or an earlier process. */
   z.object({ kind: z.literal('void') }),
 ]);
 export type LogResult = z.infer<typeof logResult>;
@@ -69,11 +65,10 @@ export const logEntryView = z.object({
   term: z.number(),
   kind: z.enum(['command', 'noop', 'membership']),
   operation: logOperation,
-  /** The session that asked, decimal; null when the entry belongs to none. */
   session: decimalId.nullable(),
-  /** The znode it is about; of a `multi`, that of its first part. */
+  /** For a `multi`, the path of its first part. */
   path: z.string().nullable(),
-  /** What a `multi` does, the first parts of many; null for all others. */
+  /** Set only for a `multi`. The list may be truncated. */
   parts: z
     .object({
       total: z.number(),
@@ -81,10 +76,10 @@ export const logEntryView = z.object({
     })
     .nullable(),
   ...writeView,
-  /** The zxid its transaction has or would get, decimal; null for entries that consume none. */
+  /** The actual or prospective zxid; null for entries that consume none. */
   zxid: decimalId.nullable(),
   sizeBytes: z.number(),
-  /** What a membership entry says, by member ids; null for all others. */
+  /** Member ids; set only for membership entries. */
   membership: z
     .object({
       voters: z.array(z.number()),
@@ -93,16 +88,16 @@ export const logEntryView = z.object({
       cause: z.enum(['founded', 'changed', 'recovered']),
     })
     .nullable(),
-  /** Wall time of its proposer, milliseconds since 1970; null for entries that no client asked for. */
+  /** The proposer's wall-clock time; null unless a client requested the entry. */
   timeMs: z.number().nullable(),
-  /** The member that took the request from its client; null for entries that no client asked for. */
+  /** The member that received the client's request, if any. */
   origin: z.number().nullable(),
-  /** Null: it is not applied, or nobody remembers. */
+  /** Null if the entry is not applied or its result is no longer retained. */
   result: logResult.nullable(),
 });
 export type LogEntryView = z.infer<typeof logEntryView>;
 
-/** A run of consecutive entries of one member, and where its log stood when it was read. */
+/** Consecutive entries of one member, with its log indexes at the time of the read. */
 export const logPage = z.object({
   member: z.number(),
   first: z.number(),
@@ -113,62 +108,59 @@ export const logPage = z.object({
 });
 export type LogPage = z.infer<typeof logPage>;
 
-/** Entries in one answer to a search. */
 export const logFoundMax = 500;
 
-/** Which entries are looked for: all that is said must hold. */
+/** An entry must match all conditions. */
 export const logFilter = z.object({
-  /** Entries that name this znode, also in a part of a `multi`. */
+  /** Also matches the parts of a `multi`. */
   path: znodePath.nullable().default(null),
-  /** And those that name one below it. */
+  /** Includes descendants of `path`. */
   below: z.boolean().default(false),
   session: decimalId.nullable().default(null),
   term: z.number().int().positive().nullable().default(null),
-  /** None: all. A part of a `multi` counts. */
+  /** Empty matches all. Also matches the parts of a `multi`. */
   operations: z.array(logOperation).max(logOperation.options.length).default([]),
-  /** Only those that were refused, as far as that is remembered. */
+  /** Matches only entries whose retained result is a rejection. */
   refused: z.boolean().default(false),
 });
 export type LogFilter = z.infer<typeof logFilter>;
 
 export const logSearch = z.object({
-  /** Null: the leader, or else whoever has applied most. */
+  /** Null selects the leader, or else the member with the highest applied index. */
   member: member.nullable().default(null),
   filter: logFilter,
-  /** Where to begin; null: at the end that the direction begins at. */
+  /** The first index to scan; null starts at the newest or oldest entry, according to `direction`. */
   from: z.number().int().min(1).nullable().default(null),
   direction: z.enum(['older', 'newer']).default('older'),
   count: z.number().int().min(1).max(logFoundMax).default(100),
-  /** Whether to say what each entry wrote to exactly `filter.path`. */
+  /** Includes the data that each entry wrote to `filter.path` itself. */
   data: z.boolean().default(false),
 });
 export type LogSearch = z.infer<typeof logSearch>;
 
-/** What an entry wrote to the znode that was asked for. */
 export const writtenData = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('given'), data: encodedBytes }),
-  /** `acl`: not everybody may read the znode. `gone`: nobody can tell any more who might. `size`: too large to send. */
+  /** `acl`: not world-readable. `gone`: the ACL is no longer known. `size`: too large to send. */
   z.object({ kind: z.literal('withheld'), why: z.enum(['acl', 'gone', 'size']) }),
 ]);
 export type WrittenData = z.infer<typeof writtenData>;
 
-/** What one step of a search found, in the order of its direction. */
+/** One page of search results, in scan order. */
 export const logFound = z.object({
   member: z.number(),
-  /** Where this member's log stands. */
+  /** The member's current log indexes. */
   first: z.number(),
   last: z.number(),
   commit: z.number(),
   applied: z.number(),
   entries: z.array(logEntryView.extend({ written: writtenData.nullable() })),
-  /** How many entries were looked at. */
   looked: z.number(),
-  /** `from` of the next step; null: the log has no more. */
+  /** `from` for the next page; null at the end of the log. */
   next: z.number().nullable(),
 });
 export type LogFound = z.infer<typeof logFound>;
 
-/** A place in the log: that of a transaction, or of the first entry proposed at or after a time. */
+/** Locates a transaction, or the first entry proposed at or after a time. */
 export const logPlace = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('zxid'), zxid: decimalId }),
   z.object({ kind: z.literal('time'), timeMs: z.number().nonnegative() }),

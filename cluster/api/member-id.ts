@@ -1,4 +1,4 @@
-/** The number of a member, as configurations and commands have it. */
+/** The schema of a member id. */
 import { z } from 'zod';
 
 export const member = z.number().int().min(1).max(255);

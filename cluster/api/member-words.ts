@@ -1,8 +1,8 @@
-/** Four-letter words that only ask: a member answers them at its client port, without a quorum, too. */
+/** The command that sends a four-letter word to a member's client port. It works without quorum. */
 import { z } from 'zod';
 import { member } from './member-id.ts';
 
-/** Those that change something have commands of their own. */
+/** Words that modify state have dedicated commands. */
 export const askingWords = [
   'ruok',
   'srvr',
@@ -23,7 +23,7 @@ export const askingWords = [
 ] as const;
 export type AskingWord = (typeof askingWords)[number];
 
-/** Characters of an answer that are handed on; `dump` and `wchp` can be far longer. */
+/** Responses are truncated to this many characters; `dump` and `wchp` can be far longer. */
 export const wordAnswerMax = 512 * 1024;
 
 export const wordCommands = {
@@ -32,9 +32,7 @@ export const wordCommands = {
     access: 'read',
     input: z.object({ member, word: z.enum(askingWords) }),
     output: z.object({
-      /** As the member wrote it. */
       text: z.string(),
-      /** There was more. */
       isCut: z.boolean(),
       tookMs: z.number(),
     }),

@@ -8,7 +8,7 @@ import { apiError } from './errors.ts';
 import { describeProblem } from './problem.ts';
 import { view, viewDelta, viewSnapshot } from './views.ts';
 
-/** Rises when an old client could misread a new server. */
+/** Increment this when an old client could misread a new server. */
 export const protocolVersion = 1;
 
 /** Largest message in either direction: a znode of `jute.maxbuffer` in base64, and its envelope. */
@@ -17,28 +17,27 @@ export const messageBytesMax = 2 * 1024 * 1024;
 /** Path of the WebSocket on the console server. */
 export const socketPath = '/api';
 
-/** Why the server closed a socket (WebSocket close codes 4000–4999 are the application's). */
+/** WebSocket close codes, from the application range 4000–4999. */
 export const closeCodes = {
-  /** A wrong token, or something else before it. */
+  /** The token is wrong, or another message preceded it. */
   notAuthenticated: 4001,
-  /** A message that is not of this protocol, too often or beyond repair. */
+  /** A malformed frame, or too many invalid messages. */
   invalidMessage: 4002,
-  /** The client does not read what it asked for. */
+  /** The client's send buffer exceeded its limit. */
   tooSlow: 4003,
-  /** More sockets than the server serves. */
+  /** The connection limit is reached. */
   tooMany: 4004,
-  /** The instance is stopping. */
   closing: 4005,
-  /** No token in time: a busy machine is no stranger, and may try again. */
+  /** Authentication timed out. The client may retry, because the machine may only be busy. */
   late: 4006,
 } as const;
 
-/** A client numbers its own commands and subscriptions; a number in use is refused. */
+/** Chosen by the client. An id that is in use is rejected. */
 const requestId = z.number().int().nonnegative();
 
 export const clientMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('authenticate'), token: z.string().max(256), protocol: z.number() }),
-  /** Until told otherwise, every command of this socket that changes something is refused (`access.ts`). */
+  /** While `readOnly` is set, the server rejects write commands on this socket. */
   z.object({ kind: z.literal('restrict'), readOnly: z.boolean() }),
   /** `input` is checked against the command's own schema. */
   z.object({ kind: z.literal('command'), id: requestId, name: z.string().max(64), input: z.unknown() }),
@@ -47,7 +46,7 @@ export const clientMessage = z.discriminatedUnion('kind', [
 ]);
 export type ClientMessage = z.infer<typeof clientMessage>;
 
-/** `drill`: the ensemble exists for a drill, and is gone with it. `foreign`: somebody else runs it. */
+/** `drill` is a temporary ensemble for a drill; `foreign` is a remote ensemble. */
 const consolePurpose = z.enum(['ensemble', 'drill', 'foreign']);
 export type ConsolePurpose = z.infer<typeof consolePurpose>;
 
@@ -55,7 +54,7 @@ export const serverMessage = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('welcome'),
     protocol: z.number(),
-    /** Names this run: a client that comes back to another run starts from nothing. */
+    /** Identifies this server run. A client discards its state if the id changes on reconnect. */
     instance: z.string(),
     startedAtMs: z.number(),
     dataFolder: z.string(),
@@ -72,26 +71,25 @@ export const serverMessage = z.discriminatedUnion('kind', [
     content: viewSnapshot,
   }),
   z.object({ kind: z.literal('delta'), subscription: requestId, revision: z.number(), content: viewDelta }),
-  /** Deltas were dropped because the client was slow; what it shows is old until the next snapshot. */
+  /** Deltas were dropped because the client was slow. Its view is stale until the next snapshot. */
   z.object({ kind: z.literal('gap'), subscription: requestId, revision: z.number() }),
-  /** The view cannot be served now (no quorum, say). The subscription stays and recovers by itself. */
+  /** The view is temporarily unavailable, for example without quorum. The subscription resumes later. */
   z.object({
     kind: z.literal('trouble'),
     subscription: requestId,
     revision: z.number(),
     error: apiError,
   }),
-  /** About a message that could not be tied to a command or a subscription. */
+  /** An error that cannot be attributed to a command or subscription. */
   z.object({ kind: z.literal('error'), error: apiError }),
 ]);
 export type ServerMessage = z.infer<typeof serverMessage>;
 
-/** Reads one message of a client; the failure says what is wrong with it. */
 export function parseClientMessage(text: string): Result<ClientMessage, string> {
   return parse(clientMessage, text);
 }
 
-/** Reads one message of the server. A client that translates passes `restoreMessages` as `revive`. */
+/** A client that translates messages passes `restoreMessages` as `revive`. */
 export function parseServerMessage(
   text: string,
   revive = (json: unknown) => json,

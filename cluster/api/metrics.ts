@@ -1,8 +1,8 @@
-/** Figures over time: what members and clients measured, second by second, and what happened meanwhile. */
+/** Schemas for member and workload time series. */
 import { z } from 'zod';
 import { timelineEvent } from './timeline.ts';
 
-/** Of each member. Durations in milliseconds, sizes in bytes, rates per second. */
+/** Durations are in milliseconds, sizes in bytes, and rates per second. */
 export const memberMetrics = [
   'requests',
   'entries',
@@ -14,7 +14,7 @@ export const memberMetrics = [
   'writeP999',
   'fsyncTypical',
   'fsyncP99',
-  /** Requests handed to the leader, and requests of clients, that are not answered yet. */
+  /** `outstanding` counts pending requests forwarded to the leader; `unanswered`, pending client requests. */
   'outstanding',
   'unanswered',
   'term',
@@ -33,7 +33,7 @@ export const memberMetrics = [
 ] as const;
 export type MemberMetric = (typeof memberMetrics)[number];
 
-/** Of the workload's clients together. */
+/** Aggregated over all workload clients. */
 export const clientMetrics = [
   'clientWrites',
   'clientReads',
@@ -49,20 +49,20 @@ export const clientMetrics = [
 export type ClientMetric = (typeof clientMetrics)[number];
 export type Metric = MemberMetric | ClientMetric;
 
-/** Values of one figure at the times of its block; null: nothing is known, such as of a member that does not run. */
+/** One value per timestamp of the block; null marks a missing sample. */
 const metricColumn = z.object({
-  /** Null: the workload's clients. */
+  /** Null for workload metrics. */
   member: z.number().nullable(),
   metric: z.enum([...memberMetrics, ...clientMetrics]),
   values: z.array(z.number().nullable()),
 });
 export type MetricColumn = z.infer<typeof metricColumn>;
 
-/** Samples that follow each other. A figure without any value in it has no column. */
+/** Consecutive samples. Metrics without any value have no column. */
 export const metricBlock = z.object({
-  /** How long each sample stands for: one second, or the coarse step. */
+  /** `metricStepMs` or `metricCoarseStepMs`. */
   stepMs: z.number(),
-  /** Wall milliseconds at the end of each sample, rising. */
+  /** The wall-clock end time of each sample, ascending. */
   timesMs: z.array(z.number()),
   columns: z.array(metricColumn),
 });
@@ -70,13 +70,13 @@ export type MetricBlock = z.infer<typeof metricBlock>;
 
 export const metricStepMs = 1_000;
 export const metricCoarseStepMs = 30_000;
-/** An hour in seconds, and a day in coarse steps. */
+/** One hour of fine samples and one day of coarse samples. */
 export const metricSamplesKept = 3_600;
 export const metricCoarseSamplesKept = 2_880;
 
-/** Events that explain figures: elections, restarts, faults, changes. As many as are kept. */
+/** The number of retained chart annotations, such as elections, restarts and faults. */
 export const metricEventsKept = 1_000;
 
-/** What a client of the view is sent: blocks come in any order, each once; `events` follow those known. */
+/** Each block is sent once, in any order. `events` are appended to those already sent. */
 export const metricNews = z.object({ blocks: z.array(metricBlock), events: z.array(timelineEvent) });
 export type MetricNews = z.infer<typeof metricNews>;

@@ -1,33 +1,30 @@
-/** Earlier moments of the ensemble's tree: what was done to it, and how a znode looked then. */
+/** Schemas for browsing past operations and past versions of a znode. */
 import { z } from 'zod';
 import { treeSource } from './backups.ts';
 import { decimalId, encodedBytes } from './bytes.ts';
 import { znodeAcl, znodePath } from './znode.ts';
 
-/** Acts in one answer; the newest are kept. */
+/** The limit per response; the newest operations are returned. */
 export const pastActsMax = 200;
-/** Paths told of one act. */
 export const pastActPathsMax = 10;
-/** Longer values are not sent: two of them, as base64, fit into a message. */
+/** Two values of this size fit into one message as base64. Larger values are omitted. */
 export const pastValueBytesMax = 512 * 1024;
 
 const transaction = z.object({ zxid: decimalId, index: z.number(), atMs: z.number() });
 
 /**
- * Transactions that follow each other closely and do the same to znodes of one part of the tree: a subtree is deleted
- * znode by znode, and by a shell script in a session each.
+ * A burst of similar transactions in one subtree. They are grouped because a recursive delete takes one
+ * transaction per znode and, from a shell script, one session per znode.
  */
 export const pastAct = z.object({
-  /** `replaced`: another tree came in the place of the whole one. */
+  /** `replaced` means that the entire tree was replaced. */
   what: z.enum(['created', 'changed', 'deleted', 'replaced']),
-  /** All of them are this znode or below it. */
+  /** The common ancestor of the affected znodes. */
   path: z.string(),
   znodes: z.number(),
-  /** The first ones. */
   paths: z.array(z.string()).max(pastActPathsMax),
-  /** The first one's; null: nobody's, such as a container that was empty. */
+  /** The first transaction's session; null for server operations such as container cleanup. */
   session: decimalId.nullable(),
-  /** How many there were. */
   sessions: z.number(),
   first: transaction,
   last: transaction,
@@ -35,27 +32,26 @@ export const pastAct = z.object({
 export type PastAct = z.infer<typeof pastAct>;
 
 export const pastActsRequest = z.object({
-  /** What was done to this znode, and to all below it. */
+  /** The root of the subtree to search. */
   path: znodePath.default('/'),
   what: z.enum(['deleted', 'any']).default('any'),
-  /** Null: what the members remember. Else the stretch before this transaction, as backups remember it. */
+  /** Null reads the members' logs. A zxid reads the preceding range from backups. */
   before: decimalId.nullable().default(null),
 });
 export type PastActsRequest = z.infer<typeof pastActsRequest>;
 
 export const pastActs = z.object({
-  /** Newest first. Ephemeral znodes are left out: they go with their sessions. */
+  /** Newest first. Ephemeral znodes are omitted. */
   acts: z.array(pastAct).max(pastActsMax),
-  /** There were more, older ones, in this stretch. */
+  /** Older operations in this range were omitted. */
   more: z.boolean(),
-  /** The stretch begins after this transaction; null: nobody remembers so far back. */
+  /** The range starts after this zxid; null if no history reaches that far back. */
   since: decimalId.nullable(),
 });
 export type PastActs = z.infer<typeof pastActs>;
 
-/** A znode as it was at some moment. */
 export const pastZnode = z.object({
-  /** Null: longer than is sent. */
+  /** Null if larger than `pastValueBytesMax`. */
   data: encodedBytes.nullable(),
   dataLength: z.number(),
   version: z.number(),
@@ -67,6 +63,6 @@ export type PastZnode = z.infer<typeof pastZnode>;
 export const znodeThenRequest = z.object({ path: znodePath, from: treeSource, to: treeSource });
 export type ZnodeThenRequest = z.infer<typeof znodeThenRequest>;
 
-/** The same znode in two trees; null: it is not there. */
+/** One znode in two versions of the tree; null where it does not exist. */
 export const znodeThen = z.object({ from: pastZnode.nullable(), to: pastZnode.nullable() });
 export type ZnodeThen = z.infer<typeof znodeThen>;

@@ -1,19 +1,16 @@
-/**
- * The past of an ensemble, as whoever looks at its picture needs it: kept as it changed, in parts that are asked for
- * one by one. Of the ensemble here and now, or of a drill's that is long gone.
- */
+/** Schemas and commands for replaying the recorded state of a running ensemble or a finished drill. */
 import { z } from 'zod';
 import { localText } from './drills.ts';
 import { ensembleView } from './ensemble.ts';
 import { timelineEvent } from './timeline.ts';
 import { workloadSecond, workloadView } from './workload.ts';
 
-/** How far back the past of a running ensemble goes, as long as there is room for it. */
+/** Retention for a running ensemble, unless the size limit is reached first. */
 export const recordingKeptMs = 30 * 60_000;
 
 /**
- * Everything at one moment. What moves with each report and tells no story (memory, round trips, counters) is up to a
- * second older than the rest.
+ * The state at one point in time. Frequently changing measurements (memory, round-trip times, counters) may
+ * be up to one second older than the rest.
  */
 export const recordedMoment = z.object({
   ensemble: ensembleView,
@@ -21,20 +18,20 @@ export const recordedMoment = z.object({
 });
 export type RecordedMoment = z.infer<typeof recordedMoment>;
 
-/** Parts follow each other. Where one begins later than the one before it ended, nobody looked in between. */
+/** The time range of a part. Nothing was recorded in a gap between parts. */
 const span = z.object({ part: z.number(), fromMs: z.number(), toMs: z.number() });
 
 export const recordingPart = span.extend({
   first: recordedMoment,
-  /** What changed since, and when: each a `Difference` (base/difference.ts) to the moment before it. */
+  /** Each change is a `Difference` (base/difference.ts) from the preceding state. */
   changes: z.array(z.object({ atMs: z.number(), change: z.unknown() })),
-  /** Of the workload: those that ended in this part. */
+  /** The workload samples that ended in this part. */
   seconds: z.array(workloadSecond),
   events: z.array(timelineEvent),
 });
 export type RecordingPart = z.infer<typeof recordingPart>;
 
-/** What happened in a drill, as its report tells it. */
+/** An event from the drill's report. */
 const drillMark = z.object({
   atMs: z.number(),
   kind: z.enum(['fault', 'decoy', 'symptom', 'alarm', 'operator', 'unsafe', 'ensemble', 'well']),
@@ -45,23 +42,23 @@ export type DrillMark = z.infer<typeof drillMark>;
 export const recordingOutline = z.object({
   /** Oldest first. */
   parts: z.array(span),
-  /** Those that explain what is seen: elections, faults, who ended and who came back. Oldest first. */
+  /** Significant events such as elections, faults and restarts, oldest first. */
   events: z.array(timelineEvent),
-  /** Of a drill that is over; of others there is none. */
+  /** Empty unless this is a finished drill. */
   story: z.array(drillMark),
-  /** Why there is nothing before it: nothing ran yet, it was too much to keep, or the clock was set back. */
+  /** Why the recording starts here: startup, the size limit (`room`), or a backward clock change. */
   begins: z.enum(['start', 'room', 'clock']),
 });
 export type RecordingOutline = z.infer<typeof recordingOutline>;
 
-/** `missing`: it was never recorded, or is not kept any more. `foreign`: another version of Muster recorded it. */
+/** `missing`: never recorded or no longer retained. `foreign`: recorded by another version of Muster. */
 const unrecorded = z.object({
   kind: z.literal('none'),
   why: z.enum(['missing', 'damaged', 'foreign']),
 });
 export type WhyUnrecorded = z.infer<typeof unrecorded>['why'];
 
-/** Null: of this ensemble; else of the drill's run of this name. */
+/** The name of a drill run; null selects this ensemble. */
 const run = z.string().max(200).nullable().default(null);
 
 export const recordingCommands = {

@@ -1,4 +1,4 @@
-/** Bringing an ensemble back that lost its majority for good: what is left, what would be done, what came of it. */
+/** Schemas for recovering from permanent quorum loss: surveys, plans and results. */
 import { z } from 'zod';
 import { backupPlace } from './backups.ts';
 import { decimalId } from './bytes.ts';
@@ -10,35 +10,34 @@ import { membershipView, standing } from './membership.ts';
 
 const logPoint = z.object({ index: z.number(), term: z.number() });
 
-/** A data directory without its entries. */
+/** A summary of a data directory. */
 export const directoryContent = z.object({
-  /** Cluster and incarnation hexadecimal. */
+  /** `cluster` and `incarnation` are hexadecimal. */
   identity: z.object({ cluster: z.string(), member: z.number(), incarnation: z.string() }),
-  /** How often it was started. */
+  /** The boot count. */
   lives: z.number(),
-  /** The newest term that it knows of. */
   term: z.number(),
   votedFor: z.number().nullable(),
-  /** The first entry that is held. */
+  /** The first retained log index. */
   first: z.number(),
   last: logPoint,
-  /** The newest in the log, committed or not. `cause` null: a snapshot tells of it. */
+  /** The latest membership, committed or not. `cause` is null if it comes from a snapshot. */
   membership: membershipView.extend({
     index: z.number(),
     cause: z.enum(['founded', 'changed', 'recovered']).nullable(),
   }),
   /** Newest first. */
   snapshots: z.array(snapshotView.extend({ path: z.string() })),
-  /** Not null: it lost something that it had promised to keep, up to here as far as that is known. */
+  /** Set if the member lost acknowledged entries: the last position that it may have held. */
   votingBound: z
     .discriminatedUnion('kind', [
       logPoint.extend({ kind: z.literal('point') }),
       z.object({ kind: z.literal('unknown') }),
     ])
     .nullable(),
-  /** Why it keeps out of everything for good, or null. */
+  /** Why the member is permanently fenced, if it is. */
   fenced: displayText.nullable(),
-  /** What the next start cuts off: a last write that was never acknowledged. */
+  /** An incomplete, unacknowledged final write that the next start truncates. */
   torn: z.object({ file: z.string(), offset: z.number(), bytes: z.number() }).nullable(),
   damage: z.array(
     z.object({
@@ -51,7 +50,6 @@ export const directoryContent = z.object({
 });
 export type DirectoryContent = z.infer<typeof directoryContent>;
 
-/** What is in the place of a member's data directory. */
 export const surveyedDirectory = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('absent') }),
   z.object({ kind: z.literal('empty') }),
@@ -66,11 +64,11 @@ export const surveyedDirectory = z.discriminatedUnion('kind', [
       todo: displayText,
     }),
   }),
-  /** Another directory than the one that belongs here. */
+  /** The directory's identity differs from the recorded one. */
   directoryContent.extend({ kind: z.literal('foreign') }),
   directoryContent.extend({
     kind: z.literal('readable'),
-    /** The store at its last entry, committed or not; null: it cannot be rebuilt, and `problem` says why. */
+    /** The store after the last entry, committed or not. Null if replay failed; see `problem`. */
     state: z
       .object({ zxid: decimalId, digest: z.string(), znodes: z.number(), sessions: z.number() })
       .nullable(),
@@ -83,15 +81,15 @@ export type SurveyedDirectory = z.infer<typeof surveyedDirectory>;
 
 const surveyedMember = z.object({
   member,
-  /** Of its data directory. */
+  /** The path of the data directory. */
   folder: z.string(),
   standing,
   recordedIncarnation: z.string(),
-  /** Its process runs: the end of its log may be seen unfinished. */
+  /** The process is running, so the log tail may appear incomplete. */
   runs: z.boolean(),
-  /** The directory was started less often than the member was seen at work. */
+  /** The directory's boot count is lower than the member last reported. */
   olderCopy: z.boolean(),
-  /** What lies there, whatever it is worth: neither tells how far its log goes. Null: nothing. */
+  /** File statistics, which do not indicate how current the log is; null without files. */
   files: z.object({ sizeBytes: z.number(), changedAtMs: z.number() }).nullable(),
   directory: surveyedDirectory,
 });
@@ -99,24 +97,24 @@ const surveyedMember = z.object({
 export type SurveyedMember = z.infer<typeof surveyedMember>;
 
 export const recoverySurvey = z.object({
-  /** The member whose log is furthest by term and index; null: no directory can be read. */
+  /** The member with the most up-to-date log; null if no directory is readable. */
   recommended: member.nullable(),
-  /** Members that can be started and are a majority: then nothing has to be recovered. Null: too few can. */
+  /** Startable members that form a quorum, which makes recovery unnecessary; otherwise null. */
   majority: z.array(member).nullable(),
   members: z.array(surveyedMember),
 });
 export type RecoverySurvey = z.infer<typeof recoverySurvey>;
 
-/** Entries of a range that are shown; the range counts all. */
+/** The maximum number of entries listed per range. */
 export const recoveryEntriesMax = 1_000;
 
-/** Entries, both ends included, with the last of them in log order. */
+/** An inclusive index range with its last entries in log order. */
 const entryRange = z.object({ from: z.number(), to: z.number(), entries: z.array(logEntryView) });
 
-/** What has to be so before data may be given up. */
+/** A condition that must hold before data is discarded. */
 const precondition = z.object({
   kind: z.enum(['permanence', 'fence', 'backup']),
-  /** `holds` already; `planned`: the recovery sees to it first; `yours`: who confirms the plan answers for it. */
+  /** `holds`: already met. `planned`: the recovery ensures it. `yours`: the operator must confirm it. */
   state: z.enum(['holds', 'planned', 'yours']),
   what: displayText,
 });
@@ -124,43 +122,43 @@ export type RecoveryPrecondition = z.infer<typeof precondition>;
 
 /** A forced recovery: one survivor's log becomes the ensemble's. */
 export const recoveryPlan = z.object({
-  /** Names exactly this plan: in another situation it is another one. */
+  /** A fingerprint that changes with the state of the ensemble. */
   id: z.string(),
   survivor: member,
   preconditions: z.array(precondition),
   kept: z.object({ first: z.number(), last: logPoint, committedAtLeast: z.number() }),
-  /** Entries that no majority is seen to hold, and that count as committed afterwards. */
+  /** Entries that are not known to be on a majority but become committed. */
   committed: entryRange.nullable(),
   /** Committed entries that the survivor lacks, by the members' last reports. */
   lostAtLeast: z.number().default(0),
-  /** Entries that only others hold. */
+  /** Entries that only other members hold. */
   lost: z.array(entryRange.extend({ holder: z.string() })),
-  /** Members whose directories cannot be read: what only they held is gone. */
+  /** Members with unreadable directories. Entries that only they held are lost. */
   unseen: z.array(member),
   /** The entry that makes the survivor the only voter. */
   appended: logPoint,
   givenUp: z.array(member),
-  /** Data directories, earlier ones included, that can never come back. */
+  /** The number of permanently fenced incarnations, including earlier ones. */
   seatsGivenUp: z.number(),
-  /** In English, for the command line; what they say is in the survey, in `unseen` and in `contradictions`. */
+  /** A summary of the survey, `unseen` and `contradictions` for the CLI. */
   warnings: z.array(displayText),
-  /** Members that hold different entries of one term there: one of them is wrong. */
+  /** Members whose entries differ at the same index and term, which indicates corruption. */
   contradictions: z.array(z.object({ members: z.array(member), index: z.number() })),
 });
 export type RecoveryPlan = z.infer<typeof recoveryPlan>;
 
 /**
- * What only a person can know, and answers for: such as that no copy of a directory exists any more. Kept while the
- * instance runs, so that whoever looks next sees it as well.
+ * A manual check that the operator confirmed, for example that no copy of a directory remains. It is shared
+ * by all consoles until the instance stops.
  */
 export const givenWord = z.object({
-  /** What it is about, in the words of who asks: such as `gone 2 5f1c`, with the incarnation. */
+  /** A key chosen by the client, such as `gone 2 5f1c` (member and incarnation). */
   about: z.string().regex(/^[\w .:-]{1,100}$/),
   atMs: z.number(),
 });
 export type GivenWord = z.infer<typeof givenWord>;
 
-/** Words that are kept; the oldest go first. */
+/** Beyond this limit, the oldest confirmations are dropped. */
 export const givenWordsMax = 100;
 
 const recoveryRefusal = z.object({
@@ -171,54 +169,52 @@ const recoveryRefusal = z.object({
 });
 export type RecoveryRefusal = z.infer<typeof recoveryRefusal>;
 
-/** What everyone holds, and what going on from one of them would mean. */
 export const recoveryPreview = z.object({
   survey: recoverySurvey,
-  /** Null: no survivor was named, or it is refused. */
+  /** Null if no survivor was chosen or the choice was rejected. */
   plan: recoveryPlan.nullable(),
-  /** Everything that speaks against going on from the survivor that was named. */
   refusals: z.array(recoveryRefusal),
 });
 export type RecoveryPreview = z.infer<typeof recoveryPreview>;
 
 export const recoveryOutcome = z.object({
   survivor: member,
-  /** The survivor's directory as it was, relative to the data folder. */
+  /** The copy of the survivor's original directory, relative to the data folder. */
   archive: z.string(),
-  /** Members that were given up: each comes back by `member replace`. */
+  /** The removed members, which `member replace` adds back. */
   lost: z.array(member),
-  /** Zxids go on above it. */
+  /** New zxids use a later term. */
   term: z.number(),
 });
 export type RecoveryOutcome = z.infer<typeof recoveryOutcome>;
 
-/** A new founding from a backup, when every data directory is lost: what is asked for before it is planned. */
+/** The input for planning a rebuild from a backup after all data directories are lost. */
 export const rebuildSource = z.object({
   backup: backupPlace,
   /**
-   * `new`: zxids go on above everything that clients can have seen. `kept`: from the backup's own epoch, so that
-   * clients that have seen more are refused. Only where a drill takes the guard `epochBump` away.
+   * `new` starts zxids above any that clients can have seen. `kept` reuses the backup's epoch, so clients
+   * that saw later zxids are rejected; it requires a drill that disables `epochBump`.
    */
   epoch: z.enum(['new', 'kept']).default('new'),
 });
 export type RebuildSource = z.infer<typeof rebuildSource>;
 
-/** `plan`: what was looked at and confirmed. */
+/** `plan` is the id of the confirmed plan. */
 export const refoundRequest = rebuildSource.extend({ plan: z.string() });
 export type RefoundRequest = z.infer<typeof refoundRequest>;
 
-/** A new founding as it is planned, and as it was done. */
+/** The plan or the result of a rebuild. */
 export const refounding = z.object({
-  /** Names exactly this plan: in another situation, or from another backup, it is another one. */
+  /** A fingerprint that changes with the backup and the state of the ensemble. */
   plan: z.string(),
-  /** Everything up to this transaction is back, and nothing after it. */
+  /** The last restored transaction. */
   zxid: decimalId,
   znodes: z.number(),
-  /** Zxids go on above it. */
+  /** New zxids use a later term. */
   term: z.number(),
   preconditions: z.array(precondition),
   members: z.array(member),
-  /** Members whose old directories, of no use any more, are moved to the archive. */
+  /** Members whose old data directories are archived. */
   archived: z.array(member),
 });
 export type Refounding = z.infer<typeof refounding>;

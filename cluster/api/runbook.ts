@@ -1,14 +1,14 @@
-/** What suffers from each trouble, and the page that explains it (`muster doctor PAGE`). */
+/** Maps each health finding to its impact and its runbook page (`muster doctor PAGE`). */
 import type { HealthReason } from './health.ts';
 
 /**
- * Worst first. `service`: nothing can be written. `members`: the ensemble goes on, and bears less. `clients`: the
- * members are well, and those who use them are not. `nothing`: worth knowing.
+ * Most severe first. `service`: writes are unavailable. `members`: fault tolerance is reduced. `clients`:
+ * only clients are affected. `nothing`: informational.
  */
 const suffering = ['service', 'members', 'clients', 'nothing'] as const;
 type Suffering = (typeof suffering)[number];
 
-/** All pages, by their names without folder and ending. */
+/** File names without folder or extension. */
 export const pageNames = [
   'broken-link',
   'cold-start',
@@ -46,7 +46,7 @@ export type PageName = (typeof pageNames)[number];
 
 type Kind = HealthReason['kind'];
 
-/** In the order in which they are told. */
+/** In display order. */
 const troubles = {
   noQuorum: { suffers: 'service', page: 'no-quorum' },
   noLeader: { suffers: 'service', page: 'no-leader' },
@@ -88,13 +88,12 @@ export function suffersFrom({ kind }: Pick<HealthReason, 'kind'>): Suffering {
   return troubles[kind].suffers;
 }
 
-/** The page that explains it. */
 export function pageOf(reason: HealthReason): PageName {
   if (reason.kind === 'diskTrouble' && reason.disk === 'failing') return 'failing-disk';
   return troubles[reason.kind].page;
 }
 
-/** Whether the timeline has it already: as the end of a process, say, or a change of members. */
+/** True if the finding needs no timeline event, usually because another event already reports it. */
 export function isToldElsewhere({ kind }: Pick<HealthReason, 'kind'>): boolean {
   return suffersFrom({ kind }) === 'nothing' || suffersFrom({ kind }) === 'service' || told.has(kind);
 }
@@ -110,7 +109,7 @@ const told: ReadonlySet<Kind> = new Set<Kind>([
   'changeUnfinished',
 ]);
 
-/** For sorting: below 0 when `a` is worse than `b`. */
+/** Sorts the most severe finding first. */
 export function byWeight(a: HealthReason, b: HealthReason): number {
   const weight = (reason: HealthReason): number =>
     suffering.indexOf(suffersFrom(reason)) * order.length + order.indexOf(reason.kind);

@@ -11,7 +11,7 @@ describe('bytes', () => {
     ['AA==', 1],
     ['AAA=', 2],
     ['AAAA', 3],
-  ])('%j stands for %d bytes', (base64, length) => {
+  ])('%j decodes to %d bytes', (base64, length) => {
     expect(base64ByteLength(base64)).toBe(length);
     expect(encodedBytes.safeParse({ base64, length }).success).toBe(true);
     expect(encodedBytes.safeParse({ base64, length: length + 1 }).success).toBe(false);
@@ -21,7 +21,7 @@ describe('bytes', () => {
     expect(encodedBytes.safeParse({ base64, length: 1 }).success).toBe(false);
   });
 
-  it('ids are decimal text, as large as 64 bits', () => {
+  it('accepts 64-bit ids as decimal strings only', () => {
     const accepts = (id: string): boolean => decimalId.safeParse(id).success;
     expect(['0', '18446744073709551615'].every(accepts)).toBe(true);
     expect(['', '-1', '01', '1.5', '0x1', '1e3'].some(accepts)).toBe(false);
@@ -54,11 +54,11 @@ describe('the command table', () => {
     ['log.read', { member: 1, from: null, count: 1_001 }],
   ];
 
-  it.each(badInputs)('refuses for %s the input %j', (name, input) => {
+  it.each(badInputs)('rejects %s with the input %j', (name, input) => {
     expect(parseInput(name, input).ok).toBe(false);
   });
 
-  it('takes a new znode whose name is nothing but the number that the members add', () => {
+  it('accepts an empty name for a sequential znode', () => {
     const input = {
       path: '/queue/',
       data: { base64: '', length: 0 },
@@ -68,22 +68,22 @@ describe('the command table', () => {
     expect(parseInput('znode.create', input).ok).toBe(true);
   });
 
-  it('takes an output back only when it follows the schema', () => {
+  it('validates output against the schema', () => {
     expect(parseOutput('member.kill', null)).toEqual({ ok: true, value: null });
     expect(parseOutput('znode.create', { path: 1 })).toEqual({
       ok: false,
-      error: 'path: Invalid input: expected string, received number',
+      error: 'path: expected a string',
     });
   });
 
-  it('knows its own names and no inherited ones', () => {
+  it('does not treat inherited properties as commands', () => {
     expect(Object.keys(commands).every(isCommandName)).toBe(true);
     expect(['constructor', 'toString', '__proto__', ''].some(isCommandName)).toBe(false);
   });
 });
 
 describe('messages', () => {
-  it('survive the way through JSON', () => {
+  it('round-trip through JSON', () => {
     const message = { kind: 'subscribe', id: 1, view: { kind: 'timeline', after: 0 } } as const;
     expect(parseClientMessage(JSON.stringify(message))).toEqual({ ok: true, value: message });
     const answer = { kind: 'result', id: 1, output: { anything: [null] } } as const;
@@ -97,11 +97,11 @@ describe('messages', () => {
     '{}',
     '{"kind":"welcome"}',
     '{"kind":"subscribe","id":1,"view":{"kind":"disk"}}',
-  ])('%j is no message of a client', (text) => {
+  ])('%j is not a valid client message', (text) => {
     expect(parseClientMessage(text).ok).toBe(false);
   });
 
-  it('a log view is of one to seven members', () => {
+  it('a log view requires one to seven members', () => {
     const ofMembers = (members: readonly number[]): boolean =>
       view.safeParse({ kind: 'log', members }).success;
     expect([ofMembers([]), ofMembers([1]), ofMembers([1, 2, 3, 4, 5, 6, 7, 8])]).toEqual([
@@ -112,8 +112,8 @@ describe('messages', () => {
   });
 });
 
-describe('the kind of a znode', () => {
-  it('follows from its owner', () => {
+describe('znodeKindOf', () => {
+  it('derives the kind from the ephemeral owner', () => {
     const owned = (ephemeralOwner: string): string => znodeKindOf({ ephemeralOwner } as ZnodeStat);
     expect([owned('0'), owned('4294967297')]).toEqual(['persistent', 'ephemeral']);
   });

@@ -1,33 +1,33 @@
 /**
- * Sessions of clients, as the members know them: who there is and what ends with each is replicated; whether its
- * client is connected, and what that one waits for, only the member that serves it knows.
+ * Schemas and commands for sessions and watches. Sessions and their ephemeral znodes are replicated;
+ * connections and watches are known only to the member that serves the client.
  */
 import { z } from 'zod';
 import { decimalId } from './bytes.ts';
 import { member } from './member-id.ts';
 
-/** Sessions, ephemeral znodes, watches or paths in one answer. */
+/** The limit on sessions, ephemeral znodes, watches or paths per response. */
 export const sessionsListedMax = 1_000;
-/** Sessions named for one watched path. */
+/** The limit on sessions listed per watched path. */
 export const watchersListedMax = 50;
 
 export const connectedClient = z.object({
   /** Address and port. */
   address: z.string(),
   encrypted: z.boolean(),
-  /** Wall milliseconds: when it connected, and when it was heard last. */
+  /** Wall-clock times of the connection and of the last packet received. */
   openedMs: z.number(),
   heardMs: z.number(),
-  /** Packets. */
+  /** Packet counts. */
   received: z.number(),
   sent: z.number(),
-  /** Requests not answered yet. */
+  /** Outstanding requests. */
   waiting: z.number(),
-  /** Four letters, as `cons` has them: `GETD`; `NA` before the first request. */
+  /** Abbreviated as in `cons`, such as `GETD`; `NA` before the first request. */
   lastOperation: z.string(),
   latencyMs: z.object({ average: z.number(), max: z.number() }),
   watches: z.number(),
-  /** What it proved, without hashes of passwords; its address is one. */
+  /** Authenticated identities, including the IP address, without password hashes. */
   identities: z.array(z.object({ scheme: z.string(), id: z.string() })),
 });
 export type ConnectedClient = z.infer<typeof connectedClient>;
@@ -35,55 +35,54 @@ export type ConnectedClient = z.infer<typeof connectedClient>;
 export const sessionView = z.object({
   id: decimalId,
   timeoutMs: z.number(),
-  /** The member that serves it, or did last. */
+  /** The member that serves or last served the session. */
   member: z.number(),
-  /** `gone`: its client may come back until it expires. `unknown`: its member does not answer. */
+  /** `gone`: disconnected, but may reconnect until expiry. `unknown`: the member is unresponsive. */
   client: z.discriminatedUnion('kind', [
     connectedClient.extend({ kind: z.literal('connected') }),
     z.object({ kind: z.literal('gone') }),
     z.object({ kind: z.literal('unknown') }),
   ]),
-  /** Until it expires unless its client is heard; null: nobody leads, so none expires. */
+  /** Null without a leader, because only the leader expires sessions. */
   expiresInMs: z.number().nullable(),
-  /** Znodes that end with it. */
   ephemerals: z.number(),
-  /** The console's own, by which it reads and writes znodes. */
+  /** True for the console's own session. */
   isOwn: z.boolean(),
 });
 export type SessionView = z.infer<typeof sessionView>;
 
-/** Whose knowledge an answer is, and of when. */
+/** The origin and age of a response. */
 const source = {
-  /** Wall milliseconds. */
+  /** Wall-clock time. */
   atMs: z.number(),
-  /** The leader, or else whoever had applied most; `applied`: up to which entry. */
+  /** The leader, or else the member with the highest applied index. */
   member: z.number(),
   applied: z.number(),
   leads: z.boolean(),
 } as const;
 
-/** The oldest first: an id is the zxid of the entry that made the session. */
+/** Ordered by id, which is oldest first: a session id is the zxid of its creation. */
 export const sessionList = z.object({
   ...source,
   total: z.number(),
   sessions: z.array(sessionView),
-  /** `after` of the next page; null: this was the last. */
+  /** `after` for the next page; null on the last page. */
   next: decimalId.nullable(),
 });
 export type SessionList = z.infer<typeof sessionList>;
 
 /**
- * What a client is told of: `data` and `child` of the next change, `create` when the znode comes into being (it is not
- * there), `persistent` of every change, `recursive` of every change there and below.
+ * `data`, `child` and `create` (an exists watch on a missing znode) fire once. `persistent` fires on every
+ * change, and `recursive` also covers descendants.
  */
 export const watchKind = z.enum(['data', 'child', 'create', 'persistent', 'recursive']);
 export type WatchKind = z.infer<typeof watchKind>;
 
 export const sessionDetail = z.object({
   ...source,
-  /** Null: there is none of this id, or it is over. */
+  /** Null if the session does not exist. */
   session: sessionView.nullable(),
-  /** By name; of many, those that were made first. */
+  /** Sorted by name. A truncated list contains the oldest znodes. */
   ephemerals: z.array(z.string()),
   watches: z.array(z.object({ path: z.string(), kinds: z.array(watchKind) })),
 });
@@ -91,7 +90,7 @@ export type SessionDetail = z.infer<typeof sessionDetail>;
 
 export const watchedPath = z.object({
   path: z.string(),
-  /** How many sessions watch it; the first ones follow. */
+  /** The number of watching sessions; `watchers` may be truncated. */
   total: z.number(),
   watchers: z.array(z.object({ session: decimalId, member: z.number(), kinds: z.array(watchKind) })),
 });
@@ -99,13 +98,12 @@ export type WatchedPath = z.infer<typeof watchedPath>;
 
 export const watchList = z.object({
   atMs: z.number(),
-  /** Paths by name. */
+  /** Sorted by path; `more` is set if the list is truncated. */
   paths: z.array(watchedPath),
-  /** There are more than are listed. */
   more: z.boolean(),
-  /** Watches of all clients of the members that answered, whatever was asked for. */
+  /** The unfiltered watch count of all members that responded. */
   watches: z.number(),
-  /** Members that do not answer: their clients' watches are not here. */
+  /** Unresponsive members, whose watches are missing from the list. */
   silent: z.array(z.number()),
 });
 export type WatchList = z.infer<typeof watchList>;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { defaultSettings, ensembleSettings, mergeSettings, showSettings } from './settings.ts';
 
-describe('the settings of an ensemble', () => {
-  it('read what an older version kept, with the defaults for the rest', () => {
+describe('ensemble settings', () => {
+  it('use defaults for fields that an older version did not store', () => {
     const { clients: _clients, identities: _identities, ...older } = defaultSettings;
     expect(ensembleSettings.parse(older)).toEqual(defaultSettings);
     expect(ensembleSettings.parse({ ...older, clients: { quotas: 'off' } }).clients).toEqual({
@@ -11,7 +11,7 @@ describe('the settings of an ensemble', () => {
     });
   });
 
-  it('change where they are told to, within groups as well', () => {
+  it('merge partial updates, including nested groups', () => {
     const changed = mergeSettings(defaultSettings, { preVote: 'off', clients: { requestsMax: 5 } });
     expect(changed).toEqual({
       ...defaultSettings,
@@ -20,7 +20,7 @@ describe('the settings of an ensemble', () => {
     });
   });
 
-  it('are shown without what passes for a password', () => {
+  it('are displayed without password digests', () => {
     const identities = {
       superDigest: 'root:xQJmxLMiHGwaqBvst5y6rkB6HQs=',
       superSubject: 'CN=ann',

@@ -1,4 +1,4 @@
-/** How an ensemble behaves where there is a choice: one set for all its members, kept in its data folder. */
+/** Ensemble settings. They apply to all members and are stored in the data folder. */
 import { z } from 'zod';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
@@ -16,30 +16,30 @@ const onOff = z.enum(['on', 'off']);
 
 const snapshotSettings = z.object({
   /**
-   * Applied entries, and bytes of log, after which a member takes its next snapshot. A tree with more
-   * znodes than `everyEntries` waits for as many entries as it has znodes, or for four times this number.
+   * A snapshot is taken after this many applied entries or log bytes. For a large tree, the entry threshold
+   * rises to the znode count, up to four times `everyEntries`.
    */
   everyEntries: z.number().int().min(100),
   everyBytes: z
     .number()
     .int()
     .min(1024 * 1024),
-  /** Generations kept. */
+  /** The number of snapshots to retain. */
   kept: z.number().int().min(1).max(100),
-  /** Entries kept in the log behind the newest snapshot, for members that lag a little. */
+  /** Entries retained before the latest snapshot, so that slow followers can catch up from the log. */
   logEntriesKept: z.number().int().min(0),
 });
 
 export const ensembleSettings = z.object({
-  /** `manual`: no member campaigns until the operator says so (passive failover). */
+  /** With `manual`, members campaign only at the operator's request. */
   elections: z.enum(['automatic', 'manual']),
-  /** Asking whether an election could be won before starting one (thesis §9.6). */
+  /** Checks that an election can be won before starting it (Raft thesis §9.6). */
   preVote: onOff,
-  /** A leader that does not hear from a majority steps down (thesis §6.2). */
+  /** A leader steps down when it loses contact with a majority (Raft thesis §6.2). */
   checkQuorum: onOff,
   /** `on`: every read waits for a leader's confirmation, as if a `sync` came before it. */
   linearizableReads: onOff,
-  /** A leader whose fsync p99 stays above this many milliseconds hands over; null: it does not. */
+  /** The leader transfers leadership if its fsync p99 stays above this value; null disables that. */
   slowDiskMs: z.number().positive().nullable(),
   snapshots: snapshotSettings,
   clients: clientSettings.prefault({}),
@@ -47,7 +47,7 @@ export const ensembleSettings = z.object({
 });
 export type EnsembleSettings = z.infer<typeof ensembleSettings>;
 
-/** Settings to change; what is left out stays as it is. */
+/** Omitted settings remain unchanged. */
 export const settingsUpdate = ensembleSettings
   .extend({
     snapshots: snapshotSettings.partial(),
@@ -93,12 +93,12 @@ const readAtStart: ReadonlySet<string> = new Set<keyof EnsembleSettings | `clien
   'clients.tlsClientAuth',
 ]);
 
-/** Whether a setting, such as `clients.quotas`, changes with a member's next start and not at once. */
+/** Whether a setting, named like `clients.quotas`, takes effect only at a member's next start. */
 export function needsRestart(name: string): boolean {
   return readAtStart.has(name) || readAtStart.has(name.split('.')[0] ?? '');
 }
 
-/** Between which numbers a setting lies; null for what is no number. */
+/** Returns null if the setting is not numeric. */
 export function settingBounds(name: string): { readonly min: number; readonly max: number } | null {
   const [group, own = name] = name.split('.');
   const shape =
@@ -113,7 +113,7 @@ export function settingBounds(name: string): { readonly min: number; readonly ma
   return { min: number.minValue ?? 0, max: number.maxValue ?? Number.MAX_SAFE_INTEGER };
 }
 
-/** What is wrong with settings that are each in order, or null. */
+/** Checks the constraints between settings; returns null if they hold. */
 export function settingsProblem({ clients }: EnsembleSettings): DisplayText | null {
   const { sessionTimeoutMinMs, sessionTimeoutMaxMs } = clients;
   if (sessionTimeoutMinMs <= sessionTimeoutMaxMs) return null;
@@ -128,10 +128,9 @@ function merge<Group extends object>(
   return { ...before, ...Object.fromEntries(wished) };
 }
 
-/** For eyes and reports: who has a digest, and not the digests. */
+/** Settings for display, with user names in place of digests. */
 export const shownSettings = ensembleSettings.extend({
   identities: z.object({
-    /** Null: there is no super user. */
     superUser: z.string().nullable(),
     superSubject: identityLimits.shape.superSubject,
     saslUsers: z.array(z.string()),

@@ -1,9 +1,9 @@
-/** Timeline events: past tense, one line each, sequence-numbered, about something that can be linked to. */
+/** The schema of timeline events. */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
 import { healthReason } from './health.ts';
 
-/** `kind` picks the sentence (translated in the renderer); `facts` fill it in. */
+/** `kind` selects the message in the renderer, and `facts` holds its parameters. */
 export const timelineEvent = z.object({
   sequence: z.number(),
   atMs: z.number(),
@@ -76,7 +76,7 @@ export const timelineEvent = z.object({
   ]),
   member: z.number().nullable(),
   facts: z.record(z.string(), z.union([displayText, z.number(), z.boolean(), z.null()])),
-  /** The trouble it is about, for who has words of their own; `facts.reason` says it in English. */
+  /** The related health finding; `facts.reason` is its English description. */
   finding: healthReason.optional(),
 });
 export type TimelineEvent = z.infer<typeof timelineEvent>;

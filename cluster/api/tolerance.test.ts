@@ -9,7 +9,7 @@ it.each([
   { working: [1, 2], needed: 2, reasons: [], tolerance: 0 },
   { working: [1], needed: 2, reasons: [], tolerance: -1 },
   { working: [1, 2, 3, 4, 5, 6, 7], needed: 4, reasons: [], tolerance: 3 },
-  // Whoever hears both may not be lost.
+  // Losing the only member that reaches both others would lose quorum.
   { working: [1, 2, 3], needed: 2, reasons: [dead(1, 3)], tolerance: 0 },
   {
     working: [1, 2, 3],
@@ -19,6 +19,6 @@ it.each([
   },
   { working: [1, 2, 3, 4, 5], needed: 3, reasons: [dead(1, 2)], tolerance: 2 },
   { working: [1, 2, 3, 4, 5], needed: 3, reasons: [dead(1, 2), dead(1, 3)], tolerance: 1 },
-])('is $tolerance with $working of which $needed are needed', ({ tolerance, ...atWork }) => {
+])('tolerates $tolerance failures with voters $working and a quorum of $needed', ({ tolerance, ...atWork }) => {
   expect(toleranceOf(atWork)).toBe(tolerance);
 });

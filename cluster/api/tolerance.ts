@@ -1,15 +1,14 @@
-/** How many members an ensemble can do without, whichever they are. */
+/** Computes how many arbitrary member failures an ensemble can tolerate. */
 import type { HealthReason } from './health.ts';
 
 interface AtWork {
-  /** Voters that work. */
   readonly working: readonly number[];
   readonly needed: number;
-  /** Findings: a leader needs a majority that it hears and that hears it. */
+  /** Link failures matter because a leader needs two-way links to a majority. */
   readonly reasons: readonly HealthReason[];
 }
 
-/** -1: there is no quorum as it is. */
+/** Returns -1 if there is already no quorum. */
 export function toleranceOf({ working, needed, reasons }: AtWork): number {
   const broken = reasons.flatMap((reason) => {
     if (reason.kind === 'linkDead') return [reason.members];

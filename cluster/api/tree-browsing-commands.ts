@@ -1,4 +1,4 @@
-/** Commands for who looks through the tree and works on parts of it; part of the table in commands.ts. */
+/** API commands for browsing the tree and for operations on subtrees. */
 import { z } from 'zod';
 import { absoluteFile, exportOutcome, exportRequest, restorePlan } from './backups.ts';
 import { encodedBytes } from './bytes.ts';
@@ -14,9 +14,8 @@ import {
 } from './tree-work.ts';
 import { znodePath } from './znode.ts';
 
-/** Bytes of a file that travel at once: in base64 well within a message. */
+/** The transfer chunk size, which fits into one message as base64. */
 export const filePartBytesMax = 512 * 1024;
-/** The largest file that is taken from a browser. */
 export const uploadBytesMax = 512 * 1024 * 1024;
 
 const work = z.object({ id: z.number() });

@@ -1,4 +1,4 @@
-/** Commands about backups and trees that travel; part of the table in commands.ts. */
+/** API commands for backups, export and import. */
 import { z } from 'zod';
 import {
   absoluteFile,

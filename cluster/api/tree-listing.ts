@@ -1,26 +1,26 @@
-/** Znodes as a person looks through them: children in the order asked for, with what ends each of them. */
+/** Schemas for sorted, filtered and paged lists of children. */
 import { z } from 'zod';
 import { decimalId } from './bytes.ts';
 import { znodePath, znodeStat } from './znode.ts';
 
-/** What a znode goes with. */
+/** A znode's type and lifetime. */
 export const znodeNature = z.object({
   kind: z.enum(['persistent', 'ephemeral', 'container', 'ttl']),
-  /** It goes when it has no children and did not change for so long; null: it has no time to live. */
+  /** A TTL znode is deleted when it has no children and is unmodified for this long. */
   ttlMs: z.number().nullable(),
   /**
-   * Of the session that an ephemeral znode goes with. `silent`: its client was not heard for most of its timeout, and
-   * it may end soon. `gone`: there is no such session any more. Null: no such znode, or nobody knows.
+   * The state of an ephemeral znode's session. `heard`: active. `silent`: inactive for most of its timeout.
+   * `gone`: closed. Null if unknown or not ephemeral.
    */
   owner: z.enum(['heard', 'silent', 'gone']).nullable(),
 });
 export type ZnodeNature = z.infer<typeof znodeNature>;
 
-/** `changed`: what was written last comes first. `size`: the most data comes first. */
+/** `changed` sorts newest first; `size` sorts largest first. */
 export const childOrder = z.enum(['name', 'changed', 'size']);
 export type ChildOrder = z.infer<typeof childOrder>;
 
-/** With more children than these, they come by name whatever was asked: another order takes a look at each. */
+/** Longer lists are always sorted by name, because other orders need every child's stat. */
 export const childrenOrderedMax = 5_000;
 
 export const listingRequest = z.object({
@@ -28,36 +28,35 @@ export const listingRequest = z.object({
   offset: z.number().int().nonnegative(),
   limit: z.number().int().min(1).max(1_000),
   order: childOrder,
-  /** Only names with this in them, whatever its case; empty: all. */
+  /** A case-insensitive name filter; empty matches all. */
   filter: z.string().max(200),
   filterAt: z.enum(['anywhere', 'start']),
-  /** The page that this child is on, instead of the one at `offset`. */
+  /** Returns the page that contains this child, ignoring `offset`. */
   around: z.string().nullable(),
 });
 export type ListingRequest = z.infer<typeof listingRequest>;
 
 export const listedChild = z.object({
   name: z.string(),
-  /** Null: it was gone by then. */
+  /** Null if the child was deleted during the listing. */
   stat: znodeStat.nullable(),
-  /** Null: no member could say. */
+  /** Null if no member could provide it. */
   nature: znodeNature.nullable(),
 });
 export type ListedChild = z.infer<typeof listedChild>;
 
-/** Children `offset` … of a znode. Names are in their natural order: 2 comes before 10. */
+/** A page of children. Names use natural order, so 2 precedes 10. */
 export const childrenListing = z.object({
   path: z.string(),
-  /** The parent's stat: a changed `cversion` says that other pages are of another list. */
+  /** The parent's stat. A changed `cversion` invalidates other pages. */
   stat: znodeStat,
-  /** Everything up to this transaction was seen. */
+  /** The listing reflects all transactions up to this one. */
   zxid: decimalId,
-  /** Children that pass the filter. */
+  /** The number of children that match the filter, out of `all`. */
   total: z.number(),
-  /** All children. */
   all: z.number(),
   offset: z.number(),
-  /** The order they came in. */
+  /** The order actually used. */
   order: childOrder,
   children: z.array(listedChild),
 });

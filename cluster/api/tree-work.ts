@@ -1,6 +1,6 @@
 /**
- * Work on many znodes at once, which goes on in the background: it is begun, looked at now and then, and can be
- * called off. Every one of them works on the ensemble's tree as it was at one transaction.
+ * Schemas for cancellable background operations on subtrees, whose progress clients poll. Each operation
+ * works from the tree as of a single transaction.
  */
 import { z } from 'zod';
 import { backupName, existingRule, restorePlan, treeSource } from './backups.ts';
@@ -9,25 +9,23 @@ import { apiError } from './errors.ts';
 import { znodeNature } from './tree-listing.ts';
 import { znodePath } from './znode.ts';
 
-/** Znodes that a search lists; all are counted. */
+/** Limits the list only; the count includes all matches. */
 export const hitsListedMax = 1_000;
-/** Subtrees that are chosen together. */
+/** The maximum number of subtrees in one operation. */
 export const rootsMax = 1_000;
 
 const natureKind = znodeNature.shape.kind;
 
 export const searchRequest = z.object({
-  /** The tree as it is now, or as it was. */
   from: treeSource,
-  /** This znode, and all below it. */
   path: znodePath,
-  /** What names or values have in them; empty: whatever they say. */
+  /** Empty matches every znode. */
   text: z.string().max(1_000),
   where: z.enum(['anywhere', 'path', 'value']),
-  /** `pattern`: a regular expression of JavaScript. */
+  /** `pattern` is a JavaScript regular expression. */
   syntax: z.enum(['text', 'pattern']),
   matchCase: z.boolean(),
-  /** Only these; empty: all. */
+  /** Empty matches all kinds. */
   kinds: z.array(natureKind).max(4),
   /** Only ephemeral znodes of this session. */
   owner: decimalId.nullable(),
@@ -37,20 +35,20 @@ export type SearchRequest = z.infer<typeof searchRequest>;
 export const searchHit = z.object({
   path: z.string(),
   kind: natureKind,
-  /** The session it goes with; null for all but ephemeral ones. */
+  /** The session that owns an ephemeral znode. */
   owner: decimalId.nullable(),
   dataLength: z.number(),
   mtimeMs: z.number(),
-  /** Where in the path it was found, in characters; null: in the value, or nothing was sought. */
+  /** Character offsets of the match; null if the data matched or the query is empty. */
   inPath: z.object({ from: z.number(), to: z.number() }).nullable(),
-  /** What the value says there, with a little around it. Null: it was found in the path, or is no text. */
+  /** The match with its context; null if the path matched or the data is binary. */
   inValue: z.object({ before: z.string(), found: z.string(), after: z.string() }).nullable(),
 });
 export type SearchHit = z.infer<typeof searchHit>;
 
 /** What deleting subtrees would remove. */
 export const subtreeSurvey = z.object({
-  /** What is created or written after this transaction was not seen, and is left alone. */
+  /** Znodes created or modified after this transaction will not be deleted. */
   zxid: decimalId,
   subtrees: z.array(
     z.object({
@@ -58,20 +56,19 @@ export const subtreeSurvey = z.object({
       znodes: z.number(),
       ephemerals: z.number(),
       dataBytes: z.number(),
-      /** Stays, whatever is asked: the root and what belongs to the store. */
+      /** The root and system znodes are never deleted. */
       isReserved: z.boolean(),
     }),
   ),
   znodes: z.number(),
   dataBytes: z.number(),
   ephemerals: z.number(),
-  /** Sessions with the most ephemeral znodes among them, and how many these are. */
+  /** The sessions that own the most ephemeral znodes in the subtrees. */
   owners: z.array(z.object({ session: decimalId, znodes: z.number() })),
-  /** How many sessions there are. */
   ownersTotal: z.number(),
-  /** Their ACLs do not let everyone delete them. */
+  /** Znodes whose deletion is restricted by an ACL. */
   guarded: z.number(),
-  /** Some of their paths, a parent before its children. */
+  /** Sample paths, parents first. */
   paths: z.array(z.string()),
 });
 export type SubtreeSurvey = z.infer<typeof subtreeSurvey>;
@@ -85,17 +82,15 @@ export type CopyRequest = z.infer<typeof copyRequest>;
 
 const confirm = z.string().nullable();
 
-/** What changes the tree. */
 export const treeWork = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('delete'),
     paths: z.array(znodePath).min(1).max(rootsMax),
-    /** Of the survey that was looked at: what came later stays. */
+    /** The zxid of the reviewed survey. Znodes written later are preserved. */
     seen: decimalId,
-    /** Takes a backup before. */
     withBackup: z.boolean(),
   }),
-  /** `move`: deletes the source once the copy was compared with it. */
+  /** `move` deletes the source after the copy is verified. */
   copyRequest.extend({ kind: z.literal('copy'), move: z.boolean(), confirm }),
   z.object({
     kind: z.literal('import'),
@@ -113,12 +108,11 @@ const leftAlone = z.object({
 });
 export type LeftAlone = z.infer<typeof leftAlone>;
 
-/** What came of deleting. */
 export const deletion = z.object({
   deleted: z.number(),
-  /** Somebody else deleted them first. */
+  /** Znodes that another client deleted first. */
   goneAlready: z.number(),
-  /** Those that stay; some are listed. */
+  /** The number of znodes not deleted; `leftListed` may be truncated. */
   left: z.number(),
   leftListed: z.array(leftAlone),
 });
@@ -130,11 +124,11 @@ export const workOutcome = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('written'),
     plan: restorePlan,
-    /** The backup of what was there before, when something of it went. */
+    /** The safety backup, if existing data was overwritten or deleted. */
     before: backupName.nullable(),
-    /** Znodes that differ from the source all the same: somebody else wrote meanwhile. */
+    /** Znodes that still differ from the source because of concurrent writes. */
     differing: z.number(),
-    /** Of a move: what became of the source; null: it was left as it was. */
+    /** The result of deleting the source of a move; null if it was not deleted. */
     source: deletion.nullable(),
   }),
 ]);
@@ -143,16 +137,15 @@ export type WorkOutcome = z.infer<typeof workOutcome>;
 export const workView = z.object({
   id: z.number(),
   state: z.enum(['running', 'done', 'stopped', 'failed']),
-  /** What it is at. */
   step: z.enum(['reading', 'backup', 'looking', 'writing', 'comparing', 'deleting']),
   startedAtMs: z.number(),
   endedAtMs: z.number().nullable(),
-  /** Znodes done, of all; `total` 0: not known yet. */
+  /** Progress in znodes. `total` is 0 until it is known. */
   done: z.number(),
   total: z.number(),
-  /** Of a search: how many were found. */
+  /** The total number of search matches. */
   found: z.number(),
-  /** Those after the number that was asked for. */
+  /** The matches beyond the request's `after` offset. */
   hits: z.array(searchHit),
   outcome: workOutcome.nullable(),
   error: apiError.nullable(),

@@ -32,7 +32,7 @@ describe('faults', () => {
     expect(fault.options).toHaveLength(25);
   });
 
-  it('fills in what a request leaves out', () => {
+  it('applies defaults to a request', () => {
     const request: FaultRequest = faultRequest.parse({ fault: { kind: 'slowDisk' }, target: 'leader' });
     expect(request).toEqual({
       fault: { kind: 'slowDisk', delayMs: 500 },
@@ -43,20 +43,20 @@ describe('faults', () => {
     });
   });
 
-  it.each(['3', '1,2', 'leader', 'follower', 'minority', 'all', 'random:2'])('%s is a target', (text) => {
+  it.each(['3', '1,2', 'leader', 'follower', 'minority', 'all', 'random:2'])('accepts the target %s', (text) => {
     expect(faultTarget.safeParse(text).success).toBe(true);
   });
 
-  it.each(['', '0', '1,', 'leaders', 'random:9'])('%j is no target', (text) => {
+  it.each(['', '0', '1,', 'leaders', 'random:9'])('rejects the target %j', (text) => {
     expect(faultTarget.safeParse(text).success).toBe(false);
   });
 
-  it('leaves every safeguard on unless it is taken away', () => {
+  it('enables all safeguards by default', () => {
     const kept: Safeguards = safeguards.parse({ logRepair: 'off' });
     expect(Object.values(kept).filter((one) => one === 'off')).toHaveLength(1);
   });
 
-  it('names what an operator does by hand', () => {
+  it('parses repairs, directory actions and heal reports', () => {
     const repair: SiteRepair = siteRepair.parse({ what: 'links' });
     const act: DirectoryAct = directoryAct.parse({ member: 1, act: 'archive' });
     const report: HealReport = healReport.parse({ healed: ['f1'], stuck: [], probes: [] });
@@ -64,11 +64,11 @@ describe('faults', () => {
   });
 });
 
-it('knows every cause of the diagnosis once', () => {
+it('has no duplicate root causes', () => {
   expect(new Set(incidentCause.options).size).toBe(Object.values(causesByLayer).flat().length);
 });
 
-it('describes workloads, backups and the autopilot', () => {
+it('parses workload, backup and autopilot values with defaults', () => {
   const request: WorkloadRequest = workloadRequest.parse({ profile: 'iot' });
   const view: WorkloadView = workloadView.parse({
     state: 'off',

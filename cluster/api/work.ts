@@ -1,16 +1,16 @@
-/** Heavy work on files that is under way, in processes of its own: backups, comparisons, plans, recoveries. */
+/** The schema of a background job, such as a backup or a recovery, which runs in a separate process. */
 import { z } from 'zod';
 
 export const workUnderWay = z.object({
   id: z.string(),
   /** Such as `takeBackup`. */
   kind: z.string(),
-  /** It only prepares a plan. */
+  /** The job only prepares a plan. */
   isPreview: z.boolean().optional(),
   startedAtMs: z.number(),
-  /** In a unit of its own, such as znodes; null: nothing is counted. */
+  /** The unit depends on the job; null if progress is not measurable. */
   progress: z.object({ done: z.number(), total: z.number() }).nullable(),
-  /** It can be called off without leaving anything half done that matters. */
+  /** The job can be cancelled safely. */
   mayEnd: z.boolean(),
 });
 export type WorkUnderWay = z.infer<typeof workUnderWay>;

@@ -1,6 +1,6 @@
 /**
- * The workload: ZooKeeper clients in a process of their own that write under unique serials, at a set rate, each
- * operation with a deadline. What they see, second by second, is how an ensemble's service is measured.
+ * Schemas for the workload: ZooKeeper clients in a separate process that write unique values at a fixed rate.
+ * Their per-second results measure the ensemble's availability.
  */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
@@ -15,56 +15,54 @@ export type WorkloadProfile = z.infer<typeof workloadProfile>;
 export const workloadRequest = z.object({
   profile: workloadProfile.default('mixed'),
   clients: z.number().int().min(1).max(500).default(8),
-  /** Begun whether the ensemble keeps up or not (open loop). */
+  /** The rate is maintained even if the ensemble falls behind (open loop). */
   operationsPerSecond: z.number().int().min(1).max(20_000).default(50),
-  /** An operation without an answer by then failed; whether it happened is unknown. */
+  /** An operation that exceeds this deadline has an unknown outcome. */
   deadlineMs: z.number().int().min(100).max(60_000).default(1_000),
   sessionTimeoutMs: z.number().int().min(1_000).max(600_000).default(6_000),
   /**
-   * `members`: clients know who belongs to the ensemble. `first`: they keep the list of servers that they began
-   * with, as one in a configuration file, until `workload.refresh`.
+   * `members` follows membership changes. `first` keeps the initial list until `workload.refresh`, like a
+   * static configuration file.
    */
   serverList: z.enum(['members', 'first']).default('members'),
-  /** Null: one is drawn. */
+  /** Null picks a random seed. */
   seed: z.string().max(100).nullable().default(null),
 });
 export type WorkloadRequest = z.infer<typeof workloadRequest>;
 
-/** Operations of one kind that ended within a second. */
+/** Statistics for the reads or writes that finished in one second. */
 const tally = z.object({
-  /** Answered; "no such znode" and "another version" are answers. */
+  /** Includes `noNode` and `badVersion` responses. */
   ok: z.number(),
-  /** Certainly not done, for want of service. */
+  /** Definitely not applied, because the service was unavailable. */
   failed: z.number(),
-  /** No answer within the deadline, or the connection broke. */
+  /** Timed out or lost the connection. */
   unknown: z.number(),
-  /** From when each was due. One without an answer counts with its deadline at least; null: there was none. */
+  /** Measured from the scheduled start. Unanswered operations count as at least the deadline. */
   p50Ms: z.number().nullable(),
   p99Ms: z.number().nullable(),
   p999Ms: z.number().nullable().default(null),
 });
 
 export const workloadSecond = z.object({
-  /** Wall milliseconds of its beginning. */
+  /** The wall-clock start of the second. */
   atMs: z.number(),
   writes: tally,
   reads: tally,
-  /** The probe: one write that a quorum must confirm and one linearizable read, each within a second. */
+  /** `good` if a quorum write and a linearizable read each completed within one second. */
   probe: z.enum(['good', 'bad']),
   expiredSessions: z.number(),
-  /** Operations that were due and not begun, since the clients' own process stood still. */
+  /** Operations that were not started because the workload process stalled. */
   skipped: z.number().default(0),
-  /** The longest time without an acknowledged write that ended in this second, or goes on; wall milliseconds. */
+  /** The longest interval without an acknowledged write that ended in this second or is ongoing. */
   gap: z.object({ fromMs: z.number(), toMs: z.number() }),
 });
 export type WorkloadSecond = z.infer<typeof workloadSecond>;
 
-/** Seconds that are kept for the console. */
 export const workloadSecondsKept = 600;
 
 export const workloadView = z.object({
   state: z.enum(['off', 'starting', 'running', 'stopping', 'failed']),
-  /** Why it failed. */
   problem: displayText.nullable(),
   request: workloadRequest.nullable(),
   /** Oldest first, at most `workloadSecondsKept`. */
@@ -77,7 +75,7 @@ export const workloadView = z.object({
     failed: z.number().optional(),
     reads: z.number(),
   }),
-  /** What its clients take for the ensemble: a connection string. */
+  /** The connection string that the clients use. */
   servers: z.string().nullable(),
   /** The history, in the checker's format. */
   historyFile: z.string().nullable(),
@@ -85,8 +83,8 @@ export const workloadView = z.object({
 export type WorkloadView = z.infer<typeof workloadView>;
 
 /**
- * What an ensemble was allowed to forget: a forced recovery, or a restore, took it back to `zxid` (decimal, the
- * last transaction that was kept) between these wall times. Writes after it are lost and no defect.
+ * Permitted data loss: between these wall-clock times, a forced recovery or a restore rolled the ensemble
+ * back to `zxid`. Losing later writes is not a violation.
  */
 export const permittedCut = z.object({
   zxid: z.string().regex(/^\d{1,16}$/),
@@ -97,56 +95,52 @@ export const permittedCut = z.object({
 });
 export type PermittedCut = z.infer<typeof permittedCut>;
 
-/** A write that was acknowledged and is gone. */
 const lostWrite = z.object({
   path: z.string(),
-  /** Its unique value or name. */
+  /** The unique value or name that was written. */
   serial: z.string(),
-  /** The transaction that made it, decimal. */
+  /** Decimal. */
   zxid: z.string(),
   acknowledgedAtMs: z.number(),
 });
 
-/** Losses that are listed; all are counted. */
+/** Limits the list only; `lostCount` includes all losses. */
 export const lostWritesListedMax = 1_000;
 
-/** What a history and the final state of the ensemble say together, after the clients have stopped. */
+/** The result of checking the workload's history against the ensemble's final state. */
 export const workloadVerdict = z.object({
   acknowledged: z.number(),
   unknown: z.number(),
   refused: z.number(),
   /** As in the totals of a running workload. */
   failed: z.number().optional(),
-  /** Acknowledged, and neither there nor validly overwritten or deleted. The lowest zxids first. */
+  /** Acknowledged writes that are missing and were not overwritten or deleted, lowest zxid first. */
   lost: z.array(lostWrite).max(lostWritesListedMax),
   lostCount: z.number(),
-  /** Of these, allowed to be. */
+  /** The lost writes that a permitted rollback explains. */
   lostByCut: z.number(),
-  /** From the newest write before them that was kept to the last of them, as they were acknowledged; 0: none is lost. */
+  /** The time between the acknowledgements of the last surviving write and the last lost write. */
   lostSpanMs: z.number(),
-  /**
-   * Acknowledged, and nobody knows whether they are there: no member could be read, or they came when the history
-   * was full.
-   */
+  /** Acknowledged writes that were not checked, because no member was readable or the history was full. */
   unjudged: z.number(),
-  /** Outcome unknown, and there: allowed. */
+  /** Writes with an unknown outcome that were applied, which is allowed. */
   resurrected: z.number(),
-  /** There, and never attempted. */
+  /** Values that exist but were never written. */
   phantom: z.number(),
-  /** There more than once. */
+  /** Writes that were applied more than once. */
   duplicate: z.number(),
   /** `unknown` is never shown as `ok`. */
   linearizability: z.object({
     verdict: z.enum(['ok', 'illegal', 'unknown']),
     summary: displayText,
-    /** The smallest history that shows it, as SVG. */
+    /** The smallest violating history, as SVG. */
     counterExample: z.string().nullable(),
   }),
-  /** Promises of sessions, watches, ephemerals, locks and sums that were broken, each a sentence. */
+  /** Violated guarantees for sessions, watches, ephemeral znodes, locks and account totals. */
   broken: z.array(displayText).max(100),
-  /** Members that were read at the end. */
+  /** The number of members whose final state was read. */
   read: z.number(),
-  /** Running members that could not be, with the reason; or that none runs. */
+  /** Why other members could not be read. */
   unread: z.array(displayText),
 });
 export type WorkloadVerdict = z.infer<typeof workloadVerdict>;

@@ -1,56 +1,54 @@
-/** Changes of a znode, or of all below it, as they are seen to happen. */
+/** Schemas for the live feed of changes to a znode or subtree. */
 import { z } from 'zod';
 import { decimalId, encodedBytes } from './bytes.ts';
 import { znodePath } from './znode.ts';
 
-/** Changes that are kept, and told again to who comes back; older ones go first. */
+/** The number of recent changes retained for clients that reconnect. */
 export const seenChangesMax = 200;
-/** A larger value is not told along: its size is. */
+/** For larger values, only the size is sent. */
 export const seenValueBytesMax = 32 * 1024;
-/** Znodes whose values are known beforehand; of others, the first change has nothing to be compared with. */
+/** The number of znodes read in advance. For any other znode, the first change has no old value. */
 export const watchedZnodesMax = 2_000;
 
 export const changesScope = z.object({ path: znodePath, below: z.boolean() });
 export type ChangesScope = z.infer<typeof changesScope>;
 
-/** What a znode held when it was looked at. */
 export const seenValue = z.object({
   version: z.number(),
   mzxid: decimalId,
   czxid: decimalId,
   sizeBytes: z.number(),
-  /** Null: too large to tell along. */
+  /** Null if the value is too large to send. */
   data: encodedBytes.nullable(),
 });
 export type SeenValue = z.infer<typeof seenValue>;
 
 export const seenChange = z.object({
-  /** Counts from 1 since this is watched. */
+  /** Starts at 1 for each watch. */
   sequence: z.number(),
   path: z.string(),
-  /** When it was seen: wall milliseconds. */
+  /** The wall-clock time of the observation. */
   atMs: z.number(),
-  /** Null: it was not there, or nobody had looked. */
+  /** Null if the znode did not exist or had not been read; see `isNew`. */
   before: seenValue.nullable(),
-  /** Null: it is gone. */
+  /** Null if the znode was deleted. */
   after: seenValue.nullable(),
-  /** Whether `before` null means that it was not there. */
   isNew: z.boolean(),
-  /** It happened while nobody could look: some time before `atMs`. */
+  /** The change occurred while the watch was disconnected, some time before `atMs`. */
   late: z.boolean(),
 });
 export type SeenChange = z.infer<typeof seenChange>;
 
 export const changesWatch = changesScope.extend({
-  /** Names this watch: another number, and what happened in between is not known. */
+  /** Identifies the watch. If it changes, changes may have been missed. */
   sinceMs: z.number(),
-  /** Znodes whose values are known. */
+  /** The number of znodes whose values were read. */
   known: z.number(),
-  /** Whether these are all. */
+  /** Whether `known` covers the entire scope. */
   complete: z.boolean(),
-  /** Changes that came too fast to be looked at one by one. */
+  /** Changes that arrived too quickly to be read individually. */
   missed: z.number(),
-  /** In a snapshot all that are kept, in a delta those that are new. */
+  /** All retained changes in a snapshot; only new ones in a delta. */
   changes: z.array(seenChange),
 });
 export type ChangesWatch = z.infer<typeof changesWatch>;

@@ -1,60 +1,53 @@
-/**
- * Commands about znodes beyond reading and writing their values: ACLs, the past, and whom the
- * console is taken for. Part of the table in commands.ts.
- */
+/** API commands for ACLs, znode history and the console's authentication. */
 import { z } from 'zod';
 import { decimalId, encodedBytes } from './bytes.ts';
 import { logOperation } from './log.ts';
 import { znodeAcl, znodePath, znodeStat } from './znode.ts';
 
-/** Znodes whose ACLs are read at once. */
 export const aclsReadMax = 1_000;
-/** Entries of an ACL that the console sends. */
 export const aclEntriesMax = 500;
-/** Changes in one answer about the past, and bytes of values that come along with them. */
+/** Limits per history response. */
 export const historyChangesMax = 500;
 export const historyDataBytesMax = 768 * 1024;
 
-/** One change of a znode, as applying the log made it. */
 export const pastChange = z.object({
   what: z.enum(['created', 'data', 'acl', 'deleted']),
   zxid: decimalId,
   index: z.number(),
   term: z.number(),
-  /** Wall time of its proposer. */
+  /** The proposer's wall-clock time. */
   atMs: z.number(),
-  /** What did it: a `multi` is one operation. */
+  /** For a part of a `multi`, this is `multi`. */
   operation: logOperation,
-  /** Who asked for it; null: the ensemble itself, such as for a time to live that was over. */
+  /** Null for server operations such as TTL expiry. */
   session: decimalId.nullable(),
-  /** The member that took the request. */
+  /** The member that received the request. */
   origin: z.number(),
-  /** Of its data after the change; before it when it was deleted. */
+  /** The data version after the change, or before a deletion. */
   version: z.number(),
   sizeBytes: z.number(),
-  /** What it held then; null: it was deleted, or too much to tell at once, and `znode.past` tells it. */
+  /** Null after a deletion, or if the response size limit was reached; `znode.past` returns the data. */
   data: encodedBytes.nullable(),
 });
 export type PastChange = z.infer<typeof pastChange>;
 
 export const znodeHistory = z.object({
   path: z.string(),
-  /** The newest first. */
+  /** Newest first. */
   changes: z.array(pastChange),
-  /** Older ones that are known and not listed. */
+  /** The number of older changes that were omitted. */
   more: z.number(),
-  /** How far back files reach: nothing is known of what was before. `index` 0: to the very beginning. */
+  /** The start of the available history. Index 0 means that the history is complete. */
   reach: z.object({ index: z.number(), zxid: decimalId }),
-  /** The last transaction that was looked at. */
+  /** The last transaction examined. */
   upTo: decimalId,
 });
 export type ZnodeHistory = z.infer<typeof znodeHistory>;
 
-/** Whom the members take the console's session for. */
 export const consoleIdentity = z.object({
-  /** Decimal; null while none is open. Ephemeral znodes made here belong to it. */
+  /** The session that owns ephemeral znodes created in the console; null if none is open. */
   session: decimalId.nullable(),
-  /** As the members say: `ip` and what was proved; `super` may do everything. */
+  /** `ip` and all authenticated identities. `super` bypasses ACLs. */
   identities: z.array(z.object({ scheme: z.string(), id: z.string() })),
 });
 export type ConsoleIdentity = z.infer<typeof consoleIdentity>;
@@ -108,7 +101,7 @@ export const znodeCommands = {
           user: z.string().min(1).max(256),
           password: z.string().max(1_024),
         }),
-        /** Whoever runs the ensemble: may do everything, whatever the ACLs say. */
+        /** The owner of the ensemble, who bypasses ACLs. */
         z.object({ kind: z.literal('owner') }),
       ]),
     }),

@@ -12,7 +12,7 @@ import {
   znodeValue,
 } from './znode.ts';
 
-/** A znode's version that a write demands; -1 matches any. */
+/** The expected znode version; -1 matches any. */
 const version = z.number().int().min(-1).max(2_147_483_647);
 
 export const znodeDataCommands = {
@@ -58,10 +58,10 @@ export const znodeDataCommands = {
       path: newZnodePath,
       data: encodedBytes,
       mode: createMode,
-      /** Null: open to everyone. */
+      /** Null uses the open ACL. */
       acl: z.array(znodeAcl).min(1).nullable(),
     }),
-    /** The path made, with its number when sequential. */
+    /** The created path, including any sequence number. */
     output: z.object({ path: z.string() }),
   },
   'znode.set': {

@@ -1,17 +1,17 @@
-/** Znodes as the console and the CLI see them: values lossless, ids decimal, children in pages. */
+/** Schemas for znode paths, stats, data, ACLs and children. */
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId, encodedBytes } from './bytes.ts';
 
-/** Longest path accepted from a client of the console, in characters (own choice). */
+/** In characters. This limit is specific to the console. */
 export const znodePathLengthMax = 65_536;
 
 const pathOfForm = (form: RegExp) =>
   z.string().regex(form, apiMessages.pathMadeNames.english).max(znodePathLengthMax);
 
-/** Only that it looks like a path: the store says precisely what is wrong with it. */
+/** Checks only the basic form; the store does the full validation. */
 export const znodePath = pathOfForm(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+)$/);
-/** Of a znode to be created: before a number that the members add, the name may be empty. */
+/** Allows a trailing slash, because a sequential znode may have an empty name prefix. */
 export const newZnodePath = pathOfForm(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+\/?)$/);
 
 /** `Stat` of ZooKeeper's data model. Times are wall milliseconds, ids decimal. */
@@ -24,7 +24,7 @@ export const znodeStat = z.object({
   version: z.number(),
   cversion: z.number(),
   aversion: z.number(),
-  /** Session that an ephemeral znode ends with; "0" for a persistent one. */
+  /** The owning session; "0" for a persistent znode. */
   ephemeralOwner: decimalId,
   dataLength: z.number(),
   numChildren: z.number(),
@@ -34,12 +34,12 @@ export type ZnodeStat = z.infer<typeof znodeStat>;
 export const znodeKind = z.enum(['persistent', 'ephemeral']);
 export type ZnodeKind = z.infer<typeof znodeKind>;
 
-/** The kind that a stat tells. Whether a znode was made sequential is not recorded by ZooKeeper. */
+/** ZooKeeper does not record whether a znode was created as sequential. */
 export function znodeKindOf(stat: ZnodeStat): ZnodeKind {
   return stat.ephemeralOwner === '0' ? 'persistent' : 'ephemeral';
 }
 
-/** The last one goes when it has no children and its data did not change for so long: at most 40 bits. */
+/** The object form creates a TTL znode. A TTL has at most 40 bits. */
 export const createMode = z.union([
   z.enum(['persistent', 'ephemeral', 'persistentSequential', 'ephemeralSequential', 'container']),
   z.object({
@@ -64,13 +64,13 @@ export type ZnodeAcl = z.infer<typeof znodeAcl>;
 export const znodeValue = z.object({ path: z.string(), stat: znodeStat, data: encodedBytes });
 export type ZnodeValue = z.infer<typeof znodeValue>;
 
-/** A child in a page; `stat` is null when names alone were asked for, or it was gone by then. */
+/** `stat` is null if only names were requested or the child was deleted during the listing. */
 export const childSummary = z.object({ name: z.string(), stat: znodeStat.nullable() });
 
-/** Children `offset` … of a znode, sorted by name (UTF-16 code units); `total` of them at that time. */
+/** A page of children, sorted by UTF-16 code units. */
 export const childrenPage = z.object({
   path: z.string(),
-  /** The parent's stat: a changed `cversion` says that other pages are of another list. */
+  /** The parent's stat. A changed `cversion` invalidates other pages. */
   stat: znodeStat,
   total: z.number(),
   offset: z.number(),
@@ -78,14 +78,12 @@ export const childrenPage = z.object({
 });
 export type ChildrenPage = z.infer<typeof childrenPage>;
 
-/** What a live view of one znode shows. */
 export const znodeWatch = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('present'), value: znodeValue }),
   z.object({ kind: z.literal('absent'), path: z.string() }),
 ]);
 export type ZnodeWatch = z.infer<typeof znodeWatch>;
 
-/** What a live view of a znode's children shows: that they changed, and how many there are. */
 export const childrenWatch = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('present'), path: z.string(), stat: znodeStat, total: z.number() }),
   z.object({ kind: z.literal('absent'), path: z.string() }),

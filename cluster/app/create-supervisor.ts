@@ -12,14 +12,14 @@ import { endOrphans } from './orphans.ts';
 import { Supervisor } from './supervisor.ts';
 
 /**
- * Opens the folder and starts every member at once. Settles when their processes run (and, for a new
- * ensemble, when every data directory is made); `untilHealthy` tells when they work together.
+ * Resolves once the members are launched and, for a new ensemble, all data directories exist. Use
+ * `untilHealthy` to wait until they serve clients.
  */
 export async function createSupervisor(options: SupervisorOptions): Promise<Result<Supervisor, StartError>> {
   const folder = openDataFolder(resolve(options.dataFolder));
   if (!folder.ok) return folder;
   const { path, lock, record } = folder.value;
-  // Before ports are planned: a member that outlived its supervisor still holds its own.
+  // This must precede port allocation, because orphaned members still hold their ports.
   const ended = await endOrphans(path, record?.members ?? []);
   if (!ended.ok) {
     lock.release();

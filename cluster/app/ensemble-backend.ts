@@ -1,4 +1,4 @@
-/** An ensemble that Muster runs, with everything that can be done with it. */
+/** The console backend for an ensemble that Muster manages. */
 import type { Backend } from '../server/backend.ts';
 import { execute } from './execute.ts';
 import { openFeed, type Sources } from './feeds.ts';

@@ -1,4 +1,4 @@
-/** Runs one command of the API: checks its input, asks the part behind it, answers with a value. */
+/** Validates an API command and dispatches it to its handler. */
 import {
   type CommandInput,
   type CommandName,
@@ -12,7 +12,7 @@ import { apiFailure } from '../server/failures.ts';
 import type { Outcome } from '../server/ports.ts';
 import type { Sources } from './feeds.ts';
 
-/** Asks as a part of this process does: its input needs no check, and its answer has a type. */
+/** A typed in-process call, which bypasses validation and the drill's interceptor. */
 export type Ask = <Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
@@ -22,7 +22,7 @@ export function asking(sources: Sources): Ask {
   return (name, input) => handle(name, input, sources);
 }
 
-/** Answers the command `name`; `input` is whatever the client sent. */
+/** Executes a command whose name and input are not yet validated. */
 export async function execute(
   command: { readonly name: string; readonly input: unknown },
   sources: Sources,

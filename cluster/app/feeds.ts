@@ -1,4 +1,4 @@
-/** The live views by kind: the simple ones here, the rest in files of their own. */
+/** Opens the feed for each kind of subscription. */
 
 import type { View } from '../api/views.ts';
 import { unreachable } from '../base/assert.ts';
@@ -25,7 +25,7 @@ import type {
 import type { Feed, FeedSink } from '../server/subscription.ts';
 import { troubledFeed } from '../server/subscription.ts';
 
-/** What feeds draw from. */
+/** The services that commands and feeds use. */
 export interface Sources {
   readonly handlers: Handlers;
   readonly supervisor: ConsoleSupervisor;
@@ -35,11 +35,10 @@ export interface Sources {
   readonly neighbours: ConsoleNeighbours;
   readonly connections: ConsoleConnections;
   readonly recorder: EnsembleRecorder;
-  /** Null: this is no drill. */
+  /** Set only in a drill. */
   readonly interceptor: CommandInterceptor | null;
 }
 
-/** Starts the feed of a view. */
 export function openFeed(
   view: View,
   { sources, sink }: { readonly sources: Sources; readonly sink: FeedSink },

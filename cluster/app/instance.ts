@@ -1,6 +1,6 @@
 /**
- * A whole instance in one process: the ensemble, its console and the file by which the CLI finds it.
- * The command line and the desktop shell start the same one.
+ * Starts an instance: the ensemble, its console server and the file through which the CLI discovers it. The
+ * CLI and the desktop app share this code.
  */
 import type { ProcessState } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
@@ -25,29 +25,28 @@ import type { Supervisor } from './supervisor.ts';
 
 export interface InstanceOptions extends SupervisorOptions {
   readonly drills: ConsoleDrills;
-  /** Of the whole process; an ensemble that is no drill's ends them with itself. */
+  /** Shared by the process. The main instance closes them; a drill instance does not. */
   readonly connections: ConnectionSource;
-  /** Null: the ensemble is no drill's. */
+  /** The drill run that owns the ensemble, if any. */
   readonly run: { readonly name: string; readonly interceptor: CommandInterceptor } | null;
-  /** Port of the console; 0 takes a free one. */
+  /** 0 picks a free port. */
   readonly consolePort: number;
   /** The built renderer. */
   readonly assetsFolder: string;
   readonly preferencesFile: string;
   /** Where running instances are listed (state-folder.ts). */
   readonly instancesFolder: string;
-  /** Told of defects: of Muster itself, not of what was asked. */
+  /** Receives unexpected internal errors. */
   readonly onDefect: (defect: unknown) => void;
 }
 
 export interface RunningInstance {
   readonly supervisor: Supervisor;
   readonly console: ConsoleServer;
-  /** What commands act on. */
   readonly sources: Sources;
-  /** Withdraws the file, closes the console, stops every member. Nothing runs afterwards. */
+  /** Removes the instance file, closes the console and stops all members. */
   close(): Promise<void>;
-  /** Kills every member and withdraws the file at once, for an end that waits for nothing. */
+  /** Synchronously kills all members and removes the instance file. */
   kill(): void;
 }
 
@@ -59,7 +58,7 @@ export interface InstanceFailure {
   readonly facts: ApiError['facts'];
 }
 
-/** Starts the members and the console. What was started is stopped again when a part fails. */
+/** If any step fails, everything that was started is stopped. */
 export async function startInstance(
   options: InstanceOptions,
 ): Promise<Result<RunningInstance, InstanceFailure>> {
@@ -84,13 +83,13 @@ export async function startInstance(
   });
 }
 
-/** The supervisor shows a pid only while it holds that process. */
+/** The pid is safe to signal: the supervisor reports it only until the process exits. */
 function killNow(state: ProcessState): void {
   if (!('pid' in state)) return;
   try {
     process.kill(state.pid, 'SIGKILL');
   } catch (failure) {
-    // ESRCH: it ended this moment.
+    // ESRCH means that the process has just exited.
     if ((failure as NodeJS.ErrnoException).code !== 'ESRCH') throw failure;
   }
 }
@@ -166,10 +165,10 @@ function consoleFailure(
   return {
     code: taken ? 'consolePortInUse' : 'consoleUnavailable',
     what: taken ? `Port ${consolePort} is in use.` : `The console could not be opened: ${problem}`,
-    meaning: 'Without its console an ensemble could not be watched or driven, so it was stopped again.',
+    meaning: 'The ensemble was stopped because it cannot be managed without a console.',
     todo: taken
-      ? 'Choose another port with --console-port, or leave it out to take a free one.'
-      : `Check that ${instancesFolder} can be written.`,
+      ? 'Choose another port with --console-port, or omit the option to use a free port.'
+      : `Check that ${instancesFolder} is writable.`,
     facts: { problem },
   };
 }

@@ -39,7 +39,7 @@ afterEach(async () => {
 
 const subscribe = (id: number, view: View): void => client.send({ kind: 'subscribe', id, view });
 
-/** The events of the timeline that these messages bring, in order. */
+/** Returns the sorted sequence numbers of the timeline events in these messages. */
 function sequencesIn(messages: readonly ServerMessage[]): readonly number[] {
   return messages
     .flatMap((message) =>
@@ -52,21 +52,21 @@ function sequencesIn(messages: readonly ServerMessage[]): readonly number[] {
 }
 
 describe('the ensemble view', () => {
-  it('starts with a snapshot, then sends whole values, numbered', async () => {
+  it('sends a snapshot, then deltas with increasing revisions', async () => {
     subscribe(1, { kind: 'ensemble' });
     expect(await client.next('snapshot')).toMatchObject({ subscription: 1, revision: 1 });
     supervisor.change({ term: 7 });
     expect(await client.next('delta')).toMatchObject({ revision: 2, content: { ensemble: { term: 7 } } });
   });
 
-  it('never loses the last of many changes', async () => {
+  it('coalesces rapid changes and delivers the last one', async () => {
     subscribe(1, { kind: 'ensemble' });
     for (let term = 1; term <= 50; term += 1) supervisor.change({ term });
     await expect.poll(() => client.messages.at(-1)).toMatchObject({ content: { ensemble: { term: 50 } } });
     expect(client.messages.length).toBeLessThan(5);
   });
 
-  it('ends with unsubscribe, and with the connection', async () => {
+  it('stops on unsubscribe and on disconnect', async () => {
     subscribe(1, { kind: 'ensemble' });
     subscribe(2, { kind: 'timeline', after: 0 });
     await client.next('snapshot');
@@ -78,7 +78,7 @@ describe('the ensemble view', () => {
     await expect.poll(() => supervisor.listeners).toBe(0);
   });
 
-  it('refuses a subscription number in use', async () => {
+  it('rejects a duplicate subscription id', async () => {
     subscribe(1, { kind: 'ensemble' });
     subscribe(1, { kind: 'ensemble' });
     expect(await client.next('failure')).toMatchObject({ id: 1, error: { code: 'invalidMessage' } });
@@ -105,7 +105,7 @@ describe('the timeline view', () => {
     });
   });
 
-  it('starts over for a number of another run', async () => {
+  it('starts over if the sequence number is from another run', async () => {
     supervisor.happen(2);
     subscribe(1, { kind: 'timeline', after: 900 });
     expect((await client.next('snapshot')).content).toMatchObject({
@@ -114,7 +114,7 @@ describe('the timeline view', () => {
     });
   });
 
-  it('marks a gap for a client that does not read, and sends what it missed when it does', async () => {
+  it('reports a gap to a slow client and sends the missed events when it catches up', async () => {
     subscribe(1, { kind: 'timeline', after: 0 });
     await client.next('snapshot');
     client.socket.pause();
@@ -126,7 +126,7 @@ describe('the timeline view', () => {
     const gap = await client.next('gap');
     const snapshot = await client.next('snapshot');
     expect(snapshot.revision).toBe(gap.revision + 1);
-    // The system may take more from the server meanwhile, and then there are several gaps.
+    // Socket buffers may drain in the meantime, which causes several gaps.
     await expect
       .poll(() => sequencesIn([...client.messages, snapshot]))
       .toEqual(Array.from({ length: 600 }, (_, at) => at + 1));
@@ -147,7 +147,7 @@ describe('the log view', () => {
     expect(second.content).toMatchObject({ page: { commit: 3, entries: [{ index: 3, term: 2 }] } });
   });
 
-  it('sends the end of a long log only', async () => {
+  it('sends only the tail of a long log', async () => {
     supervisor.log(
       Array.from({ length: 1_000 }, () => 1),
       1_000,
@@ -161,7 +161,7 @@ describe('the log view', () => {
 });
 
 describe('the znode view', () => {
-  it('tells absence, values, trouble, and stops watching', async () => {
+  it('reports absence, data and errors, and removes its watch on unsubscribe', async () => {
     subscribe(1, { kind: 'znode', path: '/a' });
     expect((await client.next('snapshot')).content).toEqual({
       view: 'znode',

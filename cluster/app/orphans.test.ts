@@ -4,13 +4,13 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { endOrphans } from './orphans.ts';
 
-it('nobody begins beside a process that may have been left, whatever it worked on', async () => {
+it('fails if a recorded member, job or workload process cannot be identified', async () => {
   const left = ['members/1/process.json', 'jobs/1.json', 'workload/load-f1.process.json'];
   const outcomes = left.map(async (name) => {
     const folder = mkdtempSync(join(tmpdir(), 'muster-orphans-'));
     const file = join(folder, name);
     mkdirSync(dirname(file), { recursive: true });
-    // As where the system does not tell when a process started: it could be anybody's, and is left alone.
+    // Without a start time, the pid could belong to an unrelated process, which must not be killed.
     writeFileSync(file, JSON.stringify({ pid: process.pid, start: 'unknown' }));
     const ended = await endOrphans(folder, [{ id: 1 }]);
     rmSync(folder, { recursive: true });

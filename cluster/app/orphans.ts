@@ -1,4 +1,4 @@
-/** What a supervisor that was killed left running on its data folder: it is ended before anybody else works there. */
+/** Terminates the processes that a killed supervisor left running in its data folder. */
 import { ok, type Result } from '../base/result.ts';
 import { endOrphanJobs } from '../ops/jobs/offline-work.ts';
 import { endLeftClients } from '../ops/workload/clients-process.ts';
@@ -7,7 +7,7 @@ import type { MemberRecord } from '../supervisor/ensemble-file.ts';
 import type { StartError } from '../supervisor/failures.ts';
 import { endAllOrphans } from '../supervisor/process-record.ts';
 
-/** Fails when a process is left that may be Muster's. */
+/** Fails if a remaining process might belong to Muster. */
 export async function endOrphans(
   path: string,
   members: readonly Pick<MemberRecord, 'id'>[],

@@ -81,7 +81,7 @@ function fetchPage(path: string, headers: Record<string, string> = {}, method = 
   });
 }
 
-describe('the pages', () => {
+describe('static files', () => {
   it('serves index.html uncached, with a strict policy', async () => {
     const page = await fetchPage('/');
     expect(page).toMatchObject({ status: 200, body: '<title>console</title>' });
@@ -99,7 +99,7 @@ describe('the pages', () => {
     '/link.txt',
     '/%',
     '/assets',
-  ])('has nothing at %s', async (path) => {
+  ])('returns 404 for %s', async (path) => {
     expect((await fetchPage(path)).status).toBe(404);
   });
 
@@ -108,15 +108,15 @@ describe('the pages', () => {
     await expect.poll(async () => (await fetchPage('/assets/main-def.js')).status).toBe(200);
   });
 
-  it('refuses another name for this machine, and other methods', async () => {
+  it('rejects unknown Host headers and unsupported methods', async () => {
     expect((await fetchPage('/', { Host: `evil.example:${server.port}` })).status).toBe(403);
     expect((await fetchPage('/', { Host: `localhost:${server.port}` })).status).toBe(200);
     expect((await fetchPage('/', {}, 'POST')).status).toBe(405);
   });
 });
 
-describe('who may connect', () => {
-  it('refuses a page of another origin, and another host name', async () => {
+describe('access control', () => {
+  it('rejects a WebSocket with another Origin or Host', async () => {
     await expect(open({ origin: 'https://evil.example' }).opened()).rejects.toThrow('403');
     await expect(open({ origin: 'null' }).opened()).rejects.toThrow('403');
     await expect(open({ headers: { Host: `evil.example:${server.port}` } }).opened()).rejects.toThrow('403');
@@ -135,7 +135,7 @@ describe('who may connect', () => {
     expect(supervisor.operations).toEqual([]);
   });
 
-  it('closes a socket that says nothing for two seconds', async () => {
+  it('closes a socket that does not authenticate within two seconds', async () => {
     const silent = open();
     await silent.opened();
     const before = performance.now();
@@ -143,13 +143,13 @@ describe('who may connect', () => {
     expect(performance.now() - before).toBeLessThan(4_000);
   });
 
-  it('serves a bounded number of sockets without a token', async () => {
+  it('limits the number of unauthenticated sockets', async () => {
     const many = Array.from({ length: 17 }, () => open());
     await Promise.all(many.map((client) => client.opened()));
     expect(await Promise.race(many.map((client) => client.closed))).toBe(closeCodes.tooMany);
   });
 
-  it('lives on after garbage instead of HTTP', async () => {
+  it('keeps serving after a malformed HTTP request', async () => {
     await new Promise<void>((settle) => {
       const socket = connect(server.port, '127.0.0.1', () => socket.end(Buffer.alloc(100_000, 0xff)));
       socket.resume();
@@ -160,8 +160,8 @@ describe('who may connect', () => {
   });
 });
 
-describe('messages outside the protocol', () => {
-  it('are answered with an error, and end the connection when they go on', async () => {
+describe('invalid messages', () => {
+  it('return an error, and close the connection if repeated', async () => {
     const client = await authenticated();
     for (const text of ['', '{', '[]', '{"kind":"nonsense"}', '{"kind":"command","id":-1}', 'null']) {
       client.socket.send(text);
@@ -173,7 +173,7 @@ describe('messages outside the protocol', () => {
     expect(await client.closed).toBe(closeCodes.invalidMessage);
   });
 
-  it('are not read when oversized', async () => {
+  it('close the connection if oversized', async () => {
     const client = await authenticated();
     client.socket.send('x'.repeat(messageBytesMax + 1));
     expect(await client.closed).toBe(1009);
@@ -193,7 +193,7 @@ describe('commands', () => {
     expect(supervisor.operations).toEqual(['kill 1']);
   });
 
-  it('change members, plan that and ask for actions, through the supervisor', async () => {
+  it('plan and run membership changes and actions', async () => {
     const client = await authenticated();
     const answer = async (name: string, input: unknown) => {
       client.send({ kind: 'command', id: 3, name, input });
@@ -220,7 +220,7 @@ describe('commands', () => {
     expect(supervisor.operations).toEqual(['replace 1', 'campaign']);
   });
 
-  it('that change something are refused to a client that said it only reads, until it says otherwise', async () => {
+  it('that write are rejected while the client is read-only', async () => {
     const client = await authenticated();
     client.send({ kind: 'restrict', readOnly: true });
     client.send({ kind: 'command', id: 1, name: 'member.kill', input: { member: 1 } });
@@ -233,7 +233,7 @@ describe('commands', () => {
     expect((await client.next('result')).id).toBe(3);
   });
 
-  it('with a wrong name, input, member or number are refused by code', async () => {
+  it('return specific error codes for an invalid name, input, member or id', async () => {
     const client = await authenticated();
     const refused = async (name: string, input: unknown): Promise<string> => {
       client.send({ kind: 'command', id: 7, name, input });
@@ -250,7 +250,7 @@ describe('commands', () => {
     expect(supervisor.operations).toEqual([]);
   });
 
-  it('are bounded in number', async () => {
+  it('are limited to 64 in flight', async () => {
     const client = await authenticated();
     for (let id = 0; id < 65; id += 1) {
       client.send({ kind: 'command', id, name: 'znode.delete', input: { path: '/hangs', version: -1 } });
@@ -258,7 +258,7 @@ describe('commands', () => {
     expect(await client.next('failure')).toMatchObject({ id: 64, error: { code: 'tooMany' } });
   });
 
-  it('that run into a defect say so, and the server lives on', async () => {
+  it('that throw return an internal error without stopping the server', async () => {
     const client = await authenticated();
     client.send({ kind: 'command', id: 1, name: 'heal', input: {} });
     expect((await client.next('failure')).error).toMatchObject({ code: 'internal' });
@@ -286,7 +286,7 @@ describe('commands', () => {
     const lost = client.value.command('znode.delete', { path: '/hangs', version: -1 });
     await server.close();
     expect(await lost).toMatchObject({ ok: false, error: { code: 'outcomeUnknown' } });
-    // On a connection that has ended nobody waits for the deadline.
+    // On a closed connection, a command fails without waiting for its timeout.
     expect(await client.value.command('ensemble.read', {})).toMatchObject({
       ok: false,
       error: { code: 'outcomeUnknown' },

@@ -18,7 +18,7 @@ const ensembles = new TestEnsembles({ memberModule: standInModule });
 afterEach(() => ensembles.cleanUp());
 
 describe('a running ensemble', () => {
-  it('has three members, a leader and a healthy verdict', async () => {
+  it('is healthy with three members and a leader', async () => {
     const supervisor = await ensembles.startHealthy();
     const view = supervisor.view();
     expect(view.members.map(({ id, process }) => ({ id, kind: process.kind }))).toEqual([
@@ -33,7 +33,7 @@ describe('a running ensemble', () => {
     expect(eventsOf(supervisor, 'memberStarted')).toHaveLength(3);
   });
 
-  it('sees a process killed from outside as crashed, says so, and does not start it again', async () => {
+  it('reports an externally killed process as crashed and does not restart it', async () => {
     const supervisor = await ensembles.startHealthy();
     process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
     const state = await eventually('member 2 crashed', () => {
@@ -75,12 +75,12 @@ describe('a running ensemble', () => {
     expect(eventsOf(supervisor, 'memberStopped')).toMatchObject([{ member: 3, facts: { forced: false } }]);
   });
 
-  it('pauses a member into silence and resumes it', async () => {
+  it('pauses and resumes a member', async () => {
     const supervisor = await ensembles.startHealthy();
     expect(await supervisor.operate(2, 'pause')).toEqual({ ok: true, value: null });
     const pid = pidOf(supervisor.view(), 2);
     expect(processOf(supervisor.view(), 2)).toEqual({ kind: 'paused', pid });
-    // A report that it sent just before is still to be read.
+    // Wait for any report that was sent just before the pause.
     await sleep(100);
     const heardAtMs = supervisor.view().members[1]?.reportedAtMs;
     await sleep(300);
@@ -91,7 +91,7 @@ describe('a running ensemble', () => {
     expect(pidOf(supervisor.view(), 2)).toBe(pid);
   });
 
-  it('notices a member that somebody else froze', async () => {
+  it('detects an externally suspended member', async () => {
     const supervisor = await ensembles.startHealthy();
     const pid = pidOf(supervisor.view(), 3);
     process.kill(pid, 'SIGSTOP');
@@ -103,7 +103,7 @@ describe('a running ensemble', () => {
     process.kill(pid, 'SIGCONT');
   });
 
-  it('keeps a partition over a restart until it is healed', async () => {
+  it('preserves a partition across a restart until it is healed', async () => {
     const supervisor = await ensembles.startHealthy();
     expect(await supervisor.faults.partition([[1, 2], [3]])).toEqual({ ok: true, value: null });
     const blocked = () => supervisor.view().members.map((member) => member.blocked);
@@ -124,7 +124,7 @@ describe('a running ensemble', () => {
     ]);
   });
 
-  it('refuses what does not fit, in words', async () => {
+  it('rejects invalid operations with specific error codes', async () => {
     const supervisor = await ensembles.startHealthy();
     const codes = await Promise.all([
       supervisor.operate(9, 'start'),
@@ -164,7 +164,7 @@ describe('a member that misbehaves', () => {
     expect(eventsOf(supervisor, 'memberStopped')).toMatchObject([{ facts: { forced: false } }]);
   });
 
-  it('is ended when it does not speak the protocol', async () => {
+  it('is killed when it violates the protocol', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.close();
     const again = await ensembles.start({
@@ -176,10 +176,10 @@ describe('a member that misbehaves', () => {
       const now = processOf(again.value.view(), 2);
       return now.kind === 'crashed' && now;
     });
-    expect(state.reason).toContain('not understood');
+    expect(state.reason).toContain('invalid message');
   });
 
-  it('crashes with the reason it gave', async () => {
+  it('is reported as crashed with its fatal error', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.close();
     const again = await ensembles.start({
@@ -201,7 +201,7 @@ describe('a member that misbehaves', () => {
     });
   });
 
-  it('keeps a new ensemble from being founded, which the next start makes good', async () => {
+  it('fails the bootstrap, which the next start retries', async () => {
     const dataFolder = ensembles.folder();
     const refused = await ensembles.start({
       dataFolder,

@@ -1,7 +1,6 @@
 /**
- * The supervisor: starts an ensemble from a data folder, one process per member, and lets the
- * operator stop, kill, pause, partition and bring back its members, and change who they are. Plain
- * Node; the process adapter comes in, so that the same code runs under Electron and from the command line.
+ * The supervisor runs one process per member and connects the services that operate on the ensemble. The
+ * spawn adapter is injected, so that the same code runs under Electron and the CLI.
  */
 import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts';
 import type { EnsembleView } from '../api/ensemble.ts';
@@ -44,13 +43,12 @@ import { type NewEvent, Timeline } from '../supervisor/timeline.ts';
 import { ViewListeners } from './view-listeners.ts';
 
 export class Supervisor {
-  /** Members that come, go, and come back anew. */
+  /** Membership changes. */
   readonly changes: Changes;
   readonly settings: SettingsService;
   readonly autopilot: Autopilot;
   readonly recovery: RecoveryService;
   readonly workload: WorkloadService;
-  /** Everything that is broken on purpose. */
   readonly faults: FaultService;
   readonly backups: BackupService;
   readonly inspection: InspectionService;
@@ -59,7 +57,7 @@ export class Supervisor {
   readonly #ensembleStore: EnsembleStore;
   readonly #memberProcesses: MemberProcesses;
   readonly #founding: Founding;
-  /** Heavy work on files, in processes of its own. */
+  /** Background jobs, which run in separate processes. */
   readonly work: OfflineWork;
   readonly #context: ChangeEnvironment;
   readonly #timeline = new Timeline({ nowMs: Date.now });
@@ -143,7 +141,7 @@ export class Supervisor {
         members: record.members.length,
         connect: connectString(record),
         founded: record.state === 'creating',
-        // A supervisor that was killed and left its lock behind.
+        // The pid of a killed supervisor that left its lock file behind.
         takenOverFrom: this.#lock.takenOverFrom,
       },
     });
@@ -180,12 +178,12 @@ export class Supervisor {
     };
   }
 
-  /** Calls back after each change of `view()`; changes of one moment come together. */
+  /** Notifies after `view()` changes. Simultaneous changes are coalesced. */
   onChange(listener: () => void): Stop {
     return this.#viewListeners.add(listener);
   }
 
-  /** The timeline events still kept, oldest first, with sequence numbers above `after`. */
+  /** Returns the retained events with a sequence number above `after`, oldest first. */
   events(after: number): readonly TimelineEvent[] {
     return this.#timeline.after(after);
   }
@@ -194,14 +192,13 @@ export class Supervisor {
     return this.#timeline.subscribe(listener);
   }
 
-  /** Settles with the view once all members work, or after `timeoutMs` with whatever it is then. */
+  /** Resolves with the current view once the ensemble is healthy or `timeoutMs` has elapsed. */
   async untilHealthy(timeoutMs: number): Promise<EnsembleView> {
     const untilMs = performance.now() + timeoutMs;
     while (this.view().health.level !== 'healthy' && performance.now() < untilMs) await nextLook(this);
     return this.view();
   }
 
-  /** Carries out one operation on one member; settles when it has happened or failed. */
   async operate(id: number, operation: MemberOperation): Promise<Result<null, ApiError>> {
     const member = this.#memberProcesses.get(id);
     if (this.#closing !== null) return fail(closing());
@@ -213,7 +210,7 @@ export class Supervisor {
     return planAction(request, this.view());
   }
 
-  /** Hands leadership over, lets a member campaign, or has snapshots taken; settles when that has happened or failed. */
+  /** Transfers leadership, starts an election or takes snapshots, and waits for the result. */
   async act(request: ActionRequest): Promise<Result<ActionOutcome, ApiError>> {
     if (this.#closing !== null) return fail(closing());
     return act(this.#context, request);
@@ -229,16 +226,16 @@ export class Supervisor {
     return readLog(member, { from: input.from, count: input.count });
   }
 
-  /** Stops every member and gives the folder free. Nothing of the ensemble runs afterwards. */
+  /** Stops all processes and unlocks the data folder. */
   close(): Promise<void> {
-    // Set before anything is closed: from here on nothing is waited for.
+    // Deferred so that `#closing` is set before any service closes and their waits end early.
     this.#closing ??= Promise.resolve().then(() => this.#close());
     return this.#closing;
   }
 
   async #close(): Promise<void> {
     this.autopilot.close();
-    // Clients go first: members that still serve forget what they wrote.
+    // Stop the clients first, while the members can still delete their data.
     await Promise.all([this.faults.endLoads(), this.workload.close()]);
     const services = [this.changes, this.backups, this.work, this.#memberProcesses];
     await Promise.all(services.map((service) => service.close()));

@@ -1,6 +1,6 @@
 /**
- * Who wants to know of each change of the ensemble. All who are told of one change see one view: to judge the health of
- * an ensemble is most of the work of showing it.
+ * Listeners for ensemble changes. They share one view per notification, because evaluating health is
+ * expensive.
  */
 import type { EnsembleView } from '../api/ensemble.ts';
 import type { Stop } from '../base/scope.ts';
@@ -9,7 +9,7 @@ export class ViewListeners {
   readonly #listeners = new Set<() => void>();
   #view: EnsembleView | null = null;
 
-  /** What they see while they are told; null: nobody is told now. */
+  /** The shared view during a notification; otherwise null. */
   get view(): EnsembleView | null {
     return this.#view;
   }

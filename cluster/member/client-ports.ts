@@ -1,4 +1,4 @@
-/** Opens a member's ports for clients: the one in the clear, and the one with TLS where there is one. */
+/** Opens a member's plaintext client port and its optional TLS port. */
 import { readFileSync } from 'node:fs';
 import { errorText } from '../base/i18n/error.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -18,7 +18,7 @@ interface Served {
 }
 
 export interface ClientPorts {
-  /** Null: there is none, or it could not be opened. */
+  /** Null if TLS is disabled or the port could not be opened. */
   readonly tlsPort: number | null;
   readonly stop: StopAsync;
 }
@@ -52,7 +52,7 @@ export async function openClientPorts(
   }
 }
 
-/** Clients in the clear are served in any case: without this port the member goes on, and says so. */
+/** A failure is only logged, because the member can still serve plaintext clients. */
 async function openTlsPort(
   {
     port,

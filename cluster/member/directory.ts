@@ -1,4 +1,4 @@
-/** Opens the data directory the supervisor named, or makes it: for a founder, or for a member that joins. */
+/** Opens and validates a member's data directory, or creates it for bootstrap or joining. */
 import { clusterId, type Incarnation, incarnation, memberId } from '../base/ids.ts';
 import { byId, type Membership, type Seat } from '../base/membership.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -40,7 +40,7 @@ export function openDirectory(configuration: MemberConfiguration): Result<Direct
   return ok({ disk, incarnation: seat.incarnation });
 }
 
-/** How often the directory was started; null when it does not say, which is for the log's own opening to judge. */
+/** Returns null if no boot count is stored. Opening the WAL decides whether that is an error. */
 function livesOf(disk: Disk, identity: Identity): Result<number | null, WalError> {
   try {
     return ok(readLogEnd(disk, identitySeed(identity))?.end.life ?? null);
@@ -49,7 +49,6 @@ function livesOf(disk: Disk, identity: Identity): Result<number | null, WalError
   }
 }
 
-/** A seat as the supervisor writes it. */
 export function seatOf({ member, incarnation: life }: SeatRecord): Seat {
   return { id: memberId(member), incarnation: incarnation(life) };
 }
@@ -77,7 +76,7 @@ function createDirectory(
   return ok({ disk, incarnation: seat.incarnation });
 }
 
-/** Every founder writes the same. */
+/** Sorted so that all bootstrap members write an identical entry. */
 function foundedBy(founders: readonly SeatRecord[]): Membership {
   return { voters: founders.map(seatOf).sort(byId), outgoing: [], learners: [], removed: [] };
 }

@@ -1,13 +1,13 @@
-/** The consensus engine of a real process: Raft, timed as the ensemble is set. */
+/** Creates a member's Raft engine from the ensemble's timing and settings. */
 import { type Incarnation, memberId } from '../base/ids.ts';
 import { createRandom } from '../node/random.ts';
 import type { Consensus, RestoredLog } from '../ports/consensus.ts';
 import { createRaft } from '../raft/engine.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 
-/** The unit of every timeout of consensus and sessions. */
+/** All Raft and session timeouts are measured in ticks of this length. */
 export const tickMs = 10;
-/** Longest random delay of a campaign at the start, and once the leader's process is known to be gone. */
+/** The maximum random delay before campaigning at startup or after the leader's process exits. */
 const fastCampaignMaxMs = 30;
 
 export function createEngine(
@@ -30,7 +30,7 @@ export function createEngine(
     preVote,
     checkQuorum,
     elections,
-    // Without a pre-vote a member that starts would disturb a leader that works.
+    // Without pre-vote, an early campaign would disrupt a healthy leader.
     firstCampaign: preVote === 'on' ? 'soon' : 'afterTimeout',
     restored,
   });

@@ -1,10 +1,10 @@
-/** How a member's process ends, as its supervisor and its log file tell it (sysexits.h where it fits). */
+/** Exit codes of a member process, based on sysexits.h. */
 export const memberExitCodes = {
-  /** It was asked to stop, or its supervisor is gone. */
+  /** A stop was requested, or the supervisor exited. */
   stopped: 0,
-  /** EX_USAGE: it was not started by a supervisor, or was told nonsense. */
+  /** EX_USAGE: not started by a supervisor, or received an invalid message. */
   misused: 64,
-  /** EX_DATAERR: the data directory is missing, somebody else's, damaged, or was given up. */
+  /** EX_DATAERR: the data directory is missing, damaged, fenced or has another identity. */
   dataRefused: 65,
   /** EX_UNAVAILABLE: a port is in use. */
   portTaken: 69,

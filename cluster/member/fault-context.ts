@@ -1,4 +1,4 @@
-/** What is wrong in and around this process, whatever of it runs yet: its ports, wrapped, and what it is starved of. */
+/** Holds a member process's injected faults, which can be set before its replica exists. */
 
 import { isDeepStrictEqual } from 'node:util';
 import { LocalizedError } from '../base/i18n/error.ts';
@@ -34,7 +34,7 @@ export class FaultContext {
   }
 }
 
-/** Nothing of the process runs after it: no handler, no last word, no `finally`. */
+/** Uses SIGKILL so that no handler or `finally` block runs. */
 function crash(): never {
   process.kill(process.pid, 'SIGKILL');
   throw new LocalizedError(memberMessages.processHasBeen);

@@ -9,7 +9,7 @@ import { memberExitCodes } from './exit-codes.ts';
 import { whenThereIsRoom } from './full-disk.ts';
 import { dataRefused, type Refusal } from './refusal.ts';
 
-/** A start of member 3 on a disk without room, which has some again after so long. */
+/** Starts member 3 on a full disk that is freed after the given delay. */
 async function startOnFullDisk(roomAfterMs: number) {
   const scheduler = new Scheduler();
   const clock = new SimClock(scheduler);
@@ -36,8 +36,8 @@ async function startOnFullDisk(roomAfterMs: number) {
   return { ended: ended as Result<OpenedWal, Refusal>, told, attempts, nowMs: scheduler.nowMs };
 }
 
-describe('a start on a full disk', () => {
-  it('goes on as soon as there is room, and says both', async () => {
+describe('starting on a full disk', () => {
+  it('continues when space is freed and logs both events', async () => {
     const { ended, told } = await startOnFullDisk(5_000);
     expect(ended).toMatchObject({ ok: true, value: { damage: null } });
     expect(told).toEqual([
@@ -46,7 +46,7 @@ describe('a start on a full disk', () => {
     ]);
   });
 
-  it('refuses within the time that who asked waits, saying what to do', async () => {
+  it('fails with advice before the caller times out', async () => {
     const { ended, told, attempts, nowMs } = await startOnFullDisk(60_000);
     expect(ended).toMatchObject({
       ok: false,
@@ -58,7 +58,7 @@ describe('a start on a full disk', () => {
     expect([nowMs, attempts, told]).toEqual([10_000, 11, [['error', 'diskFull']]]);
   });
 
-  it('is not repeated for any other reason', async () => {
+  it('does not retry other errors', async () => {
     const told: unknown[] = [];
     const scheduler = new Scheduler();
     const clock = new SimClock(scheduler);

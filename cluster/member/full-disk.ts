@@ -1,22 +1,17 @@
 /**
- * A member that runs waits for a full disk as long as it takes. One that starts cannot: it must begin a
- * segment of its log before anybody hears of it, and its supervisor waits for it. So it tries again for
- * a while, and then says what is missing.
+ * Retries startup while the disk is full. A running member can wait indefinitely, but a starting one must
+ * create a log segment before it contacts its peers, and the supervisor is waiting for it.
  */
 import { fail, type Result } from '../base/result.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Trace } from '../ports/trace.ts';
 import { type Refusal, stillFull } from './refusal.ts';
 
-/**
- * How long a start waits for room, in milliseconds: within the supervisor's 30 s for a start, and the 15 s
- * after which `muster start` gives up on an answer, so that who asked is told the reason.
- */
+/** Shorter than the timeouts of the supervisor and of `muster start`, so that the caller gets the cause. */
 const patienceMs = 10_000;
 /** Every attempt reads the log again. */
 const retryMs = 1_000;
 
-/** Attempts a start, again while the disk is full, until the patience is over. */
 export async function whenThereIsRoom<Value>(
   attempt: () => Promise<Result<Value, Refusal>>,
   { clock, trace, member }: { readonly clock: Clock; readonly trace: Trace; readonly member: number },

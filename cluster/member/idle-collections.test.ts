@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { collectWhenIdle } from './idle-collections.ts';
 
-/** The seconds in which a member collects that uses so much processor time in each. */
+/** Returns the seconds in which garbage is collected, given the CPU time used in each second. */
 function collectedIn(usedMs: readonly number[]): readonly number[] {
   let cpuMs = 0;
   let second = 0;
@@ -22,14 +22,14 @@ function collectedIn(usedMs: readonly number[]): readonly number[] {
 
 const quiet = Array.from({ length: 20 }, () => 30);
 
-it('collects a few times after a load, and not again', () => {
+it('collects a limited number of times after load ends', () => {
   expect(collectedIn([...quiet, 900, 900, ...quiet])).toEqual([22, 23, 28, 36]);
 });
 
-it('waits while the member works, and begins anew after each load', () => {
+it('waits while the member is busy and restarts the schedule after each load', () => {
   expect(collectedIn([900, 20, 500, 800, 10, 10, 10, 600, 10])).toEqual([1, 4, 5, 8]);
 });
 
-it('leaves a member alone that never had anything to do', () => {
+it('does not collect if the member was never busy', () => {
   expect(collectedIn(quiet)).toEqual([]);
 });

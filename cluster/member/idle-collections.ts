@@ -1,32 +1,31 @@
 /**
- * Has a member that falls idle give memory back. V8 collects garbage when somebody asks for memory: what a
- * load leaves behind would stay for good.
+ * Triggers garbage collection when a member becomes idle. V8 collects only on allocation, so the garbage from
+ * a burst of load would otherwise remain indefinitely.
  */
 import type { Stop } from '../base/scope.ts';
 import type { Clock } from '../ports/clock.ts';
 
 const periodMs = 1_000;
-/** Of one processor: many times what a member without clients needs. */
+/** A fraction of one CPU, far above the usage of a member without clients. */
 const busyShare = 0.1;
 /**
- * Idle seconds after which to collect. The second collection moves together what the first has left
- * scattered, and only after some quiet seconds V8 also makes the room for new objects smaller.
+ * Idle seconds after which to collect. The second collection compacts the heap, and V8 shrinks the young
+ * generation only after several idle seconds.
  */
 const collectAfter: readonly number[] = [1, 2, 7, 15];
-/** V8 begins a collection when so many bytes outside its heap are new since the last one: 64 MiB. */
+/** V8 starts a collection after 64 MiB of new external allocations. */
 const newBytes = 72 * 1024 * 1024;
 
-/** How the member is doing, and how to collect; other than the process's own in tests. */
+/** Replaced in tests. */
 export interface Collector {
-  /** Processor time used so far. */
+  /** Cumulative CPU time. */
   cpuMs(): number;
   collect(): void;
 }
 
-/** Watches the member until the returned function is called. */
 export function collectWhenIdle(clock: Pick<Clock, 'every'>, collector: Collector = ownCollector): Stop {
   let usedMs = collector.cpuMs();
-  /** Seconds since the member was busy; none to count before it ever was. */
+  /** Seconds since the member was last busy. */
   let idle = Number.POSITIVE_INFINITY;
   return clock.every(periodMs, () => {
     const nowMs = collector.cpuMs();
@@ -42,8 +41,8 @@ const ownCollector: Collector = {
     return (user + system) / 1e3;
   },
   /**
-   * Memory that nobody touches takes none, but makes V8 begin a collection, which it does in steps of a few
-   * milliseconds. The one that can be called, `gc()`, does it all at once: up to 50 ms.
+   * An untouched buffer uses no physical memory but starts an incremental collection, with pauses of a few
+   * milliseconds. Calling `gc()` would block for up to 50 ms.
    */
   collect: () => void Buffer.alloc(newBytes),
 };

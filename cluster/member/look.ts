@@ -1,4 +1,4 @@
-/** Answers questions about what a member holds, in slices: clients and heartbeats come in between. */
+/** Runs inspection queries. Long queries yield to the event loop for clients and heartbeats. */
 import { unreachable } from '../base/assert.ts';
 import type { Clock } from '../ports/clock.ts';
 import { describeZnodes } from '../replica/queries/describe-znodes.ts';
@@ -10,7 +10,7 @@ import { listWatches, watchesOf } from '../replica/queries/watches.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { MemberFinding, MemberQuestion } from './protocol/member-queries.ts';
 
-/** So long a look may keep the thread, in milliseconds. */
+/** How long a query may block the event loop. */
 const sliceMs = 4;
 
 export async function look(

@@ -1,4 +1,4 @@
-/** Tries a member's disk and clock as the member itself uses them, with whatever is wrong with them. */
+/** Probes a member's disk and clock, including any injected faults. */
 import type { Clock } from '../ports/clock.ts';
 import { type Disk, DiskFailure } from '../ports/disk.ts';
 
@@ -10,7 +10,7 @@ export interface Probed {
   readonly problem: string | null;
 }
 
-/** Appends to a file of its own, makes that durable, and removes it. */
+/** Times a durable append to a temporary file. */
 export async function probePorts({
   disk,
   clock,

@@ -1,11 +1,11 @@
-/** What clients' `reconfig` requests ask the supervisor, until it answers or its time is up. */
+/** Forwards clients' `reconfig` requests to the supervisor and tracks their responses. */
 
 import { memberMessages } from '../base/i18n/messages/member.en.ts';
 import type { ReconfigOutcome, Reconfigure } from '../replica/clients/reconfiguration.ts';
 import type { Parent } from '../supervisor/parent.ts';
 import type { MemberMessage } from './protocol/member-messages.ts';
 
-/** Taking a member in can mean sending it a large snapshot. */
+/** Adding a member can require a large snapshot transfer. */
 const answerTimeoutMs = 120_000;
 
 export class Questions {
@@ -37,7 +37,7 @@ export class Questions {
     void this.#parent.send({ kind: 'reconfigure', question, plan });
   };
 
-  /** An answer that comes after its time is dropped. */
+  /** A response that arrives after the timeout is ignored. */
   answered(question: number, outcome: ReconfigOutcome): void {
     const done = this.#waiting.get(question);
     this.#waiting.delete(question);

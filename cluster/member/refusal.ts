@@ -1,4 +1,4 @@
-/** Why a member ends by itself: the words for its supervisor, and the exit code. */
+/** A member's fatal errors, each with a message for the supervisor and an exit code. */
 
 import { errorText } from '../base/i18n/error.ts';
 import { asSentence, type DisplayText } from '../base/i18n/message.ts';
@@ -13,7 +13,7 @@ export interface Refusal {
   readonly reason: FatalReason;
 }
 
-/** The data directory was not opened. `folder` is its absolute path. */
+/** The data directory at the absolute path `folder` could not be opened. */
 export function dataRefused(folder: string, error: WalError): Refusal {
   const at =
     error.offset === null ? error.file : memberMessages.atByte({ file: error.file, offset: error.offset });
@@ -29,7 +29,7 @@ export function dataRefused(folder: string, error: WalError): Refusal {
   };
 }
 
-/** The disk was full when the member started, and stayed so for as long as was waited. */
+/** The disk remained full throughout the startup retries. */
 export function stillFull(
   { exitCode, reason }: Refusal,
   { member, waitedMs }: { readonly member: number; readonly waitedMs: number },
@@ -44,7 +44,7 @@ export function stillFull(
   };
 }
 
-/** The directory is this member's, but of another life than the ensemble's record says. */
+/** The directory has the correct member id but not the recorded incarnation. */
 export function otherIncarnation(folder: string, member: number): Refusal {
   return {
     exitCode: memberExitCodes.dataRefused,
@@ -57,7 +57,7 @@ export function otherIncarnation(folder: string, member: number): Refusal {
   };
 }
 
-/** The directory is this member's, as it was some starts ago. */
+/** The directory's boot count is lower than the member last reported. */
 export function olderCopy(
   folder: string,
   { member, lives, seen }: { readonly member: number; readonly lives: number; readonly seen: number },
@@ -85,13 +85,12 @@ export function portTaken(port: number, problem: DisplayText): Refusal {
   };
 }
 
-/** The replica cannot go on. */
 export function ended({ code, what, meaning, todo }: Fatal): Refusal {
   const exitCode = code === 'disk' ? memberExitCodes.diskFailed : memberExitCodes.dataRefused;
   return { exitCode, reason: { code, what: asSentence(what), meaning, todo } };
 }
 
-/** An assertion failed, or something was thrown that nobody expected. */
+/** A failed assertion or an unexpected exception. */
 export function defect(failure: unknown): Refusal {
   const message = errorText(failure);
   return {

@@ -1,4 +1,4 @@
-/** A member at work in its own process: the replica over real ports. */
+/** Runs a replica in a member process, with a real disk, network and clock. */
 import type { MemberReport } from '../api/ensemble.ts';
 import type { LogPage } from '../api/log.ts';
 import { unreachable } from '../base/assert.ts';
@@ -51,28 +51,28 @@ export interface RunningMember {
   setPeers(peers: readonly Peer[], removed: readonly SeatRecord[]): void;
   setSettings(settings: MemberConfiguration['settings']): void;
   operate(operation: MemberOperationRequest): OperationOutcome;
-  /** Its seat was given up: a client that asked for that is answered. */
+  /** Notifies the replica of its removal, so that it can respond to the client that requested it. */
   tellRemoved(): void;
-  /** Hands leadership over, ends the clients' connections and closes everything. */
+  /** Transfers leadership, disconnects clients and releases all resources. */
   stop(): Promise<void>;
 }
 
 export interface MemberStart {
   readonly incarnation: Incarnation;
-  /** The data directory, and whatever is wrong around the member. */
+  /** Provides the disk, clock and network with faults applied. */
   readonly context: FaultContext;
   readonly trace: Trace;
-  /** The member cannot go on. Called once. */
+  /** Called at most once. */
   readonly onFatal: (refusal: Refusal) => void;
-  /** A snapshot is being loaded, before anything else works. */
+  /** Reports snapshot loading progress during startup. */
   readonly onLoading: (progress: LoadProgress) => void;
   /** Called after each tick, or after each batch of ticks in idle mode. */
   readonly onTick: (isIdle: boolean) => void;
-  /** Asks the supervisor for other members. */
+  /** Forwards a client's `reconfig` to the supervisor. */
   readonly reconfigure: Reconfigure;
 }
 
-/** Opens the ports and the log, waiting a while for room on a full disk. When it fails, nothing is left open. */
+/** Opens the ports and the log, retrying briefly if the disk is full. Closes everything on failure. */
 export function runMember(
   configuration: MemberConfiguration,
   options: MemberStart,
@@ -157,7 +157,7 @@ async function start(
 }
 
 interface RunningParts {
-  /** As the member sees it: its wall time may be wrong. */
+  /** Includes any injected clock skew. */
   readonly clock: Clock;
   readonly replica: Replica;
   readonly scheduler: TickScheduler;
@@ -250,7 +250,7 @@ function addressOf({ member, ...address }: Peer): PeerAddress & MemberAddress {
   return { id: memberId(member), port: address.peerPort, ...address };
 }
 
-/** A member is worth more than its metrics: it goes on without the port, and says so. */
+/** A failure is only logged, because the member can serve clients without the admin port. */
 async function openAdminPort(
   port: number | null,
   { replica, trace }: { readonly replica: Replica; readonly trace: Trace },
@@ -265,7 +265,6 @@ async function openAdminPort(
   }
 }
 
-/** Processor time of this process since its start. */
 function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return Math.round((user + system) / 1_000);

@@ -1,23 +1,22 @@
-/** A trace that also tells the supervisor what belongs on the timeline. */
+/** Forwards selected trace events to the supervisor's timeline. */
 import type { Trace } from '../ports/trace.ts';
 import type { MemberEvent } from './protocol/member-messages.ts';
 
 type Facts = MemberEvent['facts'];
 
 export interface TraceListener {
-  /** For the timeline. */
   event(event: MemberEvent): void;
   /**
-   * The member's role, its leader, its vote, or whether it serves clients has changed. `then` tells of it: who hears
-   * that has the report already.
+   * The role, leader, vote or serving state changed. Call `then` after sending a report, so that the timeline
+   * event does not precede the state that it describes.
    */
   stateChanged(then: () => void): void;
 }
 
-/** Who watches an election sees each step of it. */
+/** These events trigger an immediate report, so that the console shows every step of an election. */
 const telling: ReadonlySet<string> = new Set(['roleChanged', 'voted', 'serving']);
 
-/** Passes everything on to `trace`, and what the operator should see to `listener`. */
+/** Writes all events to `trace` and passes timeline events to `listener`. */
 export function watchTrace(trace: Trace, listener: TraceListener): Trace {
   return {
     emit: (level, event, facts = {}) => {
@@ -30,7 +29,7 @@ export function watchTrace(trace: Trace, listener: TraceListener): Trace {
   };
 }
 
-/** A log file that cannot be written (a full disk) is no reason to stop a member. */
+/** A logging failure, such as a full disk, must not stop the member. */
 function writeLine(trace: Trace, line: Parameters<Trace['emit']>): void {
   try {
     trace.emit(...line);
@@ -45,7 +44,7 @@ function eventOf(level: MemberEvent['level'], event: string, facts: Facts): Memb
   return told === undefined ? null : { kind: told, level, facts };
 }
 
-/** Events that go on the timeline as the member traces them. */
+/** Trace events that become timeline events unchanged. */
 const toldAsTheyAre = [
   'tailCut',
   'membershipChanged',
@@ -64,12 +63,12 @@ const toldAsTheyAre = [
   'fenced',
 ] as const satisfies readonly MemberEvent['kind'][];
 
-/** A change of term or leader alone is the ensemble's affair: the supervisor sees it in the reports. */
+/** Ignores changes of only the term or leader, which the supervisor derives from reports. */
 function roleEvent(facts: Facts): MemberEvent | null {
   const { role = null, before = null, term = null } = facts;
   if (role === before) return null;
   if (role === 'leader') return { kind: 'memberBecameLeader', level: 'info', facts: { term } };
   if (before === 'leader') return { kind: 'memberSteppedDown', level: 'warn', facts: { term } };
-  // A pre-vote only asks whether an election could be won: it is not one.
+  // A pre-vote does not count as an election.
   return role === 'candidate' ? { kind: 'electionStarted', level: 'info', facts: { term } } : null;
 }

@@ -15,8 +15,7 @@ const text = (words: string) => encodeBytes(Buffer.from(words));
 const open = { mode: 'persistent', acl: null } as const;
 const patience = { timeout: 30_000, interval: 100 };
 
-/** Real servers of Apache's, at which nothing is known of Muster. */
-describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
+describe.skipIf(!findApache().ok)('a connection to Apache ZooKeeper', () => {
   let apache: ApacheEnsemble;
   let folder: string;
   let service: ConnectionService;
@@ -69,7 +68,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
     return answer.value;
   }
 
-  it('is browsed, edited and searched as any client may', async () => {
+  it('browses, edits, searches and deletes znodes', async () => {
     const { ask } = await connect();
     got(await ask('znode.create', { path: '/app', data: text('one'), ...open }));
     got(await ask('znode.create', { path: '/app/mine', data: text('x'), mode: 'ephemeral', acl: null }));
@@ -87,7 +86,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
         },
       }),
     );
-    // Apache's session ids do not fit a number of JavaScript's.
+    // Apache's session ids exceed JavaScript's safe integer range.
     expect(listed.children).toMatchObject([{ name: 'mine', stat: { ephemeralOwner: session } }]);
     expect(await ask('znode.set', { path: '/app', data: text('two'), version: 7 })).toMatchObject({
       error: { code: 'badVersion' },
@@ -111,7 +110,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
       .toMatchObject({ state: 'done', outcome: { deleted: 2, left: 0 } });
   });
 
-  it('is entered at the path behind its servers, and by who may', async () => {
+  it('applies the chroot and the digest login', async () => {
     const { ask } = await connect();
     const ann = [{ permissions: 31, scheme: 'auth', id: '' }];
     got(await ask('identity.add', { identity: { kind: 'digest', user: 'ann', password: 'secret' } }));
@@ -125,7 +124,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
     expect(got(await hers.ask('znode.get', { path: '/own' }))).toMatchObject({ data: text('hers') });
   });
 
-  it('refuses every write while it is a production, until somebody types its name', async () => {
+  it('rejects writes to production until the connection name is confirmed', async () => {
     const { ask } = await connect({ environment: 'production' });
     const write = () => ask('znode.create', { path: '/written', data: text(''), ...open });
     expect(await write()).toMatchObject({ error: { code: 'readOnly' } });
@@ -135,7 +134,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
     got(await write());
   });
 
-  it('is opened anew from its own console, which ends after its answer', async () => {
+  it('responds before closing when it is reopened from its own console', async () => {
     const { ask, id } = await connect();
     const opened = got(await ask('connection.open', { id, password: null, anew: true }));
     expect((await fetch(new URL('/', opened.address))).status).toBe(404);
@@ -143,7 +142,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
     expect(got(await service.seenFrom(null).list())).toMatchObject([{ id, address: opened.address }]);
   });
 
-  it('says what it cannot do with it', async () => {
+  it('rejects unsupported commands', async () => {
     const { ask } = await connect();
     expect(await ask('backup.list', {})).toMatchObject({ error: { code: 'refused' } });
     expect(await ask('identity.add', { identity: { kind: 'owner' } })).toMatchObject({
@@ -151,7 +150,7 @@ describe.skipIf(!findApache().ok)('an ensemble that somebody else runs', () => {
     });
   });
 
-  it('goes on when a server dies, and says so when all are gone', async () => {
+  it('fails over when a server is killed, and reports when none is reachable', async () => {
     const [first] = apache.servers;
     const { ask } = await connect();
     got(await ask('znode.get', { path: '/' }));

@@ -1,4 +1,4 @@
-/** Ensembles that somebody else runs, for all consoles of one process: those that are saved, and those that are open. */
+/** Manages the saved and open remote connections for all consoles of a process. */
 import type { CommandInput, CommandOutput } from '../api/commands.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok } from '../base/result.ts';
@@ -51,7 +51,7 @@ export class ConnectionService implements ConnectionSource {
     };
   }
 
-  /** The console of this connection, wherever it is open already. */
+  /** Reuses the connection's console if any process has it open, unless `anew` is set. */
   async open({
     id,
     password,
@@ -72,12 +72,12 @@ export class ConnectionService implements ConnectionSource {
     return ok({ address: opened.console.openUrl });
   }
 
-  /** Settles when it is not open here any more, or at once. */
+  /** Resolves when the connection is not open in this process. */
   untilClosed(id: string): Promise<void> {
     return this.#open.get(id)?.closed ?? Promise.resolve();
   }
 
-  /** Ends all that were opened here. */
+  /** Closes the connections that this process opened. */
   async close(): Promise<void> {
     const open = [...this.#open.values()];
     this.#open.clear();
@@ -92,12 +92,12 @@ export class ConnectionService implements ConnectionSource {
     return ok(null);
   }
 
-  /** The answer leaves first: it may be this very console that asked. */
+  /** Deferred so that the response is sent first: the request may have come from this console. */
   #closeSoon(instance: RemoteInstance): void {
     setImmediate(() => void instance.close().catch(this.#options.onDefect));
   }
 
-  /** Another program of Muster has opened it. */
+  /** Closes a connection that another Muster process opened. */
   async #askToEnd(id: string): Outcome<null> {
     const instance = this.#find(id);
     if (instance === undefined || instance.pid === process.pid) return ok(null);
@@ -114,7 +114,7 @@ export class ConnectionService implements ConnectionSource {
   }
 
   #find(id: string): Instance | undefined {
-    // While one is opened anew, the one before it is still there for a moment.
+    // While a connection is reopened, the previous instance briefly remains listed.
     return readInstances(this.#options.instancesFolder).findLast(({ connection }) => connection === id);
   }
 }

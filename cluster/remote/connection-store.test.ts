@@ -20,7 +20,7 @@ const wish: ConnectionSettings = {
   login: { scheme: 'digest', user: 'ann' },
 };
 
-it('keeps connections for their owner alone', () => {
+it('saves connections in a file that only the owner can read', () => {
   expect(store.all()).toEqual([]);
   const saved = store.save(null, wish);
   expect(saved).toMatchObject({ ok: true, value: wish });
@@ -28,7 +28,7 @@ it('keeps connections for their owner alone', () => {
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
-it('has every name once, and forgets', () => {
+it('rejects duplicate names, and updates and deletes by id', () => {
   const saved = store.save(null, wish);
   const id = saved.ok ? saved.value.id : '';
   expect(store.save(null, wish)).toMatchObject({ ok: false, error: { code: 'refused' } });
@@ -37,7 +37,7 @@ it('has every name once, and forgets', () => {
   expect(store.all()).toEqual([]);
 });
 
-it('writes over no file that it cannot read', () => {
+it('does not overwrite an unreadable file', () => {
   store.save(null, wish);
   writeFileSync(file, '{"format":2}');
   expect(store.save(null, { ...wish, name: 'other' })).toMatchObject({ ok: false });

@@ -1,4 +1,4 @@
-/** The connections that somebody has saved, in a file that only he can read. It holds no password. */
+/** Stores saved connections, without passwords, in a file that only its owner can read. */
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -23,13 +23,13 @@ export class ConnectionStore {
     this.#file = file;
   }
 
-  /** By name. Read anew each time: other consoles write it, too. */
+  /** Sorted by name. The file is read on every call because other consoles also write it. */
   all(): readonly ConnectionView[] {
     const known = this.#read();
     return known.ok ? known.value.toSorted((a, b) => a.name.localeCompare(b.name)) : [];
   }
 
-  /** `id` null: a new one. */
+  /** A null `id` creates a connection. */
   save(id: string | null, wish: ConnectionSettings): Result<ConnectionView, ApiError> {
     const known = this.#read();
     if (!known.ok) return known;
@@ -68,7 +68,7 @@ export class ConnectionStore {
     try {
       return ok(store.parse(JSON.parse(text)).connections);
     } catch {
-      // Written over, it would be lost.
+      // Failing prevents the next save from overwriting the file.
       return fail(noWay(remoteMessages.noListConnections({ file: this.#file })));
     }
   }

@@ -1,4 +1,4 @@
-/** From a connection as it was written down to what a client needs of it. */
+/** Converts saved connection settings to client options. */
 
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -19,17 +19,17 @@ import { noWay } from './refusals.ts';
 export interface ConnectionTarget {
   /** In the order of the connection string. */
   readonly servers: readonly ServerAddress[];
-  /** Empty: the whole tree. */
+  /** Empty without a chroot. */
   readonly chroot: string;
   readonly tls: ClientTls | null;
   readonly manner: ClientManner;
-  /** `user:password` for the scheme `digest`; null: none. */
+  /** `user:password` for `digest` authentication. */
   readonly credential: string | null;
 }
 
-/** As Apache's clients ask for it: servers elsewhere may take a while, and many allow no less. */
+/** Generous because remote servers may be slow, and many reject shorter timeouts. */
 const sessionTimeoutMs = 10_000;
-/** Two servers that swallow everything still leave time for the third within one operation. */
+/** Short enough to reach a third server within one operation after two have timed out. */
 const connectTimeoutMs = 2_000;
 
 export function connectionTarget(
@@ -89,7 +89,7 @@ function validateTls(tls: ClientTls): Result<ClientTls, ApiError> {
   }
 }
 
-/** Paths are typed as in a terminal. */
+/** Expands a leading `~/`. */
 function read(file: string): string {
   const path = file.startsWith('~/') ? join(homedir(), file.slice(2)) : file;
   const stats = statSync(path);

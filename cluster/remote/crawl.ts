@@ -1,4 +1,4 @@
-/** Goes through a tree by asking for one znode after the other, as any client can: a parent before what is below it. */
+/** Traverses a subtree with ordinary client requests, parents before children. */
 import type { ApiError } from '../api/errors.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { childPathOf } from '../base/path.ts';
@@ -7,14 +7,14 @@ import type { Ask } from '../ops/znodes/client/ask-znodes.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Stat } from '../zk/records.ts';
 
-/** Somebody else works with these servers: few questions at a time, and an end. */
+/** These limits protect remote servers, which other clients depend on. */
 const atOnceMax = 16;
 export const crawledZnodesMax = 100_000;
 
 export interface Met {
   readonly path: string;
   readonly stat: Stat;
-  /** Null: not asked for, or not to be read by this console. */
+  /** Null if the data was not requested or is not readable. */
   readonly data: Uint8Array | null;
 }
 
@@ -22,11 +22,11 @@ export interface Crawl {
   readonly from: string;
   readonly wantsData: boolean;
   readonly signal: AbortSignal;
-  /** `left`: known and not looked at yet. */
+  /** Progress counts the znodes visited and those still queued. */
   readonly meet: (znode: Met, progress: { readonly looked: number; readonly left: number }) => void;
 }
 
-/** What goes meanwhile, and what hides its children, is passed over. */
+/** Skips znodes that are deleted during the traversal, and children that an ACL hides. */
 export async function crawl(ask: Ask, wish: Crawl): Promise<Result<null, ApiError>> {
   const left = [wish.from];
   let looked = 0;

@@ -1,4 +1,4 @@
-/** What speaks against a connection, or against a wish that only an ensemble of Muster's own can fulfil, in words. */
+/** Errors for invalid connections and for operations that remote ensembles do not support. */
 import type { ApiError } from '../api/errors.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';

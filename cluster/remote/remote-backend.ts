@@ -1,6 +1,6 @@
 /**
- * What a console can do with an ensemble that somebody else runs: everything about its znodes that an ordinary session
- * may, and what its servers say of themselves. Commands that need members of Muster's own are refused by name.
+ * The console backend for a remote ensemble. It supports what a client session and four-letter words allow,
+ * and rejects commands that require members managed by Muster.
  */
 import {
   type CommandInput,
@@ -43,7 +43,7 @@ function remoteHandlers(sources: RemoteSources): Handlers {
     ...connectionHandlers(connections, neighbours),
     ...znodeHandlers(ensemble.znodes),
     'connection.protect': async (input) => ensemble.protect(input),
-    // Whoever is connected asks this for a sign of life.
+    // Clients use this command as a liveness check.
     'timeline.read': async () => ok([]),
     'words.read': async ({ member, word }) => {
       const answer = await ensemble.servers.ask(member, word);
@@ -138,7 +138,7 @@ async function createZnode(
   return version === null ? ensemble.znodes.create(input) : fail(tooOld('leftovers', version));
 }
 
-/** Of the others no Stat tells what they go with. */
+/** A stat identifies ephemeral znodes only, not containers or TTL znodes. */
 function natureOf(ephemeralOwner: string | undefined): ZnodeNature | null {
   if (ephemeralOwner === undefined || ephemeralOwner === '0') return null;
   return { kind: 'ephemeral', ttlMs: null, owner: null };

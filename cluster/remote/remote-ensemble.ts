@@ -1,7 +1,4 @@
-/**
- * An ensemble that somebody else runs, as one console sees it: a session for its znodes, and what its servers say. They
- * are asked only while somebody looks.
- */
+/** The session and server status of a remote ensemble. Servers are polled only while there are listeners. */
 import type { ConnectionView, ForeignView, Protection } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
 import { formatServer } from '../base/connect-string.ts';
@@ -15,7 +12,7 @@ import { noWay } from './refusals.ts';
 import { ServerLooks } from './server-looks.ts';
 import { lacking, type Skill } from './server-versions.ts';
 
-/** Their logs have a line for every word: often enough for a person, and no more. */
+/** Polling is infrequent because servers log every four-letter word. */
 const askPeriodMs = 5_000;
 const sessionPeriodMs = 500;
 
@@ -41,12 +38,11 @@ export class RemoteEnsemble {
     });
   }
 
-  /** The version of a server that is too old for it; null: none is known to be. */
+  /** Returns the version of a server that lacks the feature, or null if none is known to. */
   lacks(skill: Skill): string | null {
     return lacking(skill, this.servers.latest);
   }
 
-  /** A server has said how old it is. */
   get #hasSpoken(): boolean {
     return this.servers.latest.some(({ state }) => state.kind === 'answered');
   }
@@ -69,7 +65,7 @@ export class RemoteEnsemble {
     };
   }
 
-  /** Calls back after each change of `view()`, and looks for changes as long as somebody listens. */
+  /** Notifies after `view()` changes. The first listener starts the polling. */
   onChange(listener: () => void): Stop {
     this.#listeners.add(listener);
     this.#stopLooking ??= this.#look();
@@ -80,7 +76,7 @@ export class RemoteEnsemble {
     };
   }
 
-  /** `name`: typed by who lowers the protection of a production. */
+  /** Enabling writes to production requires the connection's `name` as confirmation. */
   protect({
     protection,
     name,
@@ -97,7 +93,7 @@ export class RemoteEnsemble {
     return ok(null);
   }
 
-  /** Looks at every server once, and waits for the session or for the reason why there is none. */
+  /** Polls every server once and waits until the session connects or fails. */
   async attempt(): Promise<ForeignView> {
     const [, root] = await Promise.all([this.servers.look(), this.znodes.stat({ path: '/' })]);
     if (root.ok || root.error.code === 'noNode') this.#hasRoot = root.ok;
@@ -125,7 +121,7 @@ export class RemoteEnsemble {
       if (now !== known) this.#changed();
       known = now;
     }, sessionPeriodMs);
-    // Holds the session open, too: a new one is a transaction of the ensemble.
+    // The watch also keeps the session open; each new session would cost the ensemble a transaction.
     const stopWatching = this.znodes.watchZnode('/', (root) => {
       const hidden = !root.ok && root.error.code === 'noAuth';
       if (root.ok) this.#hasRoot = root.value.kind === 'present';
@@ -145,7 +141,7 @@ export class RemoteEnsemble {
   }
 }
 
-/** Nobody here knows whether it can serve: asking tells. */
+/** The health of a remote ensemble is unknown, so requests are always attempted. */
 function outOfReach({ servers }: ConnectionTarget): ServingEnsemble {
   const connect = servers.map(formatServer).join(',');
   return {

@@ -1,4 +1,4 @@
-/** A console of its own for an ensemble that somebody else runs: nothing is started but a server on this machine. */
+/** Starts a local console server for a remote ensemble. */
 import type { ConnectionView } from '../api/connections.ts';
 import { Scope } from '../base/scope.ts';
 import { publishInstance } from '../server/instance-file.ts';
@@ -24,7 +24,7 @@ export interface RemoteInstance {
   close(): Promise<void>;
 }
 
-/** Rejects with the system's error when no port can be had. */
+/** Rejects with the system error if no port can be opened. */
 export async function openRemote(
   place: RemoteContext,
   parts: {
@@ -45,7 +45,7 @@ export async function openRemote(
   const neighbours = createNeighbours(instancesFolder, null);
   const console = await createConsoleServer({
     backend: remoteBackend({ ensemble, tree, neighbours, connections }),
-    // Who was here before finds his favourites and drafts by it.
+    // The console keys favourites and drafts by `dataFolder`.
     ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
   });
   scope.add(() => console.close());

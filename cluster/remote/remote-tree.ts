@@ -1,4 +1,4 @@
-/** Searching and deleting in the tree of somebody else's ensemble, by what an ordinary session can ask. */
+/** Search and recursive delete for a remote ensemble, using ordinary client requests. */
 import type { CommandInput, CommandOutput } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
 import { type Deletion, hitsListedMax, type SearchHit, type TreeWork } from '../api/tree-work.ts';
@@ -86,7 +86,7 @@ export class RemoteTree {
     return ok({
       ...{ zxid: now.value, subtrees, znodes: sum('znodes'), dataBytes: sum('dataBytes') },
       ...{ ephemerals: sum('ephemerals'), ownersTotal: owners.size, paths: listed },
-      // Whether an ACL lets somebody delete is found out by deleting.
+      // ACL restrictions are only detected during the deletion.
       guarded: 0,
       owners: [...owners]
         .sort(([, one], [, other]) => other - one)
@@ -105,7 +105,7 @@ export class RemoteTree {
     );
   }
 
-  /** From below, each bound to its version; what was written after somebody looked stays. */
+  /** Deletes children first, with version checks. Znodes written after the survey are preserved. */
   async #delete(
     { paths, seen }: Extract<TreeWork, { readonly kind: 'delete' }>,
     { signal, step, progress }: Reporter,
@@ -150,7 +150,7 @@ export class RemoteTree {
     return crawled.ok ? ok(met) : crawled;
   }
 
-  /** The last transaction that the server knows, after it has heard from its leader. */
+  /** Returns the server's latest zxid after a `sync`. */
   async #newest(path: string): Promise<Result<string, ApiError>> {
     let zxid = 0;
     const synced = await this.#ask(path, async (client) => {
@@ -164,7 +164,7 @@ export class RemoteTree {
   }
 }
 
-/** A Stat tells who an ephemeral znode belongs to, and none of the other kinds apart. */
+/** Returns the decimal id of the session that owns an ephemeral znode. */
 export function ownerOf({ ephemeralOwner, foreignOwner }: Met['stat']): string | null {
   return ephemeralOwner === 0 ? null : String(foreignOwner ?? ephemeralOwner);
 }
@@ -179,7 +179,7 @@ function isReserved(path: string): boolean {
   return isSpecialPath(path) || path.startsWith('/zookeeper/');
 }
 
-/** Those that lie below none of the others. */
+/** Drops duplicates and paths that are descendants of another path. */
 function outermost(paths: readonly string[]): readonly string[] {
   return [...new Set(paths)].filter(
     (path) => !paths.some((other) => other !== path && path.startsWith(other === '/' ? '/' : `${other}/`)),

@@ -13,7 +13,7 @@ Node count: 14
 `;
 const refusal = 'mntr is not executed because it is not in the whitelist.\n';
 
-it('reads what a server says of itself', () => {
+it('parses srvr and mntr responses', () => {
   const mntr = 'zk_watch_count\t3\nzk_approximate_data_size\t283\nzk_uptime\t60000\n';
   expect(stateOf({ text: srvr, tookMs: 2 }, mntr)).toEqual({
     ...{ kind: 'answered', tookMs: 2, version: '3.8.0', mode: 'follower', zxid: '0x10000000c' },
@@ -28,7 +28,7 @@ it('reads what a server says of itself', () => {
   });
 });
 
-it('says what it is not told', () => {
+it('recognizes disallowed words and a server without quorum', () => {
   expect(isWithheld(refusal)).toBe(true);
   expect(stateOf({ text: srvr, tookMs: 2 }, refusal)).toMatchObject({ kind: 'answered', more: null });
   expect(stateOf({ text: refusal, tookMs: 2 }, null)).toEqual({ kind: 'withheld' });
@@ -36,7 +36,7 @@ it('says what it is not told', () => {
   expect(stateOf({ text: alone, tookMs: 2 }, null)).toEqual({ kind: 'notServing' });
 });
 
-it('takes no other program for a server', () => {
+it('treats a non-ZooKeeper response as unreachable', () => {
   for (const text of ['', 'HTTP/1.1 400 Bad Request'])
     expect(stateOf({ text, tookMs: 2 }, null)).toMatchObject({ kind: 'unreachable', problem: 'closed' });
 });

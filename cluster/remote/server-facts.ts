@@ -1,8 +1,7 @@
-/** What Apache's servers answer to `srvr` and `mntr`, read into facts. */
+/** Parses Apache ZooKeeper's `srvr` and `mntr` responses. */
 import type { ServerFacts, ServerLook } from '../api/connections.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 
-/** `mntr is not executed because it is not in the whitelist.` */
 const withheld = /is not executed because it is not in the whitelist/;
 const notServing = /not currently serving requests/;
 
@@ -10,7 +9,7 @@ export function isWithheld(text: string): boolean {
   return withheld.test(text);
 }
 
-/** `more`: the answer to `mntr`; null: it gives none. How much it is asked takes two looks. */
+/** `mntr` is null if unavailable. The caller sets `perSecond`, which requires two polls. */
 export function stateOf(
   srvr: { readonly text: string; readonly tookMs: number },
   more: string | null,
@@ -41,7 +40,7 @@ export function stateOf(
   };
 }
 
-/** Packets since its start, or since somebody reset it. */
+/** Counts packets since the server started or its statistics were reset. */
 export function receivedIn(srvr: string): number {
   return Number(textAfter(srvr, 'Received')) || 0;
 }

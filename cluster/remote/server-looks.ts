@@ -1,4 +1,4 @@
-/** Asks each server of a connection string how it is, by the words that it lets one ask. */
+/** Polls each server of a connection string with four-letter words. */
 import type { ServerLook } from '../api/connections.ts';
 import { formatServer } from '../base/connect-string.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
@@ -6,14 +6,13 @@ import { askWord } from '../ops/inspect/ask-word.ts';
 import type { ConnectionTarget } from './connection-target.ts';
 import { isWithheld, receivedIn, stateOf } from './server-facts.ts';
 
-/** A server that needs longer is as good as none. */
 const answerMs = 3_000;
 
 export class ServerLooks {
   readonly #way: ConnectionTarget;
-  /** Servers that do not answer `mntr`: asked once. */
+  /** Servers that disallow `mntr`. It is not sent to them again. */
   readonly #withholding = new Set<number>();
-  /** When each was asked last, and what it had received by then. */
+  /** Each server's packet count at the previous poll. */
   readonly #received = new Map<number, { readonly packets: number; readonly atMs: number }>();
   #latest: readonly ServerLook[];
 
@@ -29,7 +28,6 @@ export class ServerLooks {
     return this.#latest;
   }
 
-  /** All at once; each answers or does not within a few seconds. */
   async look(): Promise<void> {
     this.#latest = await Promise.all(
       this.#latest.map(async (known) => ({
@@ -55,7 +53,7 @@ export class ServerLooks {
     const now = { packets, atMs: performance.now() };
     const before = this.#received.get(number);
     this.#received.set(number, now);
-    // A server that was started anew counts from the beginning.
+    // The counter resets when a server restarts.
     if (before === undefined || packets < before.packets) return null;
     return ((packets - before.packets) * 1_000) / (now.atMs - before.atMs);
   }

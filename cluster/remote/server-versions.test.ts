@@ -8,7 +8,7 @@ const server = (version: string): ServerLook => ({
   state: stateOf({ text: `Zookeeper version: ${version}-abc, built on\n`, tookMs: 1 }, null),
 });
 
-it('goes by the oldest server, as long as it says how old it is', () => {
+it('limits features to those of the oldest known server version', () => {
   expect(lacking('lastingWatches', [server('3.8.0'), server('3.5.9')])).toBe('3.5.9');
   expect(lacking('identities', [server('3.6.4')])).toBe('3.6.4');
   expect(lacking('leftovers', [server('3.10.1')])).toBeNull();

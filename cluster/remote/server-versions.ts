@@ -1,6 +1,6 @@
 /**
- * What the oldest of some servers cannot do. Before 3.7 they answer an operation that they do not know with nothing at
- * all, and a client waits for it: so it must not be sent.
+ * Checks feature support by server version. Servers before 3.7 never respond to an unknown operation, so
+ * sending one would hang the client.
  */
 import type { ServerLook } from '../api/connections.ts';
 import type { ApiError } from '../api/errors.ts';
@@ -9,7 +9,6 @@ import { apiFailure } from '../server/failures.ts';
 
 type Version = readonly [major: number, minor: number];
 
-/** When each came. */
 const since = {
   /** `whoAmI` */
   identities: [3, 7],
@@ -21,7 +20,7 @@ const since = {
 
 export type Skill = keyof typeof since;
 
-/** The version of a server that lacks it; null: none is known to. */
+/** Returns the version of a server that lacks the feature, or null if none is known to. */
 export function lacking(skill: Skill, servers: readonly ServerLook[]): string | null {
   const [major, minor] = since[skill];
   const old = servers.find(({ state }) => {
@@ -32,7 +31,6 @@ export function lacking(skill: Skill, servers: readonly ServerLook[]): string | 
   return old?.state.kind === 'answered' ? old.state.version : null;
 }
 
-/** Says so, and since when it is there. */
 export function tooOld(skill: Skill, version: string): ApiError {
   const what = remoteMessages.serverZookeeperAnd({ version, since: since[skill].join('.') });
   return {

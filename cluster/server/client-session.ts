@@ -1,4 +1,4 @@
-/** What a client that has shown the token can do: run commands and hold subscriptions, each bounded. */
+/** Handles the commands and subscriptions of an authenticated client, and limits their number. */
 import { isCommandName, isWriteCommand } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { ClientMessage } from '../api/messages.ts';

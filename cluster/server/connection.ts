@@ -1,6 +1,6 @@
 /**
- * One socket of the console: the token first, then messages of the protocol, and an end for whoever
- * keeps to neither. Nothing a client sends can do more than have it disconnected.
+ * Serves one WebSocket: authenticates the client, validates its messages and disconnects it on protocol
+ * violations.
  */
 import type { RawData, WebSocket } from 'ws';
 import {
@@ -19,7 +19,7 @@ import { apiFailure } from './failures.ts';
 import { sameToken } from './guard.ts';
 import { createOutbox } from './outbox.ts';
 
-/** What a client learns of the instance when it has shown the token. */
+/** Sent in the `welcome` message. */
 interface InstanceFacts {
   readonly instance: string;
   readonly startedAtMs: number;
@@ -31,13 +31,11 @@ export interface ConnectionOptions {
   readonly token: string;
   readonly facts: InstanceFacts;
   readonly backend: Backend;
-  /** Called once, when the client has shown the token. */
   readonly onAuthenticated: () => void;
-  /** Told of a defect that a command ran into. */
+  /** Receives unexpected exceptions from commands. */
   readonly onDefect: (defect: unknown) => void;
 }
 
-/** Serves `socket` until it closes. */
 export function serveConnection(socket: WebSocket, options: ConnectionOptions): void {
   const outbox = createOutbox(socket, () => session.drained());
   const session = createClientSession({ ...options, outbox });
@@ -45,7 +43,7 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
   let invalidMessages = 0;
 
   const deadline = setTimeout(() => {
-    void endSocket(socket, { code: closeCodes.late, reason: 'no token in time' });
+    void endSocket(socket, { code: closeCodes.late, reason: 'authentication timed out' });
   }, consoleAuthenticateMs);
   const stopPinging = dropWhenDead(socket);
 
@@ -53,9 +51,9 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
     if (socket.readyState !== socket.OPEN) return;
     const message = isBinary ? null : parseClientMessage(String(data));
     if (!authenticated) authenticate(message?.ok ? message.value : null);
-    else if (message === null) invalid('Binary messages are not of this protocol.');
+    else if (message === null) invalid('Binary messages are not supported.');
     else if (!message.ok) invalid(message.error);
-    else if (message.value.kind === 'authenticate') invalid('Authenticated already.');
+    else if (message.value.kind === 'authenticate') invalid('Already authenticated.');
     else session.handle(message.value);
   }
 
@@ -65,14 +63,14 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
     if (invalidMessages >= consoleInvalidMessagesMax) {
       void endSocket(socket, {
         code: closeCodes.invalidMessage,
-        reason: 'too many messages outside the protocol',
+        reason: 'too many invalid messages',
       });
     }
   }
 
   function authenticate(message: ClientMessage | null): void {
     if (message?.kind !== 'authenticate' || !sameToken(message.token, options.token)) {
-      void endSocket(socket, { code: closeCodes.notAuthenticated, reason: 'wrong or no token' });
+      void endSocket(socket, { code: closeCodes.notAuthenticated, reason: 'invalid or missing token' });
       return;
     }
     clearTimeout(deadline);
@@ -87,10 +85,10 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
     stopPinging();
     session.stop();
   });
-  // A message past the size bound or a broken frame: ws has begun to close with the fitting code.
+  // After an oversized message or a malformed frame, ws is already closing with the appropriate code.
   socket.on(
     'error',
-    () => void endSocket(socket, { code: closeCodes.invalidMessage, reason: 'broken frame' }),
+    () => void endSocket(socket, { code: closeCodes.invalidMessage, reason: 'malformed frame' }),
   );
 }
 

@@ -1,4 +1,4 @@
-/** A client of the console API for Node: what the CLI is made of. It speaks as the renderer does. */
+/** The Node client for the console API, used by the CLI. */
 import { WebSocket } from 'ws';
 import {
   type CommandInput,
@@ -20,7 +20,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { apiFailure } from './failures.ts';
 
 export interface ConsoleClient {
-  /** Answers within the deadline; a closed connection is an answer too. */
+  /** Timeouts and disconnects resolve as failed results. */
   command<Name extends CommandName>(
     name: Name,
     input: CommandInput<Name>,
@@ -43,12 +43,11 @@ const answerBytesMax = 4 * messageBytesMax;
 type Answer = Result<unknown, ApiError>;
 
 export interface ConnectFailure {
-  /** `gone`: something else, or nothing, is at this address now. `silent`: it does not answer in time. */
+  /** `gone`: the console is no longer at this address. `silent`: the connection timed out. */
   readonly kind: 'gone' | 'silent';
   readonly why: string;
 }
 
-/** Connects and shows the token. */
 export function connectConsole(
   options: ConsoleClientOptions,
 ): Promise<Result<ConsoleClient, ConnectFailure>> {
@@ -60,7 +59,7 @@ export function connectConsole(
 
   return new Promise((settle) => {
     const deadline = setTimeout(() => {
-      settle(fail({ kind: 'silent', why: `no answer within ${options.connectTimeoutMs} ms` }));
+      settle(fail({ kind: 'silent', why: `no response within ${options.connectTimeoutMs} ms` }));
       socket.terminate();
     }, options.connectTimeoutMs);
 
@@ -106,15 +105,15 @@ function createClient(
   let lastId = 0;
 
   function ask(name: CommandName, input: unknown): Promise<Answer> {
-    // Nobody would answer, and nothing would say that the connection ended: it has said so already.
-    if (socket.readyState !== WebSocket.OPEN) return Promise.resolve(connectionEnded('it was closed before'));
+    // The close event may already have fired, so the request would only time out.
+    if (socket.readyState !== WebSocket.OPEN) return Promise.resolve(connectionEnded('socket already closed'));
     const timeoutMs = options.commandTimeoutMs ?? commandTimeoutMs(name);
     lastId += 1;
     const id = lastId;
     return new Promise((settle) => {
       const timer = setTimeout(() => {
         waiting.delete(id);
-        settle(fail(apiFailure('deadline', `No answer to ${name} within ${timeoutMs} ms.`)));
+        settle(fail(apiFailure('deadline', `No response to ${name} within ${timeoutMs} ms.`)));
       }, timeoutMs);
       waiting.set(id, (answer) => {
         clearTimeout(timer);
@@ -130,14 +129,14 @@ function createClient(
       const answer = await ask(name, input);
       if (!answer.ok) return answer;
       const output = parseOutput(name, answer.value);
-      return output.ok ? output : fail(apiFailure('invalidMessage', `Answer to ${name}: ${output.error}`));
+      return output.ok ? output : fail(apiFailure('invalidMessage', `Invalid response to ${name}: ${output.error}`));
     },
     close: () => socket.close(),
   };
 }
 
 function connectionEnded(why: string): Answer {
-  return fail(apiFailure('outcomeUnknown', `The connection to the console ended: ${why}.`));
+  return fail(apiFailure('outcomeUnknown', `Lost the connection to the console: ${why}.`));
 }
 
 function send(socket: WebSocket, message: ClientMessage): void {

@@ -1,11 +1,9 @@
-/** Closing a socket with a reason, and without waiting for a peer that does not answer. */
+/** Closes a WebSocket, and terminates it if the peer does not complete the closing handshake. */
 import type { WebSocket } from 'ws';
 import type { DisplayText } from '../base/i18n/message.ts';
 
-/** How long a client gets to answer the closing handshake. */
 const closeGraceMs = 250;
 
-/** Settles when the socket is closed, by the handshake or without it. */
 export function endSocket(
   socket: WebSocket,
   why: { readonly code: number; readonly reason: DisplayText },

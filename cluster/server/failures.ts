@@ -1,4 +1,4 @@
-/** The console's errors in words: what happened, what it means, what to do. */
+/** Builds API errors with a default explanation and next step for each code. */
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { serverMessages } from '../base/i18n/messages/server.en.ts';
@@ -113,7 +113,6 @@ const words: Readonly<Record<ApiErrorCode, Words>> = {
   },
 };
 
-/** The error of this code; `what` says what happened, in this case. */
 export function apiFailure(code: ApiErrorCode, what: DisplayText, facts: Facts = {}): ApiError {
   return { code, what, ...words[code], facts };
 }

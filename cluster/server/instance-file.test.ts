@@ -10,7 +10,7 @@ import {
   withdrawInstance,
 } from './instance-file.ts';
 
-/** Beyond every system's largest process number. */
+/** Above the maximum pid on every platform. */
 const deadPid = 2 ** 31 - 2;
 let folder: string;
 
@@ -34,8 +34,8 @@ function instance(changes: Partial<Instance> = {}): Instance {
   };
 }
 
-describe('the file of an instance', () => {
-  it('is for its user alone, and goes when it is withdrawn', () => {
+describe('instance files', () => {
+  it('are private to the user and removed on withdrawal', () => {
     const withdraw = publishInstance(folder, instance());
     expect(readInstances(folder)).toEqual([instance()]);
     if (process.platform !== 'win32') {
@@ -47,13 +47,13 @@ describe('the file of an instance', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('of a process that is gone is removed by the next reader', () => {
+  it('are removed on read if their process has exited', () => {
     publishInstance(folder, instance({ pid: deadPid }));
     expect(readInstances(folder)).toEqual([]);
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('that is damaged is removed, and foreign files are left alone', () => {
+  it('are removed if damaged, while unrelated files are preserved', () => {
     publishInstance(folder, instance());
     writeFileSync(join(folder, '1.json'), '{"pid":');
     writeFileSync(join(folder, 'notes.txt'), 'mine');
@@ -61,24 +61,24 @@ describe('the file of an instance', () => {
     expect(readdirSync(folder).sort()).toEqual([expect.stringMatching(`^${process.pid}-`), 'notes.txt']);
   });
 
-  it('can be withdrawn by one who finds that nothing answers', () => {
+  it('can be withdrawn by another process', () => {
     publishInstance(folder, instance());
     withdrawInstance(folder, instance());
     expect(readInstances(folder)).toEqual([]);
   });
 
-  it('is one of several of a process', () => {
+  it('support several instances per process', () => {
     const withdraw = publishInstance(folder, instance());
     publishInstance(folder, instance({ dataFolder: '/drill', drill: 'D01-x' }));
     withdraw();
     expect(readInstances(folder).map(({ dataFolder }) => dataFolder)).toEqual(['/drill']);
   });
 
-  it('is none where no instance ever ran', () => {
+  it('read as an empty list if the folder is missing', () => {
     expect(readInstances(join(folder, 'none'))).toEqual([]);
   });
 
-  it('is none, and cannot be, below what is a file', () => {
+  it('read as an empty list and cannot be written if a parent path is a file', () => {
     const file = join(folder, '..', 'file');
     writeFileSync(file, '');
     expect(readInstances(join(file, 'instances'))).toEqual([]);
@@ -86,25 +86,25 @@ describe('the file of an instance', () => {
   });
 });
 
-describe('which instance is meant', () => {
+describe('chooseInstance', () => {
   const one = instance({ dataFolder: '/one' });
   const two = instance({ dataFolder: '/two', startedAtMs: 2 });
   const drill = instance({ dataFolder: '/drill', drill: 'D01-x' });
 
   it.each([
-    ['none runs', [], null, { ok: false, error: { kind: 'none', dataFolder: null } }],
-    ['one runs', [one], null, { ok: true, value: one }],
-    ['several run', [one, two], null, { ok: false, error: { kind: 'several', instances: [one, two] } }],
-    ['several run and one is named', [one, two], '/two', { ok: true, value: two }],
-    ['one runs beside a drill', [drill, one], null, { ok: true, value: one }],
-    ['a drill runs alone', [drill], null, { ok: true, value: drill }],
-    ['a drill is named', [drill, one], '/drill', { ok: true, value: drill }],
-    ['another is named', [one], '/two', { ok: false, error: { kind: 'none', dataFolder: '/two' } }],
-  ] as const)('when %s', (_case, instances, dataFolder, expected) => {
+    ['no instance', [], null, { ok: false, error: { kind: 'none', dataFolder: null } }],
+    ['a single instance', [one], null, { ok: true, value: one }],
+    ['several instances', [one, two], null, { ok: false, error: { kind: 'several', instances: [one, two] } }],
+    ['one of several instances selected by folder', [one, two], '/two', { ok: true, value: two }],
+    ['an ensemble and a drill', [drill, one], null, { ok: true, value: one }],
+    ['only a drill', [drill], null, { ok: true, value: drill }],
+    ['a drill selected by folder', [drill, one], '/drill', { ok: true, value: drill }],
+    ['a folder without an instance', [one], '/two', { ok: false, error: { kind: 'none', dataFolder: '/two' } }],
+  ] as const)('handles %s', (_case, instances, dataFolder, expected) => {
     expect(chooseInstance(instances, { dataFolder, ofDrill: false })).toEqual(expected);
   });
 
-  it('when a drill is wanted', () => {
+  it('prefers a drill if requested and falls back to an ensemble', () => {
     const chosen = (...instances: Instance[]) =>
       chooseInstance(instances, { dataFolder: null, ofDrill: true });
     expect(chosen(one, drill, two)).toEqual({ ok: true, value: drill });

@@ -1,7 +1,6 @@
 /**
- * How the CLI finds what is running: one file per instance (a process can run several), with its address and token, readable by
- * its user only (0600 in a 0700 folder; on Windows the user's own folder keeps others out). A file
- * whose process is gone is removed by whoever comes across it.
+ * Instance discovery for the CLI. Each instance writes its address and token to a private file (0600 in a
+ * 0700 folder; on Windows, protected by the user profile). A process can have several instances.
  */
 import { createHash } from 'node:crypto';
 import { chmodSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,14 +20,14 @@ export const instance = z.object({
   /** ZooKeeper connection string. */
   connect: z.string(),
   startedAtMs: z.number(),
-  /** The run of the drill that it exists for; null: it is an ensemble of its own. */
+  /** The drill run that owns the instance, if any. */
   drill: z.string().nullable().default(null),
-  /** The connection that it is the console of; null: the ensemble is run here. */
+  /** The id of the remote connection; null for a managed ensemble. */
   connection: z.string().nullable().default(null),
 });
 export type Instance = z.infer<typeof instance>;
 
-/** Makes an instance known; the returned stop withdraws it. */
+/** Writes the instance file and returns a function that removes it. */
 export function publishInstance(folder: string, content: Instance): Stop {
   makeFolder(folder);
   chmodSync(folder, 0o700);
@@ -39,12 +38,12 @@ export function publishInstance(folder: string, content: Instance): Stop {
   return () => rmSync(path, { force: true });
 }
 
-/** Forgets an instance that does not answer: its process number belongs to something else now. */
+/** Removes the file of an unreachable instance whose pid was reused. */
 export function withdrawInstance(folder: string, gone: Instance): void {
   rmSync(fileOf(folder, gone), { force: true });
 }
 
-/** The running instances, oldest first. Files of processes that are gone are removed. */
+/** Returns the running instances, oldest first, and deletes stale files. */
 export function readInstances(folder: string): readonly Instance[] {
   const found: Instance[] = [];
   for (const name of namesIn(folder)) {
@@ -61,9 +60,9 @@ export type ChooseFailure =
   | { readonly kind: 'several'; readonly instances: readonly Instance[] };
 
 export interface WantedInstance {
-  /** Null: the only one there is. */
+  /** Null requires exactly one candidate. */
   readonly dataFolder: string | null;
-  /** One of a drill, or an ordinary one; the other kind is meant when there is none of this. */
+  /** Whether to prefer a drill's instance. The other kind is the fallback. */
   readonly ofDrill: boolean;
 }
 
@@ -80,19 +79,19 @@ export function chooseInstance(
   return second === undefined ? ok(first) : fail({ kind: 'several', instances: fitting });
 }
 
-/** A connection that is opened anew has two consoles for a moment: their addresses tell them apart. */
+/** The URL is part of the name because a reopened connection briefly has two consoles. */
 function fileOf(folder: string, { pid, dataFolder, url }: Instance): string {
   const which = createHash('sha256').update(`${url} ${dataFolder}`).digest('hex').slice(0, 8);
   return join(folder, `${pid}-${which}.json`);
 }
 
-/** Only files that this module writes: a foreign one in the folder is left alone. */
+/** Matches only instance files, so that unrelated files are never deleted. */
 function namesIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder).filter((name) => /^[0-9]+(?:-[0-9a-f]+)?\.json$/.test(name));
   } catch (failure) {
     const { code } = failure as NodeJS.ErrnoException;
-    // Not there, or below what is a file: no instance ever ran from here. One that starts is told why not.
+    // No instance has run here. `publishInstance` reports the error if the path is unusable.
     if (code === 'ENOENT' || code === 'ENOTDIR') return [];
     throw failure;
   }
@@ -102,7 +101,7 @@ function readInstance(path: string): Instance | null {
   try {
     return instance.safeParse(JSON.parse(readFileSync(path, 'utf8'))).data ?? null;
   } catch {
-    // Withdrawn this moment, or not written by this version: not an instance to talk to.
+    // The file was just removed or has an unsupported format.
     return null;
   }
 }
@@ -112,7 +111,7 @@ function isAlive(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (failure) {
-    // EPERM: it lives, under another user.
+    // EPERM means that the process exists but belongs to another user.
     return (failure as NodeJS.ErrnoException).code === 'EPERM';
   }
 }

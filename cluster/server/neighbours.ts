@@ -1,4 +1,4 @@
-/** The other ensembles of this user that run here, as their own consoles describe them. */
+/** Lists the user's local instances and queries each console for its name and health. */
 import { basename } from 'node:path';
 import type { RunningInstance } from '../api/instances.ts';
 import { ok } from '../base/result.ts';
@@ -6,12 +6,12 @@ import { connectConsole } from './console-client.ts';
 import { type Instance, readInstances } from './instance-file.ts';
 import type { ConsoleNeighbours, ConsoleSupervisor } from './ports.ts';
 
-/** They are on this machine: who needs longer hangs, and is shown so. */
+/** A local instance that takes longer is shown as unresponsive. */
 const answerMs = 1_000;
 
 type Described = Pick<RunningInstance, 'name' | 'health'>;
 
-/** `folder`: where running instances are listed. `own`: the ensemble that is asked; null: Muster does not run it. */
+/** `folder` contains the instance files. `self` is this console's ensemble; null if it is remote. */
 export function createNeighbours(
   folder: string,
   own: { readonly dataFolder: string; readonly supervisor: Pick<ConsoleSupervisor, 'view'> } | null,

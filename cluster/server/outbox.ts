@@ -1,6 +1,6 @@
 /**
- * What one client still has to receive. Counts unsent bytes, so that live views can hold back and a
- * client that does not read is disconnected, whatever it asked for.
+ * Tracks the unsent bytes of one client, to apply backpressure to subscriptions and to disconnect a client
+ * that stops reading.
  */
 import type { WebSocket } from 'ws';
 import { closeCodes, type ServerMessage } from '../api/messages.ts';
@@ -11,7 +11,7 @@ import { endSocket } from './end-socket.ts';
 
 export interface Outbox {
   send(message: ServerMessage): void;
-  /** Whether live views must hold back now; `drained` tells when they may go on. */
+  /** Whether subscriptions must pause until `drained` is called. */
   full(): boolean;
 }
 

@@ -1,13 +1,13 @@
-/** Limits how often something is done: at once after a pause, then once per period while asked for. */
+/** A throttle that runs on the leading and trailing edge. */
 import type { Stop } from '../base/scope.ts';
 
 export interface Pace {
-  /** Asks for `act`, now or at the end of the period that is running. */
+  /** Runs the callback now, or at the end of the current period. */
   readonly request: () => void;
   readonly stop: Stop;
 }
 
-/** Calls `act` for requests, at most once per `periodMs`; the last request is never lost. */
+/** Runs the callback at most once per `periodMs`. The last request is never dropped. */
 export function createPace(periodMs: number, act: () => void): Pace {
   let timer: NodeJS.Timeout | null = null;
   let wanted = false;

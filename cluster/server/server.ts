@@ -1,6 +1,6 @@
 /**
- * The console server: on 127.0.0.1 only, the built renderer over HTTP and the API over one WebSocket
- * endpoint. The token travels in the address's fragment, which browsers send nowhere.
+ * The console server. It listens on 127.0.0.1 only, and serves the renderer over HTTP and the API over a
+ * WebSocket. The token is passed in the URL fragment, which browsers never send.
  */
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
@@ -18,14 +18,14 @@ import { createStaticFiles } from './static-files.ts';
 
 export interface ConsoleServerOptions {
   readonly backend: Backend;
-  /** 0 takes a free port. */
+  /** 0 picks a free port. */
   readonly port: number;
   readonly token: string;
   /** The built renderer: a folder with index.html. */
   readonly assetsFolder: string;
   readonly preferencesFile: string;
   readonly dataFolder: string;
-  /** Told of defects that commands ran into. */
+  /** Receives unexpected exceptions from commands. */
   readonly onDefect: (defect: unknown) => void;
 }
 
@@ -33,22 +33,22 @@ export interface ConsoleServer {
   readonly port: number;
   /** `http://127.0.0.1:PORT/` without the token. */
   readonly url: string;
-  /** The address to open: the token is in its fragment. */
+  /** The URL with the token in its fragment. */
   readonly openUrl: string;
   close(): Promise<void>;
 }
 
 const connectionsMax = 256;
 
-/** 192 random bits, safe in an address. */
+/** Returns 192 random bits in URL-safe form. */
 export function createToken(): string {
   return randomBytes(24).toString('base64url');
 }
 
-/** Listens on 127.0.0.1; rejects with the system's error when the port cannot be had. */
+/** Rejects with the system error if the port cannot be opened. */
 export async function createConsoleServer(options: ConsoleServerOptions): Promise<ConsoleServer> {
   let port = options.port;
-  // Browsers open connections before they need them, and a busy machine is late with what it asks.
+  // Timeouts are long because browsers preconnect, and a busy machine may delay the request.
   const http = createServer({ requestTimeout: 120_000, headersTimeout: 60_000 });
   http.maxConnections = connectionsMax;
   const site = { ...options, port: () => port };

@@ -18,7 +18,7 @@ describe('the state folder', () => {
     ['Windows without LOCALAPPDATA', { ...linux, platform: 'win32' }, '/home/ada/AppData/Local/Muster'],
     ['MUSTER_HOME', { ...linux, env: { MUSTER_HOME: '/own' } }, '/own'],
     ['an empty MUSTER_HOME', { ...linux, env: { MUSTER_HOME: '' } }, '/home/ada/.local/state/muster'],
-  ] as const)('follows %s', (_case, context, expected) => {
+  ] as const)('resolves for %s', (_case, context, expected) => {
     expect(stateFolder(context)).toBe(join(expected));
   });
 
@@ -28,7 +28,7 @@ describe('the state folder', () => {
     expect(instancesFolder(context)).toBe(join(resolve('own'), 'instances'));
   });
 
-  it('is left alone by MUSTER_DATA, which names an ensemble', () => {
+  it('is unaffected by MUSTER_DATA, which sets only the data folder', () => {
     const context = { ...linux, env: { MUSTER_HOME: 'own', MUSTER_DATA: 'elsewhere' } };
     expect(defaultDataFolder(context)).toBe(resolve('elsewhere'));
     expect(instancesFolder(context)).toBe(join(resolve('own'), 'instances'));

@@ -1,4 +1,4 @@
-/** Where Muster keeps things of its own for one user: running instances, and the default ensemble's data. */
+/** Per-user paths for instance files, preferences and the default data folder. */
 import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 
@@ -8,15 +8,13 @@ export interface HostContext {
   readonly home: string;
 }
 
-/** This process's platform and environment. */
 export function hostContext(): HostContext {
   return { env: process.env, platform: process.platform, home: homedir() };
 }
 
 /**
- * `MUSTER_HOME` if set, else the platform's place: `%LOCALAPPDATA%\Muster`,
- * `~/Library/Application Support/Muster`, or `muster` under the XDG state folder
- * (XDG Base Directory Specification: a relative XDG_STATE_HOME is to be ignored).
+ * Returns `MUSTER_HOME` or the platform's default. The XDG Base Directory Specification requires that a
+ * relative `XDG_STATE_HOME` be ignored.
  */
 export function stateFolder({ env, platform, home }: HostContext): string {
   const { MUSTER_HOME: own, LOCALAPPDATA: local, XDG_STATE_HOME: xdg } = env;
@@ -27,7 +25,7 @@ export function stateFolder({ env, platform, home }: HostContext): string {
   return join(base, 'muster');
 }
 
-/** What `MUSTER_DATA` says, for whoever works on one ensemble and does not repeat --data; null: it says nothing. */
+/** Returns `MUSTER_DATA`, the default for --data, or null if it is unset. */
 export function namedDataFolder({ env }: HostContext): string | null {
   const { MUSTER_DATA: named } = env;
   return named === undefined || named === '' ? null : resolve(named);
@@ -43,7 +41,7 @@ export function instancesFolder(context: HostContext): string {
   return join(stateFolder(context), 'instances');
 }
 
-/** Connections to ensembles that somebody else runs. */
+/** Saved connections to remote ensembles. */
 export function connectionsFile(context: HostContext): string {
   return join(stateFolder(context), 'connections.json');
 }

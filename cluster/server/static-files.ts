@@ -7,9 +7,9 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join, relative, sep } from 'node:path';
 import { hostAllowed } from './guard.ts';
 
-/** Files served at most: a renderer has dozens. */
+/** A safety limit; a build has a few dozen files. */
 const filesMax = 2_000;
-/** A newer build has files of other names: the folder is listed again for one that is missing, this often at most. */
+/** A rebuild changes file names, so a miss rescans the folder, at most this often. */
 const listAgainMs = 1_000;
 
 interface Asset {
@@ -30,7 +30,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.txt': 'text/plain; charset=utf-8',
 };
 
-/** Answers HTTP requests from `assetsFolder`; `port` is asked at each request, once it is known. */
+/** `port` is a function because it is unknown until the server listens. */
 export function createStaticFiles(options: {
   readonly assetsFolder: string;
   readonly port: () => number;
@@ -48,16 +48,16 @@ export function createStaticFiles(options: {
     const port = options.port();
     for (const [name, value] of Object.entries(securityHeaders(port))) response.setHeader(name, value);
     const asset = find(pathOf(request));
-    if (!hostAllowed(request, port)) refuse(response, 403, 'This address is not served here.');
+    if (!hostAllowed(request, port)) refuse(response, 403, 'Host not allowed.');
     else if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
-      refuse(response, 405, 'Only GET and HEAD are served.');
+      refuse(response, 405, 'Use GET or HEAD.');
     } else if (asset === undefined) refuse(response, 404, missing(assets));
     else send(asset, { request, response });
   };
 }
 
-/** Scripts and connections of the page itself only; styles in the page too, which Radix's scroll lock sets. */
+/** Restricts scripts and connections to this origin. Radix's scroll lock requires inline styles. */
 function securityHeaders(port: number): Readonly<Record<string, string>> {
   return {
     'Content-Security-Policy': [
@@ -112,7 +112,7 @@ function pathOf(request: IncomingMessage): string {
 function missing(assets: ReadonlyMap<string, Asset>): string {
   return assets.size === 0
     ? 'The console is not built: run `npm run build`, then load this page again.'
-    : 'There is nothing at this address.';
+    : 'Not found.';
 }
 
 function refuse(response: ServerResponse, status: number, sentence: string): void {
@@ -133,7 +133,7 @@ function send(
   const stream = createReadStream(asset.file);
   stream.on('error', () => {
     if (response.headersSent) response.destroy();
-    else refuse(response, 404, 'This file is gone since the start.');
+    else refuse(response, 404, 'This file no longer exists. Reload the page.');
   });
   response.on('close', () => stream.destroy());
   stream.pipe(response);

@@ -1,6 +1,6 @@
 /**
- * One live view of one client. Its feed sends into it; while the client is slow it holds deltas back,
- * marks the gap once, and asks the feed for a snapshot when the client has caught up.
+ * One client subscription. While the client is slow, deltas are dropped and a single gap is reported. A new
+ * snapshot is sent when the client catches up.
  */
 import type { ApiError } from '../api/errors.ts';
 import type { ServerMessage } from '../api/messages.ts';
@@ -8,27 +8,26 @@ import type { ViewDelta, ViewSnapshot } from '../api/views.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Outbox } from './outbox.ts';
 
-/** Where a feed sends what it has. False: not taken, the client is behind; `resync` will be called. */
+/** Methods return false if the message was dropped; `resync` is called later. */
 export interface FeedSink {
   snapshot(content: ViewSnapshot): boolean;
   delta(content: ViewDelta): boolean;
   trouble(error: ApiError): boolean;
 }
 
-/** A live source of one view. It sends its first snapshot by itself, as soon as it has one. */
+/** The source of one view. It sends its first snapshot as soon as one is available. */
 export interface Feed {
-  /** Sends a snapshot again: deltas were dropped. */
+  /** Sends a new snapshot after deltas were dropped. */
   resync(): void;
   readonly stop: Stop;
 }
 
 export interface Subscription {
-  /** The client has caught up: after a gap, the view is sent anew. */
+  /** Called when the client has caught up. Resends the view after a gap. */
   drained(): void;
   readonly stop: Stop;
 }
 
-/** Opens a feed whose messages go to `outbox` under the number `id`. */
 export function openSubscription(
   id: number,
   options: { readonly outbox: Outbox; readonly openFeed: (sink: FeedSink) => Feed },
@@ -70,7 +69,7 @@ type Unnumbered<Message> = Message extends { readonly subscription: number }
   : never;
 type SubscriptionMessage = Exclude<Unnumbered<ServerMessage>, { readonly kind: 'gap' }>;
 
-/** What cannot be shown here: said once, and again to who missed it. */
+/** A feed for an unsupported view, which only reports an error. */
 export function troubledFeed(sink: FeedSink, error: ApiError): Feed {
   const tell = () => sink.trouble(error);
   tell();

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { BackgroundTasks } from './background-tasks.ts';
 import type { NewEvent } from './timeline.ts';
 
-it('work that nobody waits for may fail: that is told, and not at every attempt', async () => {
+it('reports task failures and suppresses repeated ones', async () => {
   const told: NewEvent[] = [];
   const backgroundTasks = new BackgroundTasks((event) => told.push(event));
   const refuse = (problem: string) => () => {

@@ -1,12 +1,12 @@
 /**
- * Work that nobody waits for, such as a look at the ensemble after each change. Should it fail, that is told: as an
- * unhandled error it would end the supervisor, and every member with it.
+ * Runs tasks that are not awaited and reports their failures on the timeline. An unhandled rejection would
+ * terminate the supervisor and all members.
  */
 
 import { errorText } from '../base/i18n/error.ts';
 import type { NewEvent } from './timeline.ts';
 
-/** What fails at every look is told once in this time. */
+/** A repeated error is reported at most once in this interval. */
 const repeatAfterMs = 60_000;
 
 export class BackgroundTasks {
@@ -17,7 +17,7 @@ export class BackgroundTasks {
     this.#event = event;
   }
 
-  /** Settles when it is over, however it ends. */
+  /** Never rejects. */
   async run(act: () => unknown): Promise<void> {
     try {
       await act();

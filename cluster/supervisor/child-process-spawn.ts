@@ -1,4 +1,4 @@
-/** The spawn port over `child_process.fork`. */
+/** Implements `SpawnPort` with `child_process.fork`. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { attachMessageKeys, restoreMessages } from '../base/i18n/envelope.ts';
@@ -6,12 +6,12 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { deliverSignal } from './process-identity.ts';
 import type { ProcessExit, ProcessListener, SpawnedProcess, SpawnPort, SpawnRequest } from './spawn-port.ts';
 
-/** Longest wait for a dead child's last messages; its end of the channel closes at once. */
+/** The maximum wait for buffered messages after a child exits. */
 const lastMessagesTimeoutMs = 200;
 
 /**
- * For glibc's `malloc`: from so many bytes on, a piece of memory goes back to the system when it is freed.
- * That is the size of what Node reads from a socket at once; left among small pieces, the room stays taken.
+ * Makes glibc return freed blocks of 64 KiB or more to the OS. Node's socket read buffers have that size and
+ * would otherwise fragment the heap.
  */
 const mallocEnvironment = { MALLOC_MMAP_THRESHOLD_: '65536' };
 
@@ -39,7 +39,7 @@ function spawnedProcess(child: ChildProcess): SpawnedProcess {
   return {
     pid,
     send(message) {
-      // The callback takes the failure of a send to a process that has just ended.
+      // The callback ignores the error from sending to a process that has just exited.
       if (child.connected) child.send(attachMessageKeys(message), () => undefined);
     },
     signal: (signal) =>
@@ -47,7 +47,7 @@ function spawnedProcess(child: ChildProcess): SpawnedProcess {
   };
 }
 
-/** Reports the end after the last message: Node may tell of the exit before it has read them. */
+/** Reports the exit after the last message. Node may emit `exit` before it has read all messages. */
 function onEnd(child: ChildProcess, exited: (exit: ProcessExit) => void): void {
   child.once('exit', (code, signal) => {
     let told = false;

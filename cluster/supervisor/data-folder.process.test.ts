@@ -13,7 +13,7 @@ const ensembles = new TestEnsembles({ memberModule: standInModule });
 afterEach(() => ensembles.cleanUp());
 
 describe('the data folder', () => {
-  it('is left without process, port or lock by close', async () => {
+  it('has its processes, ports and lock released on close', async () => {
     const supervisor = await ensembles.startHealthy();
     const { members } = supervisor.view();
     const pids = members.map(({ id }) => pidOf(supervisor.view(), id));
@@ -26,12 +26,12 @@ describe('the data folder', () => {
     expect(eventsOf(supervisor, 'ensembleStopped')).toHaveLength(1);
   });
 
-  it('keeps its secret to its owner', async () => {
+  it('stores the secret in a file that only the owner can read', async () => {
     const supervisor = await ensembles.startHealthy();
     expect(statSync(join(supervisor.dataFolder, 'ensemble.json')).mode & 0o777).toBe(0o600);
   });
 
-  it('refuses a second supervisor and names the first', async () => {
+  it('rejects a second supervisor and reports the pid of the first', async () => {
     const supervisor = await ensembles.startHealthy();
     const second = await ensembles.start({ dataFolder: supervisor.dataFolder });
     expect(second).toMatchObject({ ok: false, error: { code: 'folderInUse', facts: { pid: process.pid } } });
@@ -58,7 +58,7 @@ describe('the data folder', () => {
     ]);
   });
 
-  it('is not shared with a member that outlived its supervisor', async () => {
+  it('is cleared of orphaned member processes at startup', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.close();
     const orphan = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
@@ -72,25 +72,25 @@ describe('the data folder', () => {
     expect(await ended).toEqual([null, 'SIGKILL']);
   });
 
-  it('may have one directory that cannot be read: its member stays down, and nobody else does', async () => {
+  it('starts the other members if one data directory is unreadable', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.operate(2, 'stop');
     const { dataFolder } = supervisor;
     rmSync(join(dataFolder, 'members/2/data'), { recursive: true });
-    // Whoever may read everything is refused by this as well.
+    // Unlike a permission change, this also makes the directory unreadable for root.
     writeFileSync(join(dataFolder, 'members/2/data'), 'no directory');
-    await eventually('it was looked at', () => supervisor.view().health.level !== 'healthy');
+    await eventually('health is degraded', () => supervisor.view().health.level !== 'healthy');
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     await supervisor.close();
     const started = await ensembles.start({ dataFolder });
     if (!started.ok) throw new Error(String(started.error.what));
     const next = started.value;
-    await eventually('the others work', () => [1, 3].every((id) => processOf(next.view(), id).kind === 'up'));
+    await eventually('the other members are running', () => [1, 3].every((id) => processOf(next.view(), id).kind === 'up'));
     expect(processOf(next.view(), 2)).toMatchObject({ kind: 'crashed', code: 'directoryUnreadable' });
     expect(next.view().health.reasons).toMatchObject([{ kind: 'memberDown', member: 2 }]);
   });
 
-  it('is refused when it is somebody else’s, and stays as it was', async () => {
+  it('is rejected and left unchanged if it contains unrelated files', async () => {
     const dataFolder = ensembles.folder();
     writeFileSync(join(dataFolder, 'thesis.tex'), 'five years of work');
     expect(await ensembles.start({ dataFolder })).toMatchObject({
@@ -100,7 +100,7 @@ describe('the data folder', () => {
     expect(readdirSync(dataFolder)).toEqual(['thesis.tex']);
   });
 
-  it('is refused when its record is damaged or of another size', async () => {
+  it('is rejected if ensemble.json is damaged or the member count differs', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.close();
     const { dataFolder } = supervisor;
@@ -116,7 +116,7 @@ describe('the data folder', () => {
     expect(existsSync(join(dataFolder, 'supervisor.lock'))).toBe(false);
   });
 
-  it('is refused when it is of the format before, and says what to do', async () => {
+  it('is rejected with migration advice if its format is older', async () => {
     const dataFolder = ensembles.folder();
     const before = { format: 1, state: 'created', name: 'muster', clusterId: 1, members: [] };
     writeFileSync(join(dataFolder, 'ensemble.json'), JSON.stringify(before));
@@ -126,7 +126,7 @@ describe('the data folder', () => {
     });
   });
 
-  it('is refused when it is of a later format', async () => {
+  it('is rejected if its format is newer', async () => {
     const dataFolder = ensembles.folder();
     writeFileSync(join(dataFolder, 'ensemble.json'), JSON.stringify({ format: 3 }));
     expect(await ensembles.start({ dataFolder })).toMatchObject({
@@ -135,7 +135,7 @@ describe('the data folder', () => {
     });
   });
 
-  it('never takes an empty member directory for a new one', async () => {
+  it('does not treat an empty data directory as new', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.operate(2, 'stop');
     const data = join(supervisor.dataFolder, 'members/2/data');
@@ -151,17 +151,17 @@ describe('the data folder', () => {
     expect(readdirSync(data)).toEqual([]);
   });
 
-  it('never makes a vanished member directory anew', async () => {
+  it('does not recreate a missing data directory', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.close();
     const folder = join(supervisor.dataFolder, 'members/2');
     rmSync(folder, { recursive: true });
     const again = await ensembles.start({ dataFolder: supervisor.dataFolder });
     if (!again.ok) throw new Error(String(again.error.what));
-    await eventually('the others work', () => again.value.view().health.working === 2);
+    await eventually('the other members are running', () => again.value.view().health.working === 2);
     const state = processOf(again.value.view(), 2);
     expect(state).toMatchObject({ kind: 'crashed', exitCode: null, signal: null });
-    expect(state.kind === 'crashed' && state.reason).toContain('is gone');
+    expect(state.kind === 'crashed' && state.reason).toContain('is missing');
     expect(await again.value.operate(2, 'start')).toMatchObject({
       ok: false,
       error: { code: 'operationFailed' },

@@ -1,18 +1,17 @@
 /**
- * An ensemble's data folder:
+ * The layout of an ensemble's data folder:
  *
- *   ensemble.json            what the ensemble is (ensemble-file.ts)
- *   supervisor.lock          who works on it (folder-lock.ts)
- *   members/<id>/data/       the member's write-ahead log, written by its process alone
- *   members/<id>/log/        what the member said
- *   members/<id>/process.json  its process, while it runs (process-record.ts)
- *   members/<id>/life.json     how often its directory was started (life-record.ts)
- *   faults/                  what was broken on purpose, and what undoing it takes (ops/faults/fault-journal.ts)
- *   backups/                 backups, and when the next one is due (ops/backup/backup-store.ts)
- *   archive/                 data directories that were given up: kept until the operator prunes them
+ *   ensemble.json              configuration and membership
+ *   supervisor.lock            the supervisor that owns the folder
+ *   members/<id>/data/         the data directory, written only by the member
+ *   members/<id>/log/          diagnostic logs
+ *   members/<id>/process.json  the running process
+ *   members/<id>/life.json     the last reported boot count
+ *   faults/                    injected faults and the data needed to heal them
+ *   backups/                   backups and their schedule
+ *   archive/                   old data directories, retained until the operator prunes them
  *
- * A folder is new when it is absent or empty. Anything else without a readable `ensemble.json` is
- * somebody else's and stays untouched.
+ * An absent or empty folder is new. Any other folder without a readable `ensemble.json` is left untouched.
  */
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -28,11 +27,10 @@ import { writeJson } from './write-json.ts';
 export interface DataFolder {
   readonly path: string;
   readonly lock: FolderLock;
-  /** Null: the folder is new. */
+  /** Null for a new folder. */
   readonly record: EnsembleRecord | null;
 }
 
-/** Where the parts of one member are. */
 export interface MemberFolders {
   readonly data: string;
   readonly log: string;
@@ -43,10 +41,10 @@ export interface MemberFolders {
 }
 
 const recordFileName = 'ensemble.json';
-/** What operating systems leave in any folder. */
+/** Files that operating systems create automatically. */
 const ignoredNames = new Set(['.DS_Store', 'lost+found', 'desktop.ini', 'Thumbs.db']);
 
-/** Locks the folder, making it when it is absent, and reads what it holds. */
+/** Creates the folder if necessary, locks it and reads `ensemble.json`. */
 export function openDataFolder(path: string): Result<DataFolder, StartError> {
   try {
     makeFolder(path);
@@ -61,14 +59,13 @@ export function openDataFolder(path: string): Result<DataFolder, StartError> {
   }
 }
 
-/** Makes the record durable. */
 export function saveRecord(path: string, record: EnsembleRecord): Result<null, StartError> {
   return written(path, () => writeJson(join(path, recordFileName), record));
 }
 
 /**
- * Puts the founding on record, and before it the names of the members' directories: a record without
- * them would be a loss, they without a record are only a founding to begin again.
+ * Syncs the members' directory entries before saving the record. After a crash, a record without its
+ * directories would look like data loss, whereas directories without a record are simply recreated.
  */
 export function saveFounding(path: string, record: EnsembleRecord): Result<null, StartError> {
   return written(path, () => {
@@ -104,32 +101,27 @@ export function memberFolders(path: string, id: number): MemberFolders {
   };
 }
 
-/**
- * Clears what a broken-off creation left of a member. Only for one that the record calls `making`:
- * such a member never took part in anything.
- */
+/** Deletes a partly created data directory. This is safe because a `making` member has never participated. */
 export function clearUnfinishedMember(path: string, record: EnsembleRecord, id: number): void {
   const standing = record.members.find((member) => member.id === id)?.standing;
   if (standing === 'making') rmSync(memberFolders(path, id).data, { recursive: true, force: true });
 }
 
-/** `unreadable`: it may be there with everything in it, and must not be taken for lost. */
+/** An `unreadable` directory may be intact and must not be treated as lost. */
 export type DirectoryState = 'absent' | 'empty' | 'present' | 'unreadable';
 
-/** What is where a member's data directory belongs. */
 export function dataDirectoryState(path: string, id: number): DirectoryState {
   return directoryState(memberFolders(path, id).data);
 }
 
-/** Whether nothing is there of a member that once had a directory. */
 export function isDirectoryLost(path: string, id: number): boolean {
   return ['absent', 'empty'].includes(dataDirectoryState(path, id));
 }
 
-/** Each of them says whose a data directory is (wal/identity.ts). */
+/** Either file identifies the directory's member (wal/identity.ts). */
 const identityFiles = ['identity', 'identity.copy'];
 
-/** Whether there is a directory, and nothing in it says whose: no member starts on it any more. */
+/** True if the directory has content but no identity file, so that no member can start on it. */
 export function isDirectoryNobodys(path: string, id: number): boolean {
   const { data } = memberFolders(path, id);
   const isThere = dataDirectoryState(path, id) === 'present';
@@ -145,8 +137,8 @@ export function directoryState(folder: string): DirectoryState {
 }
 
 /**
- * Moves a member's data directory to `archive`, a path relative to the data folder, durably. Doing it
- * again changes nothing. Returns whether it is there now; throws what the operating system says.
+ * Durably moves a data directory to `archive`, which is relative to the data folder. Idempotent. Returns
+ * whether the archive exists, and throws on I/O errors.
  */
 export function archiveDirectory(path: string, id: number, archive: string): boolean {
   const { data } = memberFolders(path, id);
@@ -160,12 +152,11 @@ export function archiveDirectory(path: string, id: number, archive: string): boo
   return true;
 }
 
-/** A name for the archive of a member's directory. */
 export function archiveName(id: number, nowMs: number): string {
   return archivePath(`member-${id}`, nowMs);
 }
 
-/** Where something is kept that was given up: readable, and sorted by time. Relative to the data folder. */
+/** Returns a path relative to the data folder. The timestamp prefix sorts entries chronologically. */
 export function archivePath(name: string, nowMs: number): string {
   const time = new Date(nowMs)
     .toISOString()
@@ -174,7 +165,7 @@ export function archivePath(name: string, nowMs: number): string {
   return `archive/${time}-${name}`;
 }
 
-/** What the folder holds; null: it is new. */
+/** Returns null for a new folder. */
 export function readRecord(path: string): Result<EnsembleRecord | null, StartError> {
   const names = readdirSync(path).filter((name) => !isOurs(name) && !ignoredNames.has(name));
   if (names.length === 0) return ok(null);
@@ -183,7 +174,7 @@ export function readRecord(path: string): Result<EnsembleRecord | null, StartErr
   return record.ok ? record : fail(unreadableFolder(path, record.error));
 }
 
-/** The lock, and the drafts of files that a killed supervisor was writing. */
+/** Matches lock files and the temporary file of an interrupted save. */
 function isOurs(name: string): boolean {
   return name.startsWith(lockFileName) || name === `${recordFileName}.draft`;
 }
@@ -192,10 +183,10 @@ function folderInUse(folder: string, { pid, isSure }: LockHolder): StartError {
   return {
     code: 'folderInUse',
     what: `Another Muster${pid === null ? '' : ` (process ${pid})`} is running on ${folder}.`,
-    meaning: 'Two supervisors on one data folder would destroy it, so this one did not start.',
+    meaning: 'Only one supervisor can use a data folder at a time.',
     todo: isSure
       ? 'Use the running one, stop it first, or choose another folder with --data.'
-      : `Look at process ${pid}. If it is Muster, use or stop it; if not, delete ${join(folder, lockFileName)} and repeat.`,
+      : `Check process ${pid}. If it is Muster, use or stop it; otherwise delete ${join(folder, lockFileName)} and retry.`,
     facts: { folder, pid },
   };
 }
@@ -204,9 +195,9 @@ function foreignFolder(folder: string, names: readonly string[]): StartError {
   const some = names.slice(0, 3).join(', ');
   return {
     code: 'foreignFolder',
-    what: `${folder} holds something else (${some}${names.length > 3 ? ', …' : ''}) and no ensemble.`,
-    meaning: 'It is not a data folder of Muster, or its ensemble.json was removed; nothing was touched.',
-    todo: 'Choose an empty folder with --data, or put ensemble.json back.',
+    what: `${folder} contains other files (${some}${names.length > 3 ? ', …' : ''}) and no ensemble.`,
+    meaning: 'It is not a Muster data folder, or its ensemble.json was deleted. Nothing was changed.',
+    todo: 'Choose an empty folder with --data, or restore ensemble.json.',
     facts: { folder, found: some },
   };
 }
@@ -217,7 +208,7 @@ function unreadableFolder(folder: string, { kind, problem }: UnreadableRecord): 
       code: 'olderFolder',
       what: `${join(folder, recordFileName)} was written by an earlier version of Muster: ${problem}.`,
       meaning:
-        'The logs of that version do not say who belongs to the ensemble, so its members cannot be taken over; nothing was touched.',
+        'Its logs do not record the membership and cannot be upgraded. Nothing was changed.',
       todo: 'Start it with the version that wrote it and copy the znodes over, or choose another folder with --data.',
       facts: { folder, problem },
     };
@@ -226,7 +217,7 @@ function unreadableFolder(folder: string, { kind, problem }: UnreadableRecord): 
     return {
       code: 'newerFolder',
       what: `${join(folder, recordFileName)} was written by a later version of Muster: ${problem}.`,
-      meaning: 'Its members may hold what this version does not know; nothing was touched.',
+      meaning: 'This version may not support its data. Nothing was changed.',
       todo: 'Start it with that version, or choose another folder with --data.',
       facts: { folder, problem },
     };
@@ -234,7 +225,7 @@ function unreadableFolder(folder: string, { kind, problem }: UnreadableRecord): 
   return {
     code: 'damagedFolder',
     what: `${join(folder, recordFileName)} cannot be read: ${problem}`,
-    meaning: 'It says which members belong together and may not be guessed; nothing was touched.',
+    meaning: 'This file defines the membership and cannot be reconstructed. Nothing was changed.',
     todo: 'Restore the file from a copy, or choose another folder with --data.',
     facts: { folder, problem },
   };

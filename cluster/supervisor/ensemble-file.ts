@@ -1,4 +1,4 @@
-/** `ensemble.json`: what an ensemble is, and which change of its members is under way. */
+/** The format of `ensemble.json`: configuration, members and any membership change in progress. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { autopilotPolicy } from '../api/autopilot.ts';
@@ -24,39 +24,38 @@ const memberRecord = z.object({
   id: member,
   clientPort: port,
   peerPort: port,
-  /** HTTP: commands and metrics. 0, as in a file of an older version: not planned yet. */
+  /** 0 means not yet allocated, as in files of older versions. */
   adminPort: z.number().int().min(0).max(65_535).default(0),
   announced: announcedAddress.optional(),
-  /** Which life of its data directory belongs here: drawn before the directory is made. */
+  /** The expected incarnation, generated before the data directory is created. */
   incarnation: id48,
-  /** As far as the supervisor knows; what counts is the membership in the members' logs. */
+  /** The last known status. The membership in the Raft log is authoritative. */
   standing,
 });
 export type MemberRecord = z.infer<typeof memberRecord>;
 
-/** A seat that was given up: its data directory must never take part again. */
+/** A removed incarnation, whose data directory must never rejoin. */
 const tombstone = z.object({
   member,
   incarnation: id48,
   why: z.enum(['removed', 'replaced', 'recovered']),
-  /** Wall milliseconds. */
+  /** Wall-clock time. */
   atMs: z.number(),
-  /** Where its directory was archived; null when there was none to archive, or it is where it was. */
+  /** Null if the directory was missing or was left in place. */
   archive: z.string().nullable(),
-  /** Where it was reached, if that is known. */
+  /** The former ports, if known. */
   place: z.object({ clientPort: port, peerPort: port }).optional(),
 });
 export type Tombstone = z.infer<typeof tombstone>;
 
-/** A change of members as it must be known after a crash: what the console sees, and what only the next step needs. */
+/** A membership change, with the additional state needed to resume it after a crash. */
 const changeRecord = ensembleChange.extend({
-  /** The seat to be given up; null when there is none. */
+  /** The incarnation to remove, if any. */
   oldIncarnation: id48.nullable(),
-  /** The seat to be taken; null when there is none. */
+  /** The incarnation to add, if any. */
   newIncarnation: id48.nullable(),
-  /** Whether the learner is to become a voter. */
   promote: z.boolean(),
-  /** The ports that a new member must have; null: any that are free. */
+  /** The new member's required ports; null picks free ones. */
   place: memberPlace.nullable().default(null),
 });
 export type ChangeRecord = z.infer<typeof changeRecord>;
@@ -64,13 +63,13 @@ export type ChangeRecord = z.infer<typeof changeRecord>;
 const ensembleRecord = z.object({
   format: z.literal(2),
   /**
-   * `creating` until every founder's directory exists. Nothing was acknowledged before that, so a
-   * creation that broke off is simply begun again.
+   * `creating` until all initial data directories exist. Nothing is acknowledged before then, so an
+   * interrupted bootstrap can start over.
    */
   state: z.enum(['creating', 'created']),
   name: z.string().min(1),
   clusterId: id48,
-  /** Members prove it to each other; the file is readable by its owner only. */
+  /** The shared secret for peer authentication. Only the owner can read this file. */
   secret: z.string().regex(/^[0-9a-f]{64}$/),
   timing: memberTiming,
   settings: ensembleSettings,
@@ -78,25 +77,24 @@ const ensembleRecord = z.object({
   members: z.array(memberRecord).min(1),
   removed: z.array(tombstone),
   /**
-   * A recovery went on in this term: clients may have seen zxids of it, and a new founding must begin above
-   * them. 0: there was none.
+   * The term of the last forced recovery, or 0. Clients may have seen its zxids, so a rebuild must start in a
+   * later term.
    */
   recoveredTerm: z.number().int().nonnegative().default(0),
   change: changeRecord.nullable(),
-  /** Policies that are on. */
+  /** The enabled policies. */
   autopilot: z.array(autopilotPolicy).default([]),
-  /** Of these, `readOnlyWhenFull` changed a setting that it has to put back. */
+  /** The `readOnlyWhenFull` policy changed a setting and must revert it when space is freed. */
   readOnlyUntilRoom: z.boolean().optional(),
 });
 export type EnsembleRecord = z.infer<typeof ensembleRecord>;
 
-/** `olderFormat`: of a version whose logs do not say who belongs to the ensemble. */
+/** `olderFormat` predates storing the membership in the log. */
 export interface UnreadableRecord {
   readonly kind: 'damaged' | 'olderFormat' | 'newerFormat';
   readonly problem: DisplayText;
 }
 
-/** The record in a file, or what is wrong with it. */
 export function readEnsembleFile(path: string): Result<EnsembleRecord, UnreadableRecord> {
   try {
     const content: unknown = restoreMessages(JSON.parse(readFileSync(path, 'utf8')));

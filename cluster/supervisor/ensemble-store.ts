@@ -1,4 +1,4 @@
-/** The ensemble's record in memory and on disk: a change is durable before anything acts by it. */
+/** Caches `ensemble.json`. An update becomes visible only after it is durable. */
 import { ok, type Result } from '../base/result.ts';
 import { saveFounding, saveRecord } from './data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from './ensemble-file.ts';
@@ -22,22 +22,21 @@ export class EnsembleStore {
     return this.#record.members.find((member) => member.id === id) ?? null;
   }
 
-  /** Replaces parts of the record. When it cannot be saved, the old one stays in force. */
+  /** If saving fails, the previous record remains in effect. */
   update(parts: Partial<EnsembleRecord>): Result<null, StartError> {
     return this.#keep({ ...this.#record, ...parts }, saveRecord);
   }
 
-  /** As `update`, and before it makes the names of the members' directories durable. */
+  /** Like `update`, but first syncs the directory entries of new data directories. */
   directoriesMade(parts: Partial<EnsembleRecord>): Result<null, StartError> {
     return this.#keep({ ...this.#record, ...parts }, saveFounding);
   }
 
-  /** Changes one member's entry. */
   updateMember(id: number, parts: Partial<MemberRecord>): Result<null, StartError> {
     return this.update({ members: this.withMember(id, parts) });
   }
 
-  /** All members, one of them changed. */
+  /** Returns the member list with one member updated, without saving it. */
   withMember(id: number, parts: Partial<MemberRecord>): MemberRecord[] {
     return this.#record.members.map((member) => (member.id === id ? { ...member, ...parts } : member));
   }

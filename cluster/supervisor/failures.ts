@@ -1,11 +1,10 @@
-/** The supervisor's errors in words (promise 10): starting an ensemble, and operating on a member. */
+/** Errors from starting an ensemble and from operations on members. */
 
 import type { ProcessState } from '../api/ensemble.ts';
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 
-/** Why an ensemble could not be started from a data folder. */
 export interface StartError {
   readonly code:
     | 'folderInUse'
@@ -63,7 +62,7 @@ export function memberRemoved(member: number): ApiError {
   });
 }
 
-/** The record could not be saved, so what it would have allowed was not done. */
+/** An operation was aborted because `ensemble.json` could not be saved. */
 export function notRecorded({ what, meaning, todo, facts }: StartError): ApiError {
   return operation('operationFailed', {
     what,
@@ -138,7 +137,6 @@ export function operationFailed(
   return operation('operationFailed', { what, meaning, todo, facts: { member } });
 }
 
-/** `wanted`: paused or resumed. */
 export function notSignalled(member: number, wanted: string): ApiError {
   return operationFailed(member, {
     what: `Member ${member} could not be ${wanted}.`,

@@ -14,8 +14,8 @@ function leave(content: string): void {
   writeFileSync(join(folder, lockFileName), content);
 }
 
-describe('the lock of a data folder', () => {
-  it('is held once, and free again after release', () => {
+describe('the data folder lock', () => {
+  it('is exclusive until released', () => {
     const first = lockFolder(folder);
     expect(lockFolder(folder)).toEqual({ ok: false, error: { pid: process.pid, isSure: true } });
     if (first.ok) first.value.release();
@@ -34,7 +34,7 @@ describe('the lock of a data folder', () => {
     expect(lockFolder(folder)).toMatchObject({ ok: true, value: { takenOverFrom: 2 ** 30 } });
   });
 
-  it('does not remove a lock that is another’s by now', () => {
+  it('is not removed on release if another process has taken it over', () => {
     const first = lockFolder(folder);
     const other = JSON.stringify({ pid: process.pid, start: 'y', id: 'other' });
     leave(other);

@@ -1,7 +1,4 @@
-/**
- * One supervisor per data folder: a lock file that names its holder's process. What a killed
- * supervisor left behind is recognised, because its process no longer runs, and taken over.
- */
+/** A lock file that allows one supervisor per data folder. A lock whose process has exited is taken over. */
 import { randomUUID } from 'node:crypto';
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,19 +12,18 @@ const lockContent = z.object({ pid: z.number().int().positive(), start: z.string
 type LockContent = z.infer<typeof lockContent>;
 
 export interface FolderLock {
-  /** The pid of a dead supervisor whose lock this one took over; null when there was none. */
+  /** The pid in the stale lock that was replaced, if any. */
   readonly takenOverFrom: number | null;
-  /** Removes the lock file, if it is still this lock. */
+  /** Removes the lock file if this process still owns it. */
   release(): void;
 }
 
-/** Attempts against others that start at the same moment. */
+/** Retries are needed when several supervisors start concurrently. */
 const attemptsMax = 5;
 
 export interface LockHolder {
-  /** Null: unknown. */
   readonly pid: number | null;
-  /** False: it may be another process, which was given the pid of a dead holder. */
+  /** False if the pid may have been reused by an unrelated process. */
   readonly isSure: boolean;
 }
 
@@ -47,7 +43,7 @@ export function lockFolder(folder: string): Result<FolderLock, LockHolder> {
   return fail({ pid: readLock(path)?.pid ?? null, isSure: true });
 }
 
-/** Creates the file with its whole content at once, so that nobody reads half a lock. */
+/** Links a complete file into place, so that readers never see partial content. */
 function createLock(path: string, content: LockContent): boolean {
   const draft = `${path}.${content.id}`;
   writeFileSync(draft, JSON.stringify(content), { mode: 0o600 });
@@ -62,7 +58,7 @@ function createLock(path: string, content: LockContent): boolean {
   }
 }
 
-/** Moves the file aside before it judges it: of two that find the same stale lock, one gets it. */
+/** Renames the file before checking it, so that only one of two competing processes removes it. */
 function removeStaleLock(path: string, stale: LockContent): boolean {
   const aside = `${path}.${randomUUID()}`;
   try {
@@ -73,7 +69,7 @@ function removeStaleLock(path: string, stale: LockContent): boolean {
   }
   const moved = readLock(aside);
   const isStale = moved?.id === stale.id;
-  // Somebody took it over in between: put the living lock back.
+  // Another process acquired the lock in the meantime, so restore it.
   if (moved !== null && !isStale) createLock(path, moved);
   rmSync(aside, { force: true });
   return isStale;
@@ -83,7 +79,7 @@ function releaseLock(path: string, own: LockContent): void {
   if (readLock(path)?.id === own.id) rmSync(path, { force: true });
 }
 
-/** Null when the file is absent. Damaged content counts as a dead holder's: locks appear whole. */
+/** Returns null if the file is absent. Locks are created atomically, so damaged content counts as stale. */
 function readLock(path: string): LockContent | null {
   const text = readText(path);
   if (text === null) return null;

@@ -1,4 +1,4 @@
-/** New data directories: all of them when an ensemble is founded, one when a member joins. */
+/** Coordinates the creation of data directories, at bootstrap and when a member joins. */
 import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { clearUnfinishedMember } from './data-folder.ts';
@@ -18,7 +18,7 @@ export class Founding {
     this.#ensembleStore = ensembleStore;
   }
 
-  /** Founds a new ensemble: no member works before every directory exists and that is on record. */
+  /** Bootstraps the ensemble. No member proceeds until all directories exist and are recorded. */
   async run(): Promise<Result<null, StartError>> {
     const { path, record } = this.#ensembleStore;
     for (const id of this.#memberProcesses.ids) clearUnfinishedMember(path, record, id);
@@ -31,24 +31,24 @@ export class Founding {
     return ok(null);
   }
 
-  /** A process made its data directory and waits until that is on record. */
+  /** Called when a member has created its data directory and is waiting for `proceed`. */
   created(id: number): void {
     if (this.#ensembleStore.record.state === 'creating') {
       this.#made.add(id);
       if (this.#made.size === this.#memberProcesses.ids.length) this.#complete.settle();
       return;
     }
-    // In a drill, a voter that lost its directory makes another one and stays what it was.
+    // In a drill, a voter can recreate a lost directory and keep its status.
     if (this.#ensembleStore.member(id)?.standing !== 'making') {
       this.#memberProcesses.made(id);
       return;
     }
     const members = this.#ensembleStore.withMember(id, { standing: 'joining' });
-    // A process that is not told to proceed is ended when its time to be ready is over.
+    // If saving fails, the startup timeout kills the waiting process.
     if (this.#ensembleStore.directoriesMade({ members }).ok) this.#memberProcesses.made(id);
   }
 
-  /** Settles when all directories are made, or with the first failure. */
+  /** Resolves when all directories are created, or with the first failure. */
   #startAll(): Promise<Result<null, ApiError>> {
     return new Promise((settle) => {
       void this.#complete.promise.then(() => settle(ok(null)));

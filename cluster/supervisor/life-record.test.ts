@@ -12,15 +12,15 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-describe('the lives of a directory', () => {
-  it('are those last recorded, for this incarnation alone', () => {
+describe('the boot count', () => {
+  it('is the last recorded value for the same incarnation', () => {
     recordLife(file, { incarnation: 'ff', life: 2 });
     recordLife(file, { incarnation: 'ff', life: 3 });
     expect(livesSeen(file, 255)).toBe(3);
     expect(livesSeen(file, 254)).toBe(0);
   });
 
-  it('are not known without a record, or when it was cut short or forgotten', () => {
+  it('is 0 if the record is missing, truncated or deleted', () => {
     expect(livesSeen(file, 255)).toBe(0);
     writeFileSync(file, '{"incarnation":"ff","li');
     expect(livesSeen(file, 255)).toBe(0);
@@ -29,7 +29,7 @@ describe('the lives of a directory', () => {
     expect(livesSeen(file, 255)).toBe(0);
   });
 
-  it('that cannot be recorded stop nobody', () => {
+  it('ignores write failures', () => {
     recordLife(join(folder, 'absent/life.json'), { incarnation: 'ff', life: 3 });
     expect(livesSeen(join(folder, 'absent/life.json'), 255)).toBe(0);
   });

@@ -1,7 +1,6 @@
 /**
- * Remembers, outside a member's data directory, how often it had been started when it was last seen at
- * work. A directory that counts fewer starts is an older copy of itself, from a backup say: it may lack
- * what the member voted and acknowledged since.
+ * Stores a member's last reported boot count outside its data directory. A directory with a lower count is an
+ * outdated copy, such as a file backup, and may lack votes and acknowledged entries.
  */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
@@ -19,7 +18,7 @@ const lifeRecord = z.object({
 });
 type LifeRecord = z.infer<typeof lifeRecord>;
 
-/** Never fails: what is not on record is merely not noticed. */
+/** Best effort: without the record, an outdated copy goes undetected. */
 export function recordLife(file: string, report: LifeRecord & Partial<ReportedCommit>): void {
   const { incarnation, life } = report;
   const [known, reported] = [readLife(file, incarnation)?.committed, reportedCommit.safeParse(report).data];
@@ -29,7 +28,7 @@ export function recordLife(file: string, report: LifeRecord & Partial<ReportedCo
     writeFileSync(`${file}.new`, JSON.stringify({ incarnation, life, committed }), { mode: 0o600 });
     renameSync(`${file}.new`, file);
   } catch {
-    // The disk is full or read-only; the member's own life does not depend on this.
+    // A full or read-only disk must not stop the member here.
   }
 }
 
@@ -37,7 +36,7 @@ export function forgetLife(file: string): void {
   rmSync(file, { force: true });
 }
 
-/** How many lives of this incarnation were seen; 0 when nothing is known of it. */
+/** Returns 0 if nothing is recorded for this incarnation. */
 export function livesSeen(file: string, incarnation: number): number {
   return readLife(file, incarnation.toString(16))?.life ?? 0;
 }
@@ -47,7 +46,7 @@ export function readLife(file: string, incarnation: string): LifeRecord | null {
     const parsed = lifeRecord.safeParse(JSON.parse(readFileSync(file, 'utf8')));
     return parsed.success && parsed.data.incarnation === incarnation ? parsed.data : null;
   } catch {
-    // Absent, or cut short by a power cut.
+    // The file is missing or was truncated by a power failure.
     return null;
   }
 }

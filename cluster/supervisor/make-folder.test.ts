@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { makeFolder } from './make-folder.ts';
 
-/** Linux has a file system in which nobody makes folders; elsewhere there is none to try. */
+/** Folders cannot be created in /proc, which exists only on Linux. */
 const unmakeable = ['/proc'].filter((path) => existsSync(path)).map((path) => join(path, 'muster/data'));
 
 let room: string;
@@ -13,8 +13,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(room, { recursive: true, force: true }));
 
-describe('making a folder', () => {
-  it('makes the folders above it, for the owner only, and may be repeated', () => {
+describe('makeFolder', () => {
+  it('creates private parent folders and is idempotent', () => {
     const path = join(room, 'one', 'two');
     makeFolder(path);
     makeFolder(path);
@@ -23,13 +23,13 @@ describe('making a folder', () => {
     expect(statSync(path).isDirectory()).toBe(true);
   });
 
-  it.each(['file', join('file', 'below')])('says that a file is in the way of %s', (name) => {
+  it.each(['file', join('file', 'below')])('reports a file that blocks the path %s', (name) => {
     const file = join(room, 'file');
     writeFileSync(file, '');
     expect(() => makeFolder(join(room, name))).toThrow(`${file} is a file, not a folder`);
   });
 
-  it.each(unmakeable)('fails, and comes to an end, where nothing can be made: %s', (path) => {
+  it.each(unmakeable)('fails without hanging for %s', (path) => {
     expect(() => makeFolder(path)).toThrow('ENOENT');
   });
 });

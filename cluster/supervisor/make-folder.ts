@@ -1,22 +1,22 @@
 /**
- * Makes a folder with the folders above it, for its owner only. Not `mkdirSync` with `recursive`: where
- * a folder that exists answers that nothing can be made in it, as in /proc, that call never returns.
+ * Creates a folder and its parents with mode 0700. A recursive `mkdirSync` never returns where mkdir fails
+ * with ENOENT although the parent exists, as in /proc.
  */
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { LocalizedError } from '../base/i18n/error.ts';
 import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 
-/** Does nothing when the folder is there. Throws the operating system's error, or that a file is in the way. */
+/** Idempotent. Throws on I/O errors and if a path component is a file. */
 export function makeFolder(path: string): void {
   const parent = dirname(path);
-  // From the top, so that a file in the way is found itself and not by what is asked for below it.
+  // Parents come first, so that an error names the file that blocks the path.
   if (parent !== path) makeFolder(parent);
   if (isFolder(path)) return;
   try {
     mkdirSync(path, { mode: 0o700 });
   } catch (failure) {
-    // Somebody else may have made it just now.
+    // Another process may have created the folder concurrently.
     if ((failure as NodeJS.ErrnoException).code !== 'EEXIST' || !isFolder(path)) throw failure;
   }
 }

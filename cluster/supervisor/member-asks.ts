@@ -1,4 +1,4 @@
-/** Questions to a member's process, with their answers in the words of the console. */
+/** Typed wrappers for IPC requests to a member. */
 import type { ApiError } from '../api/errors.ts';
 import type { LogPage } from '../api/log.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -6,7 +6,7 @@ import type { MemberOperationRequest, OperationRefusal } from '../member/protoco
 import { wrongAnswer } from './failures.ts';
 import type { Member } from './member.ts';
 
-/** Entries from `from` on; null: the last `count`. */
+/** A null `from` reads the last `count` entries. */
 export async function readLog(
   member: Member,
   range: { readonly from: number | null; readonly count: number },
@@ -16,7 +16,7 @@ export async function readLog(
   return answer.value.kind === 'logPage' ? ok(answer.value.page) : fail(wrongAnswer(member.id));
 }
 
-/** Null: it was begun. Otherwise why the member did not take it. */
+/** Resolves with null if the member accepted the operation, or with the reason for rejecting it. */
 export async function requestOf(
   member: Member,
   operation: MemberOperationRequest,

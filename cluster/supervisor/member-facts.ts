@@ -1,4 +1,4 @@
-/** What a member's process is told, and what the console is told about it, from the ensemble's record. */
+/** Derives a member's configuration and console view from the ensemble record. */
 import type { MemberView } from '../api/ensemble.ts';
 import { allSafeguards } from '../api/faults.ts';
 import { assert } from '../base/assert.ts';
@@ -16,7 +16,6 @@ import { tlsPortOf } from './tls-ports.ts';
 interface Context {
   readonly dataFolder: string;
   readonly record: EnsembleRecord;
-  /** What is wrong in and around this member now. */
   readonly faults: MemberFaults;
   readonly drill: DrillOptions | null;
 }
@@ -64,7 +63,6 @@ export function viewOf(member: Member, { record, faults }: Context): MemberView 
   };
 }
 
-/** Where everyone is reached that may take part. */
 export function peersOf(record: EnsembleRecord): Peer[] {
   return record.members
     .filter(({ standing }) => standing !== 'lost')
@@ -90,7 +88,7 @@ function directoryOf(
   const { id, standing, incarnation } = own;
   const lives = livesSeen(memberFolders(dataFolder, id).lifeFile, incarnation);
   const isFounder = standing === 'making' && state === 'creating';
-  // The disaster that the guard is for: a voter begins anew under its old identity, as if it had promised nothing.
+  // With this safeguard off, a voter restarts under its old identity without its votes or log.
   const isEmptyVoter =
     standing === 'voter' && drill?.safeguards.emptyVoters === 'off' && isDirectoryLost(dataFolder, id);
   if (isFounder || isEmptyVoter) {
@@ -112,6 +110,6 @@ function tlsOf(
 
 function memberOf({ members }: EnsembleRecord, id: number): MemberRecord {
   const own = members.find((member) => member.id === id);
-  assert(own !== undefined, 'a member outside its ensemble', { id });
+  assert(own !== undefined, 'the member is not in the ensemble record', { id });
   return own;
 }

@@ -1,4 +1,4 @@
-/** What a member's process needs from its supervisor. */
+/** The supervisor services that a `Member` depends on. */
 import type { FatalReason, MemberConfiguration } from '../member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../member/protocol/member-operations.ts';
 import type { ReportOrder } from './report-order.ts';
@@ -8,13 +8,12 @@ import type { NewEvent } from './timeline.ts';
 export interface MemberHost {
   readonly spawn: SpawnPort;
   readonly reportOrder: ReportOrder;
-  /** The script of a member, an absolute path. */
+  /** The absolute path of the member's entry script. */
   readonly memberModule: string;
-  /** What the process is to be told, as of now. */
   configuration(): MemberConfiguration;
   /** Why the member must not be started, or null. */
   refusal(): FatalReason | null;
-  /** The process initialised its directory and waits. */
+  /** Called when the process has created its data directory and is waiting for `proceed`. */
   created(incarnation: number): void;
   changed(isIdleReport?: boolean): void;
   event(event: NewEvent): void;

@@ -1,4 +1,4 @@
-/** One life of a member's process: its channel, what it said, and its end. */
+/** One OS process of a member, from spawn to exit, and its IPC channel. */
 import type { MemberReport } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import { unreachable } from '../base/assert.ts';
@@ -19,24 +19,23 @@ import type { ProcessExit, ProcessSignal, SpawnedProcess, SpawnPort, SpawnReques
 export interface LifeListener {
   /** The data directory was initialised; the process waits for `proceed`. */
   created(life: MemberLife, incarnation: number): void;
-  /** It loads what it knows, and says that it gets on. */
+  /** The process reported snapshot loading progress. */
   starting(): void;
   ready(life: MemberLife): void;
   report(report: MemberReport, isIdle: boolean): void;
   event(event: MemberEvent): void;
-  /** A client of the member asks for other members. */
+  /** A client sent a `reconfig` request. */
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
-  /** Nothing follows. */
+  /** Always the last callback. */
   ended(life: MemberLife, exit: ProcessExit): void;
 }
 
-/** Starts a process; the failure says why the operating system did not. */
 export async function launchLife(
   spawn: SpawnPort,
   request: SpawnRequest,
   listener: LifeListener,
 ): Promise<Result<MemberLife, string>> {
-  // Messages and even the end may come before the process is in hand.
+  // Messages and the exit can arrive before the caller has the process object, so they are queued.
   let life: MemberLife | null = null;
   const early: ((life: MemberLife) => void)[] = [];
   const deliver = (input: (life: MemberLife) => void) => {
@@ -57,11 +56,10 @@ export async function launchLife(
 }
 
 export class MemberLife {
-  /** Who wanted the end, if anybody did. */
   asked: 'nothing' | 'stop' | 'kill' = 'nothing';
-  /** On purpose, also where it is to look like a crash. */
+  /** Set for every deliberate kill, including one that a drill presents as a crash. */
   isKilled = false;
-  /** What the process, or its supervisor, gave as the reason of its end. */
+  /** The fatal error reported by the process or set by the supervisor. */
   fatal: FatalReason | null = null;
   readonly #ready = deferred();
   readonly #ended = deferred();
@@ -94,13 +92,12 @@ export class MemberLife {
     return this.#process.signal(signal);
   }
 
-  /** Ends a process that must not go on, for this reason unless it gave one of its own. */
+  /** Kills the process. A fatal error that it already reported takes precedence over `reason`. */
   condemn(reason: FatalReason): void {
     this.fatal ??= reason;
     this.signal('SIGKILL');
   }
 
-  /** Sends a request under a new number; settles with its answer, or with `late`. */
   ask(
     messageOf: (request: number) => SupervisorMessage,
     deadline: { readonly timeoutMs: number; readonly late: ApiError },
@@ -165,7 +162,6 @@ export class MemberLife {
   }
 }
 
-/** A member that speaks another language is of another version, or mad: it is not kept. */
 function notUnderstood(problem: string): FatalReason {
   return {
     code: 'protocol',

@@ -1,4 +1,4 @@
-/** The members' processes of an ensemble, as a set that can grow and shrink while it works. */
+/** Manages the changing set of member processes in an ensemble. */
 import type { MemberView } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { EnsembleSettings } from '../api/settings.ts';
@@ -22,13 +22,13 @@ export interface MemberProcessesOptions {
   readonly spawn: SpawnPort;
   readonly memberModule: string;
   readonly ensembleStore: EnsembleStore;
-  /** A process made its data directory, as this incarnation, and waits. */
+  /** Called when a member has created its data directory and is waiting for `proceed`. */
   readonly created: (id: number, incarnation: number) => void;
   readonly changed: (isIdleReport?: boolean) => void;
   readonly event: (event: NewEvent) => void;
-  /** A client of a member asks for other members. */
+  /** Handles a client's `reconfig` request. */
   readonly reconfigure: (plan: ReconfigPlan) => Promise<ReconfigOutcome>;
-  /** Not null: what was injected does not show in the views. */
+  /** In a drill, views hide the injected faults. */
   readonly drill: DrillOptions | null;
 }
 
@@ -36,15 +36,14 @@ export class MemberProcesses {
   readonly #options: MemberProcessesOptions;
   readonly #reportOrder = new ReportOrder();
   readonly #members = new Map<number, Member>();
-  /** What is wrong in and around a member, also one that is enlisted from now on. */
+  /** A function, so that it also covers members that are added later. */
   #feltBy: (id: number) => MemberFaults = () => noMemberFaults;
-  /** What is wrong in what members are told when they start, by the fault that it is of, the newest last. */
+  /** Injected misconfigurations by member and fault id, newest last. */
   readonly #mistakes = new Map<number, Map<string, Mistake>>();
-  /** Members whose files are being changed. */
+  /** Members that must not start because their files are being modified. */
   readonly #heldDown = new Set<number>();
-  /** Members whose directory may be made now. */
+  /** Members that may create their data directory. */
   readonly #making = new Set<number>();
-  /** The settings that each member was told when it started. */
   readonly #startedWith = new Map<number, EnsembleSettings>();
   #closed = false;
 
@@ -72,12 +71,12 @@ export class MemberProcesses {
     });
   }
 
-  /** Null: it has not been started. */
+  /** Returns the settings at the member's last start, or null if it was never started. */
   startedWith(id: number): EnsembleSettings | null {
     return this.#startedWith.get(id) ?? null;
   }
 
-  /** Takes in a member of the record; it is not started. */
+  /** Registers a member from the ensemble record without starting it. */
   enlist(id: number): Member {
     const folders = memberFolders(this.#options.ensembleStore.path, id);
     const member = new Member(id, folders, {
@@ -107,19 +106,19 @@ export class MemberProcesses {
     return member;
   }
 
-  /** Allows a member's process to make its data directory: where it belongs, so it is told nothing wrong any more. */
+  /** Also clears misconfigurations, so that the data directory is created at the correct path. */
   mayMake(id: number): void {
     this.#mistakes.delete(id);
     this.#making.add(id);
   }
 
-  /** The directory is made and on record. */
+  /** Lets the member proceed once its new data directory is recorded. */
   made(id: number): void {
     this.#making.delete(id);
     this.get(id)?.proceed();
   }
 
-  /** Ends a member's process, if it runs, and forgets the member. */
+  /** Stops and unregisters a member. */
   async dismiss(id: number): Promise<void> {
     await this.get(id)?.close();
     this.#members.delete(id);
@@ -127,7 +126,7 @@ export class MemberProcesses {
     this.#options.changed();
   }
 
-  /** Tells every running member the addresses and the seats given up, as they are on record now. */
+  /** Sends the current addresses and removed incarnations to all running members. */
   introduce(): Promise<Result<null, ApiError>> {
     return firstFailure(
       this.members.map((member) => {
@@ -137,7 +136,7 @@ export class MemberProcesses {
     );
   }
 
-  /** Tells every running member the settings on record; the others read them when they start. */
+  /** Sends the current settings to all running members. The others receive them at startup. */
   applySettings(): Promise<Result<null, ApiError>> {
     const { settings } = this.#options.ensembleStore.record;
     const running = this.members.filter(({ state }) => state.kind === 'up');
@@ -146,7 +145,7 @@ export class MemberProcesses {
     );
   }
 
-  /** Does something to the files of a member that is down, and stays so meanwhile. */
+  /** Runs a task on a stopped member's files and prevents the member from starting meanwhile. */
   async whileDown<Value>(
     id: number,
     act: () => Promise<Result<Value, ApiError>>,
@@ -162,7 +161,7 @@ export class MemberProcesses {
     }
   }
 
-  /** Stops every member and does something to their files; nobody is started meanwhile. */
+  /** Stops all members, runs a task on their files and prevents them from starting meanwhile. */
   async whileAllDown<Value>(act: () => Promise<Result<Value, ApiError>>): Promise<Result<Value, ApiError>> {
     const { ids } = this;
     const busy = ids.find((id) => this.#heldDown.has(id));
@@ -176,30 +175,28 @@ export class MemberProcesses {
     }
   }
 
-  /** From its next start on the member is told something wrong, because of this fault; the newest counts. */
+  /** Takes effect at the member's next start. Only the newest misconfiguration applies. */
   mislead(id: number, fault: string, mistake: Mistake): void {
     const known = this.#mistakes.get(id) ?? new Map<string, Mistake>();
     this.#mistakes.set(id, known.set(fault, mistake));
   }
 
-  /** This fault misleads the member no more. Returns whether it is told something else by that. */
+  /** Returns whether the member's effective configuration changed. */
   correct(id: number, fault: string): boolean {
     const before = this.mistakeOf(id);
     this.#mistakes.get(id)?.delete(fault);
     return this.mistakeOf(id) !== before;
   }
 
-  /** What is wrong in what the member is told, or null. */
   mistakeOf(id: number): Mistake | null {
     return [...(this.#mistakes.get(id)?.values() ?? [])].at(-1) ?? null;
   }
 
-  /** What is wrong in and around a member. */
   faultsOf(id: number): MemberFaults {
     return this.#feltBy(id);
   }
 
-  /** Sets what is wrong in and around every member. Holds over restarts, but for what concerns a process alone. */
+  /** Replaces all members' faults. They persist across restarts, except those tied to one process. */
   setFaults(feltBy: (id: number) => MemberFaults): Promise<Result<null, ApiError>> {
     this.#feltBy = feltBy;
     const told = this.members.map((member) => {
@@ -210,7 +207,7 @@ export class MemberProcesses {
     return firstFailure(told);
   }
 
-  /** Ends every process for good, also of members that are enlisted from now on. */
+  /** Stops all members permanently, including any that are added later. */
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.all(this.members.map((member) => member.close()));

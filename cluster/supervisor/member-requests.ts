@@ -1,4 +1,4 @@
-/** Requests to a member that await an answer: numbered, each with a deadline. */
+/** Tracks pending IPC requests to a member by id, with a timeout for each. */
 import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MemberMessage } from '../member/protocol/member-messages.ts';
@@ -14,7 +14,6 @@ export class MemberRequests {
   readonly #waiting = new Map<number, Waiting>();
   #next = 1;
 
-  /** Sends a request under a new number; settles with its answer, or with `late` after `timeoutMs`. */
   ask(
     send: (request: number) => void,
     deadline: { readonly timeoutMs: number; readonly late: ApiError },
@@ -28,12 +27,11 @@ export class MemberRequests {
     });
   }
 
-  /** An answer whose request has timed out is dropped. */
+  /** A response that arrives after the timeout is ignored. */
   answered(answer: MemberAnswer): void {
     this.#settle(answer.request, ok(answer));
   }
 
-  /** The process ended: nothing more will be answered. */
   failAll(error: ApiError): void {
     for (const request of [...this.#waiting.keys()]) this.#settle(request, fail(error));
   }

@@ -1,4 +1,4 @@
-/** What is said about a member's process that did not start, or that ended. */
+/** Errors, states and timeline events for a member process that exits or fails to start. */
 import type { ProcessState } from '../api/ensemble.ts';
 import { unreachable } from '../base/assert.ts';
 import { concatText, type DisplayText } from '../base/i18n/message.ts';
@@ -7,9 +7,9 @@ import type { FatalReason } from '../member/protocol/member-messages.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
 
-/** A member asked to stop has this long before it is killed. */
+/** The grace period before a stopping member is killed. */
 export const stopTimeoutMs = 3_000;
-/** From the start of the process to `ready`: reading a long log takes its time. */
+/** The limit from spawn to `ready`, which allows for reading a long log. */
 export const readyTimeoutMs = 30_000;
 
 export const notReady: FatalReason = {
@@ -26,7 +26,7 @@ export const notStopped: FatalReason = {
   todo: supervisorMessages.readMembersLog2,
 };
 
-/** It went without a word. */
+/** The process exited during startup without reporting an error. */
 export function endedEarly(
   member: number,
   { logFile, outputFile }: { readonly logFile: string; readonly outputFile: string },
@@ -49,25 +49,23 @@ export function systemRefused(problem: DisplayText): FatalReason {
 
 export interface ProcessEnd {
   readonly asked: 'nothing' | 'stop' | 'kill';
-  /** Null: it never began. */
+  /** Null if the process was never spawned. */
   readonly pid: number | null;
   readonly exit: ProcessExit;
   readonly fatal: FatalReason | null;
 }
 
-/** The state of a member whose process ended, or never began, without being asked to stop. */
+/** The state after a kill, an unexpected exit or a failed start. */
 export function crashed({ asked, exit, fatal }: Omit<ProcessEnd, 'pid'>): ProcessState {
   const reason = fatal === null ? null : reasonText(fatal);
   const ended = { exitCode: exit.code, signal: exit.signal, killed: asked === 'kill' };
   return { kind: 'crashed', ...ended, reason, code: fatal?.code ?? null };
 }
 
-/** The three sentences as one text. */
 function reasonText({ what, meaning, todo }: FatalReason): DisplayText {
   return concatText`${what} ${meaning} ${todo}`;
 }
 
-/** The timeline event of a process's end. */
 export function describeEnd(end: ProcessEnd): Omit<NewEvent, 'member'> {
   const facts = { pid: end.pid, exitCode: end.exit.code, signal: end.exit.signal };
   switch (end.asked) {
@@ -78,7 +76,7 @@ export function describeEnd(end: ProcessEnd): Omit<NewEvent, 'member'> {
     case 'kill':
       return { kind: 'memberKilled', level: 'warn', facts };
     case 'nothing':
-      // The ensemble gave its directory up, and it heard of that before it was asked to stop.
+      // The member learned of its removal before the stop request arrived, so this is not a crash.
       if (end.fatal?.code === 'removedSeat') {
         return { kind: 'memberStopped', level: 'warn', facts: { ...facts, reason: end.fatal.what } };
       }
@@ -90,7 +88,7 @@ export function describeEnd(end: ProcessEnd): Omit<NewEvent, 'member'> {
           code: end.fatal?.code ?? null,
           reason: end.fatal?.what ?? null,
           todo: end.fatal?.todo ?? null,
-          // Passive recovery: nobody but the operator starts it again.
+          // The supervisor itself does not restart crashed members.
           recovery: 'operator',
         },
       };

@@ -14,8 +14,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-describe('a member whose process cannot be put on record', () => {
-  it('is told nothing and ended, and gives that as the reason', async () => {
+describe('a member whose pid file cannot be written', () => {
+  it('is killed before it is configured, and the error is reported', async () => {
     const seen: string[] = [];
     const told: NewEvent[] = [];
     const processFile = join(folder, 'absent', 'process.json');

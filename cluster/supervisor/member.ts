@@ -41,18 +41,18 @@ export class Member {
   readonly id: number;
   readonly folders: MemberFolders;
   readonly #host: MemberHost;
-  /** How many processes it has had: whether it is still the same one. */
+  /** Callers compare this count to detect a restart. */
   launches = 0;
-  /** When its last process ended, wall milliseconds; null: it was ended on purpose. */
+  /** The wall-clock time of the last exit; null if that exit was deliberate. */
   fellAtMs: number | null = null;
   #state: ProcessState = { kind: 'stopped' };
   #life: MemberLife | null = null;
-  /** Set while the operating system makes the process. */
+  /** Set while the process is being spawned. */
   #launching: Promise<unknown> | null = null;
-  /** Ends a process that is not ready in time; one that says how far it is gets the whole time anew. */
+  /** Kills a process that is not ready in time. Progress messages reset it. */
   #late: NodeJS.Timeout | null = null;
   #closed = false;
-  /** It was paused unseen: its state says that it is up. */
+  /** A drill sent SIGSTOP; the state stays `up` to hide the fault. */
   #frozen = false;
   #report: { readonly report: MemberReport; readonly atMs: number } | null = null;
 
@@ -66,12 +66,10 @@ export class Member {
     return this.#state;
   }
 
-  /** No process runs, and none is being made. */
   get isDown(): boolean {
     return this.#launching === null && (this.#state.kind === 'stopped' || this.#state.kind === 'crashed');
   }
 
-  /** Its process was told to stand still. */
   get isStill(): boolean {
     return this.#frozen || this.#state.kind === 'paused';
   }
@@ -80,7 +78,7 @@ export class Member {
     return this.#report;
   }
 
-  /** Starts the process; settles when it is ready, or with the reason why it is not. */
+  /** Resolves when the process is ready or has failed to start. */
   async start(): Promise<Result<null, ApiError>> {
     if (this.#closed) return fail(closing());
     if (!this.isDown) return this.#wrongState('started');
@@ -91,14 +89,14 @@ export class Member {
     return launched.ok ? this.#untilReady(launched.value) : launched;
   }
 
-  /** Asks the process to end, and ends it when it does not; settles when it is gone. */
+  /** Requests a clean shutdown, kills the process after a timeout, and waits for the exit. */
   async stop(seat: 'kept' | 'removed' = 'kept'): Promise<Result<null, ApiError>> {
     await this.#launching;
     const life = this.#life;
     if (life === null) return this.#wrongState('stopped');
     if (life.asked === 'nothing') {
       life.asked = 'stop';
-      // A paused process could not hear the question.
+      // A suspended process cannot handle the request.
       if (this.isStill) life.signal('SIGCONT');
       this.#enter({ kind: 'stopping', pid: life.pid });
       life.send({ kind: 'stop', removed: seat === 'removed' });
@@ -109,13 +107,13 @@ export class Member {
     return ok(null);
   }
 
-  /** Stops the process for good: it is not started again. */
+  /** Stops the process and prevents further starts. */
   async close(): Promise<void> {
     this.#closed = true;
     await this.stop();
   }
 
-  /** kill -9; settles when the process is gone. `unseen`: it looks like a crash. */
+  /** Sends SIGKILL and waits for the exit. With `unseen`, it is reported as a crash. */
   async kill(how: 'asked' | 'unseen' = 'asked'): Promise<Result<null, ApiError>> {
     await this.#launching;
     const life = this.#life;
@@ -127,7 +125,7 @@ export class Member {
     return ok(null);
   }
 
-  /** SIGSTOP: the process stays, its ports stay open, and it says nothing. `unseen`: nobody says so for it. */
+  /** Sends SIGSTOP; the ports stay open. With `unseen`, the state and timeline do not show the pause. */
   pause(how: 'asked' | 'unseen' = 'asked'): Result<null, ApiError> {
     const life = this.#life;
     if (life === null || this.#state.kind !== 'up') return this.#wrongState('paused');
@@ -139,7 +137,6 @@ export class Member {
     return ok(null);
   }
 
-  /** SIGCONT. */
   resume(): Result<null, ApiError> {
     const life = this.#life;
     if (life === null || !this.isStill) return this.#wrongState('resumed');
@@ -150,21 +147,20 @@ export class Member {
     return ok(null);
   }
 
-  /** Stops the process if there is one, then starts it. */
   async restart(): Promise<Result<null, ApiError>> {
     await this.#launching;
     if (this.#life !== null) await this.stop();
     return this.start();
   }
 
-  /** The ensemble's creation is on record: the process may go on. */
+  /** Lets the process continue once its new data directory is recorded. */
   proceed(): void {
     this.#life?.send({ kind: 'proceed' });
   }
 
   /**
-   * Tells a running process what is so from now on, answered by `done`. A paused one reads it when it
-   * wakes up; one that does not run, or ended meanwhile, is told at its next start.
+   * Sends a state update, and waits for `done` only if the member is running. A paused member reads the
+   * update when it resumes; a stopped one receives it with its next configuration.
    */
   async tell(errorText: (request: number) => SupervisorMessage): Promise<Result<null, ApiError>> {
     const life = this.#life;
@@ -175,7 +171,6 @@ export class Member {
     return answered.ok || this.#life !== life ? ok(null) : answered;
   }
 
-  /** Asks a running process; settles with its answer, or when there is none in time. */
   async ask(errorText: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
     if (this.#life === null || this.#state.kind !== 'up') return this.#wrongState('asked');
     return this.#life.ask(errorText, this.#deadline());
@@ -200,7 +195,7 @@ export class Member {
     }
   }
 
-  /** A process that is not on record, a full disk say, is told nothing and ended: nobody would find it after us. */
+  /** If the pid file cannot be written, the process is killed: a later supervisor could not find it. */
   #introduce(life: MemberLife): void {
     try {
       recordProcess(this.folders.processFile, life.pid);

@@ -14,7 +14,7 @@ const right: MemberConfiguration = {
   safeguards: safeguards.parse({}),
 };
 
-/** What differs from the right configuration. */
+/** Returns the fields that differ from the correct configuration. */
 function wrong(what: MistakeKind): unknown {
   const told = withMistake(right, { what, port: 999 });
   return Object.fromEntries(
@@ -22,7 +22,7 @@ function wrong(what: MistakeKind): unknown {
   );
 }
 
-it('is wrong in one thing alone, as an operator would have it', () => {
+it('changes only the fields of the selected misconfiguration', () => {
   const [first, own, third] = peers;
   expect(wrong('peerAddresses')).toEqual({
     peers: [{ ...first, peerPort: 201 }, own, { ...third, peerPort: 203 }],

@@ -1,4 +1,4 @@
-/** Mistakes in what a member is told when it starts, as an operator makes them. */
+/** Simulates typical operator mistakes in a member's configuration. */
 import type { Fault } from '../api/faults.ts';
 import { unreachable } from '../base/assert.ts';
 import type { MemberConfiguration } from '../member/protocol/member-messages.ts';
@@ -7,16 +7,15 @@ export type MistakeKind = Extract<Fault, { readonly kind: 'misconfigure' }>['wha
 
 export interface Mistake {
   readonly what: MistakeKind;
-  /** A port at which nobody looks for it. */
+  /** The incorrect listen port for `ownAddress`. */
   readonly port: number;
 }
 
-/** What the member is told instead. */
 export function withMistake(right: MemberConfiguration, { what, port }: Mistake): MemberConfiguration {
   const { member: own, peers } = right;
   switch (what) {
     case 'peerAddresses':
-      // Of the two ports that each has, the wrong one.
+      // Confuses the client port with the peer port.
       return {
         ...right,
         peers: peers.map((peer) => (peer.member === own ? peer : { ...peer, peerPort: peer.clientPort })),
@@ -42,7 +41,7 @@ export function withMistake(right: MemberConfiguration, { what, port }: Mistake)
   }
 }
 
-/** The last letter is missing. */
+/** Simulates a typo by dropping the last character. */
 export function strayFolder(dataFolder: string): string {
   return dataFolder.slice(0, -1);
 }

@@ -1,6 +1,6 @@
 /**
- * A program's end of the channel to the supervisor that started it: `process.send` under
- * `child_process.fork`, the parent port under Electron's `utilityProcess`.
+ * The child's side of the supervisor IPC channel: `process.send` under `child_process.fork`, or the parent
+ * port under Electron's `utilityProcess`.
  */
 
 import { attachMessageKeys, restoreMessages } from '../base/i18n/envelope.ts';
@@ -8,7 +8,7 @@ import type { Result } from '../base/result.ts';
 import { flushMarker } from './spawn-port.ts';
 
 export interface Parent<Outgoing extends object> {
-  /** Settles when the message has left this process, or when there is nobody to take it. */
+  /** Resolves when the message is sent or the channel is closed. */
   send(message: Outgoing): Promise<void>;
   /** Resolves when the process can exit without losing this message or an earlier one. */
   sendLast(message: Outgoing): Promise<void>;
@@ -17,12 +17,11 @@ export interface Parent<Outgoing extends object> {
 const flushTimeoutMs = 30_000;
 
 export interface ParentListener<Incoming> {
-  /** Checks what came; the failure says what is wrong with it. */
   parse(value: unknown): Result<Incoming, string>;
   message(message: Incoming): void;
-  /** A message outside the protocol; the text says what is wrong with it. */
+  /** Called when `parse` rejects a message. */
   notUnderstood(problem: string): void;
-  /** The supervisor is gone. */
+  /** Called when the supervisor exits. */
   gone(): void;
 }
 

@@ -1,4 +1,4 @@
-/** Decides what to start: a new ensemble, or the one a data folder holds, on ports that are free now. */
+/** Builds the record for a new or existing ensemble at startup, and allocates its ports. */
 import { randomBytes } from 'node:crypto';
 import {
   defaultSettings,
@@ -20,18 +20,17 @@ import { tlsPortProblem } from './tls-ports.ts';
 
 const defaultMembers = 3;
 
-/** What the operator asks for; null: as the folder says, or the default. */
+/** Null fields use the stored value or the default. */
 export interface RequestedEnsemble {
   readonly name: string | null;
   readonly members: number | null;
-  /** Client port of member 1; the others follow. 0: any free ports. */
+  /** The first of consecutive client ports; 0 picks free ports. */
   readonly clientPortBase: number | null;
   readonly timing: MemberTiming | null;
-  /** What is left out stays as it is. */
   readonly settings: SettingsUpdate;
 }
 
-/** Plans, and makes the plan durable before any process runs by it. */
+/** Persists the record before any member starts with it. */
 export async function planAndSave(
   folder: DataFolder,
   wish: RequestedEnsemble,
@@ -44,7 +43,7 @@ export async function planAndSave(
   return prepared.ok ? planned : prepared;
 }
 
-/** The record to start from. The stored one's members, identities and, where free, ports are kept. */
+/** Preserves the stored members and identities, and their ports where those are free. */
 async function planEnsemble(
   stored: EnsembleRecord | null,
   wish: RequestedEnsemble,
@@ -84,7 +83,7 @@ async function planEnsemble(
   return ok({ ...before, name, clientPortBase: base, timing, settings, members });
 }
 
-/** Makes the files that members need for these settings. */
+/** Creates the certificates if TLS is enabled. */
 export async function preparedFor(
   dataFolder: string,
   { clients }: Pick<EnsembleSettings, 'clients'>,
@@ -98,7 +97,7 @@ export async function preparedFor(
   }
 }
 
-/** A new ensemble's identity; its ports are placeholders until they are planned. */
+/** The ports are placeholders until they are allocated. */
 export function newRecord(wish: Pick<RequestedEnsemble, 'name' | 'members'>): EnsembleRecord {
   const count = wish.members ?? defaultMembers;
   return {
@@ -125,7 +124,7 @@ export function newRecord(wish: Pick<RequestedEnsemble, 'name' | 'members'>): En
   };
 }
 
-/** 48 random bits: who a data directory is. Drawn here, before any process makes it. */
+/** Returns the 48 random bits that identify a new data directory. */
 export function drawIncarnation(): number {
   return randomBytes(6).readUIntBE(0, 6);
 }
@@ -133,9 +132,9 @@ export function drawIncarnation(): number {
 function membersDiffer(stored: number, wished: number): StartError {
   return {
     code: 'membersDiffer',
-    what: `The data folder holds an ensemble of ${stored}, not of ${wished}.`,
-    meaning: 'Members are not added or removed by starting differently; nothing was started.',
-    todo: 'Leave out --members, then use `muster member add` or `muster member remove`; or begin a new ensemble in another folder with --data.',
+    what: `The ensemble in this data folder has size ${stored}, not ${wished}.`,
+    meaning: '--members applies only to a new ensemble.',
+    todo: 'Omit --members and use `muster member add` or `muster member remove`, or create a new ensemble in another folder with --data.',
     facts: { stored, wished },
   };
 }
@@ -143,9 +142,9 @@ function membersDiffer(stored: number, wished: number): StartError {
 function settingsContradict(problem: DisplayText): StartError {
   return {
     code: 'settingsContradict',
-    what: `The settings contradict each other: ${problem}.`,
-    meaning: 'Those given now hold together with those that the data folder keeps; nothing was started.',
-    todo: 'Give values that fit, such as --min-session-timeout 4000 --max-session-timeout 40000, or --tls-port 2281.',
+    what: `Conflicting settings: ${problem}.`,
+    meaning: 'The options are merged with the settings stored in the data folder.',
+    todo: 'Use compatible values, such as --min-session-timeout 4000 --max-session-timeout 40000, or --tls-port 2281.',
     facts: { problem },
   };
 }
@@ -153,9 +152,9 @@ function settingsContradict(problem: DisplayText): StartError {
 function noCertificates(reason: DisplayText): StartError {
   return {
     code: 'noCertificates',
-    what: `The certificates for TLS could not be made: ${reason}.`,
-    meaning: 'Members need them for --tls-port; nothing was started.',
-    todo: 'Look at the folder tls in the data folder: what is removed there is made anew. Or leave TLS off with --tls-port off.',
+    what: `Cannot create the TLS certificates: ${reason}.`,
+    meaning: '--tls-port requires them.',
+    todo: 'Check tls/ in the data folder; deleted files are regenerated. To disable TLS, use --tls-port off.',
     facts: { reason },
   };
 }
@@ -163,10 +162,10 @@ function noCertificates(reason: DisplayText): StartError {
 function noPorts(base: number): StartError {
   return {
     code: 'noPorts',
-    what: `No free ports were found from ${base} up.`,
+    what: `No free ports were found at or above ${base}.`,
     meaning:
-      'Every member needs a client port, a peer port and an admin port on 127.0.0.1; nothing was started.',
-    todo: 'Choose a lower --client-port, or end programs that hold ports.',
+      'Each member needs a client port, a peer port and an admin port on 127.0.0.1.',
+    todo: 'Choose a lower --client-port, or stop the programs that use these ports.',
     facts: { base },
   };
 }

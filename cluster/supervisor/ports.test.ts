@@ -14,18 +14,18 @@ async function hold(port: number, host = '127.0.0.1'): Promise<void> {
   await once(holder, 'listening');
 }
 
-/** `count` consecutive ports that are free. */
+/** Returns the first of `count` consecutive free ports. */
 async function freeRun(count: number): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt += 1) {
     const first = (await planPorts([0]))?.[0] ?? 0;
     const free = await Promise.all(Array.from({ length: count }, (_, at) => isFree(first + at)));
     if (free.every(Boolean)) return first;
   }
-  throw new Error('no run of free ports');
+  throw new Error('no consecutive free ports found');
 }
 
-describe('planning ports', () => {
-  it('gives everyone what they prefer when it is free', async () => {
+describe('planPorts', () => {
+  it('uses the preferred ports if they are free', async () => {
     const base = await freeRun(3);
     expect(await planPorts([base, base + 1, base + 2])).toEqual([base, base + 1, base + 2]);
   });
@@ -36,31 +36,31 @@ describe('planning ports', () => {
     expect(await planPorts([base, base + 1, base + 2])).toEqual([base + 3, base + 1, base + 2]);
   });
 
-  it('does not share localhost: a port whose other half is in use is not free', async () => {
+  it('skips a port that is in use on ::1', async () => {
     const base = await freeRun(2);
     await hold(base, '::1');
     expect(await planPorts([base])).toEqual([base + 1]);
   });
 
-  it('gives two that look at the same moment different ones', async () => {
+  it('gives concurrent callers different ports', async () => {
     const base = await freeRun(3);
     await hold(base);
     const found = await Promise.all([planPorts([base]), planPorts([base])]);
     expect(found.flat().sort()).toEqual([base + 1, base + 2]);
   });
 
-  it('finds others for members whose ports would be above the highest one', async () => {
+  it('replaces a preferred port above 65535', async () => {
     const [, second = 0] = (await planPorts([65_535, 65_536])) ?? [];
     expect(second).toBeGreaterThan(0);
     expect(second).toBeLessThan(65_535);
   });
 
-  it('gives no port twice, nor one that is taken already', async () => {
+  it('avoids duplicate and excluded ports', async () => {
     const base = await freeRun(4);
     expect(await planPorts([base, base, base], new Set([base + 1]))).toEqual([base, base + 2, base + 3]);
   });
 
-  it('stays below the source ports of outgoing connections when nothing is preferred', async () => {
+  it('stays below the ephemeral port range by default', async () => {
     for (const port of (await planPorts(Array(7).fill(0))) ?? []) {
       expect(port).toBeGreaterThanOrEqual(20_000);
       expect(port).toBeLessThan(32_768);

@@ -1,10 +1,8 @@
 /**
- * Picks the members' ports. Client ports keep to what the operator knows (2181, 2182, …) or had last
- * time; peer ports are nobody's business and only must not move while the ensemble runs.
+ * Allocates the members' ports, preferring the configured or previously used ones.
  *
- * Free ports are sought below the range from which operating systems take the source ports of
- * outgoing connections (32768 and up on Linux, 49152 and up elsewhere): there, a member that is down
- * could find its port taken when it comes back, or be "reached" by a connection to itself.
+ * Arbitrary ports are chosen below the ephemeral range (from 32768 on Linux, 49152 elsewhere). In that range,
+ * an outgoing connection could take a stopped member's port or connect to itself.
  */
 import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
@@ -15,12 +13,12 @@ export const defaultClientPort = 2_181;
 
 const freeRange = { first: 20_000, last: 32_000 } as const;
 const portMax = 65_535;
-/** Members listen long before, and may be restarted meanwhile. */
+/** Long enough for members to start, and to restart shortly afterwards. */
 const reservedMs = 60_000;
 
 /**
- * One port per preference: the preferred one where it is free, else the next free one above it.
- * 0 prefers nothing. Null when the machine has no free port left.
+ * Returns each preferred port, or the next free port above it; 0 means any port. Returns null if no port is
+ * free.
  */
 export async function planPorts(
   preferred: readonly number[],
@@ -28,7 +26,7 @@ export async function planPorts(
 ): Promise<readonly number[] | null> {
   const used = new Set(taken);
   const planned: (number | null)[] = [];
-  // First everyone who can have the preferred port, so that one busy port does not move the others.
+  // Assign the available preferred ports first, so that one conflict does not shift the others.
   for (const port of preferred) {
     const gets = port !== 0 && !used.has(port) && (await isFree(port));
     if (gets) used.add(port);
@@ -54,8 +52,8 @@ async function nextFree(preferred: number, used: ReadonlySet<number>): Promise<n
 }
 
 /**
- * Ensembles that start at the same moment would find the same ports free, before their members listen. So
- * whoever finds one takes the UDP port of that number for a while, which has no other use; false: somebody has it.
+ * Temporarily binds the UDP port of the same number as a cross-process lock. Otherwise ensembles that start
+ * concurrently would pick the same ports. Returns false if the port is already reserved.
  */
 function reserve(port: number): Promise<boolean> {
   return new Promise((settle) => {
@@ -72,14 +70,14 @@ function reserve(port: number): Promise<boolean> {
   });
 }
 
-/** Whether a server could listen on this port of `localhost` now: of 127.0.0.1, and of ::1 where there is one. */
+/** Checks 127.0.0.1 and, if available, ::1, because `localhost` can resolve to either. */
 export async function isFree(port: number): Promise<boolean> {
   if (port > portMax) return false;
   if ((await problemAt('127.0.0.1', port)) !== null) return false;
   return (await problemAt('::1', port)) !== 'EADDRINUSE';
 }
 
-/** The error code of listening there, or null when it works. */
+/** Returns the error code, or null if listening succeeds. */
 function problemAt(host: string, port: number): Promise<string | null> {
   return new Promise((settle) => {
     const probe = createServer();

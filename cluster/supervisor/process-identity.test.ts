@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { posixStart, presenceBy, presenceOf, processStart } from './process-identity.ts';
 
-it('a process is told from another that has its pid now', () => {
+it('detects a reused pid', () => {
   const { pid } = process;
   expect(presenceOf({ pid, start: processStart(pid) ?? '' })).toBe('running');
   expect(presenceOf({ pid, start: 'before the last reboot' })).toBe(
@@ -10,7 +10,7 @@ it('a process is told from another that has its pid now', () => {
   expect(presenceOf({ pid: 2 ** 30, start: '' })).toBe('gone');
 });
 
-it('where only the time of a start is known, who started after the mark is a stranger', () => {
+it('treats a process that started after the recorded time as a different process', () => {
   expect(presenceBy('by 2000', 1_500)).toBe('running');
   expect(presenceBy('by 2000', 2_500)).toBe('gone');
   expect(presenceBy('by 2000', null)).toBe('unsure');

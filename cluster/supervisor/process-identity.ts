@@ -1,41 +1,36 @@
-/**
- * Tells one process from another that was given the same pid later: a pid and when it started. A
- * lock file that names only a pid would name a stranger after a reboot.
- */
+/** Identifies a process by pid and start time, because pids are reused, especially after a reboot. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { startPauseWatchdog, stopPauseWatchdog } from './pause-watchdog.ts';
 import type { ProcessSignal } from './spawn-port.ts';
 
-/** Longest wait for `ps`. */
 const psTimeoutMs = 1_000;
 
-/** It is slow to start, and asked only about what an earlier supervisor left. */
+/** PowerShell starts slowly, but is needed only for the processes of an earlier supervisor. */
 const powershellTimeoutMs = 10_000;
 
-/** Stands for "runs, but this system does not tell since when". */
+/** The process exists, but its start time is unavailable. */
 const unknownStart = 'unknown';
 
 const utcPrefix = 'UTC ';
 
 export interface ProcessMark {
   readonly pid: number;
-  /** As `processStart` said it. */
+  /** The value from `processStart`. */
   readonly start: string;
 }
 
-/** `unsure`: something runs under this pid, and the system does not tell whether it is that process. */
+/** `unsure` means that the pid exists but the process cannot be identified. */
 export type Presence = 'running' | 'gone' | 'unsure';
 
-/** When a running process started, as an opaque text; null when no such process runs. */
+/** Returns the start time as an opaque string, or null if the process does not exist. */
 export function processStart(pid: number): string | null {
   if (process.platform === 'linux') return linuxStart(pid);
   if (!exists(pid)) return null;
-  // Asking Windows takes a second. That it had started by now is enough: who gets its pid later starts later.
+  // Querying Windows takes a second. An upper bound suffices: a process that reuses the pid starts later.
   return process.platform === 'win32' ? `by ${Date.now()}` : posixStart(pid);
 }
 
-/** Whether the process that was marked still runs. */
 export function presenceOf({ pid, start }: ProcessMark): Presence {
   if (process.platform === 'win32') return exists(pid) ? presenceBy(start, windowsStartMs(pid)) : 'gone';
   const current = processStart(pid);
@@ -47,14 +42,14 @@ export function presenceOf({ pid, start }: ProcessMark): Presence {
   return current === start ? 'running' : 'gone';
 }
 
-/** The same where it is known when the process started that has the pid now; null: it is not. */
+/** Compares a recorded upper bound (`by TIME`) with the actual start time, which is null if unknown. */
 export function presenceBy(mark: string, startedMs: number | null): Presence {
   const markedMs = Number(/^by (\d+)$/.exec(mark)?.[1] ?? Number.NaN);
   if (startedMs === null || Number.isNaN(markedMs)) return 'unsure';
   return startedMs <= markedMs ? 'running' : 'gone';
 }
 
-/** In doubt it runs. */
+/** An unidentifiable process counts as running. */
 export function isRunning(mark: ProcessMark): boolean {
   return presenceOf(mark) !== 'gone';
 }
@@ -94,7 +89,7 @@ function psStart(pid: number, env: NodeJS.ProcessEnv): string {
   }
 }
 
-/** Of any user's process, in wall milliseconds; null when Windows does not say it in time. */
+/** Works for any user's process. Returns wall-clock time, or null if the query fails. */
 function windowsStartMs(pid: number): number | null {
   const created = `(Get-CimInstance Win32_Process -Filter 'ProcessId=${pid}').CreationDate`;
   const command = `([DateTimeOffset]${created}).ToUnixTimeMilliseconds()`;
@@ -119,7 +114,7 @@ function kill(pid: number, signal: ProcessSignal | 0): boolean {
   try {
     return process.kill(pid, signal);
   } catch (failure) {
-    // EPERM: it runs, but is not ours to signal.
+    // EPERM means that the process exists but belongs to another user.
     return signal === 0 && (failure as NodeJS.ErrnoException).code === 'EPERM';
   }
 }

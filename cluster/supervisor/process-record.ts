@@ -1,6 +1,6 @@
 /**
- * Remembers each member's process on disk, so that a supervisor started after another was killed
- * finds the members that are still ending: two processes on one data directory would ruin it.
+ * Pid files, through which a new supervisor finds the orphans of a killed one. Two processes on one data
+ * directory would corrupt it.
  */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -13,7 +13,7 @@ import { deliverSignal, isRunning, presenceOf, processStart } from './process-id
 const processRecord = z.object({ pid: z.number().int().positive(), start: z.string() });
 type ProcessRecord = z.infer<typeof processRecord>;
 
-/** How long a member without a supervisor may take to end by itself (it promises one second). */
+/** An orphaned member normally exits within one second. */
 const orphanGraceMs = 2_000;
 const pollMs = 20;
 
@@ -22,33 +22,32 @@ export function recordProcess(file: string, pid: number): void {
   if (start !== null) writeFileSync(file, JSON.stringify({ pid, start }), { mode: 0o600 });
 }
 
-/** Never fails: a record that stays, on a read-only disk say, names a process that is found to be gone. */
 export function forgetProcess(file: string): void {
   try {
     rmSync(file, { force: true });
   } catch {
-    // Whoever reads it looks whether that very process still runs.
+    // A stale file is harmless, because readers check whether the process is still running.
   }
 }
 
-/** The pid of a member's process that runs, of whatever supervisor; null when there is none. */
+/** Returns the recorded pid if that process is still running under any supervisor. */
 export function runningProcess(file: string): number | null {
   const recorded = readRecord(file);
   return recorded !== null && isRunning(recorded) ? recorded.pid : null;
 }
 
 /**
- * Waits for a process of an earlier supervisor to end, and ends it when it does not. One that may be a stranger's is
- * left alone: its pid comes back. Null: nothing is left.
+ * Waits for an orphan to exit and kills it after a grace period. A process that cannot be identified is left
+ * running and its pid is returned; otherwise the result is null.
  */
 export async function endOrphan(file: string): Promise<number | null> {
   const orphan = readRecord(file);
   if (orphan === null) return null;
-  // It may have been paused: then it has not yet noticed that it is alone.
+  // A paused process must resume to detect that its supervisor has exited.
   const presence = presenceOf(orphan);
   if (presence === 'running') deliverSignal(orphan.pid, 'SIGCONT');
   if (presence !== 'gone' && !(await ended(orphan, orphanGraceMs))) {
-    // Asked again: it may have ended meanwhile, and a stranger have its pid.
+    // Check again, because the pid may have been reused during the wait.
     const stillThere = presenceOf(orphan);
     if (stillThere === 'unsure') return orphan.pid;
     if (stillThere === 'running') {
@@ -60,7 +59,7 @@ export async function endOrphan(file: string): Promise<number | null> {
   return null;
 }
 
-/** As `endOrphan`, for several records. Fails when a process is left that may be Muster's. */
+/** Fails if a remaining process might belong to Muster. */
 export async function endAllOrphans(files: readonly string[]): Promise<Result<null, StartError>> {
   const left = await Promise.all(files.map(async (file) => ({ file, pid: await endOrphan(file) })));
   for (const { file, pid } of left) if (pid !== null) return fail(mayStillRun(file, pid));
@@ -80,7 +79,7 @@ function readRecord(file: string): ProcessRecord | null {
     const parsed = processRecord.safeParse(JSON.parse(readFileSync(file, 'utf8')));
     return parsed.success ? parsed.data : null;
   } catch {
-    // Absent, or cut short by the supervisor's own death: the process was then never told to start.
+    // Missing, or truncated by a supervisor crash. In that case the process was never configured.
     return null;
   }
 }

@@ -28,7 +28,7 @@ it("publishes a follower's report with the first leader's report that covers it"
   expect(commits).toEqual({ 1: 25, 2: 20 });
 });
 
-it('publishes it anyway when the leader is silent, and at once in a new term', () => {
+it('publishes after a timeout if the leader does not report, and immediately in a new term', () => {
   const { report, commits } = start();
   report(2, 20);
   vi.advanceTimersByTime(400);

@@ -1,13 +1,13 @@
 /**
- * How the supervisor starts a process and talks to it. Two adapters: `child_process.fork` (the
- * command line) and Electron's `utilityProcess` (the desktop).
+ * The interface for starting child processes, implemented with `child_process.fork` for the CLI and
+ * `utilityProcess` for Electron.
  */
 import type { Result } from '../base/result.ts';
 
 export interface SpawnRequest {
   /** The script to run, an absolute path. */
   readonly modulePath: string;
-  /** Shown in the process list: who this is, nothing secret. */
+  /** Visible in the process list, so they must not contain secrets. */
   readonly args: readonly string[];
   /** Standard output and error are appended here. */
   readonly outputFile: string;
@@ -22,7 +22,7 @@ export interface ProcessExit {
 }
 
 export interface ProcessListener {
-  /** One message, unchecked. */
+  /** The message is not yet validated. */
   message(message: unknown): void;
   /** Called once, after the last message. */
   exited(exit: ProcessExit): void;
@@ -30,14 +30,14 @@ export interface ProcessListener {
 
 export interface SpawnedProcess {
   readonly pid: number;
-  /** Sends in order. A message to a process that has ended is lost; `exited` tells of the end. */
+  /** Preserves order. Messages to an exited process are dropped. */
   send(message: object): void;
   /** True when the signal was delivered; false when the process is gone or the system has no such signal. */
   signal(signal: ProcessSignal): boolean;
 }
 
 export interface SpawnPort {
-  /** Settles once the process has a pid; the failure says why there is none. */
+  /** Resolves once the process has a pid or has failed to spawn. */
   spawn(request: SpawnRequest, listener: ProcessListener): Promise<Result<SpawnedProcess, string>>;
 }
 

@@ -1,4 +1,4 @@
-/** Why a member must not be started: "nothing on disk" is never taken for "new". */
+/** Checks whether a member may start. A missing data directory is never treated as a new one. */
 import { unreachable } from '../base/assert.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
@@ -7,7 +7,7 @@ import { dataDirectoryState, memberFolders } from './data-folder.ts';
 import type { EnsembleStore } from './ensemble-store.ts';
 import type { DrillOptions } from './supervisor-options.ts';
 
-/** Null: it may be started. `making`: its data directory is being made right now. */
+/** Returns null if the member may start. `mayCreate` permits it to create its data directory. */
 export function startRefusal(
   ensembleStore: EnsembleStore,
   {
@@ -36,7 +36,7 @@ export function startRefusal(
   }
 }
 
-/** For a moment; two at a time on one directory would ruin it. */
+/** A temporary error that prevents concurrent access to a data directory. */
 export function filesInUse(id: number): FatalReason {
   return {
     code: 'filesInUse',

@@ -1,20 +1,20 @@
-/** What a supervisor is started with. */
+/** Startup options for the supervisor. */
 import type { Safeguards } from '../api/faults.ts';
 import type { RequestedEnsemble } from './plan.ts';
 import type { SpawnPort } from './spawn-port.ts';
 
 export interface SupervisorOptions extends RequestedEnsemble {
-  /** Absent: a new ensemble is founded in it. */
+  /** If the folder does not exist, a new ensemble is bootstrapped in it. */
   readonly dataFolder: string;
   readonly spawn: SpawnPort;
-  /** The script of a member: `dist/node/member.js`. */
+  /** The path of `dist/node/member.js`. */
   readonly memberModule: string;
   readonly drill: DrillOptions | null;
 }
 
 /**
- * The ensemble exists for a drill alone: guards of the product can be off, files can be maltreated, and
- * what is injected does not show. Null everywhere else.
+ * Set only for a drill's ensemble, which can disable safeguards, allows unsafe file operations and hides
+ * injected faults.
  */
 export interface DrillOptions {
   readonly safeguards: Safeguards;

@@ -1,7 +1,7 @@
-/** Makes the names in a folder survive a power cut. */
+/** Makes a folder's entries durable with fsync. */
 import { closeSync, fsyncSync, openSync } from 'node:fs';
 
-/** Windows cannot open a folder; its file systems journal their names. */
+/** Skipped on Windows, which cannot open a folder but journals its entries. */
 export function syncFolder(path: string): void {
   if (process.platform === 'win32') return;
   const folder = openSync(path, 'r');

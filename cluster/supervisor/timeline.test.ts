@@ -17,7 +17,7 @@ it('numbers events from 1 and resumes after any of them', () => {
   expect(timeline.after(99)).toEqual([]);
 });
 
-it('keeps the newest 5,000 and no more', () => {
+it('retains only the latest 5,000 events', () => {
   const timeline = new Timeline({ nowMs: () => 0 });
   for (let count = 0; count < 12_345; count += 1) timeline.add(event);
   const kept = timeline.after(0);

@@ -1,8 +1,8 @@
-/** The timeline: the newest events, numbered from 1 without a gap. */
+/** Stores recent timeline events with consecutive sequence numbers from 1. */
 import type { TimelineEvent } from '../api/timeline.ts';
 import type { Stop } from '../base/scope.ts';
 
-/** Events kept: about an hour of a busy drill. */
+/** About one hour of a busy drill. */
 const eventsKeptMax = 5_000;
 
 export type NewEvent = Omit<TimelineEvent, 'sequence' | 'atMs'>;

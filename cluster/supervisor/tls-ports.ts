@@ -1,17 +1,16 @@
-/** TLS ports follow from that of member 1, as client ports do; here is whether the two rows meet. */
+/** Derives each member's TLS port from the base port and checks for conflicts with client ports. */
 import type { EnsembleSettings } from '../api/settings.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import type { MemberRecord } from './ensemble-file.ts';
 
-/** Null: no TLS. 0: any free port. */
+/** Returns null if TLS is disabled, and 0 for any free port. */
 export function tlsPortOf({ clients }: Pick<EnsembleSettings, 'clients'>, id: number): number | null {
   return clients.tlsPortBase === null || clients.tlsPortBase === 0
     ? clients.tlsPortBase
     : clients.tlsPortBase + id - 1;
 }
 
-/** What is wrong with the TLS ports of these members, or null. */
 export function tlsPortProblem(
   settings: Pick<EnsembleSettings, 'clients'>,
   members: readonly Pick<MemberRecord, 'id' | 'clientPort'>[],

@@ -1,15 +1,15 @@
-/** Replaces a file durably: never half, and still there after a power cut. */
+/** Replaces a JSON file atomically and durably. */
 import { closeSync, fsyncSync, openSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { attachMessageKeys } from '../base/i18n/envelope.ts';
 import { syncFolder } from './sync-folder.ts';
 
-/** Readable by its owner only. Throws what the operating system says. */
+/** Creates the file with mode 0600. Throws on I/O errors. */
 export function writeJson(path: string, value: unknown): void {
   const draft = `${path}.draft`;
   const file = openSync(draft, 'w', 0o600);
   try {
-    // Not `writeSync`, which on a disk that fills up may write a part and say so only by a number.
+    // `writeSync` could return after a partial write when the disk fills up.
     writeFileSync(file, `${JSON.stringify(attachMessageKeys(value), null, 2)}\n`);
     fsyncSync(file);
   } finally {

@@ -1,4 +1,4 @@
-/** Plain values for the stand-ins of the console's tests: an ensemble of one member that did nothing yet. */
+/** Fixtures for an idle single-member ensemble. */
 import type { EnsembleChange } from '../../api/changes.ts';
 import type { EnsembleView, MemberReport, MemberView } from '../../api/ensemble.ts';
 import type { LogEntryView } from '../../api/log.ts';

@@ -1,4 +1,4 @@
-/** A WebSocket client that sends anything and remembers what came back. */
+/** A test WebSocket client that can send arbitrary data and records the responses. */
 import type { ClientRequestArgs } from 'node:http';
 import { type ClientOptions, WebSocket } from 'ws';
 import { type ClientMessage, type ServerMessage, serverMessage } from '../../api/messages.ts';
@@ -14,7 +14,7 @@ export class RawClient {
   constructor(url: string, options: ClientOptions & ClientRequestArgs = {}) {
     this.socket = new WebSocket(url.replace('http', 'ws'), options);
     this.socket.on('message', (data) => {
-      // What the server sends must follow the protocol, whatever the test is about.
+      // Parsing checks in every test that the server follows the protocol.
       this.messages.push(serverMessage.parse(JSON.parse(String(data))));
       for (const wake of this.#waiting.splice(0)) wake();
     });
@@ -34,7 +34,7 @@ export class RawClient {
     this.socket.send(JSON.stringify(message));
   }
 
-  /** The next message of this kind that was not taken before. */
+  /** Waits for the next message of this kind and removes it from `messages`. */
   async next<Kind extends ServerMessage['kind']>(
     kind: Kind,
   ): Promise<Extract<ServerMessage, { kind: Kind }>> {

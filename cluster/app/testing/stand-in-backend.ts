@@ -1,4 +1,4 @@
-/** What a server of the tests speaks for: an ensemble that does what they say, and nothing beside it. */
+/** A console backend for server tests, built on the fake supervisor and znodes. */
 
 import { membershipHandlers } from '../../ops/membership/handlers.ts';
 import { MetricRecorder } from '../../ops/metrics/recorder.ts';
@@ -21,7 +21,7 @@ export function standInBackend(parts: {
       ...membershipHandlers(parts.supervisor.changes),
       ...znodeHandlers(parts.znodes),
       heal: () => {
-        throw new Error('a defect on purpose');
+        throw new Error('simulated internal error');
       },
     },
     drills: noDrills,

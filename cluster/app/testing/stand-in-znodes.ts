@@ -1,4 +1,4 @@
-/** Znodes in a map in place of an ensemble's, driven by the tests of the server. */
+/** An in-memory `Znodes` implementation for server tests. */
 import type { ListingRequest } from '../../api/tree-listing.ts';
 import type { ZnodeValue, ZnodeWatch } from '../../api/znode.ts';
 import { fail, ok } from '../../base/result.ts';
@@ -21,7 +21,7 @@ const zeroStat = {
   numChildren: 0,
 };
 
-/** Only values can be read, set and watched. */
+/** Supports reading and watching the data set with `put`. The other methods are stubs. */
 export class StandInZnodes implements Znodes {
   readonly session = null;
   readonly #values = new Map<string, string>();
@@ -33,7 +33,7 @@ export class StandInZnodes implements Znodes {
   }
 
   breakWatches(path: string): void {
-    const trouble = apiFailure('noQuorum', 'The stand-in has no majority.');
+    const trouble = apiFailure('noQuorum', 'The fake ensemble has no quorum.');
     for (const listener of this.#watchers.get(path) ?? []) listener(fail(trouble));
   }
 
@@ -79,7 +79,7 @@ export class StandInZnodes implements Znodes {
 
   readonly identity = { read: nobody, add: nobody, forget: nobody };
 
-  /** Never answers: what a client without patience meets. */
+  /** Never resolves, so that tests can exercise timeouts. */
   remove() {
     return new Promise<never>(() => undefined);
   }

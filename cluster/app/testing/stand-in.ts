@@ -1,4 +1,4 @@
-/** Small real objects in place of the supervisor and the znodes, driven by the tests of the server. */
+/** A fake supervisor and service stubs for server tests. */
 import type {
   ActionPlan,
   ActionRequest,
@@ -22,7 +22,7 @@ import type {
 } from '../../server/ports.ts';
 import { emptyChange, emptyEntry, emptyMember, emptyReport, emptyView } from './idle-ensemble.ts';
 
-/** An ensemble of one member that does what the test says. */
+/** A single-member ensemble whose state the test controls. */
 export class StandInSupervisor implements ConsoleSupervisor {
   readonly operations: string[] = [];
   readonly #changeListeners = new Set<() => void>();
@@ -30,7 +30,6 @@ export class StandInSupervisor implements ConsoleSupervisor {
   #events: TimelineEvent[] = [];
   #view: EnsembleView = emptyView;
   #log: LogEntryView[] = [];
-  /** How many events are kept. */
   kept = 10_000;
 
   view(): EnsembleView {
@@ -59,7 +58,7 @@ export class StandInSupervisor implements ConsoleSupervisor {
     }
   }
 
-  /** Member 1's log becomes these terms, entry by entry. */
+  /** Replaces member 1's log with one entry per element of `terms`. */
   log(terms: readonly number[], commit: number): void {
     this.#log = terms.map((term, at) => ({ ...emptyEntry, index: at + 1, term }));
     const report = { ...emptyReport, last: terms.length, commit, applied: commit, term: terms.at(-1) ?? 0 };
@@ -96,8 +95,8 @@ export class StandInSupervisor implements ConsoleSupervisor {
       this.operations.push(`${request.kind} ${request.kind === 'add' ? 'one' : request.member}`);
       return ok<EnsembleChange>(emptyChange);
     },
-    resume: () => fail(apiFailure('refused', 'The stand-in has no unfinished change.')),
-    abandon: () => fail(apiFailure('refused', 'The stand-in has no unfinished change.')),
+    resume: () => fail(apiFailure('refused', 'No membership change is pending.')),
+    abandon: () => fail(apiFailure('refused', 'No membership change is pending.')),
   };
 
   readonly workload = {
@@ -122,7 +121,6 @@ export class StandInSupervisor implements ConsoleSupervisor {
   }
 }
 
-/** Nothing else runs here. */
 export const noNeighbours: ConsoleNeighbours = { list: async () => ok([]) };
 
 export const noConnections: ConsoleConnections = {
@@ -140,10 +138,9 @@ export const noConnectionSource: ConnectionSource = {
 };
 
 async function noConnection() {
-  return fail(apiFailure('refused', 'The stand-in reaches nothing else.'));
+  return fail(apiFailure('refused', 'The stub has no connections.'));
 }
 
-/** An instance at which nobody practises. */
 export const noDrills: ConsoleDrills = {
   list: async () => ok([]),
   show: noDrill,
@@ -164,7 +161,7 @@ export const noDrills: ConsoleDrills = {
 };
 
 async function noDrill() {
-  return fail(apiFailure('refused', 'The stand-in has no drills.'));
+  return fail(apiFailure('refused', 'The stub has no drills.'));
 }
 
 const noWorkload: WorkloadView = {

@@ -1,4 +1,4 @@
-/** What is wrong in and around a member, as it crosses the channel to its process (fault/member-faults.ts). */
+/** The IPC schema of a member's injected faults (fault/member-faults.ts). */
 import { z } from 'zod';
 import { crashPoint } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';

@@ -1,10 +1,9 @@
 /**
- * The contract between the supervisor and a member's process: every message on the child's IPC
- * channel, checked on both sides. A member is born knowing nothing; `configure` tells it everything,
- * the secret included, so that neither shows in the process list.
+ * The IPC protocol between the supervisor and a member, validated on both sides. The configuration is sent in
+ * a message so that the secret does not appear in the process list.
  *
- *   new:    configure ──► created ──► proceed ──► ready ──► report, event …
- *   known:  configure ──► starting … ──► ready ──► report, event …
+ *   new:      configure ──► created ──► proceed ──► ready ──► report, event …
+ *   existing: configure ──► starting … ──► ready ──► report, event …
  */
 import { z } from 'zod';
 import { displayText } from '../../api/display-text.ts';
@@ -32,7 +31,7 @@ const id48 = z
   .int()
   .nonnegative()
   .max(2 ** 48 - 1);
-/** Numbers a request; its answer carries the same number. */
+/** The id that matches a response to its request. */
 const request = z.number().int().nonnegative();
 
 export const memberTiming = z.object({
@@ -42,34 +41,32 @@ export const memberTiming = z.object({
 });
 export type MemberTiming = z.infer<typeof memberTiming>;
 
-/** Per-cluster defaults. */
 export const defaultTiming: MemberTiming = { heartbeatMs: 50, electionMinMs: 250, electionMaxMs: 500 };
 
 const memberConfiguration = z.object({
   clusterId: id48,
-  /** The per-cluster secret that members prove to each other, hexadecimal. */
+  /** The shared secret for peer authentication. */
   secret: z.string().regex(/^[0-9a-f]{64}$/),
   member,
   clientPort: port,
-  /** Null: the member has none. */
   adminPort: port.nullable().default(null),
-  /** Null: clients speak in the clear alone. Port 0: any free one. */
+  /** Null disables TLS. Port 0 picks a free port. */
   tls: z
     .object({ port: z.number().int().min(0).max(65_535), authority: z.string(), server: z.string() })
     .nullable()
     .default(null),
-  /** Addresses of everyone, this member included. Who belongs to the ensemble is in the log, not here. */
+  /** The addresses of all members, including this one. The log determines the actual membership. */
   peers: z.array(peer).min(1),
-  /** Seats given up: a directory of one of these is refused by name, and so is who speaks for one. */
+  /** Removed incarnations. Their data directories and peer connections are rejected. */
   removed: z.array(seat),
   timing: memberTiming,
   settings: ensembleSettings,
   dataFolder: z.string(),
   logFile: z.string(),
   /**
-   * `found` and `join` happen once in a directory's life; ever after it must be there and be the same
-   * incarnation ("nothing on disk" is never taken for "new"). A founder's log begins
-   * with the founders; who joins belongs to nothing until the leader's log says so.
+   * `found` (bootstrap) and `join` create the directory once. Later starts use `open`, which requires the
+   * same incarnation, so a missing directory is never treated as new. A bootstrap log starts with the initial
+   * membership; a joining member learns it from the leader.
    */
   directory: z.discriminatedUnion('kind', [
     z.object({
@@ -79,47 +76,47 @@ const memberConfiguration = z.object({
       livesSeen: z.number().int().nonnegative(),
     }),
     z.object({ kind: z.literal('join'), incarnation: id48 }),
-    /** One that was started less often than it was seen to be is an older copy of itself. */
+    /** A directory whose boot count is below `livesSeen` is an outdated copy. */
     z.object({ kind: z.literal('open'), incarnation: id48, livesSeen: z.number().int().nonnegative() }),
   ]),
-  /** What is wrong in and around the member when it starts. */
+  /** The faults in effect at startup. */
   faults: memberFaults,
-  /** All of them on, but in the ensemble of a drill. */
+  /** All enabled except in drills. */
   safeguards,
 });
 export type MemberConfiguration = z.infer<typeof memberConfiguration>;
 
 const supervisorMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('configure'), configuration: memberConfiguration }),
-  /** The new directory is on record, when founding every member's: the member may start to work. */
+  /** The new directory (during bootstrap, every directory) is recorded, so the member may start. */
   z.object({ kind: z.literal('proceed') }),
-  /** Entries from `from` on; null: the last `count`. Answered by `logPage`. */
+  /** A null `from` reads the last `count` entries. Response: `logPage`. */
   z.object({
     kind: z.literal('readLog'),
     request,
     from: z.number().int().min(1).nullable(),
     count: z.number().int().min(1),
   }),
-  /** Answered by `looked`. */
+  /** Runs an inspection query. Response: `looked`. */
   z.object({ kind: z.literal('look'), request, question: memberQuestion }),
-  /** The addresses, and the seats given up, from now on. Answered by `done`. */
+  /** Response: `done`. */
   z.object({ kind: z.literal('setPeers'), request, peers: z.array(peer).min(1), removed: z.array(seat) }),
-  /** How clients are treated from now on; the rest holds from the next start on. Answered by `done`. */
+  /** Client settings apply immediately, the others at the next start. Response: `done`. */
   z.object({ kind: z.literal('setSettings'), request, settings: ensembleSettings }),
-  /** What is wrong in and around the member from now on: it replaces what was. Answered by `done`. */
+  /** Replaces all injected faults. Response: `done`. */
   z.object({ kind: z.literal('setFaults'), request, faults: memberFaults }),
-  /** Answered by `probed`: what the member's disk and clock are like from inside. */
+  /** Checks the disk and clock. Response: `probed`. */
   z.object({ kind: z.literal('probe'), request }),
-  /** Answered by `operated` at once; what comes of it shows in the reports. */
+  /** Acknowledged immediately with `operated`; later reports show the result. */
   z.object({ kind: z.literal('operate'), request, operation: memberOperation }),
-  /** Answers `reconfigure`. */
+  /** The response to `reconfigure`. */
   z.object({ kind: z.literal('reconfigured'), question: request, outcome: reconfigOutcome }),
-  /** `removed`: its seat was given up, and it may not have heard. */
+  /** `removed` notifies a member that may not have learned of its own removal. */
   z.object({ kind: z.literal('stop'), removed: z.boolean().default(false) }),
 ]);
 export type SupervisorMessage = z.infer<typeof supervisorMessage>;
 
-/** What a member noticed that belongs on the timeline; the supervisor adds who and when. */
+/** A timeline event. The supervisor adds the member id and the time. */
 const memberEvent = z.object({
   kind: z.enum([
     'memberBecameLeader',
@@ -146,7 +143,7 @@ const memberEvent = z.object({
 });
 export type MemberEvent = z.infer<typeof memberEvent>;
 
-/** Why a member refuses to run, in the three sentences of promise 10. */
+/** Why a member cannot run. The text fields are those of `ApiError`. */
 const fatalReason = z.object({
   code: z.string(),
   what: displayText,
@@ -158,7 +155,7 @@ export type FatalReason = z.infer<typeof fatalReason>;
 const memberMessage = z.discriminatedUnion('kind', [
   /** The directory was initialised; the member waits for `proceed`. */
   z.object({ kind: z.literal('created'), incarnation: id48 }),
-  /** Bytes of a snapshot loaded so far: each such message starts the wait for `ready` anew. */
+  /** Snapshot loading progress in bytes. Each message resets the startup timeout. */
   z.object({ kind: z.literal('starting'), done: z.number(), total: z.number() }),
   /** Ports are open; the first report was sent. */
   z.object({ kind: z.literal('ready') }),
@@ -170,27 +167,25 @@ const memberMessage = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('probed'),
     request,
-    /** The time of day as the member has it. */
+    /** The member's wall-clock time. */
     wallMs: z.number(),
-    /** How long a small durable write took; `problem`: why it failed, or null. */
+    /** The duration of a small durable write; `problem` is set if it failed. */
     writeMs: z.number(),
     problem: z.string().nullable(),
   }),
   z.object({ kind: z.literal('operated'), request, outcome: operationOutcome }),
-  /** A client of the member asks for other members; the supervisor changes them and answers `reconfigured`. */
+  /** Forwards a client's `reconfig` to the supervisor. Response: `reconfigured`. */
   z.object({ kind: z.literal('reconfigure'), question: request, plan: reconfigPlan }),
-  /** Sent last, before a refusing exit. */
+  /** The last message before an error exit. */
   z.object({ kind: z.literal('fatal'), reason: fatalReason }),
 ]);
 export type MemberMessage = z.infer<typeof memberMessage>;
 
-/** Checks what came from the supervisor; the failure says what is wrong with it. */
 export function parseSupervisorMessage(value: unknown): Result<SupervisorMessage, string> {
   const parsed = supervisorMessage.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));
 }
 
-/** Checks what came from a member. */
 export function parseMemberMessage(value: unknown): Result<MemberMessage, string> {
   const parsed = memberMessage.safeParse(value);
   return parsed.success ? ok(parsed.data) : fail(z.prettifyError(parsed.error));

@@ -1,4 +1,4 @@
-/** What the supervisor asks of a member beyond running: the parts of its messages that name peers, seats and requests. */
+/** IPC schemas for peer addresses, member identities and administrative operations. */
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
 import { memberPlace } from '../../api/changes.ts';
@@ -12,28 +12,26 @@ const id48 = z
   .nonnegative()
   .max(2 ** 48 - 1);
 
-/** Where a member is reached by the others, and by clients. */
 export const peer = memberPlace;
 export type Peer = z.infer<typeof peer>;
 
-/** One data directory's place in the ensemble. */
 export const seat = z.object({ member, incarnation: id48 });
 export type SeatRecord = z.infer<typeof seat>;
 
 export const memberOperation = z.discriminatedUnion('kind', [
-  /** To the leader. Null: to the follower that is furthest. */
+  /** Leader only. A null `to` selects the most up-to-date follower. */
   z.object({ kind: z.literal('transfer'), to: member.nullable() }),
   z.object({ kind: z.literal('campaign') }),
-  /** To the leader: it goes on in a term above this one. */
+  /** Leader only. Moves to a term greater than `above`. */
   z.object({ kind: z.literal('newTerm'), above: z.number().int().nonnegative() }),
-  /** To the leader, as are the next two. */
+  /** Leader only, as are `promote` and `remove`. */
   z.object({ kind: z.literal('addLearner'), seat }),
   z.object({ kind: z.literal('promote'), members: z.array(member).min(1) }),
   z.object({ kind: z.literal('remove'), members: z.array(member).min(1) }),
   z.object({ kind: z.literal('snapshot') }),
-  /** To the leader. */
+  /** Leader only. */
   z.object({ kind: z.literal('expireSession'), session: decimalId }),
-  /** Clients go to other members for so long; 0: they may come back. */
+  /** Drains clients to other members for `forMs`; 0 accepts them again. */
   z.object({ kind: z.literal('sendClientsAway'), forMs: z.number().int().nonnegative() }),
 ]);
 export type MemberOperationRequest = z.infer<typeof memberOperation>;
@@ -58,14 +56,14 @@ const refusal = z.enum([
 ] as const satisfies readonly (ConsensusRefusal | 'snapshotUnderWay' | 'nothingApplied')[]);
 export type OperationRefusal = z.infer<typeof refusal>;
 
-/** `taken`: it was begun. */
+/** `taken` means that the operation was accepted, not that it has finished. */
 export const operationOutcome = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('taken') }),
   z.object({ kind: z.literal('refused'), refusal }),
 ]);
 export type OperationOutcome = z.infer<typeof operationOutcome>;
 
-/** Changes of members that a client asked its member for. */
+/** The membership changes that a client's `reconfig` requests. */
 export const reconfigPlan = z.object({
   leaving: z.array(member),
   promoted: z.array(member),

@@ -1,4 +1,4 @@
-/** What the supervisor asks a member about what it holds: longer than a report, and only for who wants to see it. */
+/** IPC schemas for on-demand queries whose results are too large for periodic reports. */
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
 import { logFound, logPlace, logSearch } from '../../api/log.ts';
@@ -8,7 +8,7 @@ import { znodeCommands } from '../../api/znode-commands.ts';
 
 const count = z.number().int().positive();
 
-/** What the store says of a session. */
+/** The session fields that do not depend on the client's connection. */
 const knownSession = sessionView.pick({
   id: true,
   timeoutMs: true,
@@ -18,7 +18,6 @@ const knownSession = sessionView.pick({
 });
 export type KnownSession = z.infer<typeof knownSession>;
 
-/** Up to where the member has applied the log, and whether it leads. */
 const standing = { applied: z.number(), leads: z.boolean() } as const;
 
 export const memberQuestion = z.discriminatedUnion('kind', [
@@ -26,12 +25,12 @@ export const memberQuestion = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('findInLog'), place: logPlace }),
   z.object({ kind: z.literal('listSessions'), after: decimalId.nullable(), count }),
   z.object({ kind: z.literal('showSession'), id: decimalId, namesMax: count }),
-  /** Of these sessions, the clients that are connected to this member. */
+  /** Returns the connections that these sessions have to this member. */
   z.object({ kind: z.literal('clientsOf'), sessions: z.array(decimalId) }),
   z.object({ kind: z.literal('watchesOf'), session: decimalId, countMax: count }),
   z.object({ kind: z.literal('listWatches'), text: z.string(), count }),
   z.object({ kind: z.literal('readAcls'), paths: z.array(z.string()).max(1_000) }),
-  /** What these znodes go with. */
+  /** Returns the type, TTL and owner of each znode. */
   z.object({ kind: z.literal('describeZnodes'), paths: z.array(z.string()).max(1_000) }),
 ]);
 export type MemberQuestion = z.infer<typeof memberQuestion>;
@@ -64,9 +63,8 @@ export const memberFinding = z.discriminatedUnion('kind', [
     more: z.boolean(),
   }),
   z.object({ kind: z.literal('readAcls'), acls: znodeCommands['znode.acls'].output }),
-  /** Null for those that are not there. */
+  /** Null for missing znodes. */
   z.object({ kind: z.literal('describeZnodes'), natures: z.array(znodeNature.nullable()) }),
 ]);
 export type MemberFinding = z.infer<typeof memberFinding>;
-/** The answer to a question of this kind. */
 export type FindingOf<Kind extends MemberQuestion['kind']> = Extract<MemberFinding, { readonly kind: Kind }>;

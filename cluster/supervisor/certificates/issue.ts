@@ -1,6 +1,6 @@
-/** Issues X.509 certificates with elliptic keys: all that TLS on this machine needs. Loaded when one is made. */
+/** Issues ECDSA X.509 certificates for local TLS. This module is loaded on demand. */
 
-// The library below looks for it when it is loaded.
+// @peculiar/x509 requires this polyfill at load time.
 import 'reflect-metadata';
 import { createPrivateKey, KeyObject, webcrypto } from 'node:crypto';
 import {
@@ -20,7 +20,6 @@ import {
 const dayMs = 24 * 60 * 60 * 1_000;
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 
-/** What a certificate may be used for. */
 type Purpose = 'authority' | 'server' | 'client';
 
 /** A private key and its certificate, as PEM. */
@@ -29,7 +28,7 @@ export interface Identity {
   readonly certificate: string;
 }
 
-/** A new key with a certificate for `CN=name`. An authority signs its own. */
+/** Creates a key and a certificate for `CN=name`, self-signed if `authority` is null. */
 export async function issueIdentity(
   { name, purpose, days }: { readonly name: string; readonly purpose: Purpose; readonly days: number },
   authority: Identity | null,
@@ -37,13 +36,13 @@ export async function issueIdentity(
   const { privateKey, publicKey } = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const keyId = await SubjectKeyIdentifierExtension.create(publicKey);
   const issuer = authority === null ? null : new X509Certificate(authority.certificate);
-  // As the authority's certificate has it: there is more than one way to make an id from a key.
+  // Copy the id from the CA certificate, because key ids can be derived in several ways.
   const issuerKeyId = issuer?.getExtension(SubjectKeyIdentifierExtension) ?? keyId;
   const nowMs = Date.now();
   const certificate = await X509CertificateGenerator.create({
     subject: [{ CN: [name] }],
     issuer: issuer?.subjectName ?? [{ CN: [name] }],
-    // A clock that is a little behind must not find it too new.
+    // Backdated to tolerate clock skew.
     notBefore: new Date(nowMs - dayMs),
     notAfter: new Date(nowMs + days * dayMs),
     publicKey,
@@ -69,7 +68,7 @@ function extensionsFor(purpose: Purpose): readonly Extension[] {
     new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
   ];
   if (purpose === 'client') return [...common, new ExtendedKeyUsageExtension([ExtendedKeyUsage.clientAuth])];
-  // Clients compare what they connected to.
+  // Required for host name verification.
   const names = new SubjectAlternativeNameExtension([
     { type: 'dns', value: 'localhost' },
     { type: 'ip', value: '127.0.0.1' },

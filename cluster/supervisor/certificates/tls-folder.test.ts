@@ -24,8 +24,8 @@ function folder(): string {
 
 const certificateIn = (file: string) => new X509Certificate(readFileSync(file));
 
-describe('the certificates of an ensemble', () => {
-  it('are signed by an authority of its own, for localhost and for clients by name', async () => {
+describe('ensemble certificates', () => {
+  it('are issued by the ensemble CA for localhost and named clients', async () => {
     const data = folder();
     const { authority, server } = await prepareTls(data);
     const ca = certificateIn(authority);
@@ -43,7 +43,7 @@ describe('the certificates of an ensemble', () => {
     expect(client.subject).toBe('CN=ann');
   });
 
-  it('are readable by their owner alone', async () => {
+  it('are readable only by their owner', async () => {
     const data = folder();
     await createClientCertificate(data, 'ann');
     const modes = readdirSync(join(data, 'tls')).map(
@@ -52,7 +52,7 @@ describe('the certificates of an ensemble', () => {
     expect(modes).toEqual([0o600, 0o600, 0o600, 0o600]);
   });
 
-  it('stay as they are, and are made anew when they are missing', async () => {
+  it('are reused, and regenerated when the CA is missing', async () => {
     const data = folder();
     const { server, authority } = await prepareTls(data);
     const before = readFileSync(server, 'utf8');
@@ -64,7 +64,7 @@ describe('the certificates of an ensemble', () => {
     expect(certificateIn(server).verify(certificateIn(authority).publicKey)).toBe(true);
   });
 
-  it('are signed by the authority that is there, whatever it calls its key', async () => {
+  it('are signed by an existing CA regardless of its key identifier', async () => {
     const data = folder();
     const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
     const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);

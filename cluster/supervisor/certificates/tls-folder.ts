@@ -1,7 +1,4 @@
-/**
- * The certificates of an ensemble, in `tls/` of its data folder: an authority of its own, what the members
- * show, and what clients show. Every file is readable by its owner alone.
- */
+/** Manages the CA, server and client certificates in the data folder's `tls/`. Only the owner can read them. */
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,29 +6,28 @@ import type { Identity, issueIdentity } from './issue.ts';
 
 const authorityDays = 3_650;
 const certificateDays = 825;
-/** A certificate is made anew when it has less left than this. */
+/** A certificate is renewed when it expires within this many days. */
 const remainingDaysMin = 30;
 
 export interface TlsFiles {
-  /** The authority's certificate: what clients trust. */
+  /** The CA certificate that clients must trust. */
   readonly authority: string;
-  /** Key and certificate that the members show. */
+  /** The members' key and certificate. */
   readonly server: string;
 }
 
-/** Where the files are once they are made. */
 export function tlsFiles(dataFolder: string): TlsFiles {
   const folder = join(dataFolder, 'tls');
   return { authority: join(folder, 'ca.pem'), server: join(folder, 'server.pem') };
 }
 
-/** Makes the files, or makes them anew, where they are missing or about to expire. */
+/** Creates or renews the files if they are missing or about to expire. */
 export async function prepareTls(dataFolder: string): Promise<TlsFiles> {
   await prepareAuthority(dataFolder);
   return tlsFiles(dataFolder);
 }
 
-/** A client's key and certificate, with the subject `CN=name`; one that is there is replaced. */
+/** Writes a client key and certificate for `CN=name`, replacing any existing file, and returns the path. */
 export async function createClientCertificate(dataFolder: string, name: string): Promise<string> {
   const authority = await prepareAuthority(dataFolder);
   const file = join(dataFolder, 'tls', `client-${name}.pem`);
@@ -39,7 +35,7 @@ export async function createClientCertificate(dataFolder: string, name: string):
   return file;
 }
 
-/** What is made together is written together, so that two who prepare at once leave files that fit. */
+/** All writes follow the last `await`, so that concurrent calls leave a consistent set of files. */
 async function prepareAuthority(dataFolder: string): Promise<Identity> {
   const files = tlsFiles(dataFolder);
   const keyFile = join(dataFolder, 'tls', 'ca-key.pem');
@@ -57,7 +53,7 @@ async function prepareAuthority(dataFolder: string): Promise<Identity> {
   return authority;
 }
 
-/** The library that issues is large, and most commands never need it. */
+/** Imported lazily because the X.509 library is large and rarely needed. */
 async function issue(...wanted: Parameters<typeof issueIdentity>): Promise<Identity> {
   const { issueIdentity } = await import('./issue.ts');
   return issueIdentity(...wanted);

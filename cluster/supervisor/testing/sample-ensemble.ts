@@ -1,17 +1,16 @@
-/** Ensembles made up for tests of what is judged from views: voters that are up and follow member 1, with changes. */
+/** Member view fixtures. By default, each member is a running voter that follows member 1. */
 import type { MemberReport, MemberView, ProcessState } from '../../api/ensemble.ts';
 import type { Standing } from '../../api/membership.ts';
 import type { Seen } from '../../ops/health/scene.ts';
 import { sampleReport } from './sample-report.ts';
 
-/** The moment at which they are looked at: wall milliseconds. */
 export const sampleNowMs = 1_000_000;
 
 export interface SampleMember {
   readonly standing?: Standing;
   readonly process?: ProcessState;
   readonly report?: Partial<MemberReport> | null;
-  /** Of the report. */
+  /** The age of the report. */
   readonly ageMs?: number;
 }
 
@@ -20,7 +19,6 @@ export const follows: SampleMember = {};
 export const stopped: SampleMember = { process: { kind: 'stopped' } };
 export const paused: SampleMember = { process: { kind: 'paused', pid: 1 } };
 
-/** Ended with these words, if any. */
 export function crashedWith(
   code: string | null = null,
   reason: string | null = null,
@@ -29,7 +27,7 @@ export function crashedWith(
   return { process: { kind: 'crashed', exitCode: null, signal: 'SIGKILL', reason, code, killed } };
 }
 
-/** Members 1, 2 … */
+/** Assigns ids from 1. */
 export function sampleMembers(members: readonly SampleMember[], atMs = sampleNowMs): MemberView[] {
   const voters = members.map((_, at) => ({ id: at + 1, incarnation: String(at + 1) }));
   const membership = { voters, outgoing: [], learners: [], removed: [] };

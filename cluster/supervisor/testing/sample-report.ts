@@ -1,4 +1,4 @@
-/** What a healthy follower of member 1 reports, with changes: for tests of what is judged from reports. */
+/** A report fixture: a healthy follower of member 1. */
 import type { MemberReport } from '../../api/ensemble.ts';
 
 export function sampleReport(changes: Partial<MemberReport> = {}): MemberReport {

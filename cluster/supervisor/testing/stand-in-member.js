@@ -1,12 +1,11 @@
-// A member's process without a member in it: speaks the supervisor's protocol, holds its ports, and
-// misbehaves as its arguments say. Its consensus is a file that all stand-ins of an ensemble share.
-// For tests of the supervisor alone.
+// A fake member process for supervisor tests. It implements the IPC protocol, binds its ports and misbehaves
+// according to its arguments. A shared file replaces consensus.
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** This file, to be run as a process. */
+/** The entry script to pass as `memberModule`. */
 export const standInModule = fileURLToPath(import.meta.url);
 
 /** @param {string} behaviour */
@@ -22,7 +21,7 @@ const tell = (message) => process.send?.(message);
 /** @param {{ member: number, incarnation: number }} seat @returns {Seat} */
 const seatOf = ({ member, incarnation }) => ({ id: member, incarnation: incarnation.toString(16) });
 
-/** What the stand-ins agree on. @param {any} configuration */
+/** @param {any} configuration */
 const agreedFile = ({ dataFolder }) => join(dataFolder, '../../agreed.json');
 
 /** @param {any} configuration @returns {Agreed} */
@@ -33,7 +32,10 @@ function writeAgreed(configuration, agreed) {
   writeWhole(agreedFile(configuration), { ...agreed, index: agreed.index + 1 });
 }
 
-/** Others read it at any moment. @param {string} file @param {unknown} content */
+/**
+ * Other fake members may read the file concurrently.
+ * @param {string} file @param {unknown} content
+ */
 function writeWhole(file, content) {
   const draft = `${file}.${process.pid}`;
   writeFileSync(draft, JSON.stringify(content));
@@ -161,7 +163,7 @@ function openDirectory(configuration) {
   const file = join(dataFolder, 'identity');
   if (directory.kind === 'open') {
     const found = Number(readFileSync(file, 'utf8'));
-    if (found !== directory.incarnation) throw new Error('another incarnation');
+    if (found !== directory.incarnation) throw new Error('incarnation mismatch');
     return;
   }
   mkdirSync(dataFolder, { recursive: true });

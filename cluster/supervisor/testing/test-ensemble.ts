@@ -1,4 +1,4 @@
-/** Starts ensembles in folders of their own, and leaves none of them behind. */
+/** Starts test ensembles in temporary folders and cleans them up. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,13 +13,13 @@ import type { StartError } from '../failures.ts';
 import type { SpawnPort } from '../spawn-port.ts';
 import type { SupervisorOptions } from '../supervisor-options.ts';
 
-/** Long enough for a busy machine: what never happens fails all the same. */
+/** Generous, to avoid false failures on a busy machine. */
 const waitMaxMs = 30_000;
 const pollMs = 10;
 
 /**
- * For tests that compare the leader or the term before and after: a leader that a busy machine holds up for a
- * moment keeps its place. The first election does not wait for it.
+ * Long election timeouts for tests that assert an unchanged leader or term on a busy machine. They do not
+ * delay the first election.
  */
 export const patientTiming: MemberTiming = { heartbeatMs: 50, electionMinMs: 5_000, electionMaxMs: 10_000 };
 
@@ -32,7 +32,6 @@ export class TestEnsembles {
     this.#memberModule = options.memberModule;
   }
 
-  /** A fresh folder under the system's temporary one. */
   folder(): string {
     const folder = mkdtempSync(join(tmpdir(), 'muster-supervisor-'));
     this.#folders.push(folder);
@@ -56,7 +55,7 @@ export class TestEnsembles {
     return started;
   }
 
-  /** As `start`, when nothing else than a running, healthy ensemble will do. */
+  /** Throws unless the ensemble starts and becomes healthy. */
   async startHealthy(options: Partial<SupervisorOptions> = {}): Promise<Supervisor> {
     const started = await this.start(options);
     if (!started.ok) throw new Error(`${started.error.what} ${started.error.meaning}`);
@@ -81,7 +80,7 @@ export function spawnWith(argsOf: (member: number) => readonly string[]): SpawnP
   };
 }
 
-/** Waits until `found` gives something; fails loudly when it does not in time. */
+/** Polls until the callback returns a value, and throws on timeout. */
 export async function eventually<Value>(
   what: string,
   found: () => Value | null | undefined | false,
@@ -91,7 +90,7 @@ export async function eventually<Value>(
     if (value !== null && value !== undefined && value !== false) return value;
     await new Promise((resolve) => setTimeout(resolve, pollMs));
   }
-  throw new Error(`this did not happen in ${waitMaxMs} ms: ${what}`);
+  throw new Error(`timed out after ${waitMaxMs} ms waiting for: ${what}`);
 }
 
 export function processOf(view: EnsembleView, member: number): ProcessState {
@@ -106,7 +105,6 @@ export function pidOf(view: EnsembleView, member: number): number {
   return state.pid;
 }
 
-/** Whether a process with this pid exists. */
 export function exists(pid: number): boolean {
   try {
     return process.kill(pid, 0);
@@ -115,7 +113,6 @@ export function exists(pid: number): boolean {
   }
 }
 
-/** The events of one kind, oldest first. */
 export function eventsOf(supervisor: Supervisor, kind: TimelineEvent['kind']): readonly TimelineEvent[] {
   return supervisor.events(0).filter((event) => event.kind === kind);
 }

@@ -1,4 +1,4 @@
-/** A judge's words after an ensemble was looked at five times a second for a while, as members report. */
+/** Runs a health rule over a simulated series of member reports and returns its findings. */
 import type { HealthReason } from '../../api/health.ts';
 import { type Judge, seated } from '../../ops/health/judge.ts';
 import { type Seen, sceneOf } from '../../ops/health/scene.ts';
@@ -6,7 +6,7 @@ import { type SampleMember, sampleMembers, sampleSeen } from './sample-ensemble.
 
 const reportPeriodMs = 200;
 
-/** `at` says what the members are like after so many milliseconds. */
+/** `membersAt` returns the members' state at the given elapsed time. */
 export function watched<Memory>(
   judge: Judge<Memory>,
   forMs: number,
