@@ -3,15 +3,16 @@ import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId } from './bytes.ts';
 import { displayText } from './display-text.ts';
+import { withMessage } from './problem.ts';
 import { znodePath } from './znode.ts';
 
 /** A backup's file name, without a folder. */
-export const backupName = z.string().regex(/^[\w][\w.-]{0,199}$/, apiMessages.notNameBackup.english);
+export const backupName = z.string().regex(/^[\w][\w.-]{0,199}$/, withMessage(apiMessages.invalidBackupName));
 
 export const absoluteFile = z
   .string()
   .max(4_096)
-  .regex(/^(\/|[A-Za-z]:[\\/]|\\\\)/, apiMessages.notAbsolutePath.english);
+  .regex(/^(\/|[A-Za-z]:[\\/]|\\\\)/, withMessage(apiMessages.notAbsolutePath));
 
 /** The name of one of the ensemble's backups, or the path of an external file. */
 export const backupPlace = z.union([backupName, absoluteFile]);
@@ -198,6 +199,7 @@ export const exportOutcome = z.object({
   /** Ephemeral znodes, which are not exported. */
   skipped: z.number(),
   sizeBytes: z.number(),
+  /** The last transaction included. */
   zxid: decimalId,
 });
 export type ExportOutcome = z.infer<typeof exportOutcome>;

@@ -1,6 +1,7 @@
 /** Lossless JSON encodings for binary data and 64-bit ids. */
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
+import { withMessage } from './problem.ts';
 
 /** Computes the decoded size without decoding. */
 export function base64ByteLength(base64: string): number {
@@ -11,10 +12,11 @@ export function base64ByteLength(base64: string): number {
 /** Znode data. `length` is the decoded size in bytes. */
 export const encodedBytes = z
   .object({ base64: z.base64(), length: z.number().int().nonnegative() })
-  .refine((bytes) => base64ByteLength(bytes.base64) === bytes.length, {
-    message: apiMessages.lengthDoesNot.english,
-  });
+  .refine(
+    (bytes) => base64ByteLength(bytes.base64) === bytes.length,
+    withMessage(apiMessages.lengthMismatch),
+  );
 export type EncodedBytes = z.infer<typeof encodedBytes>;
 
 /** A zxid or session id as a decimal string, because JSON parsers round 64-bit numbers. */
-export const decimalId = z.string().regex(/^(0|[1-9][0-9]{0,19})$/, apiMessages.notDecimalId.english);
+export const decimalId = z.string().regex(/^(0|[1-9][0-9]{0,19})$/, withMessage(apiMessages.notDecimalId));

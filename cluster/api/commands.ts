@@ -3,6 +3,7 @@
  * derived from it.
  */
 import type { z } from 'zod';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { archiveCommands } from './archive.ts';
 import { connectionCommands } from './connections.ts';
@@ -12,7 +13,7 @@ import { faultCommands } from './fault-commands.ts';
 import { historyCommands } from './history-commands.ts';
 import { instanceCommands } from './instances.ts';
 import { wordCommands } from './member-words.ts';
-import { describeProblem } from './problem.ts';
+import { localizeProblem } from './problem.ts';
 import { recordingCommands } from './recording.ts';
 import { recoveryCommands } from './recovery-commands.ts';
 import { sessionCommands } from './sessions.ts';
@@ -72,17 +73,17 @@ const contract: {
 export function parseInput<Name extends CommandName>(
   name: Name,
   input: unknown,
-): Result<CommandInput<Name>, string> {
+): Result<CommandInput<Name>, DisplayText> {
   const parsed = contract[name].input.safeParse(input);
-  return parsed.success ? ok(parsed.data) : fail(describeProblem(parsed.error));
+  return parsed.success ? ok(parsed.data) : fail(localizeProblem(parsed.error));
 }
 
 export function parseOutput<Name extends CommandName>(
   name: Name,
   output: unknown,
-): Result<CommandOutput<Name>, string> {
+): Result<CommandOutput<Name>, DisplayText> {
   const parsed = contract[name].output.safeParse(output);
-  return parsed.success ? ok(parsed.data) : fail(describeProblem(parsed.error));
+  return parsed.success ? ok(parsed.data) : fail(localizeProblem(parsed.error));
 }
 
 /** Whether `name` is a command; own properties only, so that `constructor` is not one. */

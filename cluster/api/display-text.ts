@@ -1,7 +1,9 @@
 /** The schema of text that the console can translate. */
 import { z } from 'zod';
 import { type DisplayText, isDisplayText } from '../base/i18n/message.ts';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
+import { withMessage } from './problem.ts';
 
-export const displayText = z.custom<DisplayText>(isDisplayText, 'Invalid input: expected string');
+export const displayText = z.custom<DisplayText>(isDisplayText, withMessage(apiMessages.expectedString));
 // Zod cannot derive a JSON Schema for a custom type. In JSON the value is always a string.
 displayText._zod.toJSONSchema = () => ({ type: 'string' });

@@ -1,6 +1,8 @@
 /** Schemas and commands for user-written drill files. */
 import { z } from 'zod';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { localText } from './drills.ts';
+import { withMessage } from './problem.ts';
 
 /** In characters. */
 export const drillLengthMax = 256 * 1024;
@@ -8,7 +10,7 @@ export const drillLengthMax = 256 * 1024;
 export const drillFileName = z
   .string()
   .max(100)
-  .regex(/^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.ya?ml$/u, 'must be a file name such as my-drill.yaml');
+  .regex(/^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.ya?ml$/u, withMessage(apiMessages.invalidDrillFileName));
 
 export const drillProblem = z.object({
   /** Line and column are 1-based. */

@@ -1,6 +1,8 @@
 /** Schemas for drills and for runs in progress. */
 import { z } from 'zod';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { member } from './member-id.ts';
+import { withMessage } from './problem.ts';
 
 /** Bilingual text. A plain string is English and is shown in every language. */
 export const localText = z.union([z.string(), z.object({ en: z.string(), zh: z.string() })]);
@@ -107,7 +109,7 @@ export type DrillPhase = z.infer<typeof drillPhase>;
 /** A human operator, no operator, or one of the drill's scripts. */
 export const drillOperator = z
   .string()
-  .regex(/^(?:person|none|reference|wrong(?::[\w-]+)?)$/, 'must be person, none, reference, wrong or wrong:NAME');
+  .regex(/^(?:person|none|reference|wrong(?::[\w-]+)?)$/, withMessage(apiMessages.invalidOperator));
 
 export const drillSummary = z.object({
   id: z.string(),

@@ -140,6 +140,7 @@ export const memberReport = z.object({
   adminPort: z.number().nullable(),
   uptimeMs: z.number(),
   incarnation: z.string(),
+  /** The boot count of the data directory. */
   life: z.number(),
   /** The newest membership in this member's log, committed or not, and the index of its entry. */
   membership: membershipView,

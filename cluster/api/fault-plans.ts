@@ -1,9 +1,11 @@
 /** Schemas for fault previews, individual link cuts and unattended fault schedules. */
 import { z } from 'zod';
+import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { displayText } from './display-text.ts';
 import { apiError } from './errors.ts';
 import { faultRequest } from './faults.ts';
 import { member } from './member-id.ts';
+import { withMessage } from './problem.ts';
 
 export const linkWay = z.object({ from: member, to: member });
 export type LinkWay = z.infer<typeof linkWay>;
@@ -38,9 +40,10 @@ export const faultSchedule = z
     pauseMs: z.number().int().min(0).max(hourMs).default(30_000),
     rounds: z.number().int().min(1).max(scheduledFaultsMax).default(1),
   })
-  .refine(({ steps, rounds }) => steps.length * rounds <= scheduledFaultsMax, {
-    message: `more than ${scheduledFaultsMax} faults`,
-  });
+  .refine(
+    ({ steps, rounds }) => steps.length * rounds <= scheduledFaultsMax,
+    withMessage(apiMessages.tooManyFaults({ max: scheduledFaultsMax })),
+  );
 export type FaultSchedule = z.infer<typeof faultSchedule>;
 
 export const scheduleView = z.object({

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { displayText } from './display-text.ts';
 import { member } from './member-id.ts';
+import { withMessage } from './problem.ts';
 
 /** Limited to one week to stay within the range of timers. */
 const milliseconds = z.number().int().nonnegative().max(604_800_000);
@@ -19,7 +20,7 @@ export const faultTarget = z
   .string()
   .regex(
     /^(?:leader|followers?|minority|majority|all|random(?::[1-7])?|[1-9][0-9]{0,2}(?:,[1-9][0-9]{0,2})*)$/,
-    apiMessages.notTargetMembers.english,
+    withMessage(apiMessages.invalidTarget),
   );
 export type FaultTarget = z.infer<typeof faultTarget>;
 
@@ -29,7 +30,7 @@ export type CrashPoint = z.infer<typeof crashPoint>;
 
 /** The members whose links to the targets are affected; null means all. */
 const peers = z
-  .union([faultTarget, z.string().regex(/^\$[a-z][A-Za-z0-9]*$/, apiMessages.notNameCast.english)])
+  .union([faultTarget, z.string().regex(/^\$[a-z][A-Za-z0-9]*$/, withMessage(apiMessages.invalidAlias))])
   .nullable()
   .default(null);
 

@@ -154,6 +154,7 @@ export const logFound = z.object({
   commit: z.number(),
   applied: z.number(),
   entries: z.array(logEntryView.extend({ written: writtenData.nullable() })),
+  /** The number of entries scanned. */
   looked: z.number(),
   /** `from` for the next page; null at the end of the log. */
   next: z.number().nullable(),

@@ -33,6 +33,7 @@ export const wordCommands = {
     input: z.object({ member, word: z.enum(askingWords) }),
     output: z.object({
       text: z.string(),
+      /** The response was truncated. */
       isCut: z.boolean(),
       tookMs: z.number(),
     }),

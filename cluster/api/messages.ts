@@ -3,9 +3,10 @@
  * `authenticate` first, and nothing else before `welcome`.
  */
 import { z } from 'zod';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { apiError } from './errors.ts';
-import { describeProblem } from './problem.ts';
+import { localizeProblem } from './problem.ts';
 import { view, viewDelta, viewSnapshot } from './views.ts';
 
 /** Increment this when an old client could misread a new server. */
@@ -85,7 +86,7 @@ export const serverMessage = z.discriminatedUnion('kind', [
 ]);
 export type ServerMessage = z.infer<typeof serverMessage>;
 
-export function parseClientMessage(text: string): Result<ClientMessage, string> {
+export function parseClientMessage(text: string): Result<ClientMessage, DisplayText> {
   return parse(clientMessage, text);
 }
 
@@ -93,7 +94,7 @@ export function parseClientMessage(text: string): Result<ClientMessage, string> 
 export function parseServerMessage(
   text: string,
   revive = (json: unknown) => json,
-): Result<ServerMessage, string> {
+): Result<ServerMessage, DisplayText> {
   return parse(serverMessage, text, revive);
 }
 
@@ -101,14 +102,14 @@ function parse<Message>(
   schema: z.ZodType<Message>,
   text: string,
   revive = (json: unknown) => json,
-): Result<Message, string> {
+): Result<Message, DisplayText> {
   const json = parseJson(text);
   if (!json.ok) return json;
   const message = schema.safeParse(revive(json.value));
-  return message.success ? ok(message.data) : fail(describeProblem(message.error));
+  return message.success ? ok(message.data) : fail(localizeProblem(message.error));
 }
 
-function parseJson(text: string): Result<unknown, string> {
+function parseJson(text: string): Result<unknown, DisplayText> {
   try {
     return ok(JSON.parse(text));
   } catch {

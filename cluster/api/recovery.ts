@@ -137,6 +137,7 @@ export const recoveryPlan = z.object({
   unseen: z.array(member),
   /** The entry that makes the survivor the only voter. */
   appended: logPoint,
+  /** The members that the recovery removes. */
   givenUp: z.array(member),
   /** The number of permanently fenced incarnations, including earlier ones. */
   seatsGivenUp: z.number(),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { base64ByteLength, decimalId, encodedBytes } from './bytes.ts';
 import { type CommandName, commands, isCommandName, parseInput, parseOutput } from './commands.ts';
 import { parseClientMessage, parseServerMessage } from './messages.ts';
@@ -70,7 +71,7 @@ describe('the command table', () => {
 
   it('validates output against the schema', () => {
     expect(parseOutput('member.kill', null)).toEqual({ ok: true, value: null });
-    expect(parseOutput('znode.create', { path: 1 })).toEqual({
+    expect(inEnglish(parseOutput('znode.create', { path: 1 }))).toEqual({
       ok: false,
       error: 'path: expected a string',
     });

@@ -117,7 +117,7 @@ export function settingBounds(name: string): { readonly min: number; readonly ma
 export function settingsProblem({ clients }: EnsembleSettings): DisplayText | null {
   const { sessionTimeoutMinMs, sessionTimeoutMaxMs } = clients;
   if (sessionTimeoutMinMs <= sessionTimeoutMaxMs) return null;
-  return apiMessages.shortestSessionTimeout({ min: sessionTimeoutMinMs, max: sessionTimeoutMaxMs });
+  return apiMessages.sessionTimeoutRange({ min: sessionTimeoutMinMs, max: sessionTimeoutMaxMs });
 }
 
 function merge<Group extends object>(

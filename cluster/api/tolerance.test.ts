@@ -19,6 +19,9 @@ it.each([
   },
   { working: [1, 2, 3, 4, 5], needed: 3, reasons: [dead(1, 2)], tolerance: 2 },
   { working: [1, 2, 3, 4, 5], needed: 3, reasons: [dead(1, 2), dead(1, 3)], tolerance: 1 },
-])('tolerates $tolerance failures with voters $working and a quorum of $needed', ({ tolerance, ...atWork }) => {
-  expect(toleranceOf(atWork)).toBe(tolerance);
-});
+])(
+  'tolerates $tolerance failures with voters $working and a quorum of $needed',
+  ({ tolerance, ...atWork }) => {
+    expect(toleranceOf(atWork)).toBe(tolerance);
+  },
+);

@@ -43,9 +43,12 @@ describe('faults', () => {
     });
   });
 
-  it.each(['3', '1,2', 'leader', 'follower', 'minority', 'all', 'random:2'])('accepts the target %s', (text) => {
-    expect(faultTarget.safeParse(text).success).toBe(true);
-  });
+  it.each(['3', '1,2', 'leader', 'follower', 'minority', 'all', 'random:2'])(
+    'accepts the target %s',
+    (text) => {
+      expect(faultTarget.safeParse(text).success).toBe(true);
+    },
+  );
 
   it.each(['', '0', '1,', 'leaders', 'random:9'])('rejects the target %j', (text) => {
     expect(faultTarget.safeParse(text).success).toBe(false);

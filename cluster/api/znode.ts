@@ -2,12 +2,13 @@
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
 import { decimalId, encodedBytes } from './bytes.ts';
+import { withMessage } from './problem.ts';
 
 /** In characters. This limit is specific to the console. */
 export const znodePathLengthMax = 65_536;
 
 const pathOfForm = (form: RegExp) =>
-  z.string().regex(form, apiMessages.pathMadeNames.english).max(znodePathLengthMax);
+  z.string().regex(form, withMessage(apiMessages.invalidZnodePath)).max(znodePathLengthMax);
 
 /** Checks only the basic form; the store does the full validation. */
 export const znodePath = pathOfForm(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+)$/);

@@ -29,7 +29,7 @@ export async function execute(
 ): Outcome<unknown> {
   const { name, input } = command;
   if (!isCommandName(name))
-    return fail(apiFailure('unknownCommand', serverMessages.thereNoCommand({ name }), { name }));
+    return fail(apiFailure('unknownCommand', serverMessages.unknownCommand({ name }), { name }));
   return run(name, { input, sources });
 }
 
@@ -43,7 +43,9 @@ async function run<Name extends CommandName>(
     const act = () => handle(name, parsed.value, sources);
     return interceptor === null ? act() : interceptor.intercept({ name, input: parsed.value }, act);
   }
-  return fail(apiFailure('invalidInput', serverMessages.input({ name, error: parsed.error }), { name }));
+  return fail(
+    apiFailure('invalidInput', serverMessages.invalidInput({ name, error: parsed.error }), { name }),
+  );
 }
 
 async function handle<Name extends CommandName>(
@@ -51,5 +53,8 @@ async function handle<Name extends CommandName>(
   input: CommandInput<Name>,
   { handlers }: Sources,
 ): Outcome<CommandOutput<Name>> {
-  return handlers[name]?.(input) ?? fail(apiFailure('refused', serverMessages.thereNoFor({ command: name })));
+  return (
+    handlers[name]?.(input) ??
+    fail(apiFailure('refused', serverMessages.unsupportedCommand({ command: name })))
+  );
 }

@@ -3,7 +3,6 @@
 import type { View } from '../api/views.ts';
 import { unreachable } from '../base/assert.ts';
 import { serverMessages } from '../base/i18n/messages/server.en.ts';
-import { consoleEnsemblePeriodMs } from '../base/limits.ts';
 import { openLogFeed } from '../ops/inspect/log-feed.ts';
 import { openTimelineFeed } from '../ops/inspect/timeline-feed.ts';
 import { openMetricsFeed } from '../ops/metrics/feed.ts';
@@ -13,7 +12,6 @@ import { openWorkloadFeed } from '../ops/workload/feed.ts';
 import { openZnodesFeed } from '../ops/znodes/feeds.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Handlers } from '../server/handlers.ts';
-import { createPace } from '../server/pace.ts';
 import type {
   CommandInterceptor,
   ConsoleConnections,
@@ -23,7 +21,7 @@ import type {
   Znodes,
 } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
-import { troubledFeed } from '../server/subscription.ts';
+import { throttledFeed, troubledFeed } from '../server/subscription.ts';
 
 /** The services that commands and feeds use. */
 export interface Sources {
@@ -45,7 +43,10 @@ export function openFeed(
 ): Feed {
   switch (view.kind) {
     case 'ensemble':
-      return openEnsembleFeed(sources.supervisor, sink);
+      return throttledFeed(sink, sources.supervisor, () => ({
+        view: 'ensemble',
+        ensemble: sources.supervisor.view(),
+      }));
     case 'timeline':
       return openTimelineFeed(view.after, { supervisor: sources.supervisor, sink });
     case 'log':
@@ -57,40 +58,12 @@ export function openFeed(
     case 'workload':
       return openWorkloadFeed(sources.supervisor.workload, sink);
     case 'drill':
-      return openDrillFeed(sources.drills, sink);
+      return throttledFeed(sink, sources.drills, () => ({ view: 'drill', run: sources.drills.read() }));
     case 'metrics':
       return openMetricsFeed(sources.metrics, sink);
     case 'foreign':
-      return troubledFeed(sink, apiFailure('refused', serverMessages.thisEnsembleNo));
+      return troubledFeed(sink, apiFailure('refused', serverMessages.remoteOnly));
     default:
       return unreachable(view);
   }
-}
-
-function openEnsembleFeed(supervisor: ConsoleSupervisor, sink: FeedSink): Feed {
-  const content = () => ({ view: 'ensemble', ensemble: supervisor.view() }) as const;
-  const pace = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
-  const unlisten = supervisor.onChange(pace.request);
-  sink.snapshot(content());
-  return {
-    resync: () => sink.snapshot(content()),
-    stop() {
-      unlisten();
-      pace.stop();
-    },
-  };
-}
-
-function openDrillFeed(drills: ConsoleDrills, sink: FeedSink): Feed {
-  const content = () => ({ view: 'drill', run: drills.read() }) as const;
-  const pace = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
-  const unlisten = drills.onChange(pace.request);
-  sink.snapshot(content());
-  return {
-    resync: () => sink.snapshot(content()),
-    stop() {
-      unlisten();
-      pace.stop();
-    },
-  };
 }

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { noMemberFaults } from '../fault/member-faults.ts';
 import { standInModule } from '../supervisor/testing/stand-in-member.js';
 import {
@@ -40,7 +41,7 @@ describe('a running ensemble', () => {
       const now = processOf(supervisor.view(), 2);
       return now.kind === 'crashed' && now;
     });
-    expect(state).toEqual({
+    expect(inEnglish(state)).toEqual({
       kind: 'crashed',
       exitCode: null,
       signal: 'SIGKILL',
@@ -176,7 +177,7 @@ describe('a member that misbehaves', () => {
       const now = processOf(again.value.view(), 2);
       return now.kind === 'crashed' && now;
     });
-    expect(state.reason).toContain('invalid message');
+    expect(String(state.reason)).toContain('invalid message');
   });
 
   it('is reported as crashed with its fatal error', async () => {
@@ -191,7 +192,7 @@ describe('a member that misbehaves', () => {
       const now = processOf(again.value.view(), 2);
       return now.kind === 'crashed' && now;
     });
-    expect(state).toEqual({
+    expect(inEnglish(state)).toEqual({
       kind: 'crashed',
       exitCode: 65,
       signal: null,

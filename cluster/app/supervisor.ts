@@ -6,7 +6,6 @@ import type { ActionOutcome, ActionPlan, ActionRequest } from '../api/changes.ts
 import type { EnsembleView } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { LogPage } from '../api/log.ts';
-import { showSettings } from '../api/settings.ts';
 import type { TimelineEvent } from '../api/timeline.ts';
 import type { PermittedCut } from '../api/workload.ts';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -15,17 +14,13 @@ import { Autopilot } from '../ops/autopilot/autopilot.ts';
 import { BackupService } from '../ops/backup/backup-service.ts';
 import { FaultService } from '../ops/faults/fault-service.ts';
 import { CheckScheduler } from '../ops/health/check-scheduler.ts';
-import { EnsembleWatch } from '../ops/health/ensemble-watch.ts';
-import { currentLeader } from '../ops/health/scene.ts';
 import { StateCollector } from '../ops/health/state-collector.ts';
 import { InspectionService } from '../ops/inspect/inspection-service.ts';
 import { OfflineWork } from '../ops/jobs/offline-work.ts';
 import { act, planAction } from '../ops/membership/actions.ts';
-import { agreedOf } from '../ops/membership/agreed.ts';
 import { Changes } from '../ops/membership/changes.ts';
 import { type ChangeEnvironment, nextLook } from '../ops/membership/environment.ts';
 import { reconfigure } from '../ops/membership/reconfigure.ts';
-import { standingsAfter } from '../ops/membership/standings.ts';
 import { RecoveryService } from '../ops/recovery/recovery-service.ts';
 import { SettingsService } from '../ops/settings/settings-service.ts';
 import { WorkloadService } from '../ops/workload/workload-service.ts';
@@ -37,9 +32,10 @@ import type { FolderLock } from '../supervisor/folder-lock.ts';
 import { Founding } from '../supervisor/founding.ts';
 import { readLog } from '../supervisor/member-asks.ts';
 import { connectString } from '../supervisor/member-facts.ts';
-import { MemberProcesses, type MemberProcessesOptions } from '../supervisor/member-processes.ts';
+import { MemberProcesses } from '../supervisor/member-processes.ts';
 import type { DrillOptions, SupervisorOptions } from '../supervisor/supervisor-options.ts';
 import { type NewEvent, Timeline } from '../supervisor/timeline.ts';
+import { EnsembleMonitor } from './ensemble-monitor.ts';
 import { ViewListeners } from './view-listeners.ts';
 
 export class Supervisor {
@@ -62,10 +58,9 @@ export class Supervisor {
   readonly #context: ChangeEnvironment;
   readonly #timeline = new Timeline({ nowMs: Date.now });
   readonly backgroundTasks = new BackgroundTasks((event) => this.#timeline.add(event));
-  readonly #watch = new EnsembleWatch();
-  readonly #stateCollector: StateCollector;
+  readonly #monitor: EnsembleMonitor;
   readonly #viewListeners = new ViewListeners();
-  readonly #checks = new CheckScheduler(() => void this.backgroundTasks.run(() => this.#look()));
+  readonly #checks = new CheckScheduler(() => void this.backgroundTasks.run(() => this.#check()));
   #closing: Promise<void> | null = null;
 
   constructor(
@@ -81,15 +76,13 @@ export class Supervisor {
       changed: (isIdleReport = false) => this.#checks.changed(isIdleReport),
       event: (event: NewEvent) => this.#timeline.add(event),
     };
-    const created = (id: number): void => this.#founding.created(id);
-    const asked: MemberProcessesOptions['reconfigure'] = (plan) => reconfigure(this.changes, plan);
     this.#memberProcesses = new MemberProcesses({
       spawn,
       memberModule,
       drill,
       ensembleStore,
-      created,
-      reconfigure: asked,
+      created: (id) => this.#founding.created(id),
+      reconfigure: (plan) => reconfigure(this.changes, plan),
       ...tell,
     });
     this.#founding = new Founding(this.#memberProcesses, ensembleStore);
@@ -101,28 +94,26 @@ export class Supervisor {
       isClosing: () => this.#closing !== null,
     };
     this.inspection = new InspectionService(this.#context);
-    const offline = new OfflineWork({ spawn, memberModule, dataFolder: ensembleStore.path });
+    const context = { ...this.#context, ...tell };
+    const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
+    const offline = new OfflineWork(workers);
     this.work = offline;
     const forgot = (cut: PermittedCut): void => this.workload.forgot(cut);
-    this.backups = new BackupService({ ...this.#context, ...tell, offline, forgot });
-    this.changes = new Changes({ ...this.#context, ...tell });
-    const lasting = { changes: this.changes, offline, drill };
-    this.recovery = new RecoveryService({ ...this.#context, ...tell, ...lasting, forgot });
-    this.settings = new SettingsService({ ...this.#context, ...tell });
-    const clients = { spawn, memberModule, dataFolder: ensembleStore.path };
-    this.workload = new WorkloadService({ ...this.#context, ...tell, ...clients });
-    this.faults = new FaultService({
-      ...this.#context,
-      ...tell,
-      ...{ spawn, memberModule, drill, changes: this.changes, offline: this.work },
-    });
-    const { changes, settings, backups } = this;
-    this.autopilot = new Autopilot({ ...this.#context, ...tell, changes, settings, backups });
-    this.#stateCollector = new StateCollector({
-      ...this.#context,
+    this.backups = new BackupService({ ...context, offline, forgot });
+    const changes = new Changes(context);
+    this.changes = changes;
+    this.recovery = new RecoveryService({ ...context, changes, offline, drill, forgot });
+    this.settings = new SettingsService(context);
+    this.workload = new WorkloadService({ ...context, ...workers });
+    this.faults = new FaultService({ ...context, spawn, memberModule, drill, changes, offline });
+    const { settings, backups, workload } = this;
+    this.autopilot = new Autopilot({ ...context, changes, settings, backups });
+    this.#monitor = new EnsembleMonitor({
+      ...context,
       changes,
-      workload: this.workload,
-      checks: this.#checks,
+      autopilot: this.autopilot,
+      timeline: this.#timeline,
+      stateCollector: new StateCollector({ ...this.#context, changes, workload, checks: this.#checks }),
     });
   }
 
@@ -155,27 +146,7 @@ export class Supervisor {
   }
 
   view(): EnsembleView {
-    return this.#viewListeners.view ?? this.#viewNow();
-  }
-
-  #viewNow(): EnsembleView {
-    const members = this.#memberProcesses.views();
-    const nowMs = Date.now();
-    const seen = this.#stateCollector.seen(members);
-    const terms = members.map(({ report }) => report?.term ?? 0);
-    const { name, settings } = this.#ensembleStore.record;
-    return {
-      name,
-      engine: 'raft',
-      connect: connectString(this.#ensembleStore.record),
-      leader: currentLeader(seen, nowMs)?.id ?? null,
-      term: Math.max(0, ...terms),
-      health: this.#watch.health(seen, nowMs),
-      settings: showSettings(settings),
-      members,
-      change: this.changes.current,
-      autopilot: this.autopilot.view,
-    };
+    return this.#viewListeners.view ?? this.#monitor.view();
   }
 
   /** Notifies after `view()` changes. Simultaneous changes are coalesced. */
@@ -241,7 +212,7 @@ export class Supervisor {
     await Promise.all(services.map((service) => service.close()));
     await this.faults.close();
     this.#checks.close();
-    await this.backgroundTasks.run(() => this.#look());
+    await this.backgroundTasks.run(() => this.#check());
     this.#timeline.add({ kind: 'ensembleStopped', level: 'info', member: null, facts: {} });
     this.#viewListeners.clear();
     this.#lock.release();
@@ -252,14 +223,8 @@ export class Supervisor {
     return wasRemoved ? memberRemoved(id) : unknownMember(id);
   }
 
-  #look(): void {
-    const nowMs = Date.now();
-    const members = this.#memberProcesses.views();
-    const seen = this.#stateCollector.seen(members);
-    for (const event of this.#watch.look(seen, nowMs)) this.#timeline.add(event);
-    const agreed = agreedOf({ leader: currentLeader(seen, nowMs)?.id ?? null, members });
-    const standings = agreed === null ? null : standingsAfter(this.#ensembleStore.record, agreed, nowMs);
-    if (standings !== null) this.#ensembleStore.update(standings);
-    this.#viewListeners.tell(this.#viewNow());
+  #check(): void {
+    this.#monitor.check();
+    this.#viewListeners.tell(this.#monitor.view());
   }
 }

@@ -37,5 +37,5 @@ export class FaultContext {
 /** Uses SIGKILL so that no handler or `finally` block runs. */
 function crash(): never {
   process.kill(process.pid, 'SIGKILL');
-  throw new LocalizedError(memberMessages.processHasBeen);
+  throw new LocalizedError(memberMessages.killed);
 }

@@ -53,8 +53,8 @@ describe('starting on a full disk', () => {
       error: { exitCode: memberExitCodes.diskFailed, reason: { code: 'noSpace' } },
     });
     if (ended.ok) return;
-    expect(ended.error.reason.what).toMatch(/^The disk is full: .* It stayed so for 10 s\.$/);
-    expect(ended.error.reason.todo).toContain('`muster start 3`');
+    expect(String(ended.error.reason.what)).toMatch(/^The disk is full: .* Retried for 10 s\.$/);
+    expect(String(ended.error.reason.todo)).toContain('`muster start 3`');
     expect([nowMs, attempts, told]).toEqual([10_000, 11, [['error', 'diskFull']]]);
   });
 

@@ -20,7 +20,7 @@ export class Questions {
   readonly ask: Reconfigure = ({ leaving, promoted, joining }, done) => {
     const question = this.#next;
     this.#next += 1;
-    const reason = memberMessages.supervisorDidNot({ answerTimeoutMs: answerTimeoutMs / 1_000 });
+    const reason = memberMessages.supervisorTimeout({ seconds: answerTimeoutMs / 1_000 });
     const late = setTimeout(
       () => this.answered(question, { kind: 'refused', error: 'operationTimeout', reason }),
       answerTimeoutMs,

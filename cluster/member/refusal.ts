@@ -16,13 +16,15 @@ export interface Refusal {
 /** The data directory at the absolute path `folder` could not be opened. */
 export function dataRefused(folder: string, error: WalError): Refusal {
   const at =
-    error.offset === null ? error.file : memberMessages.atByte({ file: error.file, offset: error.offset });
+    error.offset === null
+      ? error.file
+      : memberMessages.fileOffset({ file: error.file, offset: error.offset });
   const isDisk = error.code === 'disk' || error.code === 'noSpace';
   return {
     exitCode: isDisk ? memberExitCodes.diskFailed : memberExitCodes.dataRefused,
     reason: {
       code: error.code,
-      what: asSentence(memberMessages.in({ what: error.what, at, folder })),
+      what: asSentence(memberMessages.errorLocation({ what: error.what, location: at, folder })),
       meaning: error.meaning,
       todo: error.todo,
     },
@@ -38,8 +40,8 @@ export function stillFull(
     exitCode,
     reason: {
       ...reason,
-      what: memberMessages.stayedSoFor({ what: reason.what, Math: Math.round(waitedMs / 1_000) }),
-      todo: memberMessages.freeSpaceOn({ member }),
+      what: memberMessages.diskStillFull({ what: reason.what, seconds: Math.round(waitedMs / 1_000) }),
+      todo: memberMessages.diskFullAdvice({ member }),
     },
   };
 }
@@ -50,9 +52,9 @@ export function otherIncarnation(folder: string, member: number): Refusal {
     exitCode: memberExitCodes.dataRefused,
     reason: {
       code: 'foreign',
-      what: memberMessages.dataDirectoryAnother({ folder }),
-      meaning: memberMessages.mayLackWhat,
-      todo: memberMessages.putBackDirectory({ member }),
+      what: memberMessages.wrongIncarnation({ folder }),
+      meaning: memberMessages.unsafeDirectory,
+      todo: memberMessages.wrongIncarnationAdvice({ member }),
     },
   };
 }
@@ -66,9 +68,9 @@ export function olderCopy(
     exitCode: memberExitCodes.dataRefused,
     reason: {
       code: 'olderCopy',
-      what: memberMessages.dataDirectoryOlder({ folder, lives, seen }),
-      meaning: memberMessages.lacksWhatMember,
-      todo: memberMessages.putBackDirectory2({ member }),
+      what: memberMessages.olderCopy({ folder, bootCount: lives, expected: seen }),
+      meaning: memberMessages.unsafeDirectory,
+      todo: memberMessages.olderCopyAdvice({ member }),
     },
   };
 }
@@ -78,9 +80,9 @@ export function portTaken(port: number, problem: DisplayText): Refusal {
     exitCode: memberExitCodes.portTaken,
     reason: {
       code: 'portTaken',
-      what: memberMessages.portCannotOpened({ port, problem }),
-      meaning: memberMessages.anotherProgramTook,
-      todo: memberMessages.endProgramAnd,
+      what: memberMessages.portInUse({ port, problem }),
+      meaning: memberMessages.portInUseDetail,
+      todo: memberMessages.portInUseAdvice,
     },
   };
 }
@@ -97,9 +99,9 @@ export function defect(failure: unknown): Refusal {
     exitCode: memberExitCodes.defect,
     reason: {
       code: 'defect',
-      what: memberMessages.memberFoundItself({ message }),
-      meaning: memberMessages.stoppedAtOnce,
-      todo: memberMessages.reportStackIn,
+      what: memberMessages.internalError({ message }),
+      meaning: memberMessages.internalErrorDetail,
+      todo: memberMessages.internalErrorAdvice,
     },
   };
 }
@@ -109,9 +111,9 @@ export function misused(problem: string): Refusal {
     exitCode: memberExitCodes.misused,
     reason: {
       code: 'misused',
-      what: memberMessages.memberToldSomething({ problem }),
-      meaning: memberMessages.supervisorAndMember,
-      todo: memberMessages.buildMusterAgain,
+      what: memberMessages.invalidMessage({ problem }),
+      meaning: memberMessages.invalidMessageDetail,
+      todo: memberMessages.invalidMessageAdvice,
     },
   };
 }

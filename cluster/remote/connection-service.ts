@@ -60,7 +60,7 @@ export class ConnectionService implements ConnectionSource {
     const address = addressOf(this.#find(id));
     if (address !== null && !anew) return ok({ address });
     const connection = this.#options.store.all().find((one) => one.id === id);
-    if (connection === undefined) return fail(noWay(remoteMessages.thisConnectionNo));
+    if (connection === undefined) return fail(noWay(remoteMessages.connectionNotFound));
     const way = connectionTarget(connection, password);
     if (!way.ok) return way;
     const connections = this.seenFrom(id);
@@ -106,7 +106,7 @@ export class ConnectionService implements ConnectionSource {
     const client = await connectConsole({ url, token, ...limits });
     if (!client.ok)
       return fail(
-        apiFailure('operationFailed', remoteMessages.consoleDoesNot({ problem: client.error.why })),
+        apiFailure('operationFailed', remoteMessages.consoleUnresponsive({ problem: client.error.why })),
       );
     const ended = await client.value.command('connection.close', { id });
     client.value.close();

@@ -35,9 +35,9 @@ export class ConnectionStore {
     if (!known.ok) return known;
     const others = known.value.filter((one) => one.id !== id);
     if (others.some(({ name }) => name === wish.name))
-      return fail(noWay(remoteMessages.thereConnectionAlready({ name: wish.name })));
+      return fail(noWay(remoteMessages.duplicateName({ name: wish.name })));
     if (others.length >= keptMax)
-      return fail(apiFailure('tooMany', remoteMessages.connectionsSavedAlready({ most: keptMax })));
+      return fail(apiFailure('tooMany', remoteMessages.tooManyConnections({ max: keptMax })));
     const saved = { ...wish, id: id ?? randomBytes(6).toString('hex') };
     return this.#write([...others, saved], saved);
   }
@@ -61,7 +61,7 @@ export class ConnectionStore {
       return fail(
         apiFailure(
           'operationFailed',
-          remoteMessages.cannotRead({ name: this.#file, problem: errorText(failure) }),
+          remoteMessages.readFailed({ file: this.#file, problem: errorText(failure) }),
         ),
       );
     }
@@ -69,7 +69,7 @@ export class ConnectionStore {
       return ok(store.parse(JSON.parse(text)).connections);
     } catch {
       // Failing prevents the next save from overwriting the file.
-      return fail(noWay(remoteMessages.noListConnections({ file: this.#file })));
+      return fail(noWay(remoteMessages.invalidFile({ file: this.#file })));
     }
   }
 
@@ -82,7 +82,7 @@ export class ConnectionStore {
       return fail(
         apiFailure(
           'operationFailed',
-          remoteMessages.cannotWritten({ file: this.#file, problem: errorText(failure) }),
+          remoteMessages.writeFailed({ file: this.#file, problem: errorText(failure) }),
         ),
       );
     }

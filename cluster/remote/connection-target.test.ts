@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { afterAll, expect, it } from 'vitest';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { connectionTarget } from './connection-target.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'muster-tls-'));
@@ -36,7 +37,9 @@ it.each([
   ['an encrypted key', { certificateFile, keyFile: encrypted }],
   ['a certificate without a key', { certificateFile }],
 ])('refuses %s and explains the conversion', (_, files) => {
-  expect(resolveWith(files)).toMatchObject({ error: { todo: expect.stringContaining('openssl pkcs12') } });
+  expect(inEnglish(resolveWith(files))).toMatchObject({
+    error: { todo: expect.stringContaining('openssl pkcs12') },
+  });
 });
 
 it('accepts a CA in PEM format', () => {

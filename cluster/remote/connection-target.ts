@@ -42,7 +42,7 @@ export function connectionTarget(
   if (!tls.ok) return tls;
   const { login } = connection;
   if (login !== null && password === null)
-    return fail(noWay(remoteMessages.passwordNeeded({ user: login.user })));
+    return fail(noWay(remoteMessages.passwordRequired({ user: login.user })));
   const known = login === null || password === null ? null : { ...login, password };
   return ok({
     ...target.value,
@@ -67,7 +67,7 @@ function readTls(wish: NonNullable<ConnectionSettings['tls']>): Result<ClientTls
       verifiesHost,
     });
   } catch (failure) {
-    return fail(noWay(remoteMessages.fileForTls({ problem: errorText(failure) })));
+    return fail(noWay(remoteMessages.tlsFileUnreadable({ problem: errorText(failure) })));
   }
 }
 
@@ -82,9 +82,9 @@ function validateTls(tls: ClientTls): Result<ClientTls, ApiError> {
     return ok(tls);
   } catch (failure) {
     return fail({
-      ...noWay(remoteMessages.tlsCertificateOr({ problem: errorText(failure) })),
-      meaning: remoteMessages.filesMustIn,
-      todo: remoteMessages.convertPkcsWith,
+      ...noWay(remoteMessages.invalidTls({ problem: errorText(failure) })),
+      meaning: remoteMessages.invalidTlsDetail,
+      todo: remoteMessages.invalidTlsAdvice,
     });
   }
 }

@@ -69,8 +69,8 @@ function mayBePassedOver({ code }: ApiError): boolean {
 
 function tooLarge(path: string): ApiError {
   return {
-    ...apiFailure('tooMany', remoteMessages.thereMoreThan({ most: crawledZnodesMax, path })),
-    meaning: remoteMessages.musterAsksServers,
-    todo: remoteMessages.beginFurtherDown,
+    ...apiFailure('tooMany', remoteMessages.subtreeTooLarge({ max: crawledZnodesMax, path })),
+    meaning: remoteMessages.subtreeTooLargeDetail,
+    todo: remoteMessages.subtreeTooLargeAdvice,
   };
 }

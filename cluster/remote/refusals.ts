@@ -2,20 +2,21 @@
 import type { ApiError } from '../api/errors.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { apiFailure } from '../server/failures.ts';
 
 export function notOurs(what: DisplayText): ApiError {
   return {
     ...apiFailure('refused', what),
-    meaning: remoteMessages.somebodyElseRuns,
-    todo: remoteMessages.useEnsembleMuster,
+    meaning: remoteMessages.unsupportedDetail,
+    todo: remoteMessages.unsupportedAdvice,
   };
 }
 
 export function noWay(what: DisplayText): ApiError {
   return {
     ...apiFailure('refused', what),
-    meaning: remoteMessages.connectionCannotUsed,
-    todo: remoteMessages.correctThenRepeat,
+    meaning: serverMessages.nothingChanged,
+    todo: serverMessages.invalidInputAdvice,
   };
 }

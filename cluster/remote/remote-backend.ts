@@ -13,7 +13,7 @@ import {
 import type { ZnodeNature } from '../api/tree-listing.ts';
 import type { View } from '../api/views.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
-import { consoleEnsemblePeriodMs } from '../base/limits.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { fail, ok } from '../base/result.ts';
 import { znodeHandlers } from '../ops/znodes/client/handlers.ts';
 import { openZnodesFeed } from '../ops/znodes/feeds.ts';
@@ -21,10 +21,9 @@ import type { Backend } from '../server/backend.ts';
 import { connectionHandlers } from '../server/connection-handlers.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Handlers } from '../server/handlers.ts';
-import { createPace } from '../server/pace.ts';
 import type { ConsoleConnections, ConsoleNeighbours, Outcome } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
-import { troubledFeed } from '../server/subscription.ts';
+import { throttledFeed, troubledFeed } from '../server/subscription.ts';
 import { notOurs } from './refusals.ts';
 import type { RemoteEnsemble } from './remote-ensemble.ts';
 import type { RemoteTree } from './remote-tree.ts';
@@ -50,11 +49,11 @@ function remoteHandlers(sources: RemoteSources): Handlers {
       if (answer.ok) return answer;
       const { problem, words } = answer.error;
       return fail({
-        ...apiFailure('refused', remoteMessages.serverCannotAsked({ server: member, problem: words }), {
+        ...apiFailure('refused', remoteMessages.queryFailed({ server: member, problem: words }), {
           problem,
         }),
-        meaning: remoteMessages.mayRunAll,
-        todo: remoteMessages.lookAtOverview,
+        meaning: remoteMessages.queryFailedDetail,
+        todo: remoteMessages.queryFailedAdvice,
       });
     },
     'znode.acls': (input) => readAcls(input, sources),
@@ -74,7 +73,7 @@ export function remoteBackend(sources: RemoteSources): Backend {
     purpose: 'foreign',
     async execute({ name, input }) {
       if (!isCommandName(name))
-        return fail(apiFailure('unknownCommand', remoteMessages.thereNoCommand({ name }), { name }));
+        return fail(apiFailure('unknownCommand', serverMessages.unknownCommand({ name }), { name }));
       return run(name, { input, sources });
     },
     openFeed: (view, sink) => openFeed(view, { sources, sink }),
@@ -86,13 +85,13 @@ async function run<Name extends CommandName>(
   { input, sources }: { readonly input: unknown; readonly sources: RemoteSources },
 ): Outcome<CommandOutput<Name>> {
   const handler: Handlers[Name] = remoteHandlers(sources)[name];
-  if (handler === undefined) return fail(notOurs(remoteMessages.thereNoFor({ command: name })));
+  if (handler === undefined) return fail(notOurs(serverMessages.unsupportedCommand({ command: name })));
   if (sources.ensemble.protection === 'readOnly' && isWriteCommand(name))
-    return fail(apiFailure('readOnly', remoteMessages.changesSomethingAnd({ command: name }), { name }));
+    return fail(apiFailure('readOnly', remoteMessages.readOnlyConnection({ command: name }), { name }));
   const parsed = parseInput(name, input);
   return parsed.ok
     ? handler(parsed.value)
-    : fail(apiFailure('invalidInput', remoteMessages.input({ name, error: parsed.error }), { name }));
+    : fail(apiFailure('invalidInput', serverMessages.invalidInput({ name, error: parsed.error }), { name }));
 }
 
 function openFeed(
@@ -101,7 +100,10 @@ function openFeed(
 ): Feed {
   switch (view.kind) {
     case 'foreign':
-      return openRemoteFeed(sources.ensemble, sink);
+      return throttledFeed(sink, sources.ensemble, () => ({
+        view: 'foreign',
+        foreign: sources.ensemble.view(),
+      }));
     case 'changes': {
       const version = sources.ensemble.lacks('lastingWatches');
       if (version !== null) return troubledFeed(sink, tooOld('lastingWatches', version));
@@ -111,22 +113,8 @@ function openFeed(
     case 'children':
       return openZnodesFeed(view, { znodes: sources.ensemble.znodes, sink });
     default:
-      return troubledFeed(sink, notOurs(remoteMessages.thereNoSuch));
+      return troubledFeed(sink, notOurs(remoteMessages.unsupportedView));
   }
-}
-
-function openRemoteFeed(ensemble: RemoteEnsemble, sink: FeedSink): Feed {
-  const content = () => ({ view: 'foreign', foreign: ensemble.view() }) as const;
-  sink.snapshot(content());
-  const pace = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
-  const unlisten = ensemble.onChange(pace.request);
-  return {
-    resync: () => sink.snapshot(content()),
-    stop() {
-      unlisten();
-      pace.stop();
-    },
-  };
 }
 
 async function createZnode(

@@ -87,7 +87,7 @@ export class RemoteEnsemble {
     const { environment, name: own } = this.connection;
     const isLower = protection !== 'readOnly' && this.#protection === 'readOnly';
     if (environment === 'production' && isLower && name !== own)
-      return fail(noWay(remoteMessages.notNameThis({ typed: name, name: own })));
+      return fail(noWay(remoteMessages.nameMismatch({ typed: name, name: own })));
     this.#protection = protection;
     this.#changed();
     return ok(null);

@@ -26,7 +26,7 @@ export class RemoteTree {
   }
 
   async search({ from, path, ...query }: CommandInput<'tree.search'>): Outcome<{ readonly id: number }> {
-    if (from.backup !== null) return fail(notOurs(remoteMessages.thereNoBackups));
+    if (from.backup !== null) return fail(notOurs(remoteMessages.noBackups));
     const wantsData = query.text !== '' && query.where !== 'path';
     let match: ReturnType<typeof matcherOf>;
     try {
@@ -52,7 +52,7 @@ export class RemoteTree {
       const crawled = await crawl(this.#ask, { from: path, wantsData, signal: reporter.signal, meet }).catch(
         (failure) => {
           if (failure?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw failure;
-          return fail(notAPattern(query.text, remoteMessages.matchingTakesToo));
+          return fail(notAPattern(query.text, remoteMessages.patternTimeout));
         },
       );
       return crawled.ok ? ok({ kind: 'search' as const, zxid: String(zxid) }) : crawled;
@@ -96,7 +96,7 @@ export class RemoteTree {
   }
 
   begin(work: TreeWork): Result<{ readonly id: number }, ApiError> {
-    if (work.kind !== 'delete' || work.withBackup) return fail(notOurs(remoteMessages.hereSubtreesCan));
+    if (work.kind !== 'delete' || work.withBackup) return fail(notOurs(remoteMessages.deleteOnly));
     return ok(
       this.works.begin(async (reporter) => {
         const deleted = await this.#delete(work, reporter);

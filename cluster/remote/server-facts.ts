@@ -20,7 +20,9 @@ export function stateOf(
   const version = /^Zookeeper version: ([^\s,-]+)/m.exec(text)?.[1];
   if (version === undefined) {
     const words =
-      text === '' ? remoteMessages.hungUpWithout : remoteMessages.answered({ answer: text.slice(0, 100) });
+      text === ''
+        ? remoteMessages.emptyResponse
+        : remoteMessages.unexpectedResponse({ response: text.slice(0, 100) });
     return { kind: 'unreachable', problem: 'closed', words };
   }
   const [min = 0, average = 0, max = 0] = textAfter(text, 'Latency min/avg/max').split('/').map(Number);

@@ -63,7 +63,7 @@ export class ServerLooks {
     return server === undefined
       ? Promise.resolve({
           ok: false,
-          error: { problem: 'other', words: remoteMessages.thereNoServer({ server: number }) },
+          error: { problem: 'other', words: remoteMessages.unknownServer({ server: number }) },
         })
       : askWord(server, { word, tls: this.#way.tls, deadlineMs: answerMs });
   }

@@ -32,10 +32,10 @@ export function lacking(skill: Skill, servers: readonly ServerLook[]): string | 
 }
 
 export function tooOld(skill: Skill, version: string): ApiError {
-  const what = remoteMessages.serverZookeeperAnd({ version, since: since[skill].join('.') });
+  const what = remoteMessages.serverTooOld({ version, required: since[skill].join('.') });
   return {
     ...apiFailure('unimplemented', what),
-    meaning: remoteMessages.nothingSent,
-    todo: remoteMessages.upgradeServers,
+    meaning: remoteMessages.serverTooOldDetail,
+    todo: remoteMessages.serverTooOldAdvice,
   };
 }

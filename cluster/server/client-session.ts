@@ -3,6 +3,7 @@ import { isCommandName, isWriteCommand } from '../api/commands.ts';
 import type { ApiError } from '../api/errors.ts';
 import type { ClientMessage } from '../api/messages.ts';
 import { unreachable } from '../base/assert.ts';
+import { termText } from '../base/i18n/message.ts';
 import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { consoleCommandsMax, consoleSubscriptionsMax } from '../base/limits.ts';
 import { fail } from '../base/result.ts';
@@ -41,7 +42,7 @@ export function createClientSession(options: {
     commandsUnderWay.add(id);
     const outcome = await backend.execute({ name, input }).catch((defect: unknown) => {
       options.onDefect(defect);
-      return fail(apiFailure('internal', serverMessages.failed({ name, defect: String(defect) })));
+      return fail(apiFailure('internal', serverMessages.commandFailed({ name, error: String(defect) })));
     });
     commandsUnderWay.delete(id);
     if (outcome.ok) outbox.send({ kind: 'result', id, output: outcome.value });
@@ -94,7 +95,7 @@ export function createClientSession(options: {
 
 function refuseChange(name: string): ApiError | null {
   if (!isCommandName(name) || !isWriteCommand(name)) return null;
-  return apiFailure('readOnly', serverMessages.changesSomethingAnd({ name }), { name });
+  return apiFailure('readOnly', serverMessages.readOnlyClient({ name }), { name });
 }
 
 function refuse(request: {
@@ -104,7 +105,11 @@ function refuse(request: {
   readonly noun: string;
 }): ApiError | null {
   const { id, taken, most, noun } = request;
-  if (taken.has(id)) return apiFailure('invalidMessage', serverMessages.numberInUse({ noun, id }), { id });
-  if (taken.size >= most) return apiFailure('tooMany', serverMessages.sOpenAlready({ most, noun }), { most });
+  if (taken.has(id))
+    return apiFailure('invalidMessage', serverMessages.duplicateId({ kind: termText(noun), id }), { id });
+  if (taken.size >= most)
+    return apiFailure('tooMany', serverMessages.tooManyRequests({ max: most, kind: termText(noun) }), {
+      most,
+    });
   return null;
 }

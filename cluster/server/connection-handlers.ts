@@ -15,6 +15,6 @@ export function connectionHandlers(connections: ConsoleConnections, neighbours: 
     'connection.try': (input) => connections.attempt(input),
     'connection.open': (input) => connections.open(input),
     'connection.close': (input) => connections.close(input),
-    'connection.protect': async () => fail(apiFailure('refused', serverMessages.musterRunsThis)),
+    'connection.protect': async () => fail(apiFailure('refused', serverMessages.remoteOnly)),
   } satisfies Handlers;
 }

@@ -10,6 +10,7 @@ import {
   parseClientMessage,
   protocolVersion,
 } from '../api/messages.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
 import { consoleAuthenticateMs, consoleInvalidMessagesMax, consolePingMs } from '../base/limits.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Backend } from './backend.ts';
@@ -57,7 +58,7 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
     else session.handle(message.value);
   }
 
-  function invalid(what: string): void {
+  function invalid(what: DisplayText): void {
     outbox.send({ kind: 'error', error: apiFailure('invalidMessage', what) });
     invalidMessages += 1;
     if (invalidMessages >= consoleInvalidMessagesMax) {

@@ -106,7 +106,8 @@ function createClient(
 
   function ask(name: CommandName, input: unknown): Promise<Answer> {
     // The close event may already have fired, so the request would only time out.
-    if (socket.readyState !== WebSocket.OPEN) return Promise.resolve(connectionEnded('socket already closed'));
+    if (socket.readyState !== WebSocket.OPEN)
+      return Promise.resolve(connectionEnded('socket already closed'));
     const timeoutMs = options.commandTimeoutMs ?? commandTimeoutMs(name);
     lastId += 1;
     const id = lastId;
@@ -129,7 +130,9 @@ function createClient(
       const answer = await ask(name, input);
       if (!answer.ok) return answer;
       const output = parseOutput(name, answer.value);
-      return output.ok ? output : fail(apiFailure('invalidMessage', `Invalid response to ${name}: ${output.error}`));
+      return output.ok
+        ? output
+        : fail(apiFailure('invalidMessage', `Invalid response to ${name}: ${output.error}`));
     },
     close: () => socket.close(),
   };

@@ -1,12 +1,11 @@
 /** Closes a WebSocket, and terminates it if the peer does not complete the closing handshake. */
 import type { WebSocket } from 'ws';
-import type { DisplayText } from '../base/i18n/message.ts';
 
 const closeGraceMs = 250;
 
 export function endSocket(
   socket: WebSocket,
-  why: { readonly code: number; readonly reason: DisplayText },
+  why: { readonly code: number; readonly reason: string },
 ): Promise<void> {
   if (socket.readyState === socket.CLOSED) return Promise.resolve();
   return new Promise((resolve) => {
@@ -15,6 +14,6 @@ export function endSocket(
       clearTimeout(timer);
       resolve();
     });
-    socket.close(why.code, String(why.reason));
+    socket.close(why.code, why.reason);
   });
 }

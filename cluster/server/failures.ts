@@ -11,106 +11,40 @@ interface Words {
 }
 
 const words: Readonly<Record<ApiErrorCode, Words>> = {
-  noNode: {
-    meaning: serverMessages.pathOrParent,
-    todo: serverMessages.checkPathOr,
-  },
-  nodeExists: {
-    meaning: serverMessages.znodeWithThis,
-    todo: serverMessages.setValueInstead,
-  },
-  badVersion: {
-    meaning: serverMessages.znodeChangedSince,
-    todo: serverMessages.readAgainAnd,
-  },
-  notEmpty: {
-    meaning: serverMessages.znodeWithChildren,
-    todo: serverMessages.deleteChildrenFirst,
-  },
-  noAuth: {
-    meaning: serverMessages.aclZnodeDoes,
-    todo: serverMessages.useClientHas,
-  },
+  noNode: { meaning: serverMessages.noNodeDetail, todo: serverMessages.noNodeAdvice },
+  nodeExists: { meaning: serverMessages.nothingChanged, todo: serverMessages.nodeExistsAdvice },
+  badVersion: { meaning: serverMessages.badVersionDetail, todo: serverMessages.badVersionAdvice },
+  notEmpty: { meaning: serverMessages.notEmptyDetail, todo: serverMessages.notEmptyAdvice },
+  noAuth: { meaning: serverMessages.noAuthDetail, todo: serverMessages.noAuthAdvice },
   noChildrenForEphemerals: {
-    meaning: serverMessages.parentEphemeralAnd,
-    todo: serverMessages.choosePersistentParent,
+    meaning: serverMessages.ephemeralParentDetail,
+    todo: serverMessages.ephemeralParentAdvice,
   },
-  invalidAcl: {
-    meaning: serverMessages.aclEmptyOr,
-    todo: serverMessages.correctAclWorld,
-  },
-  badArguments: {
-    meaning: serverMessages.storeRefusedRequest,
-    todo: serverMessages.checkPathAbsolute,
-  },
-  unimplemented: {
-    meaning: serverMessages.membersDoNot,
-    todo: serverMessages.seeDocsZookeeper,
-  },
-  noQuorum: {
-    meaning: serverMessages.fewerThanMajority,
-    todo: serverMessages.musterStatusSays,
-  },
-  unreachable: {
-    meaning: serverMessages.noneServersIn,
-    todo: serverMessages.lookAtOverview,
-  },
-  deadline: {
-    meaning: serverMessages.noAnswerCame,
-    todo: serverMessages.lookAtHealth,
-  },
-  outcomeUnknown: {
-    meaning: serverMessages.connectionBrokeBefore,
-    todo: serverMessages.lookAtZnode,
-  },
-  unknownMember: {
-    meaning: serverMessages.ensembleHasNo,
-    todo: serverMessages.lookAtMuster,
-  },
-  wrongState: {
-    meaning: serverMessages.membersProcessNot,
-    todo: serverMessages.lookAtMuster2,
-  },
+  invalidAcl: { meaning: serverMessages.invalidAclDetail, todo: serverMessages.invalidAclAdvice },
+  badArguments: { meaning: serverMessages.badArgumentsDetail, todo: serverMessages.badArgumentsAdvice },
+  unimplemented: { meaning: serverMessages.unimplementedDetail, todo: serverMessages.unimplementedAdvice },
+  noQuorum: { meaning: serverMessages.noQuorumDetail, todo: serverMessages.noQuorumAdvice },
+  unreachable: { meaning: serverMessages.unreachableDetail, todo: serverMessages.unreachableAdvice },
+  deadline: { meaning: serverMessages.timeoutDetail, todo: serverMessages.timeoutAdvice },
+  outcomeUnknown: { meaning: serverMessages.outcomeUnknownDetail, todo: serverMessages.outcomeUnknownAdvice },
+  unknownMember: { meaning: serverMessages.nothingChanged, todo: serverMessages.unknownMemberAdvice },
+  wrongState: { meaning: serverMessages.nothingChanged, todo: serverMessages.wrongStateAdvice },
   operationFailed: {
-    meaning: serverMessages.operationOnMember,
-    todo: serverMessages.readMembersLog,
+    meaning: serverMessages.operationFailedDetail,
+    todo: serverMessages.operationFailedAdvice,
   },
-  refused: {
-    meaning: serverMessages.notSafeOr,
-    todo: serverMessages.lookAtMuster3,
-  },
-  readOnly: {
-    meaning: serverMessages.thisClientSaid,
-    todo: serverMessages.switchReadOnly,
-  },
-  invalidMessage: {
-    meaning: serverMessages.messageNotThis,
-    todo: serverMessages.useClientSame,
-  },
-  invalidInput: {
-    meaning: serverMessages.inputCommandDoes,
-    todo: serverMessages.correctInputAnd,
-  },
-  unknownCommand: {
-    meaning: serverMessages.thisServerHas,
-    todo: serverMessages.useClientSame,
-  },
+  refused: { meaning: serverMessages.nothingChanged, todo: serverMessages.refusedAdvice },
+  readOnly: { meaning: serverMessages.nothingChanged, todo: serverMessages.readOnlyAdvice },
+  invalidMessage: { meaning: serverMessages.invalidMessageDetail, todo: serverMessages.versionAdvice },
+  invalidInput: { meaning: serverMessages.nothingChanged, todo: serverMessages.invalidInputAdvice },
+  unknownCommand: { meaning: serverMessages.nothingChanged, todo: serverMessages.versionAdvice },
   notAuthenticated: {
-    meaning: serverMessages.consoleServesOnly,
-    todo: serverMessages.openAddressMuster,
+    meaning: serverMessages.notAuthenticatedDetail,
+    todo: serverMessages.notAuthenticatedAdvice,
   },
-  tooMany: {
-    meaning: serverMessages.boundServerReached,
-    todo: serverMessages.waitForWhat,
-  },
-  closing: {
-    meaning: serverMessages.instanceStoppingAnd,
-    todo: serverMessages.startAgainWith,
-  },
-  internal: {
-    meaning: serverMessages.thisDefectMuster,
-    todo: serverMessages.reportWithText,
-  },
+  tooMany: { meaning: serverMessages.tooManyDetail, todo: serverMessages.tooManyAdvice },
+  closing: { meaning: serverMessages.closingDetail, todo: serverMessages.closingAdvice },
+  internal: { meaning: serverMessages.internalDetail, todo: serverMessages.internalAdvice },
 };
 
 export function apiFailure(code: ApiErrorCode, what: DisplayText, facts: Facts = {}): ApiError {

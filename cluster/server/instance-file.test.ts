@@ -99,7 +99,12 @@ describe('chooseInstance', () => {
     ['an ensemble and a drill', [drill, one], null, { ok: true, value: one }],
     ['only a drill', [drill], null, { ok: true, value: drill }],
     ['a drill selected by folder', [drill, one], '/drill', { ok: true, value: drill }],
-    ['a folder without an instance', [one], '/two', { ok: false, error: { kind: 'none', dataFolder: '/two' } }],
+    [
+      'a folder without an instance',
+      [one],
+      '/two',
+      { ok: false, error: { kind: 'none', dataFolder: '/two' } },
+    ],
   ] as const)('handles %s', (_case, instances, dataFolder, expected) => {
     expect(chooseInstance(instances, { dataFolder, ofDrill: false })).toEqual(expected);
   });

@@ -5,7 +5,6 @@
 import type { WebSocket } from 'ws';
 import { closeCodes, type ServerMessage } from '../api/messages.ts';
 import { attachMessageKeys } from '../base/i18n/envelope.ts';
-import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { consoleUnsentBytesForGap, consoleUnsentBytesMax } from '../base/limits.ts';
 import { endSocket } from './end-socket.ts';
 
@@ -34,7 +33,7 @@ export function createOutbox(socket: WebSocket, drained: () => void): Outbox {
       unsentBytes += bytes.length;
       socket.send(bytes, { binary: false }, () => sent(bytes.length));
       if (unsentBytes > consoleUnsentBytesMax) {
-        void endSocket(socket, { code: closeCodes.tooSlow, reason: serverMessages.doesNotRead });
+        void endSocket(socket, { code: closeCodes.tooSlow, reason: 'client too slow' });
       }
     },
     full() {

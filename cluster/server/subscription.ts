@@ -5,8 +5,10 @@
 import type { ApiError } from '../api/errors.ts';
 import type { ServerMessage } from '../api/messages.ts';
 import type { ViewDelta, ViewSnapshot } from '../api/views.ts';
+import { consoleEnsemblePeriodMs } from '../base/limits.ts';
 import type { Stop } from '../base/scope.ts';
 import type { Outbox } from './outbox.ts';
+import { createPace } from './pace.ts';
 
 /** Methods return false if the message was dropped; `resync` is called later. */
 export interface FeedSink {
@@ -74,4 +76,22 @@ export function troubledFeed(sink: FeedSink, error: ApiError): Feed {
   const tell = () => sink.trouble(error);
   tell();
   return { resync: tell, stop: () => undefined };
+}
+
+/** A feed that resends the complete view after each change, at a limited rate. */
+export function throttledFeed(
+  sink: FeedSink,
+  source: { onChange(listener: () => void): Stop },
+  content: () => ViewSnapshot & ViewDelta,
+): Feed {
+  sink.snapshot(content());
+  const pace = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
+  const unsubscribe = source.onChange(pace.request);
+  return {
+    resync: () => sink.snapshot(content()),
+    stop() {
+      unsubscribe();
+      pace.stop();
+    },
+  };
 }

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } f
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { isFree } from './ports.ts';
 import { processStart } from './process-identity.ts';
 import { standInModule } from './testing/stand-in-member.js';
@@ -85,7 +86,9 @@ describe('the data folder', () => {
     const started = await ensembles.start({ dataFolder });
     if (!started.ok) throw new Error(String(started.error.what));
     const next = started.value;
-    await eventually('the other members are running', () => [1, 3].every((id) => processOf(next.view(), id).kind === 'up'));
+    await eventually('the other members are running', () =>
+      [1, 3].every((id) => processOf(next.view(), id).kind === 'up'),
+    );
     expect(processOf(next.view(), 2)).toMatchObject({ kind: 'crashed', code: 'directoryUnreadable' });
     expect(next.view().health.reasons).toMatchObject([{ kind: 'memberDown', member: 2 }]);
   });
@@ -141,7 +144,7 @@ describe('the data folder', () => {
     const data = join(supervisor.dataFolder, 'members/2/data');
     rmSync(data, { recursive: true });
     mkdirSync(data);
-    expect(await supervisor.operate(2, 'start')).toMatchObject({
+    expect(inEnglish(await supervisor.operate(2, 'start'))).toMatchObject({
       ok: false,
       error: {
         what: `The data directory ${data} is empty.`,
@@ -161,7 +164,7 @@ describe('the data folder', () => {
     await eventually('the other members are running', () => again.value.view().health.working === 2);
     const state = processOf(again.value.view(), 2);
     expect(state).toMatchObject({ kind: 'crashed', exitCode: null, signal: null });
-    expect(state.kind === 'crashed' && state.reason).toContain('is missing');
+    expect(String(state.kind === 'crashed' && state.reason)).toContain('is missing');
     expect(await again.value.operate(2, 'start')).toMatchObject({
       ok: false,
       error: { code: 'operationFailed' },

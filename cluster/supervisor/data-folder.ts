@@ -207,8 +207,7 @@ function unreadableFolder(folder: string, { kind, problem }: UnreadableRecord): 
     return {
       code: 'olderFolder',
       what: `${join(folder, recordFileName)} was written by an earlier version of Muster: ${problem}.`,
-      meaning:
-        'Its logs do not record the membership and cannot be upgraded. Nothing was changed.',
+      meaning: 'Its logs do not record the membership and cannot be upgraded. Nothing was changed.',
       todo: 'Start it with the version that wrote it and copy the znodes over, or choose another folder with --data.',
       facts: { folder, problem },
     };

@@ -12,12 +12,8 @@ import type { DisplayText } from '../base/i18n/message.ts';
 import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { memberTiming } from '../member/protocol/member-messages.ts';
+import { id48 } from '../member/protocol/member-operations.ts';
 
-const id48 = z
-  .number()
-  .int()
-  .nonnegative()
-  .max(2 ** 48 - 1);
 const port = z.number().int().min(1).max(65_535);
 
 const memberRecord = z.object({
@@ -103,7 +99,7 @@ export function readEnsembleFile(path: string): Result<EnsembleRecord, Unreadabl
       const kind = written.data.format < 2 ? 'olderFormat' : 'newerFormat';
       return fail({
         kind,
-        problem: supervisorMessages.formatAndThis({ format: written.data.format }),
+        problem: supervisorMessages.unsupportedFormat({ format: written.data.format }),
       });
     }
     const parsed = ensembleRecord.safeParse(content);

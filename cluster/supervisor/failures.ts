@@ -1,8 +1,9 @@
 /** Errors from starting an ensemble and from operations on members. */
 
 import type { ProcessState } from '../api/ensemble.ts';
-import type { ApiError, ApiErrorCode } from '../api/errors.ts';
-import type { DisplayText } from '../base/i18n/message.ts';
+import type { ApiError } from '../api/errors.ts';
+import { type DisplayText, termText } from '../base/i18n/message.ts';
+import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 
 export interface StartError {
@@ -27,8 +28,8 @@ export interface StartError {
 export function creationFailed(folder: string, cause: ApiError): StartError {
   return {
     code: 'creationFailed',
-    what: supervisorMessages.ensembleCouldNot({ what: cause.what }),
-    meaning: supervisorMessages.noMemberHas({ meaning: cause.meaning }),
+    what: supervisorMessages.bootstrapFailed({ what: cause.what }),
+    meaning: supervisorMessages.bootstrapFailedDetail({ detail: cause.meaning }),
     todo: cause.todo,
     facts: { ...cause.facts, folder },
   };
@@ -37,123 +38,136 @@ export function creationFailed(folder: string, cause: ApiError): StartError {
 export function folderUnusable(folder: string, problem: DisplayText): StartError {
   return {
     code: 'folderUnusable',
-    what: supervisorMessages.dataFolderCannot({ folder, problem }),
-    meaning: supervisorMessages.operatingSystemRefused,
-    todo: supervisorMessages.checkPermissionsAnd,
+    what: supervisorMessages.folderUnusable({ folder, problem }),
+    meaning: supervisorMessages.folderUnusableDetail,
+    todo: supervisorMessages.folderUnusableAdvice,
     facts: { folder, problem },
   };
 }
 
 export function unknownMember(member: number): ApiError {
-  return operation('unknownMember', {
-    what: supervisorMessages.thereNoMember({ member }),
-    meaning: supervisorMessages.ensembleHasNo,
-    todo: supervisorMessages.lookAtMuster,
+  return {
+    code: 'unknownMember',
+    what: supervisorMessages.unknownMember({ member }),
+    meaning: serverMessages.nothingChanged,
+    todo: serverMessages.unknownMemberAdvice,
     facts: { member },
-  });
+  };
 }
 
 export function memberRemoved(member: number): ApiError {
-  return operation('unknownMember', {
-    what: supervisorMessages.memberRemovedFrom({ member }),
-    meaning: supervisorMessages.dataDirectoryArchived,
-    todo: supervisorMessages.takeMemberIn({ member }),
+  return {
+    code: 'unknownMember',
+    what: supervisorMessages.memberRemoved({ member }),
+    meaning: supervisorMessages.memberRemovedDetail,
+    todo: supervisorMessages.memberRemovedAdvice({ member }),
     facts: { member },
-  });
+  };
 }
 
 /** An operation was aborted because `ensemble.json` could not be saved. */
 export function notRecorded({ what, meaning, todo, facts }: StartError): ApiError {
-  return operation('operationFailed', {
+  return {
+    code: 'operationFailed',
     what,
-    meaning: supervisorMessages.nothingMoreDone({ meaning }),
+    meaning: supervisorMessages.operationAborted({ detail: meaning }),
     todo,
     facts,
-  });
+  };
 }
 
-export function wrongState(member: number, state: ProcessState['kind'], wanted: string): ApiError {
-  return operation('wrongState', {
-    what: `Member ${member} is ${state}, so it cannot be ${wanted}.`,
-    meaning: supervisorMessages.membersProcessNot,
-    todo: supervisorMessages.lookAtMuster2,
+const wrongStateMessages = {
+  start: supervisorMessages.cannotStart,
+  stop: supervisorMessages.cannotStop,
+  kill: supervisorMessages.cannotKill,
+  pause: supervisorMessages.cannotPause,
+  resume: supervisorMessages.cannotResume,
+  request: supervisorMessages.cannotRequest,
+  modifyFiles: supervisorMessages.cannotModifyFiles,
+};
+export type MemberAction = keyof typeof wrongStateMessages;
+
+export function wrongState(member: number, state: ProcessState['kind'], action: MemberAction): ApiError {
+  return {
+    code: 'wrongState',
+    what: wrongStateMessages[action]({ member, state: termText(state) }),
+    meaning: serverMessages.nothingChanged,
+    todo: serverMessages.wrongStateAdvice,
     facts: { member, state },
-  });
+  };
 }
 
 export function closing(): ApiError {
-  return operation('closing', {
-    what: supervisorMessages.ensembleBeingStopped,
-    meaning: supervisorMessages.instanceStoppingAnd,
-    todo: supervisorMessages.startAgainWith,
+  return {
+    code: 'closing',
+    what: supervisorMessages.shuttingDown,
+    meaning: serverMessages.closingDetail,
+    todo: serverMessages.closingAdvice,
     facts: {},
-  });
+  };
 }
 
 export function noAnswer(member: number, timeoutMs: number): ApiError {
-  return operation('deadline', {
-    what: supervisorMessages.memberDidNot({ member, timeoutMs }),
-    meaning: supervisorMessages.processPausedOverloaded,
-    todo: supervisorMessages.lookAtState,
+  return {
+    code: 'deadline',
+    what: supervisorMessages.requestTimeout({ member, timeoutMs }),
+    meaning: supervisorMessages.requestTimeoutDetail,
+    todo: supervisorMessages.checkMemberAdvice,
     facts: { member, timeoutMs },
-  });
+  };
 }
 
 export function actionLate(what: DisplayText, waitedMs: number): ApiError {
-  return operation('deadline', {
-    what: supervisorMessages.withinS({ what, Math: waitedMs / 1_000 }),
-    meaning: supervisorMessages.askedForAnd,
-    todo: supervisorMessages.lookAtMuster3,
+  return {
+    code: 'deadline',
+    what: supervisorMessages.actionTimeout({ what, seconds: waitedMs / 1_000 }),
+    meaning: supervisorMessages.actionTimeoutDetail,
+    todo: supervisorMessages.actionTimeoutAdvice,
     facts: { waitedMs },
-  });
+  };
 }
 
 export function nobodyRuns(): ApiError {
-  return operation('wrongState', {
+  return {
+    code: 'wrongState',
     what: supervisorMessages.noMemberRunning,
-    meaning: supervisorMessages.onlyRunningMember,
-    todo: supervisorMessages.startOneFirst,
+    meaning: supervisorMessages.noMemberRunningDetail,
+    todo: supervisorMessages.noMemberRunningAdvice,
     facts: {},
-  });
+  };
 }
 
 export function wrongAnswer(member: number): ApiError {
-  return operation('internal', {
-    what: supervisorMessages.memberAnsweredSomething({ member }),
-    meaning: supervisorMessages.thisDefectMuster,
-    todo: supervisorMessages.lookAtStatus,
+  return {
+    code: 'internal',
+    what: supervisorMessages.unexpectedResponse({ member }),
+    meaning: supervisorMessages.unexpectedResponseDetail,
+    todo: supervisorMessages.unexpectedResponseAdvice,
     facts: { member },
-  });
+  };
 }
 
 export function operationFailed(
   member: number,
-  {
-    what,
-    meaning,
-    todo,
-  }: { readonly what: DisplayText; readonly meaning: DisplayText; readonly todo: DisplayText },
+  { what, meaning, todo }: Pick<ApiError, 'what' | 'meaning' | 'todo'>,
 ): ApiError {
-  return operation('operationFailed', { what, meaning, todo, facts: { member } });
+  return { code: 'operationFailed', what, meaning, todo, facts: { member } };
 }
 
-export function notSignalled(member: number, wanted: string): ApiError {
+export function notSignalled(member: number, action: 'pause' | 'resume'): ApiError {
   return operationFailed(member, {
-    what: `Member ${member} could not be ${wanted}.`,
-    meaning: supervisorMessages.processHasJust,
-    todo: supervisorMessages.lookAtState,
+    what: (action === 'pause' ? supervisorMessages.pauseFailed : supervisorMessages.resumeFailed)({ member }),
+    meaning: supervisorMessages.signalFailedDetail,
+    todo: supervisorMessages.checkMemberAdvice,
   });
 }
 
 export function invalidInput(what: DisplayText): ApiError {
-  return operation('invalidInput', {
+  return {
+    code: 'invalidInput',
     what,
-    meaning: supervisorMessages.requestContradictsItself,
-    todo: supervisorMessages.correctInputAnd,
+    meaning: serverMessages.nothingChanged,
+    todo: serverMessages.invalidInputAdvice,
     facts: {},
-  });
-}
-
-function operation(code: ApiErrorCode, rest: Omit<ApiError, 'code'>): ApiError {
-  return { code, ...rest };
+  };
 }

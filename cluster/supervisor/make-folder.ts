@@ -24,7 +24,7 @@ export function makeFolder(path: string): void {
 function isFolder(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found !== undefined && !found.isDirectory())
-    throw Object.assign(new LocalizedError(supervisorMessages.fileNotFolder({ path })), {
+    throw Object.assign(new LocalizedError(supervisorMessages.notAFolder({ path })), {
       code: 'ENOTDIR',
       syscall: 'mkdir',
     });

@@ -1,4 +1,5 @@
-/** One OS process of a member, from spawn to exit, and its IPC channel. */
+/** One OS process of a member, from spawn to exit, with its IPC channel and timeouts. */
+import { mkdirSync } from 'node:fs';
 import type { MemberReport } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import { unreachable } from '../base/assert.ts';
@@ -12,15 +13,19 @@ import {
   type SupervisorMessage,
 } from '../member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '../member/protocol/member-operations.ts';
+import type { MemberFolders } from './data-folder.ts';
 import { deferred } from './deferred.ts';
+import { noAnswer } from './failures.ts';
+import type { MemberHost } from './member-host.ts';
 import { type MemberAnswer, MemberRequests } from './member-requests.ts';
-import type { ProcessExit, ProcessSignal, SpawnedProcess, SpawnPort, SpawnRequest } from './spawn-port.ts';
+import { notReady, notStopped, readyTimeoutMs, stopTimeoutMs } from './member-words.ts';
+import type { ProcessExit, ProcessSignal, SpawnedProcess } from './spawn-port.ts';
+
+const requestTimeoutMs = 2_000;
 
 export interface LifeListener {
   /** The data directory was initialised; the process waits for `proceed`. */
-  created(life: MemberLife, incarnation: number): void;
-  /** The process reported snapshot loading progress. */
-  starting(): void;
+  created(incarnation: number): void;
   ready(life: MemberLife): void;
   report(report: MemberReport, isIdle: boolean): void;
   event(event: MemberEvent): void;
@@ -31,8 +36,8 @@ export interface LifeListener {
 }
 
 export async function launchLife(
-  spawn: SpawnPort,
-  request: SpawnRequest,
+  { spawn, memberModule }: MemberHost,
+  { id, folders }: { readonly id: number; readonly folders: MemberFolders },
   listener: LifeListener,
 ): Promise<Result<MemberLife, string>> {
   // Messages and the exit can arrive before the caller has the process object, so they are queued.
@@ -42,12 +47,14 @@ export async function launchLife(
     if (life === null) early.push(input);
     else input(life);
   };
+  mkdirSync(folders.log, { recursive: true, mode: 0o700 });
+  const request = { modulePath: memberModule, args: [`--member=${id}`], outputFile: folders.outputFile };
   const spawned = await spawn.spawn(request, {
     message: (message) => deliver((current) => current.received(message)),
     exited: (exit) => deliver((current) => current.exited(exit)),
   });
   if (!spawned.ok) return spawned;
-  const started = new MemberLife(spawned.value, listener);
+  const started = new MemberLife(id, spawned.value, listener);
   setImmediate(() => {
     life = started;
     for (const input of early) input(started);
@@ -66,14 +73,13 @@ export class MemberLife {
   readonly #process: SpawnedProcess;
   readonly #listener: LifeListener;
   readonly #requests = new MemberRequests();
+  readonly #memberId: number;
+  #startupTimer: NodeJS.Timeout | null = null;
 
-  constructor(process: SpawnedProcess, listener: LifeListener) {
+  constructor(memberId: number, process: SpawnedProcess, listener: LifeListener) {
+    this.#memberId = memberId;
     this.#process = process;
     this.#listener = listener;
-  }
-
-  get ready(): Promise<void> {
-    return this.#ready.promise;
   }
 
   get ended(): Promise<void> {
@@ -98,11 +104,23 @@ export class MemberLife {
     this.signal('SIGKILL');
   }
 
-  ask(
-    messageOf: (request: number) => SupervisorMessage,
-    deadline: { readonly timeoutMs: number; readonly late: ApiError },
-  ): Promise<Result<MemberAnswer, ApiError>> {
-    return this.#requests.ask((request) => this.send(messageOf(request)), deadline);
+  /** Waits until the process is ready or has exited. It is killed if it stops reporting progress. */
+  async waitForStartup(): Promise<void> {
+    this.#startupTimer = setTimeout(() => this.condemn(notReady), readyTimeoutMs);
+    await Promise.race([this.#ready.promise, this.ended]);
+    clearTimeout(this.#startupTimer);
+  }
+
+  /** Waits for a requested exit, and kills the process after the grace period. */
+  async waitForStop(): Promise<void> {
+    const timer = setTimeout(() => this.condemn(notStopped), stopTimeoutMs);
+    await this.ended;
+    clearTimeout(timer);
+  }
+
+  ask(createMessage: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
+    const deadline = { timeoutMs: requestTimeoutMs, error: noAnswer(this.#memberId, requestTimeoutMs) };
+    return this.#requests.ask((request) => this.send(createMessage(request)), deadline);
   }
 
   received(value: unknown): void {
@@ -120,10 +138,10 @@ export class MemberLife {
   #handle(message: MemberMessage): void {
     switch (message.kind) {
       case 'created':
-        this.#listener.created(this, message.incarnation);
+        this.#listener.created(message.incarnation);
         break;
       case 'starting':
-        this.#listener.starting();
+        this.#startupTimer?.refresh();
         break;
       case 'ready':
         this.#listener.ready(this);
@@ -165,18 +183,18 @@ export class MemberLife {
 function notUnderstood(problem: string): FatalReason {
   return {
     code: 'protocol',
-    what: supervisorMessages.processSentMessage({ problem }),
-    meaning: supervisorMessages.memberAndSupervisor,
-    todo: supervisorMessages.buildMusterAgain,
+    what: supervisorMessages.invalidMessage({ problem }),
+    meaning: supervisorMessages.invalidMessageDetail,
+    todo: supervisorMessages.invalidMessageAdvice,
   };
 }
 
 function endedMeanwhile(pid: number): ApiError {
   return {
     code: 'operationFailed',
-    what: supervisorMessages.processEndedBefore({ pid }),
-    meaning: supervisorMessages.memberStoppedOr,
-    todo: supervisorMessages.lookAtState,
+    what: supervisorMessages.exitedDuringRequest({ pid }),
+    meaning: supervisorMessages.exitedDuringRequestDetail,
+    todo: supervisorMessages.checkMemberAdvice,
     facts: { pid },
   };
 }

@@ -151,7 +151,7 @@ export class MemberProcesses {
     act: () => Promise<Result<Value, ApiError>>,
   ): Promise<Result<Value, ApiError>> {
     const member = this.get(id);
-    if (member !== null && !member.isDown) return fail(wrongState(id, member.state.kind, 'changed on disk'));
+    if (member !== null && !member.isDown) return fail(wrongState(id, member.state.kind, 'modifyFiles'));
     if (this.#heldDown.has(id)) return fail(operationFailed(id, filesInUse(id)));
     this.#heldDown.add(id);
     try {

@@ -16,12 +16,12 @@ export class MemberRequests {
 
   ask(
     send: (request: number) => void,
-    deadline: { readonly timeoutMs: number; readonly late: ApiError },
+    deadline: { readonly timeoutMs: number; readonly error: ApiError },
   ): Promise<Result<MemberAnswer, ApiError>> {
     const request = this.#next;
     this.#next += 1;
     return new Promise((settle) => {
-      const timer = setTimeout(() => this.#settle(request, fail(deadline.late)), deadline.timeoutMs);
+      const timer = setTimeout(() => this.#settle(request, fail(deadline.error)), deadline.timeoutMs);
       this.#waiting.set(request, { settle, timer });
       send(request);
     });

@@ -14,16 +14,16 @@ export const readyTimeoutMs = 30_000;
 
 export const notReady: FatalReason = {
   code: 'notReady',
-  what: supervisorMessages.memberNotReady({ readyTimeoutMs: readyTimeoutMs / 1_000 }),
-  meaning: supervisorMessages.processHungWhile,
-  todo: supervisorMessages.readMembersLog,
+  what: supervisorMessages.startTimeout({ seconds: readyTimeoutMs / 1_000 }),
+  meaning: supervisorMessages.startTimeoutDetail,
+  todo: supervisorMessages.startTimeoutAdvice,
 };
 
 export const notStopped: FatalReason = {
   code: 'notStopped',
-  what: supervisorMessages.memberDidNot2({ stopTimeoutMs: stopTimeoutMs / 1_000 }),
-  meaning: supervisorMessages.whatAcknowledgedOn,
-  todo: supervisorMessages.readMembersLog2,
+  what: supervisorMessages.stopTimeout({ seconds: stopTimeoutMs / 1_000 }),
+  meaning: supervisorMessages.stopTimeoutDetail,
+  todo: supervisorMessages.stopTimeoutAdvice,
 };
 
 /** The process exited during startup without reporting an error. */
@@ -32,18 +32,18 @@ export function endedEarly(
   { logFile, outputFile }: { readonly logFile: string; readonly outputFile: string },
 ): Omit<FatalReason, 'code'> {
   return {
-    what: supervisorMessages.memberEndedBefore({ member }),
-    meaning: supervisorMessages.stoppedOrKilled,
-    todo: supervisorMessages.readAndThen({ logFile, outputFile }),
+    what: supervisorMessages.exitedEarly({ member }),
+    meaning: supervisorMessages.exitedEarlyDetail,
+    todo: supervisorMessages.exitedEarlyAdvice({ logFile, outputFile }),
   };
 }
 
 export function systemRefused(problem: DisplayText): FatalReason {
   return {
     code: 'spawnFailed',
-    what: supervisorMessages.processCouldNot({ problem }),
-    meaning: supervisorMessages.operatingSystemRefused2,
-    todo: supervisorMessages.checkFreeMemory,
+    what: supervisorMessages.spawnFailed({ problem }),
+    meaning: supervisorMessages.spawnFailedDetail,
+    todo: supervisorMessages.spawnFailedAdvice,
   };
 }
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../base/result.ts';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { memberFolders } from './data-folder.ts';
 import { Member } from './member.ts';
 import { ReportOrder } from './report-order.ts';
@@ -45,12 +46,15 @@ describe('a member whose pid file cannot be written', () => {
         event: (event) => void told.push(event),
       },
     );
-    expect(await member.start()).toMatchObject({
+    expect(inEnglish(await member.start())).toMatchObject({
       ok: false,
       error: { what: expect.stringContaining('ENOENT'), todo: expect.stringContaining('disk space') },
     });
     expect(seen).toEqual(['SIGKILL']);
-    expect(member.state).toMatchObject({ kind: 'crashed', reason: expect.stringContaining('ENOENT') });
+    expect(inEnglish(member.state)).toMatchObject({
+      kind: 'crashed',
+      reason: expect.stringContaining('ENOENT'),
+    });
     expect(told.map(({ kind }) => kind)).toEqual(['memberCrashed']);
   });
 });

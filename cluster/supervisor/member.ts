@@ -1,41 +1,29 @@
 /**
- * One member's process as a state machine. The supervisor only ever signals a process that it
- * started and that has not ended.
+ * A member's state machine across restarts. It signals only processes that it started and that have
+ * not exited.
  *
  *   stopped ─start─► starting ─ready─► up ─pause─► paused
  *      ▲                │               ▲──resume──┘
  *      │                └───── stop ────┴──► stopping ─exit─► stopped
- *   crashed ◄── kill, or any exit that was not asked for
+ *   crashed ◄── kill, or any unexpected exit
  *
  * A crashed member stays down until the operator starts it (passive recovery).
  */
-import { mkdirSync } from 'node:fs';
 import type { MemberReport, ProcessState } from '../api/ensemble.ts';
 import type { ApiError } from '../api/errors.ts';
 import { errorText } from '../base/i18n/error.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { FatalReason, SupervisorMessage } from '../member/protocol/member-messages.ts';
 import type { MemberFolders } from './data-folder.ts';
-import { closing, noAnswer, notSignalled, operationFailed, wrongState } from './failures.ts';
+import { closing, type MemberAction, notSignalled, operationFailed, wrongState } from './failures.ts';
 import { recordLife } from './life-record.ts';
 import type { MemberHost } from './member-host.ts';
 import { type LifeListener, launchLife, type MemberLife } from './member-life.ts';
 import type { MemberAnswer } from './member-requests.ts';
-import {
-  crashed,
-  describeEnd,
-  endedEarly,
-  notReady,
-  notStopped,
-  readyTimeoutMs,
-  stopTimeoutMs,
-  systemRefused,
-} from './member-words.ts';
+import { crashed, describeEnd, endedEarly, systemRefused } from './member-words.ts';
 import { forgetProcess, recordProcess } from './process-record.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
-
-const requestTimeoutMs = 2_000;
 
 export class Member {
   readonly id: number;
@@ -49,8 +37,6 @@ export class Member {
   #life: MemberLife | null = null;
   /** Set while the process is being spawned. */
   #launching: Promise<unknown> | null = null;
-  /** Kills a process that is not ready in time. Progress messages reset it. */
-  #late: NodeJS.Timeout | null = null;
   #closed = false;
   /** A drill sent SIGSTOP; the state stays `up` to hide the fault. */
   #frozen = false;
@@ -81,19 +67,23 @@ export class Member {
   /** Resolves when the process is ready or has failed to start. */
   async start(): Promise<Result<null, ApiError>> {
     if (this.#closed) return fail(closing());
-    if (!this.isDown) return this.#wrongState('started');
+    if (!this.isDown) return this.#wrongState('start');
     const launching = this.#launch();
     this.#launching = launching;
     const launched = await launching;
     this.#launching = null;
-    return launched.ok ? this.#untilReady(launched.value) : launched;
+    if (!launched.ok) return launched;
+    const life = launched.value;
+    await life.waitForStartup();
+    if (this.#life === life) return ok(null);
+    return fail(operationFailed(this.id, life.fatal ?? endedEarly(this.id, this.folders)));
   }
 
   /** Requests a clean shutdown, kills the process after a timeout, and waits for the exit. */
   async stop(seat: 'kept' | 'removed' = 'kept'): Promise<Result<null, ApiError>> {
     await this.#launching;
     const life = this.#life;
-    if (life === null) return this.#wrongState('stopped');
+    if (life === null) return this.#wrongState('stop');
     if (life.asked === 'nothing') {
       life.asked = 'stop';
       // A suspended process cannot handle the request.
@@ -101,9 +91,7 @@ export class Member {
       this.#enter({ kind: 'stopping', pid: life.pid });
       life.send({ kind: 'stop', removed: seat === 'removed' });
     }
-    const force = setTimeout(() => life.condemn(notStopped), stopTimeoutMs);
-    await life.ended;
-    clearTimeout(force);
+    await life.waitForStop();
     return ok(null);
   }
 
@@ -117,7 +105,7 @@ export class Member {
   async kill(how: 'asked' | 'unseen' = 'asked'): Promise<Result<null, ApiError>> {
     await this.#launching;
     const life = this.#life;
-    if (life === null) return this.#wrongState('killed');
+    if (life === null) return this.#wrongState('kill');
     life.isKilled = true;
     if (how === 'asked') life.asked = 'kill';
     life.signal('SIGKILL');
@@ -128,8 +116,8 @@ export class Member {
   /** Sends SIGSTOP; the ports stay open. With `unseen`, the state and timeline do not show the pause. */
   pause(how: 'asked' | 'unseen' = 'asked'): Result<null, ApiError> {
     const life = this.#life;
-    if (life === null || this.#state.kind !== 'up') return this.#wrongState('paused');
-    if (!life.signal('SIGSTOP')) return fail(notSignalled(this.id, 'paused'));
+    if (life === null || this.#state.kind !== 'up') return this.#wrongState('pause');
+    if (!life.signal('SIGSTOP')) return fail(notSignalled(this.id, 'pause'));
     this.#frozen = how === 'unseen';
     if (this.#frozen) return ok(null);
     this.#enter({ kind: 'paused', pid: life.pid });
@@ -139,8 +127,8 @@ export class Member {
 
   resume(): Result<null, ApiError> {
     const life = this.#life;
-    if (life === null || !this.isStill) return this.#wrongState('resumed');
-    if (!life.signal('SIGCONT')) return fail(notSignalled(this.id, 'resumed'));
+    if (life === null || !this.isStill) return this.#wrongState('resume');
+    if (!life.signal('SIGCONT')) return fail(notSignalled(this.id, 'resume'));
     this.#frozen = false;
     this.#enter({ kind: 'up', pid: life.pid });
     this.#announce({ kind: 'memberResumed', level: 'info', facts: { pid: life.pid } });
@@ -162,26 +150,25 @@ export class Member {
    * Sends a state update, and waits for `done` only if the member is running. A paused member reads the
    * update when it resumes; a stopped one receives it with its next configuration.
    */
-  async tell(errorText: (request: number) => SupervisorMessage): Promise<Result<null, ApiError>> {
+  async tell(createMessage: (request: number) => SupervisorMessage): Promise<Result<null, ApiError>> {
     const life = this.#life;
     if (life === null) return ok(null);
-    const answer = life.ask(errorText, this.#deadline());
+    const answer = life.ask(createMessage);
     if (this.#state.kind !== 'up' || this.#frozen) return ok(null);
     const answered = await answer;
     return answered.ok || this.#life !== life ? ok(null) : answered;
   }
 
-  async ask(errorText: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
-    if (this.#life === null || this.#state.kind !== 'up') return this.#wrongState('asked');
-    return this.#life.ask(errorText, this.#deadline());
+  async ask(createMessage: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
+    if (this.#life === null || this.#state.kind !== 'up') return this.#wrongState('request');
+    return this.#life.ask(createMessage);
   }
 
   async #launch(): Promise<Result<MemberLife, ApiError>> {
     try {
       const refusal = this.#host.refusal();
       if (refusal !== null) return this.#couldNotStart(refusal);
-      mkdirSync(this.folders.log, { recursive: true, mode: 0o700 });
-      const launched = await launchLife(this.#host.spawn, this.#spawnRequest(), this.#listener());
+      const launched = await launchLife(this.#host, this, this.#listener());
       if (!launched.ok) return this.#couldNotStart(systemRefused(launched.error));
       const life = launched.value;
       this.#life = life;
@@ -205,18 +192,9 @@ export class Member {
     }
   }
 
-  #spawnRequest(): { modulePath: string; args: readonly string[]; outputFile: string } {
-    return {
-      modulePath: this.#host.memberModule,
-      args: [`--member=${this.id}`],
-      outputFile: this.folders.outputFile,
-    };
-  }
-
   #listener(): LifeListener {
     return {
-      created: (_life, incarnation) => this.#host.created(incarnation),
-      starting: () => void this.#late?.refresh(),
+      created: (incarnation) => this.#host.created(incarnation),
       ready: (life) => {
         if (this.#state.kind !== 'starting') return;
         this.#enter({ kind: 'up', pid: life.pid });
@@ -234,14 +212,6 @@ export class Member {
       reconfigure: (plan) => this.#host.reconfigure(plan),
       ended: (life, exit) => this.#ended(life, exit),
     };
-  }
-
-  async #untilReady(life: MemberLife): Promise<Result<null, ApiError>> {
-    this.#late = setTimeout(() => life.condemn(notReady), readyTimeoutMs);
-    await Promise.race([life.ready, life.ended]);
-    clearTimeout(this.#late);
-    if (this.#life === life) return ok(null);
-    return fail(operationFailed(this.id, life.fatal ?? endedEarly(this.id, this.folders)));
   }
 
   #ended(life: MemberLife, exit: ProcessExit): void {
@@ -272,11 +242,7 @@ export class Member {
     this.#host.event({ ...event, member: this.id });
   }
 
-  #deadline(): { readonly timeoutMs: number; readonly late: ApiError } {
-    return { timeoutMs: requestTimeoutMs, late: noAnswer(this.id, requestTimeoutMs) };
-  }
-
-  #wrongState(wanted: string): Result<never, ApiError> {
-    return fail(wrongState(this.id, this.#launching === null ? this.#state.kind : 'starting', wanted));
+  #wrongState(action: MemberAction): Result<never, ApiError> {
+    return fail(wrongState(this.id, this.#launching === null ? this.#state.kind : 'starting', action));
   }
 }

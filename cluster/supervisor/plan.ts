@@ -9,6 +9,7 @@ import {
 } from '../api/settings.ts';
 import { errorText } from '../base/i18n/error.ts';
 import type { DisplayText } from '../base/i18n/message.ts';
+import { supervisorMessages } from '../base/i18n/messages/supervisor.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { defaultTiming, type MemberTiming } from '../member/protocol/member-messages.ts';
 import { prepareTls } from './certificates/tls-folder.ts';
@@ -152,9 +153,9 @@ function settingsContradict(problem: DisplayText): StartError {
 function noCertificates(reason: DisplayText): StartError {
   return {
     code: 'noCertificates',
-    what: `Cannot create the TLS certificates: ${reason}.`,
-    meaning: '--tls-port requires them.',
-    todo: 'Check tls/ in the data folder; deleted files are regenerated. To disable TLS, use --tls-port off.',
+    what: supervisorMessages.certificatesFailed({ reason }),
+    meaning: supervisorMessages.certificatesFailedDetail,
+    todo: supervisorMessages.certificatesFailedAdvice,
     facts: { reason },
   };
 }
@@ -163,8 +164,7 @@ function noPorts(base: number): StartError {
   return {
     code: 'noPorts',
     what: `No free ports were found at or above ${base}.`,
-    meaning:
-      'Each member needs a client port, a peer port and an admin port on 127.0.0.1.',
+    meaning: 'Each member needs a client port, a peer port and an admin port on 127.0.0.1.',
     todo: 'Choose a lower --client-port, or stop the programs that use these ports.',
     facts: { base },
   };

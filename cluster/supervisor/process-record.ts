@@ -87,9 +87,9 @@ function readRecord(file: string): ProcessRecord | null {
 function mayStillRun(file: string, pid: number): StartError {
   return {
     code: 'folderUnusable',
-    what: supervisorMessages.processMayMusters({ pid, file }),
-    meaning: supervisorMessages.twoProcessesOn,
-    todo: supervisorMessages.lookAtProcess({ pid, file }),
+    what: supervisorMessages.possibleOrphan({ pid, file }),
+    meaning: supervisorMessages.possibleOrphanDetail,
+    todo: supervisorMessages.possibleOrphanAdvice({ pid, file }),
     facts: { pid, file },
   };
 }

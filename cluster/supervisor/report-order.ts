@@ -43,7 +43,7 @@ export class ReportOrder {
     const states = ['incarnation', 'life', 'term', 'leader', 'serving', 'fenced', 'membershipIndex'] as const;
     if (leader?.role !== 'leader' || leader.term !== report.term) return false;
     return (
-      states.every((key) => previous?.[key] === report[key]) &&
+      states.every((key) => String(previous?.[key]) === String(report[key])) &&
       (report.commit > leader.commit || report.last > leader.last)
     );
   }

@@ -26,9 +26,9 @@ export function startRefusal(
     case 'present':
       return null;
     case 'absent':
-      return directoryLost(supervisorMessages.dataDirectoryGone({ folder }), id);
+      return directoryLost(supervisorMessages.directoryMissing({ folder }), id);
     case 'empty':
-      return directoryLost(supervisorMessages.dataDirectoryEmpty({ folder }), id);
+      return directoryLost(supervisorMessages.directoryEmpty({ folder }), id);
     case 'unreadable':
       return directoryUnreadable(folder, id);
     default:
@@ -40,9 +40,9 @@ export function startRefusal(
 export function filesInUse(id: number): FatalReason {
   return {
     code: 'filesInUse',
-    what: supervisorMessages.somebodyAtWork({ id }),
-    meaning: supervisorMessages.untilOverProcess,
-    todo: supervisorMessages.repeatInMoment,
+    what: supervisorMessages.filesInUse({ member: id }),
+    meaning: supervisorMessages.filesInUseDetail,
+    todo: supervisorMessages.filesInUseAdvice,
   };
 }
 
@@ -50,34 +50,34 @@ function directoryLost(what: DisplayText, id: number): FatalReason {
   return {
     code: 'directoryVanished',
     what,
-    meaning: supervisorMessages.memberWouldCome,
-    todo: supervisorMessages.putDirectoryBack({ id }),
+    meaning: supervisorMessages.directoryLostDetail,
+    todo: supervisorMessages.directoryLostAdvice({ member: id }),
   };
 }
 
 function directoryUnreadable(folder: string, id: number): FatalReason {
   return {
     code: 'directoryUnreadable',
-    what: supervisorMessages.dataDirectoryCannot({ folder }),
-    meaning: supervisorMessages.everythingMayStill,
-    todo: supervisorMessages.lookAtPermissions({ id }),
+    what: supervisorMessages.directoryUnreadable({ folder }),
+    meaning: supervisorMessages.directoryUnreadableDetail,
+    todo: supervisorMessages.directoryUnreadableAdvice({ member: id }),
   };
 }
 
 function givenUp(id: number): FatalReason {
   return {
     code: 'removedSeat',
-    what: supervisorMessages.dataDirectoryMember({ id }),
-    meaning: supervisorMessages.ensembleHasGone,
-    todo: supervisorMessages.takeMemberIn2({ id }),
+    what: supervisorMessages.directoryRemoved({ member: id }),
+    meaning: supervisorMessages.directoryRemovedDetail,
+    todo: supervisorMessages.directoryRemovedAdvice({ member: id }),
   };
 }
 
 function neverMade(id: number): FatalReason {
   return {
     code: 'neverMade',
-    what: supervisorMessages.dataDirectoryMember2({ id }),
-    meaning: supervisorMessages.changeTakeMember,
-    todo: supervisorMessages.goOnWith,
+    what: supervisorMessages.directoryIncomplete({ member: id }),
+    meaning: supervisorMessages.directoryIncompleteDetail,
+    todo: supervisorMessages.directoryIncompleteAdvice,
   };
 }

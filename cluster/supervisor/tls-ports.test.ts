@@ -7,5 +7,5 @@ it('detects a TLS port that conflicts with a plaintext client port', () => {
   const problem = (tlsPortBase: number | null) =>
     tlsPortProblem({ clients: { ...defaultSettings.clients, tlsPortBase } }, members);
   expect([null, 0, 2281, 2184].map(problem)).toEqual([null, null, null, null]);
-  expect(problem(2180)).toBe('TLS port 2181 of member 2 is already a plaintext client port');
+  expect(String(problem(2180))).toBe('TLS port 2181 of member 2 is already a plaintext client port');
 });

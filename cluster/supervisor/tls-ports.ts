@@ -18,5 +18,5 @@ export function tlsPortProblem(
   const plain = new Set(members.map(({ clientPort }) => clientPort));
   const clash = members.find(({ id }) => plain.has(tlsPortOf(settings, id) ?? 0));
   if (clash === undefined) return null;
-  return supervisorMessages.tlsPortMember({ id: clash.id, tlsPortOf: tlsPortOf(settings, clash.id) });
+  return supervisorMessages.tlsPortConflict({ member: clash.id, port: tlsPortOf(settings, clash.id) });
 }

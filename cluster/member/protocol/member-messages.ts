@@ -15,6 +15,7 @@ import { ensembleSettings } from '../../api/settings.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { memberFaults } from './fault-messages.ts';
 import {
+  id48,
   memberOperation,
   operationOutcome,
   peer,
@@ -26,11 +27,6 @@ import { memberFinding, memberQuestion } from './member-queries.ts';
 
 const port = z.number().int().min(1).max(65_535);
 const milliseconds = z.number().positive();
-const id48 = z
-  .number()
-  .int()
-  .nonnegative()
-  .max(2 ** 48 - 1);
 /** The id that matches a response to its request. */
 const request = z.number().int().nonnegative();
 

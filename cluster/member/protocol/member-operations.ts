@@ -6,7 +6,7 @@ import { displayText } from '../../api/display-text.ts';
 import { member } from '../../api/member-id.ts';
 import type { ConsensusRefusal } from '../../ports/consensus.ts';
 
-const id48 = z
+export const id48 = z
   .number()
   .int()
   .nonnegative()

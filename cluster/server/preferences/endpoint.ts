@@ -7,7 +7,6 @@ import {
   type StoredPreferences,
   storedPreferences,
 } from '../../api/preferences.ts';
-import { serverMessages } from '../../base/i18n/messages/server.en.ts';
 import { hostAllowed, originAllowed, sameToken } from '../guard.ts';
 import { musterCommand } from '../invocation.ts';
 import { JsonFile } from './json-file.ts';
@@ -29,14 +28,14 @@ export function servePreferences(options: EndpointOptions, next: RequestListener
   const host = { command: musterCommand(), platform: process.platform };
 
   async function handle(request: IncomingMessage): Promise<Reply> {
-    if (!isAuthorized(request, options)) return [403, serverMessages.invalidToken.english];
+    if (!isAuthorized(request, options)) return [403, 'Invalid token.'];
     if (request.method === 'GET')
       return [200, JSON.stringify({ ...file.read(), host } satisfies ConsoleSetup)];
-    if (request.method !== 'PATCH') return [405, serverMessages.useGetOr.english];
+    if (request.method !== 'PATCH') return [405, 'Use GET or PATCH.'];
     if (!(Number(request.headers['content-length']) <= requestBytesMax))
-      return [413, serverMessages.contentLengthMust({ max: requestBytesMax }).english];
+      return [413, `Content-Length must be at most ${requestBytesMax} bytes.`];
     const patch = parsePatch(await text(request));
-    if (patch === null) return [400, serverMessages.invalidPreferences.english];
+    if (patch === null) return [400, 'Invalid preferences.'];
     file.update((stored) => ({
       settings: merge(stored.settings, patch.settings),
       favourites: merge(stored.favourites, patch.favourites),

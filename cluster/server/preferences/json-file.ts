@@ -28,7 +28,7 @@ export class JsonFile<Content extends object> {
       // trim() also removes a byte order mark.
       const content: unknown = JSON.parse(readFileSync(this.#path, 'utf8').trim());
       if (newerFormat.safeParse(content).success)
-        throw new LocalizedError(serverMessages.writtenByNewer({ file: this.#path }));
+        throw new LocalizedError(serverMessages.newerFileFormat({ file: this.#path }));
       return this.#schema.parse(content);
     } catch (failure) {
       if (!(failure instanceof SyntaxError || failure instanceof z.ZodError)) throw failure;

@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { defaultReport } from './default-report.js';
 
 /** The entry script to pass as `memberModule`. */
 export const standInModule = fileURLToPath(import.meta.url);
@@ -50,64 +51,27 @@ function report(configuration) {
   );
   const leads = leader === configuration.member;
   return {
+    ...defaultReport,
     role: leads ? 'leader' : 'follower',
     term,
     leader,
     votedFor: leader,
-    first: 1,
     last: index,
     persisted: index,
     commit: index,
     applied: index,
     zxid: '4294967296',
     digest: '0',
-    serving: true,
     followers: leads
       ? others.map(({ id }) => ({ id, match: index, next: index + 1, silentMs: 0, mode: 'replicate' }))
       : [],
     links: others.map(({ id }) => ({ id, heardMsAgo: 0, roundTripMs: 1, losses: 0 })),
-    connections: 0,
-    sessions: 0,
-    znodes: 1,
-    ephemerals: 0,
-    parents: 1,
-    watches: 0,
-    outstanding: 0,
-    received: 0,
-    sent: 0,
-    receivedBytes: 0,
-    sentBytes: 0,
-    unanswered: 0,
-    fsyncP99Ms: null,
-    fsyncTypicalMs: null,
-    fsyncs: 0,
-    latencyP99Ms: null,
-    readTimes: null,
-    writeTimes: null,
-    requestsPerSecond: 0,
-    busiest: [],
-    clientsAway: false,
-    sessionsExpired: 0,
-    knocks: [],
     wallMs: Date.now(),
-    latencyMs: { min: 0, average: 0, max: 0 },
-    loopLagMs: 0,
-    memoryBytes: 1,
-    cpuMs: 0,
     uptimeMs: 1,
     incarnation: configuration.directory.incarnation.toString(16),
-    life: 1,
     membership,
     membershipIndex: index,
-    transferTo: null,
-    repairing: false,
-    fenced: null,
-    disk: { kind: 'ok' },
     snapshots: snapshot === null ? [] : [snapshot],
-    logBytes: 1,
-    checkpoint: null,
-    tlsPort: null,
-    adminPort: null,
   };
 }
 

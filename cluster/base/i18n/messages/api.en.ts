@@ -1,14 +1,35 @@
-/** English messages: api. */
+/** English messages for validation errors in API input. */
 import { defineMessages } from '../message.ts';
 
 export const apiMessages = defineMessages('api', {
-  notNameBackup: 'not the name of a backup',
+  invalidBackupName: 'not a valid backup name',
   notAbsolutePath: 'not an absolute path',
-  lengthDoesNot: 'length does not agree with base64',
+  lengthMismatch: 'length does not match the base64 data',
   notDecimalId: 'not a decimal id',
-  notTargetMembers:
-    'not a target: members such as 1,3, or leader, follower, followers, minority, majority, all, random, random:2',
-  notNameCast: 'not a name of the cast',
-  shortestSessionTimeout: 'the shortest session timeout ({min} ms) is above the longest ({max} ms)',
-  pathMadeNames: 'a path is made of names with one slash before each, such as /app/config',
+  invalidTarget:
+    'not a target: use member ids such as 1,3, or leader, follower, followers, minority, majority, all, random or random:2',
+  invalidAlias: 'not a member alias such as $victim',
+  sessionTimeoutRange: 'the minimum session timeout ({min} ms) exceeds the maximum ({max} ms)',
+  invalidZnodePath: 'must be an absolute znode path such as /app/config',
+  invalidDrillFileName: 'must be a file name such as my-drill.yaml',
+  invalidOperator: 'must be person, none, reference, wrong or wrong:NAME',
+  tooManyFaults: 'a schedule can inject at most {max} faults',
+  expectedString: 'expected a string',
+  expectedNumber: 'expected a number',
+  expectedInteger: 'expected an integer',
+  expectedBoolean: 'expected true or false',
+  expectedArray: 'expected an array',
+  expectedObject: 'expected an object',
+  expectedType: 'expected type {type}',
+  atLeast: 'must be at least {limit}',
+  atMost: 'must be at most {limit}',
+  greaterThan: 'must be greater than {limit}',
+  lessThan: 'must be less than {limit}',
+  minLength: 'length must be at least {limit}',
+  maxLength: 'length must be at most {limit}',
+  oneOf: 'must be one of: {values}',
+  startsWith: 'must start with "{prefix}"',
+  invalidFormat: 'must match the format {format}',
+  unknownFields: 'unknown fields: {fields}',
+  invalidValue: 'invalid value',
 });

@@ -1,0 +1,65 @@
+/** Derives the ensemble's view and health from the members' reports. */
+import type { EnsembleView } from '../api/ensemble.ts';
+import { showSettings } from '../api/settings.ts';
+import type { Autopilot } from '../ops/autopilot/autopilot.ts';
+import { EnsembleWatch } from '../ops/health/ensemble-watch.ts';
+import { currentLeader } from '../ops/health/scene.ts';
+import type { StateCollector } from '../ops/health/state-collector.ts';
+import { agreedOf } from '../ops/membership/agreed.ts';
+import type { Changes } from '../ops/membership/changes.ts';
+import { standingsAfter } from '../ops/membership/standings.ts';
+import type { EnsembleStore } from '../supervisor/ensemble-store.ts';
+import { connectString } from '../supervisor/member-facts.ts';
+import type { MemberProcesses } from '../supervisor/member-processes.ts';
+import type { Timeline } from '../supervisor/timeline.ts';
+
+interface MonitorSources {
+  readonly memberProcesses: MemberProcesses;
+  readonly stateCollector: StateCollector;
+  readonly ensembleStore: EnsembleStore;
+  readonly changes: Changes;
+  readonly autopilot: Autopilot;
+  readonly timeline: Timeline;
+}
+
+export class EnsembleMonitor {
+  readonly #sources: MonitorSources;
+  readonly #watch = new EnsembleWatch();
+
+  constructor(sources: MonitorSources) {
+    this.#sources = sources;
+  }
+
+  view(): EnsembleView {
+    const { memberProcesses, stateCollector, ensembleStore, changes, autopilot } = this.#sources;
+    const members = memberProcesses.views();
+    const nowMs = Date.now();
+    const seen = stateCollector.seen(members);
+    const terms = members.map(({ report }) => report?.term ?? 0);
+    const { name, settings } = ensembleStore.record;
+    return {
+      name,
+      engine: 'raft',
+      connect: connectString(ensembleStore.record),
+      leader: currentLeader(seen, nowMs)?.id ?? null,
+      term: Math.max(0, ...terms),
+      health: this.#watch.health(seen, nowMs),
+      settings: showSettings(settings),
+      members,
+      change: changes.current,
+      autopilot: autopilot.view,
+    };
+  }
+
+  /** Emits health events and saves committed membership changes to the ensemble record. */
+  check(): void {
+    const { memberProcesses, stateCollector, ensembleStore, timeline } = this.#sources;
+    const nowMs = Date.now();
+    const members = memberProcesses.views();
+    const seen = stateCollector.seen(members);
+    for (const event of this.#watch.look(seen, nowMs)) timeline.add(event);
+    const agreed = agreedOf({ leader: currentLeader(seen, nowMs)?.id ?? null, members });
+    const standings = agreed === null ? null : standingsAfter(ensembleStore.record, agreed, nowMs);
+    if (standings !== null) ensembleStore.update(standings);
+  }
+}
