@@ -4,14 +4,14 @@ import { type CommandName, commands, isWriteCommand } from './commands.ts';
 const names = Object.keys(commands) as CommandName[];
 
 it('classifies commands that modify members, links, settings or znodes as writes', () => {
-  const acting =
+  const writePattern =
     /^(member|partition|heal|settings|autopilot|site|directory)\b|^fault\.(heal|inject)|\.(run|begin|set|create|delete|restore|import|export|start|expire)$/;
-  expect(names.filter((name) => acting.test(name) && !isWriteCommand(name))).toEqual([]);
+  expect(names.filter((name) => writePattern.test(name) && !isWriteCommand(name))).toEqual([]);
 });
 
 it('allows a read-only client to inspect the ensemble', () => {
-  const seen = names.filter((name) => !isWriteCommand(name));
-  expect(seen).toEqual(
+  const readCommands = names.filter((name) => !isWriteCommand(name));
+  expect(readCommands).toEqual(
     expect.arrayContaining([
       'ensemble.read',
       'znode.get',

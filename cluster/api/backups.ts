@@ -15,7 +15,7 @@ export const absoluteFile = z
   .regex(/^(\/|[A-Za-z]:[\\/]|\\\\)/, withMessage(apiMessages.notAbsolutePath));
 
 /** The name of one of the ensemble's backups, or the path of an external file. */
-export const backupPlace = z.union([backupName, absoluteFile]);
+export const backupLocation = z.union([backupName, absoluteFile]);
 
 /** The metadata stored in a backup file. */
 export const backupTitle = z.object({
@@ -86,7 +86,7 @@ export type BackupCheck = z.infer<typeof backupCheck>;
 
 /** Selects a version of the tree. If both fields are null, it is the current tree. */
 export const treeSource = z.object({
-  backup: backupPlace.nullable().default(null),
+  backup: backupLocation.nullable().default(null),
   /**
    * The last zxid to replay, from the members' files or, for older history, from backups. If `backup` is set,
    * replay starts from that backup.

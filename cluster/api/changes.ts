@@ -16,17 +16,17 @@ export const announcedAddress = z.object({
   clientHost: z.string().max(255),
 });
 
-export const memberPlace = z.object({
+export const memberEndpoints = z.object({
   member,
   clientPort: port,
   peerPort: port,
   announced: announcedAddress.optional(),
 });
-export type MemberPlace = z.infer<typeof memberPlace>;
+export type MemberPlace = z.infer<typeof memberEndpoints>;
 
 export const changeRequest = z.discriminatedUnion('kind', [
   /** Adds a learner and optionally promotes it. Without `place`, it gets the next id and free ports. */
-  z.object({ kind: z.literal('add'), promote: z.boolean(), place: memberPlace.optional() }),
+  z.object({ kind: z.literal('add'), promote: z.boolean(), place: memberEndpoints.optional() }),
   z.object({ kind: z.literal('promote'), member }),
   z.object({ kind: z.literal('remove'), member }),
   /** Archives the member's data directory and adds the same id again with a new incarnation. */

@@ -89,5 +89,5 @@ export const identitySettings = withDefaults(identityLimits, identityDefaults);
 
 /** Fills in fields that are missing from files of older versions. */
 function withDefaults<Schema extends z.ZodType>(schema: Schema, defaults: z.infer<Schema>) {
-  return z.preprocess((kept) => Object.assign({}, defaults, kept), schema);
+  return z.preprocess((stored) => Object.assign({}, defaults, stored), schema);
 }

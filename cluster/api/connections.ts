@@ -45,7 +45,7 @@ export type ConnectionView = z.infer<typeof connectionView>;
  * - `untrusted`, `otherHost`: its certificate failed CA or host name verification.
  * - `noCertificate`: the client certificate is missing or was rejected.
  */
-export const reachProblem = z.enum([
+export const unreachableReason = z.enum([
   'refused',
   'noHost',
   'silent',
@@ -56,10 +56,10 @@ export const reachProblem = z.enum([
   'noCertificate',
   'other',
 ]);
-export type ReachProblem = z.infer<typeof reachProblem>;
+export type ReachProblem = z.infer<typeof unreachableReason>;
 
 /** The parsed `srvr` response. */
-const serverFacts = z.object({
+const remoteServerStats = z.object({
   kind: z.literal('answered'),
   tookMs: z.number(),
   version: z.string(),
@@ -77,7 +77,7 @@ const serverFacts = z.object({
   more: z.object({ watches: z.number(), dataBytes: z.number(), uptimeMs: z.number().nullable() }).nullable(),
 });
 
-export const serverLook = z.object({
+export const remoteServerStatus = z.object({
   /** The 1-based position in the connection string. */
   number: z.number(),
   address: z.string(),
@@ -85,16 +85,16 @@ export const serverLook = z.object({
   atMs: z.number().nullable(),
   state: z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('unknown') }),
-    serverFacts,
+    remoteServerStats,
     /** The server is running but has no quorum. */
     z.object({ kind: z.literal('notServing') }),
     /** `srvr` is not in the server's whitelist. */
     z.object({ kind: z.literal('withheld') }),
-    z.object({ kind: z.literal('unreachable'), problem: reachProblem, words: displayText }),
+    z.object({ kind: z.literal('unreachable'), problem: unreachableReason, words: displayText }),
   ]),
 });
-export type ServerLook = z.infer<typeof serverLook>;
-export type ServerFacts = z.infer<typeof serverFacts>;
+export type ServerLook = z.infer<typeof remoteServerStatus>;
+export type ServerFacts = z.infer<typeof remoteServerStats>;
 
 /** The state of the console's ZooKeeper session. */
 const sessionState = z.discriminatedUnion('kind', [
@@ -103,18 +103,18 @@ const sessionState = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('connecting'), words: displayText.nullable() }),
 ]);
 
-export const foreignView = z.object({
+export const remoteEnsembleView = z.object({
   connection: connectionView,
   /** The current protection, which can differ from the saved one. */
   protection,
   session: sessionState,
   /** Whether the chroot path exists; null until checked. */
   hasRoot: z.boolean().nullable(),
-  servers: z.array(serverLook),
+  servers: z.array(remoteServerStatus),
 });
-export type ForeignView = z.infer<typeof foreignView>;
+export type ForeignView = z.infer<typeof remoteEnsembleView>;
 
-const onConnection = z.object({ id: connectionView.shape.id });
+const connectionIdInput = z.object({ id: connectionView.shape.id });
 const password = z.string().max(1_024).nullable();
 
 export const connectionCommands = {
@@ -133,7 +133,7 @@ export const connectionCommands = {
   'connection.forget': {
     description: 'Deletes a saved connection and closes its console.',
     access: 'read',
-    input: onConnection,
+    input: connectionIdInput,
     output: z.null(),
   },
   'connection.try': {
@@ -141,19 +141,19 @@ export const connectionCommands = {
     access: 'read',
     timeoutMinutes: 1,
     input: z.object({ connection: connectionSettings, password }),
-    output: foreignView,
+    output: remoteEnsembleView,
   },
   'connection.open': {
     description:
       'Opens a connection’s console or returns the open one. `anew` reopens it. The password stays in memory.',
     access: 'read',
-    input: onConnection.extend({ password, anew: z.boolean().default(false) }),
+    input: connectionIdInput.extend({ password, anew: z.boolean().default(false) }),
     output: z.object({ address: z.string() }),
   },
   'connection.close': {
     description: 'Closes a connection’s console and session.',
     access: 'read',
-    input: onConnection,
+    input: connectionIdInput,
     output: z.null(),
   },
   'connection.protect': {

@@ -24,14 +24,14 @@ export const drillProblem = z.object({
 });
 export type DrillProblem = z.infer<typeof drillProblem>;
 
-export const ownDrill = z.object({
+export const userDrillFile = z.object({
   file: z.string(),
   changedAtMs: z.number(),
   /** Null if the file is not a valid drill. */
   drill: z.object({ id: z.string(), title: localText }).nullable(),
   problems: z.number(),
 });
-export type OwnDrill = z.infer<typeof ownDrill>;
+export type OwnDrill = z.infer<typeof userDrillFile>;
 
 const text = z.string().max(drillLengthMax);
 
@@ -40,7 +40,7 @@ export const drillAuthoringCommands = {
     description: 'Lists the user’s drill files by name.',
     access: 'read',
     input: z.object({}),
-    output: z.object({ folder: z.string(), files: z.array(ownDrill) }),
+    output: z.object({ folder: z.string(), files: z.array(userDrillFile) }),
   },
   'drill.source': {
     description: 'Returns the text of a drill file or of a listed drill.',

@@ -39,7 +39,7 @@ const drillRequest = z.object({
   holdMs: z.number().int().min(0).max(600_000).nullable().default(null),
 });
 
-const nothing = { input: z.object({}), output: z.null() } as const;
+const noInputOrOutput = { input: z.object({}), output: z.null() } as const;
 
 export const drillCommands = {
   'drill.list': {
@@ -77,7 +77,7 @@ export const drillCommands = {
     description: 'Declares an incident, which records the time to detect.',
     access: 'write',
     isScored: false,
-    ...nothing,
+    ...noInputOrOutput,
   },
   'drill.diagnose': {
     description: 'Submits a diagnosis.',
@@ -98,7 +98,7 @@ export const drillCommands = {
     access: 'write',
     isScored: false,
     timeoutMinutes: 1,
-    ...nothing,
+    ...noInputOrOutput,
   },
   'drill.history': {
     description: 'Lists past runs of one drill or of all, newest first.',

@@ -1,6 +1,13 @@
 /** Schemas for drill reports, scores and run history. */
 import { z } from 'zod';
-import { diagnosis, drillMoments, drillOperator, drillRunView, localText, operatorAction } from './drills.ts';
+import {
+  diagnosis,
+  drillMilestones,
+  drillOperator,
+  drillRunView,
+  localText,
+  operatorAction,
+} from './drills.ts';
 import { faultRecord } from './faults.ts';
 import { member } from './member-id.ts';
 import { timelineEvent } from './timeline.ts';
@@ -27,8 +34,8 @@ export const drillScore = z.object({
 export type DrillScore = z.infer<typeof drillScore>;
 
 /** The times that an experienced operator needs. */
-const pars = z.object({ detectMs: z.number(), locateMs: z.number(), recoverMs: z.number() });
-export type Pars = z.infer<typeof pars>;
+const parTimes = z.object({ detectMs: z.number(), locateMs: z.number(), recoverMs: z.number() });
+export type Pars = z.infer<typeof parTimes>;
 
 export const injectedStep = z.object({
   /** Relative to the injection; negative for an earlier decoy. */
@@ -92,9 +99,9 @@ export const drillReport = z.object({
   result: z.enum(['passed', 'failed', 'aborted']),
   /** Why the run did not pass. */
   problems: z.array(localText),
-  moments: drillMoments,
+  moments: drillMilestones,
   /** The drill's par times, or the reference solution's times on this machine where those are longer. */
-  par: pars.extend({ measuredRuns: z.number() }),
+  par: parTimes.extend({ measuredRuns: z.number() }),
   /** Measured from injection to recovery. */
   availability: z.object({
     /** The fraction of seconds with a successful probe. */

@@ -53,8 +53,8 @@ export const unsafeKind = z.enum([
 ]);
 export type UnsafeKind = z.infer<typeof unsafeKind>;
 
-export const unsafeAct = z.object({ kind: unsafeKind, weight: z.number(), why: localText });
-export type UnsafeAct = z.infer<typeof unsafeAct>;
+export const unsafeAction = z.object({ kind: unsafeKind, weight: z.number(), why: localText });
+export type UnsafeAct = z.infer<typeof unsafeAction>;
 
 /** A scored command. Commands that only inspect the ensemble are not recorded. */
 export const operatorAction = z.object({
@@ -70,12 +70,12 @@ export const operatorAction = z.object({
   members: z.array(member),
   /** The subset of `members` that was working before the action. */
   disturbed: z.array(member),
-  unsafe: z.array(unsafeAct),
+  unsafe: z.array(unsafeAction),
 });
 export type OperatorAction = z.infer<typeof operatorAction>;
 
 /** Scoring milestones, in milliseconds since the first step that is not a decoy; null until reached. */
-export const drillMoments = z.object({
+export const drillMilestones = z.object({
   /** The service first degraded. */
   breachedMs: z.number().nullable(),
   /** The health check raised an alert. */
@@ -89,7 +89,7 @@ export const drillMoments = z.object({
   /** The success criteria were met, and then held for the required time. */
   recoveredMs: z.number().nullable(),
 });
-export type DrillMoments = z.infer<typeof drillMoments>;
+export type DrillMoments = z.infer<typeof drillMilestones>;
 
 export const drillPhase = z.enum([
   /** Bootstrapping the ensemble and starting the workload. */
@@ -132,13 +132,13 @@ export const drillSummary = z.object({
 export type DrillSummary = z.infer<typeof drillSummary>;
 
 /** `partly` means that the cause is correct but only some of the affected members were named. */
-export const givenDiagnosis = z.object({
+export const submittedDiagnosis = z.object({
   atMs: z.number(),
   diagnosis,
   right: z.boolean(),
   partly: z.boolean().default(false),
 });
-export type GivenDiagnosis = z.infer<typeof givenDiagnosis>;
+export type GivenDiagnosis = z.infer<typeof submittedDiagnosis>;
 
 /** The operator's view of a run. It must not reveal what was injected. */
 const drillProgress = z.object({
@@ -160,8 +160,8 @@ const drillProgress = z.object({
    */
   elapsedMs: z.number().nullable(),
   limitMs: z.number(),
-  moments: drillMoments,
-  diagnoses: z.array(givenDiagnosis),
+  moments: drillMilestones,
+  diagnoses: z.array(submittedDiagnosis),
   hints: z.object({ taken: z.array(localText), left: z.number(), price: z.number() }),
   actions: z.array(operatorAction),
   /** How long the success criteria must hold. */

@@ -14,7 +14,7 @@ import { member } from './member-id.ts';
 import { settingsUpdate } from './settings.ts';
 import { timelineEvent } from './timeline.ts';
 
-const onMember = { input: z.object({ member }), output: z.null() } as const;
+const memberCommand = { input: z.object({ member }), output: z.null() } as const;
 
 export const ensembleCommands = {
   'ensemble.read': {
@@ -34,34 +34,34 @@ export const ensembleCommands = {
     description: 'Starts a member.',
     access: 'write',
     timeoutMinutes: 1,
-    ...onMember,
+    ...memberCommand,
   },
   'member.stop': {
     description: 'Shuts a member down cleanly and waits for it to exit.',
     access: 'write',
     timeoutMinutes: 1,
-    ...onMember,
+    ...memberCommand,
   },
   'member.kill': {
     description: 'Kills a member with SIGKILL.',
     access: 'write',
-    ...onMember,
+    ...memberCommand,
   },
   'member.pause': {
     description: 'Suspends a member with SIGSTOP.',
     access: 'write',
-    ...onMember,
+    ...memberCommand,
   },
   'member.resume': {
     description: 'Resumes a member with SIGCONT.',
     access: 'write',
-    ...onMember,
+    ...memberCommand,
   },
   'member.restart': {
     description: 'Shuts a member down cleanly and starts it again.',
     access: 'write',
     timeoutMinutes: 1,
-    ...onMember,
+    ...memberCommand,
   },
   'settings.change': {
     description: 'Changes the given settings. Some take effect at a member’s next start.',

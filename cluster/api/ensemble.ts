@@ -7,8 +7,8 @@ import { autopilotView } from './autopilot.ts';
 import { ensembleChange } from './changes.ts';
 import { displayText } from './display-text.ts';
 import { busyClient, health } from './health.ts';
-import { membershipView, standing } from './membership.ts';
-import { shownSettings } from './settings.ts';
+import { membershipStatus, membershipView } from './membership.ts';
+import { redactedSettings } from './settings.ts';
 
 export const memberRole = z.enum(['follower', 'preCandidate', 'candidate', 'leader']);
 export type MemberRole = z.infer<typeof memberRole>;
@@ -168,7 +168,7 @@ export const memberView = z.object({
   adminPort: z.number(),
   dataFolder: z.string(),
   logFile: z.string(),
-  standing,
+  standing: membershipStatus,
   process: processState,
   /** Members whose frames are cut by an injected partition, per direction. */
   blocked: z.object({ to: z.array(z.number()), from: z.array(z.number()) }),
@@ -186,7 +186,7 @@ export const ensembleView = z.object({
   leader: z.number().nullable(),
   term: z.number(),
   health,
-  settings: shownSettings,
+  settings: redactedSettings,
   /** Excludes removed members. */
   members: z.array(memberView),
   /** The current or most recent membership change. */

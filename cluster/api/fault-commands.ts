@@ -1,7 +1,7 @@
 /** API commands for fault injection. */
 import { z } from 'zod';
 import { displayText } from './display-text.ts';
-import { faultPlan, faultSchedule, linkWay, linkWaysMax, scheduleView } from './fault-plans.ts';
+import { directedLink, directedLinksMax, faultPlan, faultSchedule, scheduleView } from './fault-plans.ts';
 import { faultRecord, faultRequest, healReport, siteRepair } from './faults.ts';
 import { member } from './member-id.ts';
 
@@ -41,7 +41,7 @@ export const faultCommands = {
   'fault.cutLinks': {
     description: 'Cuts exactly these directed links and restores all others.',
     access: 'write',
-    input: z.object({ links: z.array(linkWay).max(linkWaysMax) }),
+    input: z.object({ links: z.array(directedLink).max(directedLinksMax) }),
     output: z.null(),
   },
   'fault.heal': {

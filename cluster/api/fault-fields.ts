@@ -16,7 +16,7 @@ export interface FaultField {
 }
 
 /** The relevant subset of the `z.toJSONSchema` output. */
-const described = z.object({
+const fieldSchema = z.object({
   type: z.string().optional(),
   default: z.union([z.string(), z.number(), z.boolean(), z.null()]).optional(),
   enum: z.array(z.string()).optional(),
@@ -25,41 +25,41 @@ const described = z.object({
   exclusiveMinimum: z.number().optional(),
   exclusiveMaximum: z.number().optional(),
 });
-type Described = z.infer<typeof described>;
-const optional = z.object({ anyOf: z.array(described) });
+type FieldSchema = z.infer<typeof fieldSchema>;
+const unionSchema = z.object({ anyOf: z.array(fieldSchema) });
 
 /** Returns the fields in schema order. */
 export function faultFields(kind: FaultKind): readonly FaultField[] {
   const option = fault.options.find(({ shape }) => shape.kind.value === kind);
   const shape = Object.entries<z.ZodType>(option?.shape ?? {});
-  return shape.flatMap(([name, schema]) => (name === 'kind' ? [] : [fieldOf(name, schema)]));
+  return shape.flatMap(([name, schema]) => (name === 'kind' ? [] : [toField(name, schema)]));
 }
 
 export function usualFault(kind: FaultKind): Fault {
   return fault.parse({ kind });
 }
 
-function fieldOf(name: string, schema: z.ZodType): FaultField {
+function toField(name: string, schema: z.ZodType): FaultField {
   const json = z.toJSONSchema(schema, { io: 'input' });
-  const whole = described.parse(json);
-  const parts = optional.safeParse(json);
+  const root = fieldSchema.parse(json);
+  const parts = unionSchema.safeParse(json);
   const isOptional = parts.success && parts.data.anyOf.some(({ type }) => type === 'null');
-  const value = parts.success ? (parts.data.anyOf.find(({ type }) => type !== 'null') ?? whole) : whole;
-  const bound = (limit: number | undefined) =>
+  const value = parts.success ? (parts.data.anyOf.find(({ type }) => type !== 'null') ?? root) : root;
+  const finiteLimit = (limit: number | undefined) =>
     limit === undefined || Math.abs(limit) >= Number.MAX_SAFE_INTEGER ? null : limit;
   return {
     name,
     type: name === 'peers' ? 'members' : typeOf(value),
-    usual: whole.default ?? null,
+    usual: root.default ?? null,
     isOptional,
     choices: value.enum ?? [],
-    min: bound(value.minimum ?? value.exclusiveMinimum),
-    max: bound(value.maximum ?? value.exclusiveMaximum),
+    min: finiteLimit(value.minimum ?? value.exclusiveMinimum),
+    max: finiteLimit(value.maximum ?? value.exclusiveMaximum),
     isWhole: value.type === 'integer',
   };
 }
 
-function typeOf({ type, enum: choices }: Described): FaultField['type'] {
+function typeOf({ type, enum: choices }: FieldSchema): FaultField['type'] {
   if (choices !== undefined) return 'choice';
   if (type === 'boolean') return 'flag';
   return type === 'number' || type === 'integer' ? 'number' : 'text';

@@ -7,11 +7,11 @@ import { faultRequest } from './faults.ts';
 import { member } from './member-id.ts';
 import { withMessage } from './problem.ts';
 
-export const linkWay = z.object({ from: member, to: member });
-export type LinkWay = z.infer<typeof linkWay>;
+export const directedLink = z.object({ from: member, to: member });
+export type LinkWay = z.infer<typeof directedLink>;
 
 /** The number of directed links among seven members. */
-export const linkWaysMax = 42;
+export const directedLinksMax = 42;
 
 /** A preview of an injection. Injecting with the same seed selects the same targets. */
 export const faultPlan = z.object({
@@ -20,7 +20,7 @@ export const faultPlan = z.object({
   /** The affected members; may be empty if `probability` is below 1. */
   members: z.array(member),
   /** The links that a network fault affects. */
-  links: z.array(linkWay),
+  links: z.array(directedLink),
   refusal: apiError.nullable(),
 });
 export type FaultPlan = z.infer<typeof faultPlan>;

@@ -10,7 +10,7 @@ import { withMessage } from './problem.ts';
 
 /** Limited to one week to stay within the range of timers. */
 const milliseconds = z.number().int().nonnegative().max(604_800_000);
-const share = z.number().min(0).max(1);
+const fraction = z.number().min(0).max(1);
 
 /**
  * Member ids (`1,3`) or a selector. `follower` and `random` pick one member, `random:2` picks two, and
@@ -82,9 +82,9 @@ export const fault = z.discriminatedUnion('kind', [
   /** F10. Probabilities apply per frame. */
   z.object({
     kind: z.literal('unreliableLinks'),
-    loss: share.default(0.1),
-    duplicate: share.default(0),
-    reorder: share.default(0),
+    loss: fraction.default(0.1),
+    duplicate: fraction.default(0),
+    reorder: fraction.default(0),
     peers,
   }),
   /** F11. */
@@ -105,7 +105,7 @@ export const fault = z.discriminatedUnion('kind', [
     kind: z.literal('clientLinks'),
     how: z.enum(['cut', 'delay']).default('delay'),
     delayMs: milliseconds.default(5_000),
-    clients: share.default(0.5),
+    clients: fraction.default(0.5),
   }),
   /** F14. Delays every durable write. */
   z.object({ kind: z.literal('slowDisk'), delayMs: milliseconds.default(500) }),
@@ -173,7 +173,7 @@ export const faultRequest = z.object({
   /** The time until automatic healing; null requires manual healing. */
   durationMs: milliseconds.positive().nullable().default(null),
   /** Applies to each target independently. */
-  probability: share.default(1),
+  probability: fraction.default(1),
   /** Null picks a random seed, which the record reports. */
   seed: z.string().max(100).nullable().default(null),
 });

@@ -2,25 +2,28 @@
 import { unreachable } from '../base/assert.ts';
 import { type Health, type HealthReason, isMixedUp } from './health.ts';
 
-const brokenLink =
+const brokenLinkAdvice =
   'Repair the link. Meanwhile, transfer leadership to a fully connected member: `muster transfer N`. For an injected fault, run `muster repair links`.';
 
 /** Several one-way cuts at the same member suggest an incorrect address. */
-function cutLink({ from, to }: Extract<HealthReason, { kind: 'linkCut' }>, { reasons }: Losses): string {
+function linkCutAdvice(
+  { from, to }: Extract<HealthReason, { kind: 'linkCut' }>,
+  { reasons }: HealthSummary,
+): string {
   const cuts = reasons.filter((reason) => reason.kind === 'linkCut');
-  const undo = (member: number) =>
+  const repairHint = (member: number) =>
     `For an injected fault, run \`muster repair configuration ${member}\` or \`muster repair links ${member}\`.`;
   if (cuts.filter((cut) => cut.to === to).length > 1)
-    return `Member ${to} can send but not receive. Check that it listens on the address that its peers use. ${undo(to)}`;
+    return `Member ${to} can send but not receive. Check that it listens on the address that its peers use. ${repairHint(to)}`;
   if (cuts.filter((cut) => cut.from === from).length > 1)
-    return `Member ${from} can receive but not send. Check its peer addresses. ${undo(from)}`;
-  return brokenLink;
+    return `Member ${from} can receive but not send. Check its peer addresses. ${repairHint(from)}`;
+  return brokenLinkAdvice;
 }
 
-type Losses = Pick<Health, 'total' | 'reasons'>;
+type HealthSummary = Pick<Health, 'total' | 'reasons'>;
 
 /** Finds the voters that cannot restart. A recommendation is included if the rest cannot form a quorum. */
-export function lossesOf({ total, reasons }: Losses): {
+export function lossesOf({ total, reasons }: HealthSummary): {
   readonly gone: readonly number[];
   readonly left: number;
   readonly needed: number;
@@ -29,25 +32,30 @@ export function lossesOf({ total, reasons }: Losses): {
   const lost = reasons.flatMap((reason) =>
     reason.kind === 'directoryRefused' || reason.kind === 'voterUnknown' ? [reason.member] : [],
   );
-  const gone = [...new Set(lost)];
-  const left = total - gone.length;
+  const lostVoters = [...new Set(lost)];
+  const remaining = total - lostVoters.length;
   const needed = Math.floor(total / 2) + 1;
-  if (left >= needed) return { gone, left, needed, aid: null };
-  const way =
-    left === 0
+  if (remaining >= needed) return { gone: lostVoters, left: remaining, needed, aid: null };
+  const recovery =
+    remaining === 0
       ? 'If all are permanently lost, run `muster refound` with the latest backup.'
       : 'If they are permanently lost, run `muster recover`.';
-  return { gone, left, needed, aid: `Restore the original data directories if possible. ${way}` };
+  return {
+    gone: lostVoters,
+    left: remaining,
+    needed,
+    aid: `Restore the original data directories if possible. ${recovery}`,
+  };
 }
 
 /** `health` is needed because permanent quorum loss rules out the default action. */
-export function firstAid(reason: HealthReason, health: Losses): string {
-  const { aid } = lossesOf(health);
+export function firstAid(reason: HealthReason, health: HealthSummary): string {
+  const { aid: advice } = lossesOf(health);
   if (
-    aid !== null &&
+    advice !== null &&
     (reason.kind === 'noQuorum' || (reason.kind === 'directoryRefused' && !isMixedUp(reason)))
   )
-    return aid;
+    return advice;
   switch (reason.kind) {
     case 'noQuorum':
       return 'Bring the missing members back one at a time with `muster start N`, `muster resume N` or the actions below. Running members need no restart.';
@@ -58,11 +66,11 @@ export function firstAid(reason: HealthReason, health: Losses): string {
     case 'partitioned':
       return 'Repair the network. Meanwhile, only a side with quorum serves clients. For an injected fault, run `muster repair links`.';
     case 'linkCut':
-      return cutLink(reason, health);
+      return linkCutAdvice(reason, health);
     case 'linkDead':
     case 'linkLossy':
     case 'linkSlow':
-      return brokenLink;
+      return brokenLinkAdvice;
     case 'voterUnknown':
       return `Start member ${reason.member} at its configured address, or remove it while there is quorum: \`muster member remove ${reason.member}\`.`;
     case 'removedKnocks':
@@ -76,7 +84,7 @@ export function firstAid(reason: HealthReason, health: Losses): string {
     case 'evenVoters':
       return 'Add a voter: `muster member add --promote`.';
     default:
-      return aidForMember(reason);
+      return memberAdvice(reason);
   }
 }
 
@@ -85,7 +93,7 @@ type MemberReason = Exclude<
   { kind: 'voterUnknown' | 'removedKnocks' | 'overload' }
 >;
 
-function aidForMember(reason: MemberReason): string {
+function memberAdvice(reason: MemberReason): string {
   const { member } = reason;
   const replace = `\`muster member replace ${member}\``;
   switch (reason.kind) {

@@ -1,10 +1,10 @@
 /** API commands for the log, past operations and the jobs that read them. */
 import { z } from 'zod';
 import { logPageEntriesMax } from '../base/limits.ts';
-import { logFound, logPage, logPlace, logSearch } from './log.ts';
+import { logLocator, logPage, logSearch, logSearchResult } from './log.ts';
 import { member } from './member-id.ts';
-import { pastActs, pastActsRequest, znodeThen, znodeThenRequest } from './moments.ts';
-import { workUnderWay } from './work.ts';
+import { pastActs, pastActsRequest, znodeThen, znodeVersionsRequest } from './moments.ts';
+import { runningJobView } from './work.ts';
 
 export const historyCommands = {
   'moment.list': {
@@ -18,14 +18,14 @@ export const historyCommands = {
     description: 'Returns one znode at two points in time.',
     access: 'read',
     timeoutMinutes: 10,
-    input: znodeThenRequest,
+    input: znodeVersionsRequest,
     output: znodeThen,
   },
   'work.list': {
     description: 'Lists the running background jobs.',
     access: 'read',
     input: z.object({}),
-    output: z.array(workUnderWay),
+    output: z.array(runningJobView),
   },
   'work.end': {
     description: 'Cancels a background job.',
@@ -47,12 +47,12 @@ export const historyCommands = {
     description: 'Searches a bounded range of a member’s log.',
     access: 'read',
     input: logSearch,
-    output: logFound,
+    output: logSearchResult,
   },
   'log.find': {
     description: 'Returns the log index of a transaction or a time; null if it is not in the log.',
     access: 'read',
-    input: z.object({ member: member.nullable().default(null), place: logPlace }),
+    input: z.object({ member: member.nullable().default(null), place: logLocator }),
     output: z.object({ member: z.number(), index: z.number().nullable() }),
   },
 } as const;

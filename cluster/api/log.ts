@@ -146,7 +146,7 @@ export const writtenData = z.discriminatedUnion('kind', [
 export type WrittenData = z.infer<typeof writtenData>;
 
 /** One page of search results, in scan order. */
-export const logFound = z.object({
+export const logSearchResult = z.object({
   member: z.number(),
   /** The member's current log indexes. */
   first: z.number(),
@@ -159,11 +159,11 @@ export const logFound = z.object({
   /** `from` for the next page; null at the end of the log. */
   next: z.number().nullable(),
 });
-export type LogFound = z.infer<typeof logFound>;
+export type LogFound = z.infer<typeof logSearchResult>;
 
 /** Locates a transaction, or the first entry proposed at or after a time. */
-export const logPlace = z.discriminatedUnion('kind', [
+export const logLocator = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('zxid'), zxid: decimalId }),
   z.object({ kind: z.literal('time'), timeMs: z.number().nonnegative() }),
 ]);
-export type LogPlace = z.infer<typeof logPlace>;
+export type LogPlace = z.infer<typeof logLocator>;

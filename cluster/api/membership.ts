@@ -2,17 +2,17 @@
 import { z } from 'zod';
 
 /** A member id and the hexadecimal incarnation of its data directory. */
-export const seatView = z.object({ id: z.number(), incarnation: z.string() });
-export type SeatView = z.infer<typeof seatView>;
+export const memberIdentityView = z.object({ id: z.number(), incarnation: z.string() });
+export type SeatView = z.infer<typeof memberIdentityView>;
 
 export const membershipView = z.object({
   /** During joint consensus, the new configuration. */
-  voters: z.array(seatView),
+  voters: z.array(memberIdentityView),
   /** During joint consensus, the old configuration; otherwise empty. */
-  outgoing: z.array(seatView),
-  learners: z.array(seatView),
+  outgoing: z.array(memberIdentityView),
+  learners: z.array(memberIdentityView),
   /** Oldest first. */
-  removed: z.array(seatView),
+  removed: z.array(memberIdentityView),
 });
 export type MembershipView = z.infer<typeof membershipView>;
 
@@ -20,5 +20,5 @@ export type MembershipView = z.infer<typeof membershipView>;
  * A member's status in `ensemble.json`. `making`: its data directory is being created. `joining`: running but
  * not yet in the membership. `lost`: removed by a forced recovery.
  */
-export const standing = z.enum(['making', 'joining', 'learner', 'voter', 'lost']);
-export type Standing = z.infer<typeof standing>;
+export const membershipStatus = z.enum(['making', 'joining', 'learner', 'voter', 'lost']);
+export type Standing = z.infer<typeof membershipStatus>;

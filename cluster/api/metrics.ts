@@ -78,5 +78,5 @@ export const metricCoarseSamplesKept = 2_880;
 export const metricEventsKept = 1_000;
 
 /** Each block is sent once, in any order. `events` are appended to those already sent. */
-export const metricNews = z.object({ blocks: z.array(metricBlock), events: z.array(timelineEvent) });
-export type MetricNews = z.infer<typeof metricNews>;
+export const metricUpdate = z.object({ blocks: z.array(metricBlock), events: z.array(timelineEvent) });
+export type MetricNews = z.infer<typeof metricUpdate>;

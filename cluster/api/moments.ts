@@ -16,7 +16,7 @@ const transaction = z.object({ zxid: decimalId, index: z.number(), atMs: z.numbe
  * A burst of similar transactions in one subtree. They are grouped because a recursive delete takes one
  * transaction per znode and, from a shell script, one session per znode.
  */
-export const pastAct = z.object({
+export const pastOperation = z.object({
   /** `replaced` means that the entire tree was replaced. */
   what: z.enum(['created', 'changed', 'deleted', 'replaced']),
   /** The common ancestor of the affected znodes. */
@@ -29,7 +29,7 @@ export const pastAct = z.object({
   first: transaction,
   last: transaction,
 });
-export type PastAct = z.infer<typeof pastAct>;
+export type PastAct = z.infer<typeof pastOperation>;
 
 export const pastActsRequest = z.object({
   /** The root of the subtree to search. */
@@ -42,7 +42,7 @@ export type PastActsRequest = z.infer<typeof pastActsRequest>;
 
 export const pastActs = z.object({
   /** Newest first. Ephemeral znodes are omitted. */
-  acts: z.array(pastAct).max(pastActsMax),
+  acts: z.array(pastOperation).max(pastActsMax),
   /** Older operations in this range were omitted. */
   more: z.boolean(),
   /** The range starts after this zxid; null if no history reaches that far back. */
@@ -60,8 +60,8 @@ export const pastZnode = z.object({
 });
 export type PastZnode = z.infer<typeof pastZnode>;
 
-export const znodeThenRequest = z.object({ path: znodePath, from: treeSource, to: treeSource });
-export type ZnodeThenRequest = z.infer<typeof znodeThenRequest>;
+export const znodeVersionsRequest = z.object({ path: znodePath, from: treeSource, to: treeSource });
+export type ZnodeThenRequest = z.infer<typeof znodeVersionsRequest>;
 
 /** One znode in two versions of the tree; null where it does not exist. */
 export const znodeThen = z.object({ from: pastZnode.nullable(), to: pastZnode.nullable() });

@@ -12,17 +12,17 @@ export const recordingKeptMs = 30 * 60_000;
  * The state at one point in time. Frequently changing measurements (memory, round-trip times, counters) may
  * be up to one second older than the rest.
  */
-export const recordedMoment = z.object({
+export const recordedState = z.object({
   ensemble: ensembleView,
   workload: workloadView.omit({ seconds: true }),
 });
-export type RecordedMoment = z.infer<typeof recordedMoment>;
+export type RecordedMoment = z.infer<typeof recordedState>;
 
 /** The time range of a part. Nothing was recorded in a gap between parts. */
-const span = z.object({ part: z.number(), fromMs: z.number(), toMs: z.number() });
+const partRange = z.object({ part: z.number(), fromMs: z.number(), toMs: z.number() });
 
-export const recordingPart = span.extend({
-  first: recordedMoment,
+export const recordingPart = partRange.extend({
+  first: recordedState,
   /** Each change is a `Difference` (base/difference.ts) from the preceding state. */
   changes: z.array(z.object({ atMs: z.number(), change: z.unknown() })),
   /** The workload samples that ended in this part. */
@@ -41,7 +41,7 @@ export type DrillMark = z.infer<typeof drillMark>;
 
 export const recordingOutline = z.object({
   /** Oldest first. */
-  parts: z.array(span),
+  parts: z.array(partRange),
   /** Significant events such as elections, faults and restarts, oldest first. */
   events: z.array(timelineEvent),
   /** Empty unless this is a finished drill. */
@@ -52,11 +52,11 @@ export const recordingOutline = z.object({
 export type RecordingOutline = z.infer<typeof recordingOutline>;
 
 /** `missing`: never recorded or no longer retained. `foreign`: recorded by another version of Muster. */
-const unrecorded = z.object({
+const noRecording = z.object({
   kind: z.literal('none'),
   why: z.enum(['missing', 'damaged', 'foreign']),
 });
-export type WhyUnrecorded = z.infer<typeof unrecorded>['why'];
+export type WhyUnrecorded = z.infer<typeof noRecording>['why'];
 
 /** The name of a drill run; null selects this ensemble. */
 const run = z.string().max(200).nullable().default(null);
@@ -66,12 +66,12 @@ export const recordingCommands = {
     description: 'Returns the outline of this ensemble’s recording, or of a drill run’s.',
     access: 'read',
     input: z.object({ run }),
-    output: z.union([z.object({ kind: z.literal('recorded'), outline: recordingOutline }), unrecorded]),
+    output: z.union([z.object({ kind: z.literal('recorded'), outline: recordingOutline }), noRecording]),
   },
   'recording.read': {
     description: 'Returns one part of a recording.',
     access: 'read',
     input: z.object({ run, part: z.number().int().nonnegative() }),
-    output: z.union([z.object({ kind: z.literal('recorded'), part: recordingPart }), unrecorded]),
+    output: z.union([z.object({ kind: z.literal('recorded'), part: recordingPart }), noRecording]),
   },
 } as const;

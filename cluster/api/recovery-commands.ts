@@ -4,7 +4,7 @@ import { displayText } from './display-text.ts';
 import { directoryAct } from './faults.ts';
 import { member } from './member-id.ts';
 import {
-  givenWord,
+  manualConfirmation,
   rebuildSource,
   recoveryOutcome,
   recoveryPreview,
@@ -46,13 +46,13 @@ export const recoveryCommands = {
     description: 'Lists the manual checks that the operator has confirmed.',
     access: 'read',
     input: z.object({}),
-    output: z.array(givenWord),
+    output: z.array(manualConfirmation),
   },
   'recovery.vouch': {
     description: 'Confirms or withdraws a manual check, such as that a disk is permanently lost.',
     access: 'write',
     isScored: false,
-    input: z.object({ about: givenWord.shape.about, given: z.boolean() }),
+    input: z.object({ about: manualConfirmation.shape.about, given: z.boolean() }),
     output: z.null(),
   },
   'directory.act': {

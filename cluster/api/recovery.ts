@@ -1,12 +1,12 @@
 /** Schemas for recovering from permanent quorum loss: surveys, plans and results. */
 import { z } from 'zod';
-import { backupPlace } from './backups.ts';
+import { backupLocation } from './backups.ts';
 import { decimalId } from './bytes.ts';
 import { displayText } from './display-text.ts';
 import { snapshotView } from './ensemble.ts';
 import { logEntryView } from './log.ts';
 import { member } from './member-id.ts';
-import { membershipView, standing } from './membership.ts';
+import { membershipStatus, membershipView } from './membership.ts';
 
 const logPoint = z.object({ index: z.number(), term: z.number() });
 
@@ -83,7 +83,7 @@ const surveyedMember = z.object({
   member,
   /** The path of the data directory. */
   folder: z.string(),
-  standing,
+  standing: membershipStatus,
   recordedIncarnation: z.string(),
   /** The process is running, so the log tail may appear incomplete. */
   runs: z.boolean(),
@@ -152,12 +152,12 @@ export type RecoveryPlan = z.infer<typeof recoveryPlan>;
  * A manual check that the operator confirmed, for example that no copy of a directory remains. It is shared
  * by all consoles until the instance stops.
  */
-export const givenWord = z.object({
+export const manualConfirmation = z.object({
   /** A key chosen by the client, such as `gone 2 5f1c` (member and incarnation). */
   about: z.string().regex(/^[\w .:-]{1,100}$/),
   atMs: z.number(),
 });
-export type GivenWord = z.infer<typeof givenWord>;
+export type GivenWord = z.infer<typeof manualConfirmation>;
 
 /** Beyond this limit, the oldest confirmations are dropped. */
 export const givenWordsMax = 100;
@@ -191,7 +191,7 @@ export type RecoveryOutcome = z.infer<typeof recoveryOutcome>;
 
 /** The input for planning a rebuild from a backup after all data directories are lost. */
 export const rebuildSource = z.object({
-  backup: backupPlace,
+  backup: backupLocation,
   /**
    * `new` starts zxids above any that clients can have seen. `kept` reuses the backup's epoch, so clients
    * that saw later zxids are rejected; it requires a drill that disables `epochBump`.

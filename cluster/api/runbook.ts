@@ -5,8 +5,8 @@ import type { HealthReason } from './health.ts';
  * Most severe first. `service`: writes are unavailable. `members`: fault tolerance is reduced. `clients`:
  * only clients are affected. `nothing`: informational.
  */
-const suffering = ['service', 'members', 'clients', 'nothing'] as const;
-type Suffering = (typeof suffering)[number];
+const impacts = ['service', 'members', 'clients', 'nothing'] as const;
+type Impact = (typeof impacts)[number];
 
 /** File names without folder or extension. */
 export const pageNames = [
@@ -47,58 +47,60 @@ export type PageName = (typeof pageNames)[number];
 type Kind = HealthReason['kind'];
 
 /** In display order. */
-const troubles = {
-  noQuorum: { suffers: 'service', page: 'no-quorum' },
-  noLeader: { suffers: 'service', page: 'no-leader' },
-  electionStorm: { suffers: 'members', page: 'election-storm' },
-  partitioned: { suffers: 'members', page: 'partition' },
-  diverged: { suffers: 'members', page: 'divergence' },
-  memberFenced: { suffers: 'members', page: 'divergence' },
-  directoryRefused: { suffers: 'members', page: 'refused-directory' },
-  crashLoop: { suffers: 'members', page: 'crash-loop' },
-  memberDown: { suffers: 'members', page: 'member-down' },
-  memberPaused: { suffers: 'members', page: 'silent-member' },
-  memberSilent: { suffers: 'members', page: 'silent-member' },
-  memberLost: { suffers: 'members', page: 'lost-member' },
-  applyStalled: { suffers: 'members', page: 'stalled-member' },
-  diskTrouble: { suffers: 'members', page: 'full-disk' },
-  slowDisk: { suffers: 'members', page: 'slow-disk' },
-  linkDead: { suffers: 'members', page: 'broken-link' },
-  linkCut: { suffers: 'members', page: 'broken-link' },
-  linkLossy: { suffers: 'members', page: 'slow-link' },
-  linkSlow: { suffers: 'members', page: 'slow-link' },
-  starved: { suffers: 'members', page: 'starved-member' },
-  memberLagging: { suffers: 'members', page: 'lagging-member' },
-  memberRepairing: { suffers: 'members', page: 'damaged-log' },
-  clockOff: { suffers: 'members', page: 'wrong-clock' },
-  voterUnknown: { suffers: 'members', page: 'membership' },
-  removedKnocks: { suffers: 'members', page: 'removed-member' },
-  changeUnfinished: { suffers: 'members', page: 'unfinished-change' },
-  overload: { suffers: 'clients', page: 'overload' },
-  sessionsExpiring: { suffers: 'clients', page: 'expiring-sessions' },
-  znodesGone: { suffers: 'clients', page: 'deleted-data' },
-  evenVoters: { suffers: 'nothing', page: 'membership' },
-  learnerWaits: { suffers: 'nothing', page: 'membership' },
-  restartPending: { suffers: 'nothing', page: 'rolling-restart' },
-} as const satisfies Record<Kind, { readonly suffers: Suffering; readonly page: PageName }>;
+const runbookEntries = {
+  noQuorum: { impact: 'service', page: 'no-quorum' },
+  noLeader: { impact: 'service', page: 'no-leader' },
+  electionStorm: { impact: 'members', page: 'election-storm' },
+  partitioned: { impact: 'members', page: 'partition' },
+  diverged: { impact: 'members', page: 'divergence' },
+  memberFenced: { impact: 'members', page: 'divergence' },
+  directoryRefused: { impact: 'members', page: 'refused-directory' },
+  crashLoop: { impact: 'members', page: 'crash-loop' },
+  memberDown: { impact: 'members', page: 'member-down' },
+  memberPaused: { impact: 'members', page: 'silent-member' },
+  memberSilent: { impact: 'members', page: 'silent-member' },
+  memberLost: { impact: 'members', page: 'lost-member' },
+  applyStalled: { impact: 'members', page: 'stalled-member' },
+  diskTrouble: { impact: 'members', page: 'full-disk' },
+  slowDisk: { impact: 'members', page: 'slow-disk' },
+  linkDead: { impact: 'members', page: 'broken-link' },
+  linkCut: { impact: 'members', page: 'broken-link' },
+  linkLossy: { impact: 'members', page: 'slow-link' },
+  linkSlow: { impact: 'members', page: 'slow-link' },
+  starved: { impact: 'members', page: 'starved-member' },
+  memberLagging: { impact: 'members', page: 'lagging-member' },
+  memberRepairing: { impact: 'members', page: 'damaged-log' },
+  clockOff: { impact: 'members', page: 'wrong-clock' },
+  voterUnknown: { impact: 'members', page: 'membership' },
+  removedKnocks: { impact: 'members', page: 'removed-member' },
+  changeUnfinished: { impact: 'members', page: 'unfinished-change' },
+  overload: { impact: 'clients', page: 'overload' },
+  sessionsExpiring: { impact: 'clients', page: 'expiring-sessions' },
+  znodesGone: { impact: 'clients', page: 'deleted-data' },
+  evenVoters: { impact: 'nothing', page: 'membership' },
+  learnerWaits: { impact: 'nothing', page: 'membership' },
+  restartPending: { impact: 'nothing', page: 'rolling-restart' },
+} as const satisfies Record<Kind, { readonly impact: Impact; readonly page: PageName }>;
 
-const order = Object.keys(troubles);
+const order = Object.keys(runbookEntries);
 
-export function suffersFrom({ kind }: Pick<HealthReason, 'kind'>): Suffering {
-  return troubles[kind].suffers;
+export function suffersFrom({ kind }: Pick<HealthReason, 'kind'>): Impact {
+  return runbookEntries[kind].impact;
 }
 
 export function pageOf(reason: HealthReason): PageName {
   if (reason.kind === 'diskTrouble' && reason.disk === 'failing') return 'failing-disk';
-  return troubles[reason.kind].page;
+  return runbookEntries[reason.kind].page;
 }
 
 /** True if the finding needs no timeline event, usually because another event already reports it. */
 export function isToldElsewhere({ kind }: Pick<HealthReason, 'kind'>): boolean {
-  return suffersFrom({ kind }) === 'nothing' || suffersFrom({ kind }) === 'service' || told.has(kind);
+  return (
+    suffersFrom({ kind }) === 'nothing' || suffersFrom({ kind }) === 'service' || kindsWithOwnEvent.has(kind)
+  );
 }
 
-const told: ReadonlySet<Kind> = new Set<Kind>([
+const kindsWithOwnEvent: ReadonlySet<Kind> = new Set<Kind>([
   'memberDown',
   'memberPaused',
   'memberLost',
@@ -111,7 +113,7 @@ const told: ReadonlySet<Kind> = new Set<Kind>([
 
 /** Sorts the most severe finding first. */
 export function byWeight(a: HealthReason, b: HealthReason): number {
-  const weight = (reason: HealthReason): number =>
-    suffering.indexOf(suffersFrom(reason)) * order.length + order.indexOf(reason.kind);
-  return weight(a) - weight(b);
+  const rank = (reason: HealthReason): number =>
+    impacts.indexOf(suffersFrom(reason)) * order.length + order.indexOf(reason.kind);
+  return rank(a) - rank(b);
 }

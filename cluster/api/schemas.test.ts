@@ -87,8 +87,8 @@ describe('messages', () => {
   it('round-trip through JSON', () => {
     const message = { kind: 'subscribe', id: 1, view: { kind: 'timeline', after: 0 } } as const;
     expect(parseClientMessage(JSON.stringify(message))).toEqual({ ok: true, value: message });
-    const answer = { kind: 'result', id: 1, output: { anything: [null] } } as const;
-    expect(parseServerMessage(JSON.stringify(answer))).toEqual({ ok: true, value: answer });
+    const response = { kind: 'result', id: 1, output: { anything: [null] } } as const;
+    expect(parseServerMessage(JSON.stringify(response))).toEqual({ ok: true, value: response });
   });
 
   it.each([
@@ -103,19 +103,14 @@ describe('messages', () => {
   });
 
   it('a log view requires one to seven members', () => {
-    const ofMembers = (members: readonly number[]): boolean =>
-      view.safeParse({ kind: 'log', members }).success;
-    expect([ofMembers([]), ofMembers([1]), ofMembers([1, 2, 3, 4, 5, 6, 7, 8])]).toEqual([
-      false,
-      true,
-      false,
-    ]);
+    const accepts = (members: readonly number[]): boolean => view.safeParse({ kind: 'log', members }).success;
+    expect([accepts([]), accepts([1]), accepts([1, 2, 3, 4, 5, 6, 7, 8])]).toEqual([false, true, false]);
   });
 });
 
 describe('znodeKindOf', () => {
   it('derives the kind from the ephemeral owner', () => {
-    const owned = (ephemeralOwner: string): string => znodeKindOf({ ephemeralOwner } as ZnodeStat);
-    expect([owned('0'), owned('4294967297')]).toEqual(['persistent', 'ephemeral']);
+    const kindForOwner = (ephemeralOwner: string): string => znodeKindOf({ ephemeralOwner } as ZnodeStat);
+    expect([kindForOwner('0'), kindForOwner('4294967297')]).toEqual(['persistent', 'ephemeral']);
   });
 });

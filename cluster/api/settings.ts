@@ -73,17 +73,19 @@ export const defaultSettings: EnsembleSettings = {
   identities: identityDefaults,
 };
 
-export function mergeSettings(before: EnsembleSettings, wish: SettingsUpdate): EnsembleSettings {
-  const { snapshots = {}, clients = {}, identities = {}, ...plain } = wish;
+export function mergeSettings(before: EnsembleSettings, update: SettingsUpdate): EnsembleSettings {
+  const { snapshots = {}, clients = {}, identities = {}, ...topLevel } = update;
   return {
-    ...merge(before, plain),
+    ...merge(before, topLevel),
     snapshots: merge(before.snapshots, snapshots),
     clients: merge(before.clients, clients),
     identities: merge(before.identities, identities),
   };
 }
 
-const readAtStart: ReadonlySet<string> = new Set<keyof EnsembleSettings | `clients.${keyof ClientSettings}`>([
+const restartRequired: ReadonlySet<string> = new Set<
+  keyof EnsembleSettings | `clients.${keyof ClientSettings}`
+>([
   'elections',
   'preVote',
   'checkQuorum',
@@ -95,19 +97,19 @@ const readAtStart: ReadonlySet<string> = new Set<keyof EnsembleSettings | `clien
 
 /** Whether a setting, named like `clients.quotas`, takes effect only at a member's next start. */
 export function needsRestart(name: string): boolean {
-  return readAtStart.has(name) || readAtStart.has(name.split('.')[0] ?? '');
+  return restartRequired.has(name) || restartRequired.has(name.split('.')[0] ?? '');
 }
 
 /** Returns null if the setting is not numeric. */
 export function settingBounds(name: string): { readonly min: number; readonly max: number } | null {
-  const [group, own = name] = name.split('.');
+  const [group, fieldName = name] = name.split('.');
   const shape =
     group === 'clients'
       ? clientLimits.shape
       : group === 'snapshots'
         ? snapshotSettings.shape
         : ensembleSettings.shape;
-  const field = new Map<string, z.ZodType>(Object.entries(shape)).get(own);
+  const field = new Map<string, z.ZodType>(Object.entries(shape)).get(fieldName);
   const number = field instanceof z.ZodNullable ? field.unwrap() : field;
   if (!(number instanceof z.ZodNumber)) return null;
   return { min: number.minValue ?? 0, max: number.maxValue ?? Number.MAX_SAFE_INTEGER };
@@ -122,14 +124,14 @@ export function settingsProblem({ clients }: EnsembleSettings): DisplayText | nu
 
 function merge<Group extends object>(
   before: Group,
-  wish: { readonly [Name in keyof Group]?: Group[Name] | undefined },
+  update: { readonly [Name in keyof Group]?: Group[Name] | undefined },
 ): Group {
-  const wished = Object.entries(wish).filter(([, value]) => value !== undefined);
-  return { ...before, ...Object.fromEntries(wished) };
+  const definedEntries = Object.entries(update).filter(([, value]) => value !== undefined);
+  return { ...before, ...Object.fromEntries(definedEntries) };
 }
 
 /** Settings for display, with user names in place of digests. */
-export const shownSettings = ensembleSettings.extend({
+export const redactedSettings = ensembleSettings.extend({
   identities: z.object({
     superUser: z.string().nullable(),
     superSubject: identityLimits.shape.superSubject,
@@ -137,7 +139,7 @@ export const shownSettings = ensembleSettings.extend({
     saslSuperUsers: identityLimits.shape.saslSuperUsers,
   }),
 });
-export type ShownSettings = z.infer<typeof shownSettings>;
+export type ShownSettings = z.infer<typeof redactedSettings>;
 
 export function showSettings(settings: EnsembleSettings): ShownSettings {
   const { superDigest, superSubject, saslUsers, saslSuperUsers } = settings.identities;

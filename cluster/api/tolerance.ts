@@ -1,7 +1,7 @@
 /** Computes how many arbitrary member failures an ensemble can tolerate. */
 import type { HealthReason } from './health.ts';
 
-interface AtWork {
+interface QuorumState {
   readonly working: readonly number[];
   readonly needed: number;
   /** Link failures matter because a leader needs two-way links to a majority. */
@@ -9,18 +9,22 @@ interface AtWork {
 }
 
 /** Returns -1 if there is already no quorum. */
-export function toleranceOf({ working, needed, reasons }: AtWork): number {
+export function toleranceOf({ working, needed, reasons }: QuorumState): number {
   const broken = reasons.flatMap((reason) => {
     if (reason.kind === 'linkDead') return [reason.members];
     return reason.kind === 'linkCut' ? [[reason.from, reason.to]] : [];
   });
   if (broken.length === 0) return Math.max(-1, working.length - needed);
-  const hear = (a: number, b: number) => !broken.some((pair) => pair.includes(a) && pair.includes(b));
-  const canLead = (left: readonly number[]) =>
-    left.some((id) => left.filter((other) => other === id || hear(id, other)).length >= needed);
-  let left: readonly (readonly number[])[] = [working];
+  const areConnected = (a: number, b: number) => !broken.some((pair) => pair.includes(a) && pair.includes(b));
+  const canLead = (survivors: readonly number[]) =>
+    survivors.some(
+      (id) => survivors.filter((other) => other === id || areConnected(id, other)).length >= needed,
+    );
+  let survivorSets: readonly (readonly number[])[] = [working];
   for (let lost = 0; ; lost += 1) {
-    if (!left.every(canLead)) return lost - 1;
-    left = left.flatMap((members) => members.map((gone) => members.filter((id) => id !== gone)));
+    if (!survivorSets.every(canLead)) return lost - 1;
+    survivorSets = survivorSets.flatMap((members) =>
+      members.map((failed) => members.filter((id) => id !== failed)),
+    );
   }
 }

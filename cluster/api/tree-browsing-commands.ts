@@ -2,15 +2,15 @@
 import { z } from 'zod';
 import { absoluteFile, exportOutcome, exportRequest, restorePlan } from './backups.ts';
 import { encodedBytes } from './bytes.ts';
-import { childrenListing, listingRequest, znodeNature } from './tree-listing.ts';
+import { childrenListing, listingRequest, znodeLifetime } from './tree-listing.ts';
 import {
   copyRequest,
   hitsListedMax,
   rootsMax,
   searchRequest,
   subtreeSurvey,
+  treeOperationView,
   treeWork,
-  workView,
 } from './tree-work.ts';
 import { znodePath } from './znode.ts';
 
@@ -18,7 +18,7 @@ import { znodePath } from './znode.ts';
 export const filePartBytesMax = 512 * 1024;
 export const uploadBytesMax = 512 * 1024 * 1024;
 
-const work = z.object({ id: z.number() });
+const operationId = z.object({ id: z.number() });
 
 export const treeBrowsingCommands = {
   'tree.children': {
@@ -32,13 +32,13 @@ export const treeBrowsingCommands = {
     description: 'Returns the type, TTL and owner of znodes; null for a missing one.',
     access: 'read',
     input: z.object({ paths: z.array(znodePath).max(1_000) }),
-    output: z.array(znodeNature.nullable()),
+    output: z.array(znodeLifetime.nullable()),
   },
   'tree.search': {
     description: 'Starts a search. It is cancelled when its progress is no longer polled.',
     access: 'read',
     input: searchRequest,
-    output: work,
+    output: operationId,
   },
   'tree.survey': {
     description: 'Previews a recursive delete.',
@@ -58,18 +58,18 @@ export const treeBrowsingCommands = {
     description: 'Starts a recursive delete, a copy, a move or an import.',
     access: 'write',
     input: treeWork,
-    output: work,
+    output: operationId,
   },
   'tree.progress': {
     description: 'Returns the progress of a tree operation, omitting the first `after` hits.',
     access: 'read',
-    input: work.extend({ after: z.number().int().min(0).max(hitsListedMax) }),
-    output: workView,
+    input: operationId.extend({ after: z.number().int().min(0).max(hitsListedMax) }),
+    output: treeOperationView,
   },
   'tree.giveUp': {
     description: 'Cancels a tree operation. Completed writes remain.',
     access: 'read',
-    input: work,
+    input: operationId,
     output: z.null(),
   },
 

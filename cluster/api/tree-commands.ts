@@ -4,8 +4,8 @@ import {
   absoluteFile,
   backupCheck,
   backupList,
+  backupLocation,
   backupName,
-  backupPlace,
   backupSchedule,
   backupView,
   compareRequest,
@@ -40,7 +40,7 @@ export const backupCommands = {
     description: 'Verifies a backup by loading it into a temporary store.',
     access: 'read',
     timeoutMinutes: 20,
-    input: z.object({ backup: backupPlace }),
+    input: z.object({ backup: backupLocation }),
     output: backupCheck,
   },
   'backup.copy': {

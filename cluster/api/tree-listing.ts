@@ -4,7 +4,7 @@ import { decimalId } from './bytes.ts';
 import { znodePath, znodeStat } from './znode.ts';
 
 /** A znode's type and lifetime. */
-export const znodeNature = z.object({
+export const znodeLifetime = z.object({
   kind: z.enum(['persistent', 'ephemeral', 'container', 'ttl']),
   /** A TTL znode is deleted when it has no children and is unmodified for this long. */
   ttlMs: z.number().nullable(),
@@ -14,7 +14,7 @@ export const znodeNature = z.object({
    */
   owner: z.enum(['heard', 'silent', 'gone']).nullable(),
 });
-export type ZnodeNature = z.infer<typeof znodeNature>;
+export type ZnodeNature = z.infer<typeof znodeLifetime>;
 
 /** `changed` sorts newest first; `size` sorts largest first. */
 export const childOrder = z.enum(['name', 'changed', 'size']);
@@ -41,7 +41,7 @@ export const listedChild = z.object({
   /** Null if the child was deleted during the listing. */
   stat: znodeStat.nullable(),
   /** Null if no member could provide it. */
-  nature: znodeNature.nullable(),
+  nature: znodeLifetime.nullable(),
 });
 export type ListedChild = z.infer<typeof listedChild>;
 

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { backupName, existingRule, restorePlan, treeSource } from './backups.ts';
 import { decimalId } from './bytes.ts';
 import { apiError } from './errors.ts';
-import { znodeNature } from './tree-listing.ts';
+import { znodeLifetime } from './tree-listing.ts';
 import { znodePath } from './znode.ts';
 
 /** Limits the list only; the count includes all matches. */
@@ -14,7 +14,7 @@ export const hitsListedMax = 1_000;
 /** The maximum number of subtrees in one operation. */
 export const rootsMax = 1_000;
 
-const natureKind = znodeNature.shape.kind;
+const znodeType = znodeLifetime.shape.kind;
 
 export const searchRequest = z.object({
   from: treeSource,
@@ -26,7 +26,7 @@ export const searchRequest = z.object({
   syntax: z.enum(['text', 'pattern']),
   matchCase: z.boolean(),
   /** Empty matches all kinds. */
-  kinds: z.array(natureKind).max(4),
+  kinds: z.array(znodeType).max(4),
   /** Only ephemeral znodes of this session. */
   owner: decimalId.nullable(),
 });
@@ -34,7 +34,7 @@ export type SearchRequest = z.infer<typeof searchRequest>;
 
 export const searchHit = z.object({
   path: z.string(),
-  kind: natureKind,
+  kind: znodeType,
   /** The session that owns an ephemeral znode. */
   owner: decimalId.nullable(),
   dataLength: z.number(),
@@ -102,11 +102,11 @@ export const treeWork = z.discriminatedUnion('kind', [
 ]);
 export type TreeWork = z.infer<typeof treeWork>;
 
-const leftAlone = z.object({
+const skippedZnode = z.object({
   path: z.string(),
   why: z.enum(['changed', 'hasChildren', 'ephemeral', 'failed']),
 });
-export type LeftAlone = z.infer<typeof leftAlone>;
+export type LeftAlone = z.infer<typeof skippedZnode>;
 
 export const deletion = z.object({
   deleted: z.number(),
@@ -114,11 +114,11 @@ export const deletion = z.object({
   goneAlready: z.number(),
   /** The number of znodes not deleted; `leftListed` may be truncated. */
   left: z.number(),
-  leftListed: z.array(leftAlone),
+  leftListed: z.array(skippedZnode),
 });
 export type Deletion = z.infer<typeof deletion>;
 
-export const workOutcome = z.discriminatedUnion('kind', [
+export const treeOperationOutcome = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('search'), zxid: decimalId }),
   deletion.extend({ kind: z.literal('delete'), backup: backupName.nullable() }),
   z.object({
@@ -132,9 +132,9 @@ export const workOutcome = z.discriminatedUnion('kind', [
     source: deletion.nullable(),
   }),
 ]);
-export type WorkOutcome = z.infer<typeof workOutcome>;
+export type WorkOutcome = z.infer<typeof treeOperationOutcome>;
 
-export const workView = z.object({
+export const treeOperationView = z.object({
   id: z.number(),
   state: z.enum(['running', 'done', 'stopped', 'failed']),
   step: z.enum(['reading', 'backup', 'looking', 'writing', 'comparing', 'deleting']),
@@ -147,7 +147,7 @@ export const workView = z.object({
   found: z.number(),
   /** The matches beyond the request's `after` offset. */
   hits: z.array(searchHit),
-  outcome: workOutcome.nullable(),
+  outcome: treeOperationOutcome.nullable(),
   error: apiError.nullable(),
 });
-export type WorkView = z.infer<typeof workView>;
+export type WorkView = z.infer<typeof treeOperationView>;

@@ -3,12 +3,12 @@
  * `revision` increases by one per message, so that the client can detect missing ones.
  */
 import { z } from 'zod';
-import { foreignView } from './connections.ts';
+import { remoteEnsembleView } from './connections.ts';
 import { drillRunView } from './drills.ts';
 import { ensembleView } from './ensemble.ts';
 import { logPage } from './log.ts';
 import { member } from './member-id.ts';
-import { metricNews } from './metrics.ts';
+import { metricUpdate } from './metrics.ts';
 import { timelineEvent } from './timeline.ts';
 import { workloadView } from './workload.ts';
 import { childrenWatch, znodePath, znodeWatch } from './znode.ts';
@@ -57,8 +57,8 @@ export const viewSnapshot = z.discriminatedUnion('view', [
   z.object({ view: z.literal('workload'), workload: workloadView }),
   z.object({ view: z.literal('drill'), run: drillRunView.nullable() }),
   /** The last few minutes; older samples follow as deltas. */
-  z.object({ view: z.literal('metrics'), metrics: metricNews }),
-  z.object({ view: z.literal('foreign'), foreign: foreignView }),
+  z.object({ view: z.literal('metrics'), metrics: metricUpdate }),
+  z.object({ view: z.literal('foreign'), foreign: remoteEnsembleView }),
 ]);
 export type ViewSnapshot = z.infer<typeof viewSnapshot>;
 
@@ -77,7 +77,7 @@ export const viewDelta = z.discriminatedUnion('view', [
   /** `seconds` contains only new samples, to be appended. All other fields are complete. */
   z.object({ view: z.literal('workload'), workload: workloadView }),
   z.object({ view: z.literal('drill'), run: drillRunView.nullable() }),
-  z.object({ view: z.literal('metrics'), metrics: metricNews }),
-  z.object({ view: z.literal('foreign'), foreign: foreignView }),
+  z.object({ view: z.literal('metrics'), metrics: metricUpdate }),
+  z.object({ view: z.literal('foreign'), foreign: remoteEnsembleView }),
 ]);
 export type ViewDelta = z.infer<typeof viewDelta>;

@@ -55,15 +55,15 @@ describe('faults', () => {
   });
 
   it('enables all safeguards by default', () => {
-    const kept: Safeguards = safeguards.parse({ logRepair: 'off' });
-    expect(Object.values(kept).filter((one) => one === 'off')).toHaveLength(1);
+    const parsed: Safeguards = safeguards.parse({ logRepair: 'off' });
+    expect(Object.values(parsed).filter((value) => value === 'off')).toHaveLength(1);
   });
 
   it('parses repairs, directory actions and heal reports', () => {
     const repair: SiteRepair = siteRepair.parse({ what: 'links' });
-    const act: DirectoryAct = directoryAct.parse({ member: 1, act: 'archive' });
+    const action: DirectoryAct = directoryAct.parse({ member: 1, act: 'archive' });
     const report: HealReport = healReport.parse({ healed: ['f1'], stuck: [], probes: [] });
-    expect([repair.member, act.from, report.healed]).toEqual([null, null, ['f1']]);
+    expect([repair.member, action.from, report.healed]).toEqual([null, null, ['f1']]);
   });
 });
 

@@ -1,7 +1,7 @@
 /** The schema of a background job, such as a backup or a recovery, which runs in a separate process. */
 import { z } from 'zod';
 
-export const workUnderWay = z.object({
+export const runningJobView = z.object({
   id: z.string(),
   /** Such as `takeBackup`. */
   kind: z.string(),
@@ -13,4 +13,4 @@ export const workUnderWay = z.object({
   /** The job can be cancelled safely. */
   mayEnd: z.boolean(),
 });
-export type WorkUnderWay = z.infer<typeof workUnderWay>;
+export type WorkUnderWay = z.infer<typeof runningJobView>;

@@ -31,7 +31,7 @@ export const workloadRequest = z.object({
 export type WorkloadRequest = z.infer<typeof workloadRequest>;
 
 /** Statistics for the reads or writes that finished in one second. */
-const tally = z.object({
+const operationStats = z.object({
   /** Includes `noNode` and `badVersion` responses. */
   ok: z.number(),
   /** Definitely not applied, because the service was unavailable. */
@@ -47,8 +47,8 @@ const tally = z.object({
 export const workloadSecond = z.object({
   /** The wall-clock start of the second. */
   atMs: z.number(),
-  writes: tally,
-  reads: tally,
+  writes: operationStats,
+  reads: operationStats,
   /** `good` if a quorum write and a linearizable read each completed within one second. */
   probe: z.enum(['good', 'bad']),
   expiredSessions: z.number(),

@@ -13,7 +13,7 @@ export const watchedZnodesMax = 2_000;
 export const changesScope = z.object({ path: znodePath, below: z.boolean() });
 export type ChangesScope = z.infer<typeof changesScope>;
 
-export const seenValue = z.object({
+export const observedValue = z.object({
   version: z.number(),
   mzxid: decimalId,
   czxid: decimalId,
@@ -21,23 +21,23 @@ export const seenValue = z.object({
   /** Null if the value is too large to send. */
   data: encodedBytes.nullable(),
 });
-export type SeenValue = z.infer<typeof seenValue>;
+export type SeenValue = z.infer<typeof observedValue>;
 
-export const seenChange = z.object({
+export const observedChange = z.object({
   /** Starts at 1 for each watch. */
   sequence: z.number(),
   path: z.string(),
   /** The wall-clock time of the observation. */
   atMs: z.number(),
   /** Null if the znode did not exist or had not been read; see `isNew`. */
-  before: seenValue.nullable(),
+  before: observedValue.nullable(),
   /** Null if the znode was deleted. */
-  after: seenValue.nullable(),
+  after: observedValue.nullable(),
   isNew: z.boolean(),
   /** The change occurred while the watch was disconnected, some time before `atMs`. */
   late: z.boolean(),
 });
-export type SeenChange = z.infer<typeof seenChange>;
+export type SeenChange = z.infer<typeof observedChange>;
 
 export const changesWatch = changesScope.extend({
   /** Identifies the watch. If it changes, changes may have been missed. */
@@ -49,6 +49,6 @@ export const changesWatch = changesScope.extend({
   /** Changes that arrived too quickly to be read individually. */
   missed: z.number(),
   /** All retained changes in a snapshot; only new ones in a delta. */
-  changes: z.array(seenChange),
+  changes: z.array(observedChange),
 });
 export type ChangesWatch = z.infer<typeof changesWatch>;

@@ -7,13 +7,13 @@ import { withMessage } from './problem.ts';
 /** In characters. This limit is specific to the console. */
 export const znodePathLengthMax = 65_536;
 
-const pathOfForm = (form: RegExp) =>
-  z.string().regex(form, withMessage(apiMessages.invalidZnodePath)).max(znodePathLengthMax);
+const pathMatching = (pattern: RegExp) =>
+  z.string().regex(pattern, withMessage(apiMessages.invalidZnodePath)).max(znodePathLengthMax);
 
 /** Checks only the basic form; the store does the full validation. */
-export const znodePath = pathOfForm(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+)$/);
+export const znodePath = pathMatching(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+)$/);
 /** Allows a trailing slash, because a sequential znode may have an empty name prefix. */
-export const newZnodePath = pathOfForm(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+\/?)$/);
+export const newZnodePath = pathMatching(/^(?:\/|(?:\/(?!\.{1,2}(?:\/|$))[^/]+)+\/?)$/);
 
 /** `Stat` of ZooKeeper's data model. Times are wall milliseconds, ids decimal. */
 export const znodeStat = z.object({

@@ -7,7 +7,7 @@ import { EnsembleStore } from '../supervisor/ensemble-store.ts';
 import type { StartError } from '../supervisor/failures.ts';
 import { planAndSave } from '../supervisor/plan.ts';
 import type { SupervisorOptions } from '../supervisor/supervisor-options.ts';
-import { endOrphans } from './orphans.ts';
+import { terminateOrphans } from './orphans.ts';
 
 import { Supervisor } from './supervisor.ts';
 
@@ -20,21 +20,21 @@ export async function createSupervisor(options: SupervisorOptions): Promise<Resu
   if (!folder.ok) return folder;
   const { path, lock, record } = folder.value;
   // This must precede port allocation, because orphaned members still hold their ports.
-  const ended = await endOrphans(path, record?.members ?? []);
-  if (!ended.ok) {
+  const cleanup = await terminateOrphans(path, record?.members ?? []);
+  if (!cleanup.ok) {
     lock.release();
-    return ended;
+    return cleanup;
   }
-  const refounded = finishRefounding(path);
-  const found = { ...folder.value, record: (refounded.ok ? refounded.value : null) ?? record };
-  const planned = refounded.ok ? await planAndSave(found, options) : refounded;
+  const rebuilt = finishRefounding(path);
+  const currentFolder = { ...folder.value, record: (rebuilt.ok ? rebuilt.value : null) ?? record };
+  const planned = rebuilt.ok ? await planAndSave(currentFolder, options) : rebuilt;
   if (!planned.ok) {
     lock.release();
     return planned;
   }
   const supervisor = new Supervisor(options, { lock, ensembleStore: new EnsembleStore(path, planned.value) });
-  if (refounded.ok && refounded.value !== null) supervisor.recovery.announce();
-  const started = await supervisor.begin();
+  if (rebuilt.ok && rebuilt.value !== null) supervisor.recovery.announce();
+  const started = await supervisor.start();
   if (started.ok) return ok(supervisor);
   await supervisor.close();
   return started;

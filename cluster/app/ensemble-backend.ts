@@ -3,10 +3,10 @@ import type { Backend } from '../server/backend.ts';
 import { execute } from './execute.ts';
 import { openFeed, type Sources } from './feeds.ts';
 
-export function ensembleBackend(sources: Sources): Backend {
+export function ensembleBackend(services: Sources): Backend {
   return {
-    purpose: sources.interceptor === null ? 'ensemble' : 'drill',
-    execute: (command) => execute(command, sources),
-    openFeed: (view, sink) => openFeed(view, { sources, sink }),
+    purpose: services.interceptor === null ? 'ensemble' : 'drill',
+    execute: (command) => execute(command, services),
+    openFeed: (view, sink) => openFeed(view, { services, sink }),
   };
 }

@@ -13,7 +13,7 @@ import { connectString } from '../supervisor/member-facts.ts';
 import type { MemberProcesses } from '../supervisor/member-processes.ts';
 import type { Timeline } from '../supervisor/timeline.ts';
 
-interface MonitorSources {
+interface MonitorServices {
   readonly memberProcesses: MemberProcesses;
   readonly stateCollector: StateCollector;
   readonly ensembleStore: EnsembleStore;
@@ -23,27 +23,27 @@ interface MonitorSources {
 }
 
 export class EnsembleMonitor {
-  readonly #sources: MonitorSources;
+  readonly #services: MonitorServices;
   readonly #watch = new EnsembleWatch();
 
-  constructor(sources: MonitorSources) {
-    this.#sources = sources;
+  constructor(services: MonitorServices) {
+    this.#services = services;
   }
 
   view(): EnsembleView {
-    const { memberProcesses, stateCollector, ensembleStore, changes, autopilot } = this.#sources;
+    const { memberProcesses, stateCollector, ensembleStore, changes, autopilot } = this.#services;
     const members = memberProcesses.views();
     const nowMs = Date.now();
-    const seen = stateCollector.seen(members);
+    const state = stateCollector.seen(members);
     const terms = members.map(({ report }) => report?.term ?? 0);
     const { name, settings } = ensembleStore.record;
     return {
       name,
       engine: 'raft',
       connect: connectString(ensembleStore.record),
-      leader: currentLeader(seen, nowMs)?.id ?? null,
+      leader: currentLeader(state, nowMs)?.id ?? null,
       term: Math.max(0, ...terms),
-      health: this.#watch.health(seen, nowMs),
+      health: this.#watch.health(state, nowMs),
       settings: showSettings(settings),
       members,
       change: changes.current,
@@ -53,13 +53,13 @@ export class EnsembleMonitor {
 
   /** Emits health events and saves committed membership changes to the ensemble record. */
   check(): void {
-    const { memberProcesses, stateCollector, ensembleStore, timeline } = this.#sources;
+    const { memberProcesses, stateCollector, ensembleStore, timeline } = this.#services;
     const nowMs = Date.now();
     const members = memberProcesses.views();
-    const seen = stateCollector.seen(members);
-    for (const event of this.#watch.look(seen, nowMs)) timeline.add(event);
-    const agreed = agreedOf({ leader: currentLeader(seen, nowMs)?.id ?? null, members });
-    const standings = agreed === null ? null : standingsAfter(ensembleStore.record, agreed, nowMs);
-    if (standings !== null) ensembleStore.update(standings);
+    const state = stateCollector.seen(members);
+    for (const event of this.#watch.look(state, nowMs)) timeline.add(event);
+    const committed = agreedOf({ leader: currentLeader(state, nowMs)?.id ?? null, members });
+    const update = committed === null ? null : standingsAfter(ensembleStore.record, committed, nowMs);
+    if (update !== null) ensembleStore.update(update);
   }
 }

@@ -18,30 +18,30 @@ export type Ask = <Name extends CommandName>(
   input: CommandInput<Name>,
 ) => Outcome<CommandOutput<Name>>;
 
-export function asking(sources: Sources): Ask {
-  return (name, input) => handle(name, input, sources);
+export function asking(services: Sources): Ask {
+  return (name, input) => handle(name, input, services);
 }
 
 /** Executes a command whose name and input are not yet validated. */
 export async function execute(
   command: { readonly name: string; readonly input: unknown },
-  sources: Sources,
+  services: Sources,
 ): Outcome<unknown> {
   const { name, input } = command;
   if (!isCommandName(name))
     return fail(apiFailure('unknownCommand', serverMessages.unknownCommand({ name }), { name }));
-  return run(name, { input, sources });
+  return run(name, { input, services });
 }
 
 async function run<Name extends CommandName>(
   name: Name,
-  { input, sources }: { readonly input: unknown; readonly sources: Sources },
+  { input, services }: { readonly input: unknown; readonly services: Sources },
 ): Outcome<CommandOutput<Name>> {
   const parsed = parseInput(name, input);
-  const { interceptor } = sources;
+  const { interceptor } = services;
   if (parsed.ok) {
-    const act = () => handle(name, parsed.value, sources);
-    return interceptor === null ? act() : interceptor.intercept({ name, input: parsed.value }, act);
+    const invoke = () => handle(name, parsed.value, services);
+    return interceptor === null ? invoke() : interceptor.intercept({ name, input: parsed.value }, invoke);
   }
   return fail(
     apiFailure('invalidInput', serverMessages.invalidInput({ name, error: parsed.error }), { name }),

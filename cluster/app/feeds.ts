@@ -16,12 +16,12 @@ import type {
   CommandInterceptor,
   ConsoleConnections,
   ConsoleDrills,
-  ConsoleNeighbours,
   ConsoleSupervisor,
+  LocalInstances,
   Znodes,
 } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
-import { throttledFeed, troubledFeed } from '../server/subscription.ts';
+import { errorFeed, throttledFeed } from '../server/subscription.ts';
 
 /** The services that commands and feeds use. */
 export interface Sources {
@@ -30,7 +30,7 @@ export interface Sources {
   readonly znodes: Znodes;
   readonly drills: ConsoleDrills;
   readonly metrics: MetricRecorder;
-  readonly neighbours: ConsoleNeighbours;
+  readonly neighbours: LocalInstances;
   readonly connections: ConsoleConnections;
   readonly recorder: EnsembleRecorder;
   /** Set only in a drill. */
@@ -39,30 +39,30 @@ export interface Sources {
 
 export function openFeed(
   view: View,
-  { sources, sink }: { readonly sources: Sources; readonly sink: FeedSink },
+  { services, sink }: { readonly services: Sources; readonly sink: FeedSink },
 ): Feed {
   switch (view.kind) {
     case 'ensemble':
-      return throttledFeed(sink, sources.supervisor, () => ({
+      return throttledFeed(sink, services.supervisor, () => ({
         view: 'ensemble',
-        ensemble: sources.supervisor.view(),
+        ensemble: services.supervisor.view(),
       }));
     case 'timeline':
-      return openTimelineFeed(view.after, { supervisor: sources.supervisor, sink });
+      return openTimelineFeed(view.after, { supervisor: services.supervisor, sink });
     case 'log':
-      return openLogFeed(view.members, { supervisor: sources.supervisor, sink });
+      return openLogFeed(view.members, { supervisor: services.supervisor, sink });
     case 'znode':
     case 'children':
     case 'changes':
-      return openZnodesFeed(view, { znodes: sources.znodes, sink });
+      return openZnodesFeed(view, { znodes: services.znodes, sink });
     case 'workload':
-      return openWorkloadFeed(sources.supervisor.workload, sink);
+      return openWorkloadFeed(services.supervisor.workload, sink);
     case 'drill':
-      return throttledFeed(sink, sources.drills, () => ({ view: 'drill', run: sources.drills.read() }));
+      return throttledFeed(sink, services.drills, () => ({ view: 'drill', run: services.drills.read() }));
     case 'metrics':
-      return openMetricsFeed(sources.metrics, sink);
+      return openMetricsFeed(services.metrics, sink);
     case 'foreign':
-      return troubledFeed(sink, apiFailure('refused', serverMessages.remoteOnly));
+      return errorFeed(sink, apiFailure('refused', serverMessages.remoteOnly));
     default:
       return unreachable(view);
   }

@@ -36,27 +36,27 @@ export function createHandlers(
     ...recordingHandlers(recorder, drills),
     ...drillHandlers(drills),
     ...connectionHandlers(connections, neighbours),
-    'settings.change': (wish) => supervisor.settings.change(wish),
+    'settings.change': (update) => supervisor.settings.change(update),
     'autopilot.set': async (input) => supervisor.autopilot.set(input),
-    'work.list': async () => ok(supervisor.work.list()),
-    'work.end': async ({ id }) => supervisor.work.callOff(id),
+    'work.list': async () => ok(supervisor.jobs.list()),
+    'work.end': async ({ id }) => supervisor.jobs.callOff(id),
   };
 }
 
 export function ensembleHandlers(supervisor: ConsoleSupervisor) {
-  const onMember =
+  const memberHandler =
     (operation: MemberOperation) =>
     ({ member }: { readonly member: number }) =>
       supervisor.operate(member, operation);
   return {
     'ensemble.read': async () => ok(supervisor.view()),
     'timeline.read': async ({ after }) => ok(recentEvents(supervisor, after)),
-    'member.start': onMember('start'),
-    'member.stop': onMember('stop'),
-    'member.kill': onMember('kill'),
-    'member.pause': onMember('pause'),
-    'member.resume': onMember('resume'),
-    'member.restart': onMember('restart'),
+    'member.start': memberHandler('start'),
+    'member.stop': memberHandler('stop'),
+    'member.kill': memberHandler('kill'),
+    'member.pause': memberHandler('pause'),
+    'member.resume': memberHandler('resume'),
+    'member.restart': memberHandler('restart'),
     'words.read': (input) => askMember(input, supervisor),
     'action.plan': async ({ action }) => ok(supervisor.planAction(action)),
     'action.run': ({ action }) => supervisor.act(action),

@@ -13,7 +13,7 @@ import { drillBounds, EnsembleRecorder, liveBounds } from '../ops/recording/reco
 import { supervised } from '../ops/znodes/client/quorum.ts';
 import { createZnodes } from '../ops/znodes/client/znodes.ts';
 import { publishInstance } from '../server/instance-file.ts';
-import { createNeighbours } from '../server/neighbours.ts';
+import { createLocalInstances } from '../server/neighbours.ts';
 import type { CommandInterceptor, ConnectionSource, ConsoleDrills } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
 import type { SupervisorOptions } from '../supervisor/supervisor-options.ts';
@@ -74,7 +74,7 @@ export async function startInstance(
   return ok({
     supervisor: supervisor.value,
     console: console.value.server,
-    sources: console.value.sources,
+    sources: console.value.services,
     close: () => scope.close(),
     kill() {
       console.value.withdraw();
@@ -96,7 +96,7 @@ function killNow(state: ProcessState): void {
 
 interface OpenConsole {
   readonly server: ConsoleServer;
-  readonly sources: Sources;
+  readonly services: Sources;
   readonly withdraw: Stop;
 }
 
@@ -121,15 +121,24 @@ async function openConsole(
     const { assetsFolder, consolePort: port, instancesFolder: folder, onDefect } = options;
     const { dataFolder } = supervisor;
     const { drills, run } = options;
-    const neighbours = createNeighbours(folder, { dataFolder, supervisor });
+    const neighbours = createLocalInstances(folder, { dataFolder, supervisor });
     const connections = options.connections.seenFrom(null);
     const interceptor = run?.interceptor ?? null;
-    const parts = { supervisor, znodes, drills, metrics, recorder, neighbours, connections, interceptor };
-    const sources: Sources = { ...parts, handlers: createHandlers(supervisor, parts) };
+    const parts = {
+      supervisor,
+      znodes,
+      drills,
+      metrics,
+      recorder,
+      neighbours,
+      connections,
+      interceptor,
+    };
+    const services: Sources = { ...parts, handlers: createHandlers(supervisor, parts) };
     scope.add(() => drills.close());
     if (run === null) scope.add(() => options.connections.close());
     const server = await createConsoleServer({
-      backend: ensembleBackend(sources),
+      backend: ensembleBackend(services),
       token,
       port,
       assetsFolder,
@@ -150,7 +159,7 @@ async function openConsole(
       connection: null,
     });
     scope.add(withdraw);
-    return ok({ server, sources, withdraw });
+    return ok({ server, services, withdraw });
   } catch (failure) {
     return fail(consoleFailure(options, failure));
   }
@@ -161,12 +170,12 @@ function consoleFailure(
   failure: unknown,
 ): InstanceFailure {
   const problem = errorText(failure);
-  const taken = (failure as NodeJS.ErrnoException | null)?.code === 'EADDRINUSE';
+  const isPortInUse = (failure as NodeJS.ErrnoException | null)?.code === 'EADDRINUSE';
   return {
-    code: taken ? 'consolePortInUse' : 'consoleUnavailable',
-    what: taken ? `Port ${consolePort} is in use.` : `The console could not be opened: ${problem}`,
+    code: isPortInUse ? 'consolePortInUse' : 'consoleUnavailable',
+    what: isPortInUse ? `Port ${consolePort} is in use.` : `The console could not be opened: ${problem}`,
     meaning: 'The ensemble was stopped because it cannot be managed without a console.',
-    todo: taken
+    todo: isPortInUse
       ? 'Choose another port with --console-port, or omit the option to use a free port.'
       : `Check that ${instancesFolder} is writable.`,
     facts: { problem },

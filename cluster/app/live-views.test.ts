@@ -5,7 +5,7 @@ import type { View } from '../api/views.ts';
 import { type ConsoleServer, createConsoleServer } from '../server/server.ts';
 import { RawClient } from './testing/raw-client.ts';
 import { StandInSupervisor } from './testing/stand-in.ts';
-import { standInBackend } from './testing/stand-in-backend.ts';
+import { fakeBackend } from './testing/stand-in-backend.ts';
 import { StandInZnodes } from './testing/stand-in-znodes.ts';
 
 const token = 'the-token-of-this-test';
@@ -18,7 +18,7 @@ beforeEach(async () => {
   supervisor = new StandInSupervisor();
   znodes = new StandInZnodes();
   server = await createConsoleServer({
-    backend: standInBackend({ supervisor, znodes }),
+    backend: fakeBackend({ supervisor, znodes }),
     token,
     port: 0,
     preferencesFile: `${tmpdir()}/muster-no-such-folder/preferences.json`,
@@ -48,7 +48,7 @@ function sequencesIn(messages: readonly ServerMessage[]): readonly number[] {
         : [],
     )
     .map(({ sequence }) => sequence)
-    .sort((one, other) => one - other);
+    .sort((a, b) => a - b);
 }
 
 describe('the ensemble view', () => {
@@ -96,7 +96,7 @@ describe('the timeline view', () => {
   });
 
   it('counts the events that are no longer kept', async () => {
-    supervisor.kept = 3;
+    supervisor.eventsMax = 3;
     supervisor.happen(10);
     subscribe(1, { kind: 'timeline', after: 2 });
     expect((await client.next('snapshot')).content).toMatchObject({
@@ -120,7 +120,7 @@ describe('the timeline view', () => {
     client.socket.pause();
     for (let round = 0; round < 60; round += 1) {
       supervisor.happen(10, 'x'.repeat(20_000));
-      await new Promise((settle) => setTimeout(settle, 55));
+      await new Promise((resolve) => setTimeout(resolve, 55));
     }
     client.socket.resume();
     const gap = await client.next('gap');
@@ -129,33 +129,33 @@ describe('the timeline view', () => {
     // Socket buffers may drain in the meantime, which causes several gaps.
     await expect
       .poll(() => sequencesIn([...client.messages, snapshot]))
-      .toEqual(Array.from({ length: 600 }, (_, at) => at + 1));
+      .toEqual(Array.from({ length: 600 }, (_, index) => index + 1));
   });
 });
 
 describe('the log view', () => {
   it('follows the log, and replaces a tail that was overwritten', async () => {
-    supervisor.log([1, 1, 1], 2);
+    supervisor.setLog([1, 1, 1], 2);
     subscribe(1, { kind: 'log', members: [1] });
     await client.next('snapshot');
     const first = await client.next('delta');
     expect(first.content).toMatchObject({
       page: { commit: 2, entries: [{ index: 1 }, { index: 2 }, { index: 3 }] },
     });
-    supervisor.log([1, 1, 2], 3);
+    supervisor.setLog([1, 1, 2], 3);
     const second = await client.next('delta');
     expect(second.content).toMatchObject({ page: { commit: 3, entries: [{ index: 3, term: 2 }] } });
   });
 
   it('sends only the tail of a long log', async () => {
-    supervisor.log(
+    supervisor.setLog(
       Array.from({ length: 1_000 }, () => 1),
       1_000,
     );
     subscribe(1, { kind: 'log', members: [1] });
     const { content } = await client.next('delta');
     expect(content.view === 'log' && content.page.entries.map(({ index }) => index)).toEqual(
-      Array.from({ length: 200 }, (_, at) => 801 + at),
+      Array.from({ length: 200 }, (_, index) => 801 + index),
     );
   });
 });

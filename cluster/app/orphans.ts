@@ -8,11 +8,11 @@ import type { StartError } from '../supervisor/failures.ts';
 import { endAllOrphans } from '../supervisor/process-record.ts';
 
 /** Fails if a remaining process might belong to Muster. */
-export async function endOrphans(
+export async function terminateOrphans(
   path: string,
   members: readonly Pick<MemberRecord, 'id'>[],
 ): Promise<Result<null, StartError>> {
-  const ofMembers = members.map(({ id }) => memberFolders(path, id).processFile);
-  const ended = await Promise.all([endAllOrphans(ofMembers), endOrphanJobs(path), endLeftClients(path)]);
-  return ended.find((outcome) => !outcome.ok) ?? ok(null);
+  const pidFiles = members.map(({ id }) => memberFolders(path, id).processFile);
+  const results = await Promise.all([endAllOrphans(pidFiles), endOrphanJobs(path), endLeftClients(path)]);
+  return results.find((outcome) => !outcome.ok) ?? ok(null);
 }

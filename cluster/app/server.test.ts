@@ -9,7 +9,7 @@ import { connectConsole } from '../server/console-client.ts';
 import { type ConsoleServer, createConsoleServer } from '../server/server.ts';
 import { RawClient } from './testing/raw-client.ts';
 import { StandInSupervisor } from './testing/stand-in.ts';
-import { standInBackend } from './testing/stand-in-backend.ts';
+import { fakeBackend } from './testing/stand-in-backend.ts';
 import { StandInZnodes } from './testing/stand-in-znodes.ts';
 
 const token = 'the-token-of-this-test';
@@ -31,7 +31,7 @@ beforeEach(async () => {
   znodes = new StandInZnodes();
   defects = [];
   server = await createConsoleServer({
-    backend: standInBackend({ supervisor, znodes }),
+    backend: fakeBackend({ supervisor, znodes }),
     token,
     port: 0,
     preferencesFile: join(folder, 'preferences.json'),
@@ -53,7 +53,7 @@ function open(options: ConstructorParameters<typeof RawClient>[1] = {}): RawClie
   return client;
 }
 
-async function authenticated(): Promise<RawClient> {
+async function openAuthenticated(): Promise<RawClient> {
   const client = open();
   await client.opened();
   client.send({ kind: 'authenticate', token, protocol: 1 });
@@ -68,16 +68,21 @@ interface Page {
 }
 
 function fetchPage(path: string, headers: Record<string, string> = {}, method = 'GET'): Promise<Page> {
-  return new Promise((settle, reject) => {
-    const asked = request({ host: '127.0.0.1', port: server.port, path, headers, method }, (response) => {
-      let body = '';
-      response.on('data', (part) => {
-        body += part;
-      });
-      response.on('end', () => settle({ status: response.statusCode ?? 0, headers: response.headers, body }));
-    });
-    asked.on('error', reject);
-    asked.end();
+  return new Promise((resolve, reject) => {
+    const httpRequest = request(
+      { host: '127.0.0.1', port: server.port, path, headers, method },
+      (response) => {
+        let body = '';
+        response.on('data', (part) => {
+          body += part;
+        });
+        response.on('end', () =>
+          resolve({ status: response.statusCode ?? 0, headers: response.headers, body }),
+        );
+      },
+    );
+    httpRequest.on('error', reject);
+    httpRequest.end();
   });
 }
 
@@ -150,11 +155,11 @@ describe('access control', () => {
   });
 
   it('keeps serving after a malformed HTTP request', async () => {
-    await new Promise<void>((settle) => {
+    await new Promise<void>((resolve) => {
       const socket = connect(server.port, '127.0.0.1', () => socket.end(Buffer.alloc(100_000, 0xff)));
       socket.resume();
       socket.on('error', () => undefined);
-      socket.on('close', () => settle());
+      socket.on('close', () => resolve());
     });
     expect((await fetchPage('/')).status).toBe(200);
   });
@@ -162,7 +167,7 @@ describe('access control', () => {
 
 describe('invalid messages', () => {
   it('return an error, and close the connection if repeated', async () => {
-    const client = await authenticated();
+    const client = await openAuthenticated();
     for (const text of ['', '{', '[]', '{"kind":"nonsense"}', '{"kind":"command","id":-1}', 'null']) {
       client.socket.send(text);
       expect((await client.next('error')).error.code).toBe('invalidMessage');
@@ -174,7 +179,7 @@ describe('invalid messages', () => {
   });
 
   it('close the connection if oversized', async () => {
-    const client = await authenticated();
+    const client = await openAuthenticated();
     client.socket.send('x'.repeat(messageBytesMax + 1));
     expect(await client.closed).toBe(1009);
   });
@@ -182,7 +187,7 @@ describe('invalid messages', () => {
 
 describe('commands', () => {
   it('reach the supervisor and the znodes', async () => {
-    const client = await authenticated();
+    const client = await openAuthenticated();
     znodes.put('/a', 'hello');
     client.send({ kind: 'command', id: 1, name: 'member.kill', input: { member: 1 } });
     expect(await client.next('result')).toEqual({ kind: 'result', id: 1, output: null });
@@ -194,20 +199,20 @@ describe('commands', () => {
   });
 
   it('plan and run membership changes and actions', async () => {
-    const client = await authenticated();
-    const answer = async (name: string, input: unknown) => {
+    const client = await openAuthenticated();
+    const run = async (name: string, input: unknown) => {
       client.send({ kind: 'command', id: 3, name, input });
       return client.next('result');
     };
     const replace = { kind: 'replace', member: 1 } as const;
-    expect(await answer('change.plan', { change: replace })).toMatchObject({
+    expect(await run('change.plan', { change: replace })).toMatchObject({
       output: { kind: 'replace', steps: [] },
     });
-    expect(await answer('change.begin', { change: replace })).toMatchObject({ output: { state: 'running' } });
-    expect(await answer('action.plan', { action: { kind: 'transfer', to: null } })).toMatchObject({
+    expect(await run('change.begin', { change: replace })).toMatchObject({ output: { state: 'running' } });
+    expect(await run('action.plan', { action: { kind: 'transfer', to: null } })).toMatchObject({
       output: { kind: 'transfer', refusals: [] },
     });
-    expect(await answer('action.run', { action: { kind: 'campaign', member: 1 } })).toMatchObject({
+    expect(await run('action.run', { action: { kind: 'campaign', member: 1 } })).toMatchObject({
       output: { kind: 'leads', member: 1 },
     });
     client.send({
@@ -221,7 +226,7 @@ describe('commands', () => {
   });
 
   it('that write are rejected while the client is read-only', async () => {
-    const client = await authenticated();
+    const client = await openAuthenticated();
     client.send({ kind: 'restrict', readOnly: true });
     client.send({ kind: 'command', id: 1, name: 'member.kill', input: { member: 1 } });
     expect((await client.next('failure')).error.code).toBe('readOnly');
@@ -234,16 +239,16 @@ describe('commands', () => {
   });
 
   it('return specific error codes for an invalid name, input, member or id', async () => {
-    const client = await authenticated();
-    const refused = async (name: string, input: unknown): Promise<string> => {
+    const client = await openAuthenticated();
+    const errorCodeOf = async (name: string, input: unknown): Promise<string> => {
       client.send({ kind: 'command', id: 7, name, input });
       return (await client.next('failure')).error.code;
     };
-    expect(await refused('constructor', {})).toBe('unknownCommand');
-    expect(await refused('member.kill', { member: 'all' })).toBe('invalidInput');
-    expect(await refused('member.kill', null)).toBe('invalidInput');
-    expect(await refused('member.kill', { member: 9 })).toBe('unknownMember');
-    expect(await refused('znode.get', { path: '/none' })).toBe('noNode');
+    expect(await errorCodeOf('constructor', {})).toBe('unknownCommand');
+    expect(await errorCodeOf('member.kill', { member: 'all' })).toBe('invalidInput');
+    expect(await errorCodeOf('member.kill', null)).toBe('invalidInput');
+    expect(await errorCodeOf('member.kill', { member: 9 })).toBe('unknownMember');
+    expect(await errorCodeOf('znode.get', { path: '/none' })).toBe('noNode');
     client.send({ kind: 'command', id: 1, name: 'znode.delete', input: { path: '/hangs', version: -1 } });
     client.send({ kind: 'command', id: 1, name: 'ensemble.read', input: {} });
     expect((await client.next('failure')).error.code).toBe('invalidMessage');
@@ -251,7 +256,7 @@ describe('commands', () => {
   });
 
   it('are limited to 64 in flight', async () => {
-    const client = await authenticated();
+    const client = await openAuthenticated();
     for (let id = 0; id < 65; id += 1) {
       client.send({ kind: 'command', id, name: 'znode.delete', input: { path: '/hangs', version: -1 } });
     }
@@ -259,7 +264,7 @@ describe('commands', () => {
   });
 
   it('that throw return an internal error without stopping the server', async () => {
-    const client = await authenticated();
+    const client = await openAuthenticated();
     client.send({ kind: 'command', id: 1, name: 'heal', input: {} });
     expect((await client.next('failure')).error).toMatchObject({ code: 'internal' });
     expect(defects).toHaveLength(1);
@@ -275,10 +280,7 @@ describe('commands', () => {
     });
     const client = await connectConsole({ ...options, token });
     if (!client.ok) throw new Error(client.error.why);
-    expect(await client.value.command('member.kill', { member: 1 })).toEqual({
-      ok: true,
-      value: null,
-    });
+    expect(await client.value.command('member.kill', { member: 1 })).toEqual({ ok: true, value: null });
     expect(await client.value.command('znode.delete', { path: '/hangs', version: -1 })).toMatchObject({
       ok: false,
       error: { code: 'deadline' },

@@ -30,7 +30,7 @@ describe('a running ensemble', () => {
     expect(view.leader).toBe(1);
     expect(view.health).toMatchObject({ level: 'healthy', working: 3, total: 3, tolerance: 1, reasons: [] });
     const events = supervisor.events(0);
-    expect(events.map(({ sequence }) => sequence)).toEqual(events.map((_, at) => at + 1));
+    expect(events.map(({ sequence }) => sequence)).toEqual(events.map((_, index) => index + 1));
     expect(eventsOf(supervisor, 'memberStarted')).toHaveLength(3);
   });
 
@@ -38,8 +38,8 @@ describe('a running ensemble', () => {
     const supervisor = await ensembles.startHealthy();
     process.kill(pidOf(supervisor.view(), 2), 'SIGKILL');
     const state = await eventually('member 2 crashed', () => {
-      const now = processOf(supervisor.view(), 2);
-      return now.kind === 'crashed' && now;
+      const current = processOf(supervisor.view(), 2);
+      return current.kind === 'crashed' && current;
     });
     expect(inEnglish(state)).toEqual({
       kind: 'crashed',
@@ -83,9 +83,9 @@ describe('a running ensemble', () => {
     expect(processOf(supervisor.view(), 2)).toEqual({ kind: 'paused', pid });
     // Wait for any report that was sent just before the pause.
     await sleep(100);
-    const heardAtMs = supervisor.view().members[1]?.reportedAtMs;
+    const reportedAtMs = supervisor.view().members[1]?.reportedAtMs;
     await sleep(300);
-    expect(supervisor.view().members[1]?.reportedAtMs).toBe(heardAtMs);
+    expect(supervisor.view().members[1]?.reportedAtMs).toBe(reportedAtMs);
     expect(supervisor.view().health.reasons).toMatchObject([{ kind: 'memberPaused', member: 2 }]);
     expect(await supervisor.operate(2, 'resume')).toEqual({ ok: true, value: null });
     await eventually('healthy again', () => supervisor.view().health.level === 'healthy');
@@ -118,8 +118,8 @@ describe('a running ensemble', () => {
     expect(blocked()).toEqual(cut);
     expect(await supervisor.faults.healAll()).toEqual({ ok: true, value: null });
     expect(blocked()).toEqual(Array(3).fill({ to: [], from: [] }));
-    const told = join(supervisor.view().members[2]?.dataFolder ?? '', 'faults');
-    expect(JSON.parse(readFileSync(told, 'utf8'))).toEqual(noMemberFaults);
+    const faultsFile = join(supervisor.view().members[2]?.dataFolder ?? '', 'faults');
+    expect(JSON.parse(readFileSync(faultsFile, 'utf8'))).toEqual(noMemberFaults);
     expect(eventsOf(supervisor, 'faultInjected')).toMatchObject([
       { facts: { fault: 'partition', struck: '3' } },
     ]);
@@ -168,14 +168,14 @@ describe('a member that misbehaves', () => {
   it('is killed when it violates the protocol', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.close();
-    const again = await ensembles.start({
+    const restarted = await ensembles.start({
       dataFolder: supervisor.dataFolder,
       spawn: spawnWith((id) => (id === 2 ? ['--nonsense'] : [])),
     });
-    if (!again.ok) throw new Error(String(again.error.what));
+    if (!restarted.ok) throw new Error(String(restarted.error.what));
     const state = await eventually('member 2 crashed', () => {
-      const now = processOf(again.value.view(), 2);
-      return now.kind === 'crashed' && now;
+      const current = processOf(restarted.value.view(), 2);
+      return current.kind === 'crashed' && current;
     });
     expect(String(state.reason)).toContain('invalid message');
   });
@@ -183,14 +183,14 @@ describe('a member that misbehaves', () => {
   it('is reported as crashed with its fatal error', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.close();
-    const again = await ensembles.start({
+    const restarted = await ensembles.start({
       dataFolder: supervisor.dataFolder,
       spawn: spawnWith((id) => (id === 2 ? ['--refuse'] : [])),
     });
-    if (!again.ok) throw new Error(String(again.error.what));
+    if (!restarted.ok) throw new Error(String(restarted.error.what));
     const state = await eventually('member 2 crashed', () => {
-      const now = processOf(again.value.view(), 2);
-      return now.kind === 'crashed' && now;
+      const current = processOf(restarted.value.view(), 2);
+      return current.kind === 'crashed' && current;
     });
     expect(inEnglish(state)).toEqual({
       kind: 'crashed',

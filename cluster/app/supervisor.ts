@@ -29,7 +29,7 @@ import { BackgroundTasks } from '../supervisor/background-tasks.ts';
 import type { EnsembleStore } from '../supervisor/ensemble-store.ts';
 import { closing, memberRemoved, type StartError, unknownMember } from '../supervisor/failures.ts';
 import type { FolderLock } from '../supervisor/folder-lock.ts';
-import { Founding } from '../supervisor/founding.ts';
+import { Bootstrap } from '../supervisor/founding.ts';
 import { readLog } from '../supervisor/member-asks.ts';
 import { connectString } from '../supervisor/member-facts.ts';
 import { MemberProcesses } from '../supervisor/member-processes.ts';
@@ -52,9 +52,9 @@ export class Supervisor {
   readonly #lock: FolderLock;
   readonly #ensembleStore: EnsembleStore;
   readonly #memberProcesses: MemberProcesses;
-  readonly #founding: Founding;
+  readonly #bootstrap: Bootstrap;
   /** Background jobs, which run in separate processes. */
-  readonly work: OfflineWork;
+  readonly jobs: OfflineWork;
   readonly #context: ChangeEnvironment;
   readonly #timeline = new Timeline({ nowMs: Date.now });
   readonly backgroundTasks = new BackgroundTasks((event) => this.#timeline.add(event));
@@ -72,7 +72,7 @@ export class Supervisor {
     this.#ensembleStore = folder.ensembleStore;
     const { spawn, memberModule, drill } = options;
     const { ensembleStore } = folder;
-    const tell = {
+    const notifications = {
       changed: (isIdleReport = false) => this.#checks.changed(isIdleReport),
       event: (event: NewEvent) => this.#timeline.add(event),
     };
@@ -81,11 +81,11 @@ export class Supervisor {
       memberModule,
       drill,
       ensembleStore,
-      created: (id) => this.#founding.created(id),
+      created: (id) => this.#bootstrap.created(id),
       reconfigure: (plan) => reconfigure(this.changes, plan),
-      ...tell,
+      ...notifications,
     });
-    this.#founding = new Founding(this.#memberProcesses, ensembleStore);
+    this.#bootstrap = new Bootstrap(this.#memberProcesses, ensembleStore);
     this.#context = {
       ensembleStore,
       memberProcesses: this.#memberProcesses,
@@ -94,11 +94,11 @@ export class Supervisor {
       isClosing: () => this.#closing !== null,
     };
     this.inspection = new InspectionService(this.#context);
-    const context = { ...this.#context, ...tell };
+    const context = { ...this.#context, ...notifications };
     const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
     const offline = new OfflineWork(workers);
-    this.work = offline;
-    const forgot = (cut: PermittedCut): void => this.workload.forgot(cut);
+    this.jobs = offline;
+    const forgot = (rollback: PermittedCut): void => this.workload.forgot(rollback);
     this.backups = new BackupService({ ...context, offline, forgot });
     const changes = new Changes(context);
     this.changes = changes;
@@ -122,7 +122,7 @@ export class Supervisor {
   }
 
   /** Starts every member; `createSupervisor` calls it, once. */
-  async begin(): Promise<Result<null, StartError>> {
+  async start(): Promise<Result<null, StartError>> {
     const { record } = this.#ensembleStore;
     this.#timeline.add({
       kind: 'ensembleStarted',
@@ -138,7 +138,7 @@ export class Supervisor {
     });
     this.changes.announce();
     await this.faults.begin();
-    if (record.state === 'creating') return this.#founding.run();
+    if (record.state === 'creating') return this.#bootstrap.run();
     for (const { id, standing } of record.members) {
       if (standing !== 'making' && standing !== 'lost') void this.#memberProcesses.get(id)?.start();
     }
@@ -173,7 +173,7 @@ export class Supervisor {
   async operate(id: number, operation: MemberOperation): Promise<Result<null, ApiError>> {
     const member = this.#memberProcesses.get(id);
     if (this.#closing !== null) return fail(closing());
-    if (member === null) return fail(this.#notThere(id));
+    if (member === null) return fail(this.#missingMemberError(id));
     return member[operation]();
   }
 
@@ -193,7 +193,7 @@ export class Supervisor {
     readonly count: number;
   }): Promise<Result<LogPage, ApiError>> {
     const member = this.#memberProcesses.get(input.member);
-    if (member === null) return fail(this.#notThere(input.member));
+    if (member === null) return fail(this.#missingMemberError(input.member));
     return readLog(member, { from: input.from, count: input.count });
   }
 
@@ -208,7 +208,7 @@ export class Supervisor {
     this.autopilot.close();
     // Stop the clients first, while the members can still delete their data.
     await Promise.all([this.faults.endLoads(), this.workload.close()]);
-    const services = [this.changes, this.backups, this.work, this.#memberProcesses];
+    const services = [this.changes, this.backups, this.jobs, this.#memberProcesses];
     await Promise.all(services.map((service) => service.close()));
     await this.faults.close();
     this.#checks.close();
@@ -218,13 +218,13 @@ export class Supervisor {
     this.#lock.release();
   }
 
-  #notThere(id: number): ApiError {
+  #missingMemberError(id: number): ApiError {
     const wasRemoved = this.#ensembleStore.record.removed.some(({ member }) => member === id);
     return wasRemoved ? memberRemoved(id) : unknownMember(id);
   }
 
   #check(): void {
     this.#monitor.check();
-    this.#viewListeners.tell(this.#monitor.view());
+    this.#viewListeners.notify(this.#monitor.view());
   }
 }

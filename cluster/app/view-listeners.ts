@@ -19,7 +19,7 @@ export class ViewListeners {
     return () => this.#listeners.delete(listener);
   }
 
-  tell(view: EnsembleView): void {
+  notify(view: EnsembleView): void {
     this.#view = view;
     try {
       for (const listener of this.#listeners) listener();

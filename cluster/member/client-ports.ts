@@ -11,7 +11,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 import { portTaken, type Refusal } from './refusal.ts';
 
-interface Served {
+interface ClientPortOptions {
   readonly replica: Pick<Replica, 'limits' | 'vitals'>;
   readonly accept: ClientServerOptions['accept'];
   readonly trace: Trace;
@@ -25,12 +25,12 @@ export interface ClientPorts {
 
 export async function openClientPorts(
   { clientPort, tls, settings }: Pick<MemberConfiguration, 'clientPort' | 'tls' | 'settings'>,
-  { replica, trace, accept }: Served,
+  { replica, trace, accept }: ClientPortOptions,
 ): Promise<Result<ClientPorts, Refusal>> {
-  const affordable = affordableConnections();
+  const systemLimit = affordableConnections();
   const limits = () => {
     const { connectionsMax, connectionsPerAddressMax } = replica.limits;
-    return { connectionsMax: Math.min(connectionsMax, affordable), connectionsPerAddressMax };
+    return { connectionsMax: Math.min(connectionsMax, systemLimit), connectionsPerAddressMax };
   };
   const common = {
     trace,

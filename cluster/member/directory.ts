@@ -11,8 +11,8 @@ import { type Identity, identitySeed, readIdentity } from '../wal/identity.ts';
 import { initialise } from '../wal/initialise.ts';
 import { readLogEnd } from '../wal/log-end.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
-import type { SeatRecord } from './protocol/member-operations.ts';
-import { dataRefused, ended, olderCopy, otherIncarnation, type Refusal } from './refusal.ts';
+import type { IdentityRecord } from './protocol/member-operations.ts';
+import { directoryFailure, olderCopy, type Refusal, replicaFailure, wrongIncarnation } from './refusal.ts';
 
 export interface Directory {
   readonly disk: Disk;
@@ -22,26 +22,28 @@ export interface Directory {
 export function openDirectory(configuration: MemberConfiguration): Result<Directory, Refusal> {
   const { dataFolder, directory, member, removed } = configuration;
   const disk = createDisk(dataFolder);
-  const seat: Seat = { id: memberId(member), incarnation: incarnation(directory.incarnation) };
-  const wasGivenUp = ({ id, incarnation: life }: Seat): boolean =>
-    removed.map(seatOf).some((gone) => gone.id === id && gone.incarnation === life);
-  if (wasGivenUp(seat)) return fail(ended(removedSeatFatal(seat)));
-  if (directory.kind !== 'open') return createDirectory(configuration, { disk, seat });
+  const expected: Seat = { id: memberId(member), incarnation: incarnation(directory.incarnation) };
+  const isRemoved = ({ id, incarnation: incarnationId }: Seat): boolean =>
+    removed.map(toMemberIdentity).some((entry) => entry.id === id && entry.incarnation === incarnationId);
+  if (isRemoved(expected)) return fail(replicaFailure(removedSeatFatal(expected)));
+  if (directory.kind !== 'open') return createDirectory(configuration, { disk, expected });
   const identity = readIdentity(disk);
-  if (!identity.ok) return fail(dataRefused(dataFolder, identity.error));
-  const found: Seat = { id: identity.value.member, incarnation: identity.value.incarnation };
-  if (found.incarnation !== seat.incarnation) {
-    return fail(wasGivenUp(found) ? ended(removedSeatFatal(found)) : otherIncarnation(dataFolder, member));
+  if (!identity.ok) return fail(directoryFailure(dataFolder, identity.error));
+  const actual: Seat = { id: identity.value.member, incarnation: identity.value.incarnation };
+  if (actual.incarnation !== expected.incarnation) {
+    return fail(
+      isRemoved(actual) ? replicaFailure(removedSeatFatal(actual)) : wrongIncarnation(dataFolder, member),
+    );
   }
-  const lives = livesOf(disk, identity.value);
-  if (!lives.ok) return fail(dataRefused(dataFolder, lives.error));
-  if (lives.value !== null && lives.value < directory.livesSeen)
-    return fail(olderCopy(dataFolder, { member, lives: lives.value, seen: directory.livesSeen }));
-  return ok({ disk, incarnation: seat.incarnation });
+  const bootCount = readBootCount(disk, identity.value);
+  if (!bootCount.ok) return fail(directoryFailure(dataFolder, bootCount.error));
+  if (bootCount.value !== null && bootCount.value < directory.livesSeen)
+    return fail(olderCopy(dataFolder, { member, bootCount: bootCount.value, expected: directory.livesSeen }));
+  return ok({ disk, incarnation: expected.incarnation });
 }
 
 /** Returns null if no boot count is stored. Opening the WAL decides whether that is an error. */
-function livesOf(disk: Disk, identity: Identity): Result<number | null, WalError> {
+function readBootCount(disk: Disk, identity: Identity): Result<number | null, WalError> {
   try {
     return ok(readLogEnd(disk, identitySeed(identity))?.end.life ?? null);
   } catch (failure) {
@@ -49,34 +51,34 @@ function livesOf(disk: Disk, identity: Identity): Result<number | null, WalError
   }
 }
 
-export function seatOf({ member, incarnation: life }: SeatRecord): Seat {
-  return { id: memberId(member), incarnation: incarnation(life) };
+export function toMemberIdentity({ member, incarnation: incarnationId }: IdentityRecord): Seat {
+  return { id: memberId(member), incarnation: incarnation(incarnationId) };
 }
 
 function createDirectory(
   { dataFolder, clusterId: cluster, directory }: MemberConfiguration,
-  { disk, seat }: { readonly disk: Disk; readonly seat: Seat },
+  { disk, expected }: { readonly disk: Disk; readonly expected: Seat },
 ): Result<Directory, Refusal> {
   try {
     disk.makeFolder('');
   } catch (failure) {
-    return fail(dataRefused(dataFolder, failedDisk(failure).error));
+    return fail(directoryFailure(dataFolder, failedDisk(failure).error));
   }
-  const identity = { cluster: clusterId(cluster), member: seat.id, incarnation: seat.incarnation };
-  const founding =
+  const identity = { cluster: clusterId(cluster), member: expected.id, incarnation: expected.incarnation };
+  const bootstrap =
     directory.kind === 'found'
       ? {
-          membership: foundedBy(directory.founders),
+          membership: initialMembership(directory.founders),
           hardState: encodeInitialHardState(),
           lives: directory.livesSeen,
         }
       : null;
-  const initialised = initialise(disk, identity, founding);
-  if (!initialised.ok) return fail(dataRefused(dataFolder, initialised.error));
-  return ok({ disk, incarnation: seat.incarnation });
+  const initialised = initialise(disk, identity, bootstrap);
+  if (!initialised.ok) return fail(directoryFailure(dataFolder, initialised.error));
+  return ok({ disk, incarnation: expected.incarnation });
 }
 
 /** Sorted so that all bootstrap members write an identical entry. */
-function foundedBy(founders: readonly SeatRecord[]): Membership {
-  return { voters: founders.map(seatOf).sort(byId), outgoing: [], learners: [], removed: [] };
+function initialMembership(voters: readonly IdentityRecord[]): Membership {
+  return { voters: voters.map(toMemberIdentity).sort(byId), outgoing: [], learners: [], removed: [] };
 }

@@ -13,14 +13,14 @@ import type { Disk } from '../ports/disk.ts';
 
 export class FaultContext {
   readonly ports: FaultyPorts;
-  readonly #starving: Starving;
-  #starvation = '';
+  readonly #starver: Starving;
+  #starvationKey = '';
   hasFaults: boolean;
 
   constructor(faults: MemberFaults, { self, disk }: { readonly self: MemberId; readonly disk: Disk }) {
     const clock = createClock();
     this.ports = new FaultyPorts({ self, clock, disk, random: createRandom(), crash }, faults);
-    this.#starving = new Starving(clock);
+    this.#starver = new Starving(clock);
     this.hasFaults = !isDeepStrictEqual(faults, noMemberFaults);
   }
 
@@ -28,9 +28,9 @@ export class FaultContext {
     this.ports.setFaults(faults);
     this.hasFaults = !isDeepStrictEqual(faults, noMemberFaults);
     const starvation = JSON.stringify(faults.starvation);
-    if (starvation === this.#starvation) return;
-    this.#starvation = starvation;
-    this.#starving.set(faults.starvation);
+    if (starvation === this.#starvationKey) return;
+    this.#starvationKey = starvation;
+    this.#starver.set(faults.starvation);
   }
 }
 

@@ -8,45 +8,45 @@ import { readAcls } from '../replica/queries/read-acls.ts';
 import { clientsOf, listSessions, showSession } from '../replica/queries/sessions.ts';
 import { listWatches, watchesOf } from '../replica/queries/watches.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { MemberFinding, MemberQuestion } from './protocol/member-queries.ts';
+import type { MemberQueryResult, MemberQuestion } from './protocol/member-queries.ts';
 
 /** How long a query may block the event loop. */
 const sliceMs = 4;
 
-export async function look(
+export async function runMemberQuery(
   { replica, clock }: { readonly replica: Replica; readonly clock: Clock },
-  question: MemberQuestion,
-): Promise<MemberFinding> {
-  switch (question.kind) {
+  query: MemberQuestion,
+): Promise<MemberQueryResult> {
+  switch (query.kind) {
     case 'searchLog':
-      return { kind: 'searchLog', found: await inSlices(searchLog(replica, question.search)) };
+      return { kind: 'searchLog', found: await runInSlices(searchLog(replica, query.search)) };
     case 'findInLog':
-      return { kind: 'findInLog', index: findInLog(replica.log, question.place) };
+      return { kind: 'findInLog', index: findInLog(replica.log, query.place) };
     case 'listSessions':
-      return { ...listSessions(replica, question), kind: 'listSessions' };
+      return { ...listSessions(replica, query), kind: 'listSessions' };
     case 'showSession':
-      return { ...showSession(replica, question), kind: 'showSession' };
+      return { ...showSession(replica, query), kind: 'showSession' };
     case 'clientsOf': {
       const wallAheadMs = clock.wallMs() - clock.monotonicMs();
-      const { sessions } = question;
+      const { sessions } = query;
       return { kind: 'clientsOf', clients: clientsOf(replica, { sessions, wallAheadMs }) };
     }
     case 'watchesOf':
-      return { kind: 'watchesOf', watches: watchesOf(replica, question) };
+      return { kind: 'watchesOf', watches: watchesOf(replica, query) };
     case 'listWatches': {
       const { member } = replica.origin;
-      return { kind: 'listWatches', ...(await inSlices(listWatches(replica, { ...question, member }))) };
+      return { kind: 'listWatches', ...(await runInSlices(listWatches(replica, { ...query, member }))) };
     }
     case 'describeZnodes':
-      return { kind: 'describeZnodes', natures: describeZnodes(replica, question.paths) };
+      return { kind: 'describeZnodes', natures: describeZnodes(replica, query.paths) };
     case 'readAcls':
-      return { kind: 'readAcls', acls: readAcls(replica.store, question.paths) };
+      return { kind: 'readAcls', acls: readAcls(replica.store, query.paths) };
     default:
-      return unreachable(question);
+      return unreachable(query);
   }
 }
 
-async function inSlices<Value>(work: Generator<void, Value>): Promise<Value> {
+async function runInSlices<Value>(work: Generator<void, Value>): Promise<Value> {
   for (;;) {
     const untilMs = performance.now() + sliceMs;
     do {

@@ -24,20 +24,20 @@ export async function probePorts({
 }
 
 function tryToWrite(disk: Disk): Promise<string | null> {
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     try {
-      const appended = disk.openAppend(file);
-      appended.append([Uint8Array.of(1)], (failure) => {
-        appended.close();
-        settle(failure?.message ?? removed(disk));
+      const handle = disk.openAppend(file);
+      handle.append([Uint8Array.of(1)], (failure) => {
+        handle.close();
+        resolve(failure?.message ?? tryToRemove(disk));
       });
     } catch (failure) {
-      settle(messageOf(failure));
+      resolve(messageOf(failure));
     }
   });
 }
 
-function removed(disk: Disk): string | null {
+function tryToRemove(disk: Disk): string | null {
   try {
     disk.remove(file);
     return null;

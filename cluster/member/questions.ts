@@ -6,41 +6,41 @@ import type { Parent } from '../supervisor/parent.ts';
 import type { MemberMessage } from './protocol/member-messages.ts';
 
 /** Adding a member can require a large snapshot transfer. */
-const answerTimeoutMs = 120_000;
+const responseTimeoutMs = 120_000;
 
 export class Questions {
   readonly #parent: Parent<MemberMessage>;
-  readonly #waiting = new Map<number, (outcome: ReconfigOutcome) => void>();
-  #next = 1;
+  readonly #pending = new Map<number, (outcome: ReconfigOutcome) => void>();
+  #nextId = 1;
 
   constructor(parent: Parent<MemberMessage>) {
     this.#parent = parent;
   }
 
   readonly ask: Reconfigure = ({ leaving, promoted, joining }, done) => {
-    const question = this.#next;
-    this.#next += 1;
-    const reason = memberMessages.supervisorTimeout({ seconds: answerTimeoutMs / 1_000 });
-    const late = setTimeout(
-      () => this.answered(question, { kind: 'refused', error: 'operationTimeout', reason }),
-      answerTimeoutMs,
+    const requestId = this.#nextId;
+    this.#nextId += 1;
+    const reason = memberMessages.supervisorTimeout({ seconds: responseTimeoutMs / 1_000 });
+    const timer = setTimeout(
+      () => this.answered(requestId, { kind: 'refused', error: 'operationTimeout', reason }),
+      responseTimeoutMs,
     );
-    this.#waiting.set(question, (outcome) => {
-      clearTimeout(late);
+    this.#pending.set(requestId, (outcome) => {
+      clearTimeout(timer);
       done(outcome);
     });
     const plan = {
       leaving: [...leaving],
       promoted: [...promoted],
-      joining: joining.map(({ id, ...place }) => ({ member: id, ...place })),
+      joining: joining.map(({ id, ...endpoints }) => ({ member: id, ...endpoints })),
     };
-    void this.#parent.send({ kind: 'reconfigure', question, plan });
+    void this.#parent.send({ kind: 'reconfigure', question: requestId, plan });
   };
 
   /** A response that arrives after the timeout is ignored. */
-  answered(question: number, outcome: ReconfigOutcome): void {
-    const done = this.#waiting.get(question);
-    this.#waiting.delete(question);
+  answered(requestId: number, outcome: ReconfigOutcome): void {
+    const done = this.#pending.get(requestId);
+    this.#pending.delete(requestId);
     done?.(outcome);
   }
 }

@@ -14,8 +14,8 @@ export interface Refusal {
 }
 
 /** The data directory at the absolute path `folder` could not be opened. */
-export function dataRefused(folder: string, error: WalError): Refusal {
-  const at =
+export function directoryFailure(folder: string, error: WalError): Refusal {
+  const location =
     error.offset === null
       ? error.file
       : memberMessages.fileOffset({ file: error.file, offset: error.offset });
@@ -24,7 +24,7 @@ export function dataRefused(folder: string, error: WalError): Refusal {
     exitCode: isDisk ? memberExitCodes.diskFailed : memberExitCodes.dataRefused,
     reason: {
       code: error.code,
-      what: asSentence(memberMessages.errorLocation({ what: error.what, location: at, folder })),
+      what: asSentence(memberMessages.errorLocation({ what: error.what, location: location, folder })),
       meaning: error.meaning,
       todo: error.todo,
     },
@@ -32,7 +32,7 @@ export function dataRefused(folder: string, error: WalError): Refusal {
 }
 
 /** The disk remained full throughout the startup retries. */
-export function stillFull(
+export function diskStillFull(
   { exitCode, reason }: Refusal,
   { member, waitedMs }: { readonly member: number; readonly waitedMs: number },
 ): Refusal {
@@ -47,7 +47,7 @@ export function stillFull(
 }
 
 /** The directory has the correct member id but not the recorded incarnation. */
-export function otherIncarnation(folder: string, member: number): Refusal {
+export function wrongIncarnation(folder: string, member: number): Refusal {
   return {
     exitCode: memberExitCodes.dataRefused,
     reason: {
@@ -62,13 +62,17 @@ export function otherIncarnation(folder: string, member: number): Refusal {
 /** The directory's boot count is lower than the member last reported. */
 export function olderCopy(
   folder: string,
-  { member, lives, seen }: { readonly member: number; readonly lives: number; readonly seen: number },
+  {
+    member,
+    bootCount,
+    expected,
+  }: { readonly member: number; readonly bootCount: number; readonly expected: number },
 ): Refusal {
   return {
     exitCode: memberExitCodes.dataRefused,
     reason: {
       code: 'olderCopy',
-      what: memberMessages.olderCopy({ folder, bootCount: lives, expected: seen }),
+      what: memberMessages.olderCopy({ folder, bootCount: bootCount, expected: expected }),
       meaning: memberMessages.unsafeDirectory,
       todo: memberMessages.olderCopyAdvice({ member }),
     },
@@ -87,7 +91,7 @@ export function portTaken(port: number, problem: DisplayText): Refusal {
   };
 }
 
-export function ended({ code, what, meaning, todo }: Fatal): Refusal {
+export function replicaFailure({ code, what, meaning, todo }: Fatal): Refusal {
   const exitCode = code === 'disk' ? memberExitCodes.diskFailed : memberExitCodes.dataRefused;
   return { exitCode, reason: { code, what: asSentence(what), meaning, todo } };
 }

@@ -24,22 +24,22 @@ import type { MemberAddress } from '../replica/upkeep/description.ts';
 import { ownerCredential } from '../supervisor/owner-key.ts';
 import { digestIdentity } from '../zk/digest-auth.ts';
 import { openClientPorts } from './client-ports.ts';
-import { seatOf } from './directory.ts';
+import { toMemberIdentity } from './directory.ts';
 import { createEngine, tickMs } from './engine.ts';
 import type { FaultContext } from './fault-context.ts';
-import { whenThereIsRoom } from './full-disk.ts';
+import { retryWhileDiskFull } from './full-disk.ts';
 import { collectWhenIdle } from './idle-collections.ts';
 import { activityOf, scheduledPorts } from './idle-mode.ts';
-import { look } from './look.ts';
+import { runMemberQuery } from './look.ts';
 import type { MemberConfiguration } from './protocol/member-messages.ts';
 import type {
+  IdentityRecord,
   MemberOperationRequest,
   OperationOutcome,
   Peer,
-  SeatRecord,
 } from './protocol/member-operations.ts';
-import type { MemberFinding, MemberQuestion } from './protocol/member-queries.ts';
-import { dataRefused, ended, portTaken, type Refusal } from './refusal.ts';
+import type { MemberQueryResult, MemberQuestion } from './protocol/member-queries.ts';
+import { directoryFailure, portTaken, type Refusal, replicaFailure } from './refusal.ts';
 import { TickScheduler } from './tick-scheduler.ts';
 
 export interface RunningMember {
@@ -47,8 +47,8 @@ export interface RunningMember {
   /** Ends idle mode. */
   wake(): void;
   readLog(range: { readonly from: number | null; readonly count: number }): LogPage;
-  look(question: MemberQuestion): Promise<MemberFinding>;
-  setPeers(peers: readonly Peer[], removed: readonly SeatRecord[]): void;
+  look(query: MemberQuestion): Promise<MemberQueryResult>;
+  setPeers(peers: readonly Peer[], removed: readonly IdentityRecord[]): void;
   setSettings(settings: MemberConfiguration['settings']): void;
   operate(operation: MemberOperationRequest): OperationOutcome;
   /** Notifies the replica of its removal, so that it can respond to the client that requested it. */
@@ -57,13 +57,13 @@ export interface RunningMember {
   stop(): Promise<void>;
 }
 
-export interface MemberStart {
+export interface MemberStartOptions {
   readonly incarnation: Incarnation;
   /** Provides the disk, clock and network with faults applied. */
   readonly context: FaultContext;
   readonly trace: Trace;
   /** Called at most once. */
-  readonly onFatal: (refusal: Refusal) => void;
+  readonly onFatal: (failure: Refusal) => void;
   /** Reports snapshot loading progress during startup. */
   readonly onLoading: (progress: LoadProgress) => void;
   /** Called after each tick, or after each batch of ticks in idle mode. */
@@ -75,19 +75,19 @@ export interface MemberStart {
 /** Opens the ports and the log, retrying briefly if the disk is full. Closes everything on failure. */
 export function runMember(
   configuration: MemberConfiguration,
-  options: MemberStart,
+  options: MemberStartOptions,
 ): Promise<Result<RunningMember, Refusal>> {
   const { trace } = options;
-  return whenThereIsRoom(() => attempt(configuration, options), {
+  return retryWhileDiskFull(() => tryStart(configuration, options), {
     clock: createClock(),
     trace,
     member: configuration.member,
   });
 }
 
-async function attempt(
+async function tryStart(
   configuration: MemberConfiguration,
-  options: MemberStart,
+  options: MemberStartOptions,
 ): Promise<Result<RunningMember, Refusal>> {
   const scope = new Scope();
   const started = await start(configuration, options, scope);
@@ -97,7 +97,7 @@ async function attempt(
 
 async function start(
   configuration: MemberConfiguration,
-  { incarnation, context, trace, onFatal, onLoading, onTick, reconfigure }: MemberStart,
+  { incarnation, context, trace, onFatal, onLoading, onTick, reconfigure }: MemberStartOptions,
   scope: Scope,
 ): Promise<Result<RunningMember, Refusal>> {
   const { dataFolder, clientPort, settings, removed, safeguards } = configuration;
@@ -127,7 +127,7 @@ async function start(
     {
       cluster: clusterId(configuration.clusterId),
       member: memberId(configuration.member),
-      removed: removed.map(seatOf),
+      removed: removed.map(toMemberIdentity),
       addresses: configuration.peers.map(addressOf),
       settings,
       tickMs,
@@ -136,24 +136,24 @@ async function start(
       dataFolder,
       safeguards,
     },
-    { fatal: (fatal) => onFatal(ended(fatal)), loading: onLoading, reconfigure },
+    { fatal: (fatal) => onFatal(replicaFailure(fatal)), loading: onLoading, reconfigure },
   );
-  if (!created.ok) return fail(dataRefused(dataFolder, created.error));
+  if (!created.ok) return fail(directoryFailure(dataFolder, created.error));
   const replica = created.value;
   scope.add(() => replica.stop());
 
   const clients = await openClientPorts(configuration, {
     replica,
     trace,
-    accept: (link) => ports.clients.accept(link, (passage) => replica.accept(passage)),
+    accept: (link) => ports.clients.accept(link, (wrappedLink) => replica.accept(wrappedLink)),
   });
   if (!clients.ok) return clients;
   scope.add(clients.value.stop);
   replica.tlsPort = clients.value.tlsPort;
   const admin = await openAdminPort(configuration.adminPort, { replica, trace });
   scope.add(admin.stop);
-  const outside = { clock: ports.clock, setPeers: peers.value.setPeers, adminPort: admin.port };
-  return ok(runningMember({ ...outside, replica, scheduler, scope }));
+  const io = { clock: ports.clock, setPeers: peers.value.setPeers, adminPort: admin.port };
+  return ok(createRunningMember({ ...io, replica, scheduler, scope }));
 }
 
 interface RunningParts {
@@ -166,7 +166,7 @@ interface RunningParts {
   readonly adminPort: number | null;
 }
 
-function runningMember(parts: RunningParts): RunningMember {
+function createRunningMember(parts: RunningParts): RunningMember {
   const { replica, scheduler } = parts;
   return {
     report: () => ({
@@ -182,16 +182,16 @@ function runningMember(parts: RunningParts): RunningMember {
       const first = from ?? Math.max(1, replica.status.last - count + 1);
       return replica.log.read({ from: first, count });
     },
-    look: (question) => look({ replica, clock: parts.clock }, question),
+    look: (query) => runMemberQuery({ replica, clock: parts.clock }, query),
     setPeers: (peers, removed) => {
       parts.setPeers(peers.map(addressOf));
       replica.setAddresses(peers.map(addressOf));
-      replica.setRemoved(removed.map(seatOf));
+      replica.setRemoved(removed.map(toMemberIdentity));
     },
     setSettings: (settings) => replica.setSettings(settings),
     operate: (operation) => {
-      const begun = replica.request(operationOf(operation));
-      return begun.ok ? { kind: 'taken' } : { kind: 'refused', refusal: begun.error };
+      const result = replica.request(operationOf(operation));
+      return result.ok ? { kind: 'taken' } : { kind: 'refused', refusal: result.error };
     },
     tellRemoved: () => replica.tellRemoved(),
     stop: () => parts.scope.close(),
@@ -212,7 +212,10 @@ function operationOf(operation: MemberOperationRequest): Operation {
     case 'newTerm':
       return { kind: 'newTerm', above: term(operation.above) };
     case 'addLearner':
-      return { kind: 'changeMembership', change: { kind: 'addLearner', seat: seatOf(operation.seat) } };
+      return {
+        kind: 'changeMembership',
+        change: { kind: 'addLearner', seat: toMemberIdentity(operation.seat) },
+      };
     case 'promote':
     case 'remove': {
       const ids = operation.members.map(memberId);
@@ -255,13 +258,13 @@ async function openAdminPort(
   port: number | null,
   { replica, trace }: { readonly replica: Replica; readonly trace: Trace },
 ): Promise<{ readonly port: number | null; readonly stop: () => Promise<void> }> {
-  const nothing = { port: null, stop: async (): Promise<void> => undefined };
-  if (port === null) return nothing;
+  const disabled = { port: null, stop: async (): Promise<void> => undefined };
+  if (port === null) return disabled;
   try {
     return await serveAdmin({ port, trace, handle: replica.admin.answerRequest });
   } catch (failure) {
     trace.emit('warn', 'adminPortTaken', { port, reason: errorText(failure) });
-    return nothing;
+    return disabled;
   }
 }
 

@@ -14,17 +14,17 @@ export interface TraceListener {
 }
 
 /** These events trigger an immediate report, so that the console shows every step of an election. */
-const telling: ReadonlySet<string> = new Set(['roleChanged', 'voted', 'serving']);
+const stateChangeEvents: ReadonlySet<string> = new Set(['roleChanged', 'voted', 'serving']);
 
 /** Writes all events to `trace` and passes timeline events to `listener`. */
 export function watchTrace(trace: Trace, listener: TraceListener): Trace {
   return {
     emit: (level, event, facts = {}) => {
       writeLine(trace, [level, event, facts]);
-      const worthTelling = eventOf(level === 'debug' ? 'info' : level, event, facts);
-      const tell = () => void (worthTelling !== null && listener.event(worthTelling));
-      if (telling.has(event)) listener.stateChanged(tell);
-      else tell();
+      const timelineEvent = eventOf(level === 'debug' ? 'info' : level, event, facts);
+      const notify = () => void (timelineEvent !== null && listener.event(timelineEvent));
+      if (stateChangeEvents.has(event)) listener.stateChanged(notify);
+      else notify();
     },
   };
 }
@@ -40,12 +40,12 @@ function writeLine(trace: Trace, line: Parameters<Trace['emit']>): void {
 
 function eventOf(level: MemberEvent['level'], event: string, facts: Facts): MemberEvent | null {
   if (event === 'roleChanged') return roleEvent(facts);
-  const told = toldAsTheyAre.find((kind) => kind === event);
-  return told === undefined ? null : { kind: told, level, facts };
+  const match = forwardedEvents.find((kind) => kind === event);
+  return match === undefined ? null : { kind: match, level, facts };
 }
 
 /** Trace events that become timeline events unchanged. */
-const toldAsTheyAre = [
+const forwardedEvents = [
   'tailCut',
   'membershipChanged',
   'leadershipTransferred',

@@ -8,11 +8,11 @@ import { type Instance, readInstances } from '../server/instance-file.ts';
 import type { ConnectionSource, ConsoleConnections, Outcome } from '../server/ports.ts';
 import type { ConnectionStore } from './connection-store.ts';
 import { connectionTarget } from './connection-target.ts';
-import { noWay } from './refusals.ts';
+import { invalidConnection } from './refusals.ts';
 import { RemoteEnsemble } from './remote-ensemble.ts';
 import { openRemote, type RemoteContext, type RemoteInstance } from './remote-instance.ts';
 
-const otherProcessMs = 5_000;
+const otherProcessTimeoutMs = 5_000;
 
 export interface ConnectionServiceOptions extends RemoteContext {
   readonly store: ConnectionStore;
@@ -26,7 +26,7 @@ export class ConnectionService implements ConnectionSource {
     this.#options = options;
   }
 
-  seenFrom(own: string | null): ConsoleConnections {
+  seenFrom(currentId: string | null): ConsoleConnections {
     const { store } = this.#options;
     return {
       list: async () =>
@@ -34,20 +34,20 @@ export class ConnectionService implements ConnectionSource {
           store.all().map((connection) => ({
             ...connection,
             address: addressOf(this.#find(connection.id)),
-            isAsked: connection.id === own,
+            isAsked: connection.id === currentId,
           })),
         ),
       save: async ({ id, connection }) => {
-        const way = connectionTarget({ ...connection, tls: null, login: null }, null);
-        return way.ok ? store.save(id, connection) : way;
+        const target = connectionTarget({ ...connection, tls: null, login: null }, null);
+        return target.ok ? store.save(id, connection) : target;
       },
-      forget: async ({ id }) => {
-        const forgotten = store.forget(id);
-        return forgotten.ok ? this.#end(id) : forgotten;
+      remove: async ({ id }) => {
+        const removed = store.remove(id);
+        return removed.ok ? this.#closeConnection(id) : removed;
       },
-      attempt: (input) => attempt(input),
+      test: (input) => testConnection(input),
       open: (input) => this.open(input),
-      close: (input) => this.#end(input.id),
+      close: (input) => this.#closeConnection(input.id),
     };
   }
 
@@ -59,16 +59,16 @@ export class ConnectionService implements ConnectionSource {
   }: CommandInput<'connection.open'>): Outcome<CommandOutput<'connection.open'>> {
     const address = addressOf(this.#find(id));
     if (address !== null && !anew) return ok({ address });
-    const connection = this.#options.store.all().find((one) => one.id === id);
-    if (connection === undefined) return fail(noWay(remoteMessages.connectionNotFound));
-    const way = connectionTarget(connection, password);
-    if (!way.ok) return way;
+    const connection = this.#options.store.all().find((saved) => saved.id === id);
+    if (connection === undefined) return fail(invalidConnection(remoteMessages.connectionNotFound));
+    const target = connectionTarget(connection, password);
+    if (!target.ok) return target;
     const connections = this.seenFrom(id);
-    if (!this.#open.has(id)) await this.#askToEnd(id);
-    const opened = await openRemote(this.#options, { connection, way: way.value, connections });
-    const before = this.#open.get(id);
+    if (!this.#open.has(id)) await this.#closeInOtherProcess(id);
+    const opened = await openRemote(this.#options, { connection, target: target.value, connections });
+    const previous = this.#open.get(id);
     this.#open.set(id, opened);
-    if (before !== undefined) this.#closeSoon(before);
+    if (previous !== undefined) this.#closeSoon(previous);
     return ok({ address: opened.console.openUrl });
   }
 
@@ -84,11 +84,11 @@ export class ConnectionService implements ConnectionSource {
     await Promise.all(open.map((instance) => instance.close()));
   }
 
-  async #end(id: string): Outcome<null> {
-    const own = this.#open.get(id);
-    if (own === undefined) return this.#askToEnd(id);
+  async #closeConnection(id: string): Outcome<null> {
+    const instance = this.#open.get(id);
+    if (instance === undefined) return this.#closeInOtherProcess(id);
     this.#open.delete(id);
-    this.#closeSoon(own);
+    this.#closeSoon(instance);
     return ok(null);
   }
 
@@ -98,19 +98,19 @@ export class ConnectionService implements ConnectionSource {
   }
 
   /** Closes a connection that another Muster process opened. */
-  async #askToEnd(id: string): Outcome<null> {
+  async #closeInOtherProcess(id: string): Outcome<null> {
     const instance = this.#find(id);
     if (instance === undefined || instance.pid === process.pid) return ok(null);
     const { url, token } = instance;
-    const limits = { connectTimeoutMs: otherProcessMs, commandTimeoutMs: otherProcessMs };
+    const limits = { connectTimeoutMs: otherProcessTimeoutMs, commandTimeoutMs: otherProcessTimeoutMs };
     const client = await connectConsole({ url, token, ...limits });
     if (!client.ok)
       return fail(
         apiFailure('operationFailed', remoteMessages.consoleUnresponsive({ problem: client.error.why })),
       );
-    const ended = await client.value.command('connection.close', { id });
+    const result = await client.value.command('connection.close', { id });
     client.value.close();
-    return ended;
+    return result;
   }
 
   #find(id: string): Instance | undefined {
@@ -123,15 +123,15 @@ function addressOf(instance: Instance | undefined): string | null {
   return instance === undefined ? null : `${instance.url}#token=${instance.token}`;
 }
 
-async function attempt({
+async function testConnection({
   connection,
   password,
 }: CommandInput<'connection.try'>): Outcome<CommandOutput<'connection.try'>> {
-  const way = connectionTarget(connection, password);
-  if (!way.ok) return way;
-  const ensemble = new RemoteEnsemble({ ...connection, id: '' }, way.value);
+  const target = connectionTarget(connection, password);
+  if (!target.ok) return target;
+  const ensemble = new RemoteEnsemble({ ...connection, id: '' }, target.value);
   try {
-    return ok(await ensemble.attempt());
+    return ok(await ensemble.test());
   } finally {
     await ensemble.close();
   }

@@ -15,31 +15,31 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const wish: ConnectionSettings = {
+const settings: ConnectionSettings = {
   ...{ name: 'orders', servers: 'zk1:2181', environment: 'staging', protection: 'confirm', tls: null },
   login: { scheme: 'digest', user: 'ann' },
 };
 
 it('saves connections in a file that only the owner can read', () => {
   expect(store.all()).toEqual([]);
-  const saved = store.save(null, wish);
-  expect(saved).toMatchObject({ ok: true, value: wish });
+  const saved = store.save(null, settings);
+  expect(saved).toMatchObject({ ok: true, value: settings });
   expect(new ConnectionStore(file).all()).toEqual(saved.ok ? [saved.value] : []);
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
 it('rejects duplicate names, and updates and deletes by id', () => {
-  const saved = store.save(null, wish);
+  const saved = store.save(null, settings);
   const id = saved.ok ? saved.value.id : '';
-  expect(store.save(null, wish)).toMatchObject({ ok: false, error: { code: 'refused' } });
-  expect(store.save(id, { ...wish, servers: 'zk2' })).toMatchObject({ ok: true, value: { id } });
-  store.forget(id);
+  expect(store.save(null, settings)).toMatchObject({ ok: false, error: { code: 'refused' } });
+  expect(store.save(id, { ...settings, servers: 'zk2' })).toMatchObject({ ok: true, value: { id } });
+  store.remove(id);
   expect(store.all()).toEqual([]);
 });
 
 it('does not overwrite an unreadable file', () => {
-  store.save(null, wish);
+  store.save(null, settings);
   writeFileSync(file, '{"format":2}');
-  expect(store.save(null, { ...wish, name: 'other' })).toMatchObject({ ok: false });
+  expect(store.save(null, { ...settings, name: 'other' })).toMatchObject({ ok: false });
   expect(readFileSync(file, 'utf8')).toBe('{"format":2}');
 });

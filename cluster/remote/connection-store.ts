@@ -11,10 +11,10 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { apiFailure } from '../server/failures.ts';
 import { makeFolder } from '../supervisor/make-folder.ts';
 import { writeJson } from '../supervisor/write-json.ts';
-import { noWay } from './refusals.ts';
+import { invalidConnection } from './refusals.ts';
 
-const keptMax = 200;
-const store = z.object({ format: z.literal(1), connections: z.array(connectionView) });
+const connectionsMax = 200;
+const fileSchema = z.object({ format: z.literal(1), connections: z.array(connectionView) });
 
 export class ConnectionStore {
   readonly #file: string;
@@ -25,31 +25,31 @@ export class ConnectionStore {
 
   /** Sorted by name. The file is read on every call because other consoles also write it. */
   all(): readonly ConnectionView[] {
-    const known = this.#read();
-    return known.ok ? known.value.toSorted((a, b) => a.name.localeCompare(b.name)) : [];
+    const stored = this.#read();
+    return stored.ok ? stored.value.toSorted((a, b) => a.name.localeCompare(b.name)) : [];
   }
 
   /** A null `id` creates a connection. */
-  save(id: string | null, wish: ConnectionSettings): Result<ConnectionView, ApiError> {
-    const known = this.#read();
-    if (!known.ok) return known;
-    const others = known.value.filter((one) => one.id !== id);
-    if (others.some(({ name }) => name === wish.name))
-      return fail(noWay(remoteMessages.duplicateName({ name: wish.name })));
-    if (others.length >= keptMax)
-      return fail(apiFailure('tooMany', remoteMessages.tooManyConnections({ max: keptMax })));
-    const saved = { ...wish, id: id ?? randomBytes(6).toString('hex') };
+  save(id: string | null, settings: ConnectionSettings): Result<ConnectionView, ApiError> {
+    const stored = this.#read();
+    if (!stored.ok) return stored;
+    const others = stored.value.filter((connection) => connection.id !== id);
+    if (others.some(({ name }) => name === settings.name))
+      return fail(invalidConnection(remoteMessages.duplicateName({ name: settings.name })));
+    if (others.length >= connectionsMax)
+      return fail(apiFailure('tooMany', remoteMessages.tooManyConnections({ max: connectionsMax })));
+    const saved = { ...settings, id: id ?? randomBytes(6).toString('hex') };
     return this.#write([...others, saved], saved);
   }
 
-  forget(id: string): Result<null, ApiError> {
-    const known = this.#read();
-    return known.ok
+  remove(id: string): Result<null, ApiError> {
+    const stored = this.#read();
+    return stored.ok
       ? this.#write(
-          known.value.filter((one) => one.id !== id),
+          stored.value.filter((connection) => connection.id !== id),
           null,
         )
-      : known;
+      : stored;
   }
 
   #read(): Result<readonly ConnectionView[], ApiError> {
@@ -66,10 +66,10 @@ export class ConnectionStore {
       );
     }
     try {
-      return ok(store.parse(JSON.parse(text)).connections);
+      return ok(fileSchema.parse(JSON.parse(text)).connections);
     } catch {
       // Failing prevents the next save from overwriting the file.
-      return fail(noWay(remoteMessages.invalidFile({ file: this.#file })));
+      return fail(invalidConnection(remoteMessages.invalidFile({ file: this.#file })));
     }
   }
 

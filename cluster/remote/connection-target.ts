@@ -14,7 +14,7 @@ import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { ClientTls } from '../client/socket.ts';
 import type { ClientManner } from '../ops/znodes/client/znodes.ts';
-import { noWay } from './refusals.ts';
+import { invalidConnection } from './refusals.ts';
 
 export interface ConnectionTarget {
   /** In the order of the connection string. */
@@ -22,7 +22,7 @@ export interface ConnectionTarget {
   /** Empty without a chroot. */
   readonly chroot: string;
   readonly tls: ClientTls | null;
-  readonly manner: ClientManner;
+  readonly clientOptions: ClientManner;
   /** `user:password` for `digest` authentication. */
   readonly credential: string | null;
 }
@@ -37,37 +37,38 @@ export function connectionTarget(
   password: string | null,
 ): Result<ConnectionTarget, ApiError> {
   const target = parseConnectString(connection.servers);
-  if (!target.ok) return fail(noWay(concatText`${target.error}.`));
+  if (!target.ok) return fail(invalidConnection(concatText`${target.error}.`));
   const tls = connection.tls === null ? ok(null) : readTls(connection.tls);
   if (!tls.ok) return tls;
   const { login } = connection;
   if (login !== null && password === null)
-    return fail(noWay(remoteMessages.passwordRequired({ user: login.user })));
-  const known = login === null || password === null ? null : { ...login, password };
+    return fail(invalidConnection(remoteMessages.passwordRequired({ user: login.user })));
+  const credentials = login === null || password === null ? null : { ...login, password };
   return ok({
     ...target.value,
     tls: tls.value,
-    manner: {
+    clientOptions: {
       ...{ chroot: target.value.chroot, tls: tls.value, sessionTimeoutMs, connectTimeoutMs },
-      login: known?.scheme === 'sasl' ? { user: known.user, password: known.password } : null,
+      login:
+        credentials?.scheme === 'sasl' ? { user: credentials.user, password: credentials.password } : null,
     },
-    credential: known?.scheme === 'digest' ? `${known.user}:${known.password}` : null,
+    credential: credentials?.scheme === 'digest' ? `${credentials.user}:${credentials.password}` : null,
   });
 }
 
-function readTls(wish: NonNullable<ConnectionSettings['tls']>): Result<ClientTls, ApiError> {
-  const { caFile, certificateFile, keyFile, verifiesHost } = wish;
+function readTls(settings: NonNullable<ConnectionSettings['tls']>): Result<ClientTls, ApiError> {
+  const { caFile, certificateFile, keyFile, verifiesHost } = settings;
   try {
     return validateTls({
-      ca: caFile === null ? null : read(caFile),
+      ca: caFile === null ? null : readPemFile(caFile),
       own:
         certificateFile === null
           ? null
-          : { certificate: read(certificateFile), key: read(keyFile ?? certificateFile) },
+          : { certificate: readPemFile(certificateFile), key: readPemFile(keyFile ?? certificateFile) },
       verifiesHost,
     });
   } catch (failure) {
-    return fail(noWay(remoteMessages.tlsFileUnreadable({ problem: errorText(failure) })));
+    return fail(invalidConnection(remoteMessages.tlsFileUnreadable({ problem: errorText(failure) })));
   }
 }
 
@@ -82,7 +83,7 @@ function validateTls(tls: ClientTls): Result<ClientTls, ApiError> {
     return ok(tls);
   } catch (failure) {
     return fail({
-      ...noWay(remoteMessages.invalidTls({ problem: errorText(failure) })),
+      ...invalidConnection(remoteMessages.invalidTls({ problem: errorText(failure) })),
       meaning: remoteMessages.invalidTlsDetail,
       todo: remoteMessages.invalidTlsAdvice,
     });
@@ -90,7 +91,7 @@ function validateTls(tls: ClientTls): Result<ClientTls, ApiError> {
 }
 
 /** Expands a leading `~/`. */
-function read(file: string): string {
+function readPemFile(file: string): string {
   const path = file.startsWith('~/') ? join(homedir(), file.slice(2)) : file;
   const stats = statSync(path);
   // Reading a pipe or a device would block the supervisor.

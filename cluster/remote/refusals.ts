@@ -5,7 +5,7 @@ import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { serverMessages } from '../base/i18n/messages/server.en.ts';
 import { apiFailure } from '../server/failures.ts';
 
-export function notOurs(what: DisplayText): ApiError {
+export function unsupportedForRemote(what: DisplayText): ApiError {
   return {
     ...apiFailure('refused', what),
     meaning: remoteMessages.unsupportedDetail,
@@ -13,7 +13,7 @@ export function notOurs(what: DisplayText): ApiError {
   };
 }
 
-export function noWay(what: DisplayText): ApiError {
+export function invalidConnection(what: DisplayText): ApiError {
   return {
     ...apiFailure('refused', what),
     meaning: serverMessages.nothingChanged,

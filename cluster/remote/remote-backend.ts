@@ -21,33 +21,33 @@ import type { Backend } from '../server/backend.ts';
 import { connectionHandlers } from '../server/connection-handlers.ts';
 import { apiFailure } from '../server/failures.ts';
 import type { Handlers } from '../server/handlers.ts';
-import type { ConsoleConnections, ConsoleNeighbours, Outcome } from '../server/ports.ts';
+import type { ConsoleConnections, LocalInstances, Outcome } from '../server/ports.ts';
 import type { Feed, FeedSink } from '../server/subscription.ts';
-import { throttledFeed, troubledFeed } from '../server/subscription.ts';
-import { notOurs } from './refusals.ts';
+import { errorFeed, throttledFeed } from '../server/subscription.ts';
+import { unsupportedForRemote } from './refusals.ts';
 import type { RemoteEnsemble } from './remote-ensemble.ts';
 import type { RemoteTree } from './remote-tree.ts';
-import { tooOld } from './server-versions.ts';
+import { serverTooOld } from './server-versions.ts';
 
-export interface RemoteSources {
+export interface RemoteServices {
   readonly ensemble: RemoteEnsemble;
   readonly tree: RemoteTree;
-  readonly neighbours: ConsoleNeighbours;
+  readonly localInstances: LocalInstances;
   readonly connections: ConsoleConnections;
 }
 
-function remoteHandlers(sources: RemoteSources): Handlers {
-  const { ensemble, tree, connections, neighbours } = sources;
+function remoteHandlers(services: RemoteServices): Handlers {
+  const { ensemble, tree, connections, localInstances } = services;
   return {
-    ...connectionHandlers(connections, neighbours),
+    ...connectionHandlers(connections, localInstances),
     ...znodeHandlers(ensemble.znodes),
     'connection.protect': async (input) => ensemble.protect(input),
     // Clients use this command as a liveness check.
     'timeline.read': async () => ok([]),
     'words.read': async ({ member, word }) => {
-      const answer = await ensemble.servers.ask(member, word);
-      if (answer.ok) return answer;
-      const { problem, words } = answer.error;
+      const response = await ensemble.servers.sendWord(member, word);
+      if (response.ok) return response;
+      const { problem, words } = response.error;
       return fail({
         ...apiFailure('refused', remoteMessages.queryFailed({ server: member, problem: words }), {
           problem,
@@ -56,37 +56,38 @@ function remoteHandlers(sources: RemoteSources): Handlers {
         todo: remoteMessages.queryFailedAdvice,
       });
     },
-    'znode.acls': (input) => readAcls(input, sources),
-    'znode.create': (input) => createZnode(input, sources),
-    'tree.children': (input) => listChildren(input, sources),
-    'tree.natures': (input) => readNatures(input, sources),
+    'znode.acls': (input) => readAcls(input, services),
+    'znode.create': (input) => createZnode(input, services),
+    'tree.children': (input) => listChildren(input, services),
+    'tree.natures': (input) => readLifetimes(input, services),
     'tree.search': (input) => tree.search(input),
     'tree.survey': ({ paths }) => tree.survey(paths),
     'tree.begin': async (input) => tree.begin(input),
-    'tree.progress': async (input) => tree.works.read(input),
-    'tree.giveUp': async ({ id }) => tree.works.stop(id),
+    'tree.progress': async (input) => tree.operations.read(input),
+    'tree.giveUp': async ({ id }) => tree.operations.stop(id),
   };
 }
 
-export function remoteBackend(sources: RemoteSources): Backend {
+export function remoteBackend(services: RemoteServices): Backend {
   return {
     purpose: 'foreign',
     async execute({ name, input }) {
       if (!isCommandName(name))
         return fail(apiFailure('unknownCommand', serverMessages.unknownCommand({ name }), { name }));
-      return run(name, { input, sources });
+      return run(name, { input, services });
     },
-    openFeed: (view, sink) => openFeed(view, { sources, sink }),
+    openFeed: (view, sink) => openFeed(view, { services, sink }),
   };
 }
 
 async function run<Name extends CommandName>(
   name: Name,
-  { input, sources }: { readonly input: unknown; readonly sources: RemoteSources },
+  { input, services }: { readonly input: unknown; readonly services: RemoteServices },
 ): Outcome<CommandOutput<Name>> {
-  const handler: Handlers[Name] = remoteHandlers(sources)[name];
-  if (handler === undefined) return fail(notOurs(serverMessages.unsupportedCommand({ command: name })));
-  if (sources.ensemble.protection === 'readOnly' && isWriteCommand(name))
+  const handler: Handlers[Name] = remoteHandlers(services)[name];
+  if (handler === undefined)
+    return fail(unsupportedForRemote(serverMessages.unsupportedCommand({ command: name })));
+  if (services.ensemble.protection === 'readOnly' && isWriteCommand(name))
     return fail(apiFailure('readOnly', remoteMessages.readOnlyConnection({ command: name }), { name }));
   const parsed = parseInput(name, input);
   return parsed.ok
@@ -96,67 +97,67 @@ async function run<Name extends CommandName>(
 
 function openFeed(
   view: View,
-  { sources, sink }: { readonly sources: RemoteSources; readonly sink: FeedSink },
+  { services, sink }: { readonly services: RemoteServices; readonly sink: FeedSink },
 ): Feed {
   switch (view.kind) {
     case 'foreign':
-      return throttledFeed(sink, sources.ensemble, () => ({
+      return throttledFeed(sink, services.ensemble, () => ({
         view: 'foreign',
-        foreign: sources.ensemble.view(),
+        foreign: services.ensemble.view(),
       }));
     case 'changes': {
-      const version = sources.ensemble.lacks('lastingWatches');
-      if (version !== null) return troubledFeed(sink, tooOld('lastingWatches', version));
-      return openZnodesFeed(view, { znodes: sources.ensemble.znodes, sink });
+      const version = services.ensemble.versionWithout('persistentWatches');
+      if (version !== null) return errorFeed(sink, serverTooOld('persistentWatches', version));
+      return openZnodesFeed(view, { znodes: services.ensemble.znodes, sink });
     }
     case 'znode':
     case 'children':
-      return openZnodesFeed(view, { znodes: sources.ensemble.znodes, sink });
+      return openZnodesFeed(view, { znodes: services.ensemble.znodes, sink });
     default:
-      return troubledFeed(sink, notOurs(remoteMessages.unsupportedView));
+      return errorFeed(sink, unsupportedForRemote(remoteMessages.unsupportedView));
   }
 }
 
 async function createZnode(
   input: CommandInput<'znode.create'>,
-  { ensemble }: RemoteSources,
+  { ensemble }: RemoteServices,
 ): Outcome<CommandOutput<'znode.create'>> {
-  const isLeftover = input.mode === 'container' || typeof input.mode === 'object';
-  const version = isLeftover ? ensemble.lacks('leftovers') : null;
-  return version === null ? ensemble.znodes.create(input) : fail(tooOld('leftovers', version));
+  const isContainerOrTtl = input.mode === 'container' || typeof input.mode === 'object';
+  const version = isContainerOrTtl ? ensemble.versionWithout('containersAndTtl') : null;
+  return version === null ? ensemble.znodes.create(input) : fail(serverTooOld('containersAndTtl', version));
 }
 
 /** A stat identifies ephemeral znodes only, not containers or TTL znodes. */
-function natureOf(ephemeralOwner: string | undefined): ZnodeNature | null {
+function lifetimeOf(ephemeralOwner: string | undefined): ZnodeNature | null {
   if (ephemeralOwner === undefined || ephemeralOwner === '0') return null;
   return { kind: 'ephemeral', ttlMs: null, owner: null };
 }
 
 async function listChildren(
   input: CommandInput<'tree.children'>,
-  { ensemble }: RemoteSources,
+  { ensemble }: RemoteServices,
 ): Outcome<CommandOutput<'tree.children'>> {
   const listing = await ensemble.znodes.listing(input);
   if (!listing.ok) return listing;
   const children = listing.value.children.map((child) => ({
     ...child,
-    nature: natureOf(child.stat?.ephemeralOwner),
+    nature: lifetimeOf(child.stat?.ephemeralOwner),
   }));
   return ok({ ...listing.value, children });
 }
 
-async function readNatures(
+async function readLifetimes(
   { paths }: CommandInput<'tree.natures'>,
-  { ensemble }: RemoteSources,
+  { ensemble }: RemoteServices,
 ): Outcome<CommandOutput<'tree.natures'>> {
   const stats = await Promise.all(paths.map((path) => ensemble.znodes.stat({ path })));
-  return ok(stats.map((found) => (found.ok ? natureOf(found.value.stat.ephemeralOwner) : null)));
+  return ok(stats.map((result) => (result.ok ? lifetimeOf(result.value.stat.ephemeralOwner) : null)));
 }
 
 async function readAcls(
   { paths }: CommandInput<'znode.acls'>,
-  { ensemble }: RemoteSources,
+  { ensemble }: RemoteServices,
 ): Outcome<CommandOutput<'znode.acls'>> {
-  const read = await Promise.all(paths.map((path) => ensemble.znodes.acl({ path })));
-  return ok(read.map((known) => (known.ok ? known.value.acl : null)));
+  const results = await Promise.all(paths.map((path) => ensemble.znodes.acl({ path })));
+  return ok(results.map((result) => (result.ok ? result.value.acl : null)));
 }

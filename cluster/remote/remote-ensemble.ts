@@ -8,42 +8,42 @@ import type { Stop } from '../base/scope.ts';
 import type { ServingEnsemble } from '../ops/znodes/client/quorum.ts';
 import { createZnodes, type OwnedZnodes } from '../ops/znodes/client/znodes.ts';
 import type { ConnectionTarget } from './connection-target.ts';
-import { noWay } from './refusals.ts';
-import { ServerLooks } from './server-looks.ts';
-import { lacking, type Skill } from './server-versions.ts';
+import { invalidConnection } from './refusals.ts';
+import { ServerPoller } from './server-looks.ts';
+import { findVersionWithout, type ServerFeature } from './server-versions.ts';
 
 /** Polling is infrequent because servers log every four-letter word. */
-const askPeriodMs = 5_000;
+const pollIntervalMs = 5_000;
 const sessionPeriodMs = 500;
 
 export class RemoteEnsemble {
   readonly connection: ConnectionView;
-  readonly servers: ServerLooks;
+  readonly servers: ServerPoller;
   readonly znodes: OwnedZnodes;
   readonly #listeners = new Set<() => void>();
   #protection: Protection;
   #hasRoot: boolean | null = null;
-  #stopLooking: Stop | null = null;
+  #stopPolling: Stop | null = null;
 
-  constructor(connection: ConnectionView, way: ConnectionTarget) {
+  constructor(connection: ConnectionView, target: ConnectionTarget) {
     this.connection = connection;
     this.#protection = connection.environment === 'production' ? 'readOnly' : connection.protection;
-    this.servers = new ServerLooks(way);
+    this.servers = new ServerPoller(target);
     this.znodes = createZnodes({
-      ensemble: outOfReach(way),
+      ensemble: unmonitoredEnsemble(target),
       ownerCredential: null,
-      manner: way.manner,
-      credential: way.credential,
-      tellsIdentities: () => this.#hasSpoken && this.lacks('identities') === null,
+      manner: target.clientOptions,
+      credential: target.credential,
+      tellsIdentities: () => this.#isVersionKnown && this.versionWithout('identities') === null,
     });
   }
 
   /** Returns the version of a server that lacks the feature, or null if none is known to. */
-  lacks(skill: Skill): string | null {
-    return lacking(skill, this.servers.latest);
+  versionWithout(feature: ServerFeature): string | null {
+    return findVersionWithout(feature, this.servers.latest);
   }
 
-  get #hasSpoken(): boolean {
+  get #isVersionKnown(): boolean {
     return this.servers.latest.some(({ state }) => state.kind === 'answered');
   }
 
@@ -68,11 +68,11 @@ export class RemoteEnsemble {
   /** Notifies after `view()` changes. The first listener starts the polling. */
   onChange(listener: () => void): Stop {
     this.#listeners.add(listener);
-    this.#stopLooking ??= this.#look();
+    this.#stopPolling ??= this.#startPolling();
     return () => {
       if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return;
-      this.#stopLooking?.();
-      this.#stopLooking = null;
+      this.#stopPolling?.();
+      this.#stopPolling = null;
     };
   }
 
@@ -84,42 +84,42 @@ export class RemoteEnsemble {
     readonly protection: Protection;
     readonly name: string;
   }): Result<null, ApiError> {
-    const { environment, name: own } = this.connection;
-    const isLower = protection !== 'readOnly' && this.#protection === 'readOnly';
-    if (environment === 'production' && isLower && name !== own)
-      return fail(noWay(remoteMessages.nameMismatch({ typed: name, name: own })));
+    const { environment, name: expectedName } = this.connection;
+    const enablesWrites = protection !== 'readOnly' && this.#protection === 'readOnly';
+    if (environment === 'production' && enablesWrites && name !== expectedName)
+      return fail(invalidConnection(remoteMessages.nameMismatch({ typed: name, name: expectedName })));
     this.#protection = protection;
     this.#changed();
     return ok(null);
   }
 
   /** Polls every server once and waits until the session connects or fails. */
-  async attempt(): Promise<ForeignView> {
-    const [, root] = await Promise.all([this.servers.look(), this.znodes.stat({ path: '/' })]);
+  async test(): Promise<ForeignView> {
+    const [, root] = await Promise.all([this.servers.poll(), this.znodes.stat({ path: '/' })]);
     if (root.ok || root.error.code === 'noNode') this.#hasRoot = root.ok;
     return this.view();
   }
 
   async close(): Promise<void> {
-    this.#stopLooking?.();
+    this.#stopPolling?.();
     await this.znodes.close();
   }
 
-  #look(): Stop {
+  #startPolling(): Stop {
     let stopped = false;
-    const ask = async (): Promise<void> => {
-      await this.servers.look();
+    const poll = async (): Promise<void> => {
+      await this.servers.poll();
       if (stopped) return;
       this.#changed();
-      asking = setTimeout(() => void ask(), askPeriodMs);
+      pollTimer = setTimeout(() => void poll(), pollIntervalMs);
     };
-    let asking: NodeJS.Timeout | null = null;
-    void ask();
-    let known = '';
+    let pollTimer: NodeJS.Timeout | null = null;
+    void poll();
+    let previous = '';
     const session = setInterval(() => {
-      const now = JSON.stringify(this.view().session);
-      if (now !== known) this.#changed();
-      known = now;
+      const current = JSON.stringify(this.view().session);
+      if (current !== previous) this.#changed();
+      previous = current;
     }, sessionPeriodMs);
     // The watch also keeps the session open; each new session would cost the ensemble a transaction.
     const stopWatching = this.znodes.watchZnode('/', (root) => {
@@ -130,7 +130,7 @@ export class RemoteEnsemble {
     });
     return () => {
       stopped = true;
-      if (asking !== null) clearTimeout(asking);
+      if (pollTimer !== null) clearTimeout(pollTimer);
       clearInterval(session);
       stopWatching();
     };
@@ -142,7 +142,7 @@ export class RemoteEnsemble {
 }
 
 /** The health of a remote ensemble is unknown, so requests are always attempted. */
-function outOfReach({ servers }: ConnectionTarget): ServingEnsemble {
+function unmonitoredEnsemble({ servers }: ConnectionTarget): ServingEnsemble {
   const connect = servers.map(formatServer).join(',');
   return {
     connect: () => connect,

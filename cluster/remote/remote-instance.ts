@@ -2,7 +2,7 @@
 import type { ConnectionView } from '../api/connections.ts';
 import { Scope } from '../base/scope.ts';
 import { publishInstance } from '../server/instance-file.ts';
-import { createNeighbours } from '../server/neighbours.ts';
+import { createLocalInstances } from '../server/neighbours.ts';
 import type { ConsoleConnections } from '../server/ports.ts';
 import { type ConsoleServer, createConsoleServer, createToken } from '../server/server.ts';
 import type { ConnectionTarget } from './connection-target.ts';
@@ -26,25 +26,25 @@ export interface RemoteInstance {
 
 /** Rejects with the system error if no port can be opened. */
 export async function openRemote(
-  place: RemoteContext,
+  context: RemoteContext,
   parts: {
     readonly connection: ConnectionView;
-    readonly way: ConnectionTarget;
+    readonly target: ConnectionTarget;
     readonly connections: ConsoleConnections;
   },
 ): Promise<RemoteInstance> {
-  const { connection, way, connections } = parts;
-  const { assetsFolder, instancesFolder, preferencesFile, onDefect } = place;
+  const { connection, target, connections } = parts;
+  const { assetsFolder, instancesFolder, preferencesFile, onDefect } = context;
   const scope = new Scope();
-  const closed = new Promise<void>((settle) => scope.add(settle));
-  const ensemble = new RemoteEnsemble(connection, way);
+  const closed = new Promise<void>((resolve) => scope.add(resolve));
+  const ensemble = new RemoteEnsemble(connection, target);
   scope.add(() => ensemble.close());
   const tree = new RemoteTree(ensemble.znodes.ask);
-  scope.add(() => tree.works.close());
+  scope.add(() => tree.operations.close());
   const token = createToken();
-  const neighbours = createNeighbours(instancesFolder, null);
+  const localInstances = createLocalInstances(instancesFolder, null);
   const console = await createConsoleServer({
-    backend: remoteBackend({ ensemble, tree, neighbours, connections }),
+    backend: remoteBackend({ ensemble, tree, localInstances, connections }),
     // The console keys favourites and drafts by `dataFolder`.
     ...{ token, port: 0, assetsFolder, preferencesFile, onDefect, dataFolder: connection.servers },
   });

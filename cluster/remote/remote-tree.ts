@@ -10,24 +10,24 @@ import { matcherOf, type Subject, withTimeout } from '../ops/znodes/matcher.ts';
 import { notAPattern } from '../ops/znodes/refusals.ts';
 import { type Reporter, Works } from '../ops/znodes/works.ts';
 import type { Outcome } from '../server/ports.ts';
-import { crawl, type Met } from './crawl.ts';
-import { notOurs } from './refusals.ts';
+import { crawl, type VisitedZnode } from './crawl.ts';
+import { unsupportedForRemote } from './refusals.ts';
 
 const pathsListedMax = 200;
-const leftListedMax = 200;
+const skippedListedMax = 200;
 const ownersListedMax = 10;
 
 export class RemoteTree {
-  readonly works = new Works();
-  readonly #ask: Ask;
+  readonly operations = new Works();
+  readonly #request: Ask;
 
-  constructor(ask: Ask) {
-    this.#ask = ask;
+  constructor(request: Ask) {
+    this.#request = request;
   }
 
   async search({ from, path, ...query }: CommandInput<'tree.search'>): Outcome<{ readonly id: number }> {
-    if (from.backup !== null) return fail(notOurs(remoteMessages.noBackups));
-    const wantsData = query.text !== '' && query.where !== 'path';
+    if (from.backup !== null) return fail(unsupportedForRemote(remoteMessages.noBackups));
+    const includeData = query.text !== '' && query.where !== 'path';
     let match: ReturnType<typeof matcherOf>;
     try {
       match = query.syntax === 'pattern' ? withTimeout(matcherOf(query)) : matcherOf(query);
@@ -38,67 +38,71 @@ export class RemoteTree {
       reporter.step('looking');
       let found = 0;
       let zxid = 0;
-      const meet = (
-        znode: Met,
-        { looked, left }: { readonly looked: number; readonly left: number },
+      const visit = (
+        znode: VisitedZnode,
+        { visited, queued }: { readonly visited: number; readonly queued: number },
       ): void => {
         const hit: SearchHit | null = match(subjectOf(znode));
         zxid = Math.max(zxid, znode.stat.mzxid, znode.stat.pzxid);
-        reporter.progress({ done: looked, total: looked + left });
+        reporter.progress({ done: visited, total: visited + queued });
         if (hit === null) return;
         found += 1;
         reporter.found(found, found <= hitsListedMax ? [hit] : []);
       };
-      const crawled = await crawl(this.#ask, { from: path, wantsData, signal: reporter.signal, meet }).catch(
-        (failure) => {
-          if (failure?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw failure;
-          return fail(notAPattern(query.text, remoteMessages.patternTimeout));
-        },
-      );
+      const crawled = await crawl(this.#request, {
+        from: path,
+        includeData,
+        signal: reporter.signal,
+        visit,
+      }).catch((failure) => {
+        if (failure?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw failure;
+        return fail(notAPattern(query.text, remoteMessages.patternTimeout));
+      });
       return crawled.ok ? ok({ kind: 'search' as const, zxid: String(zxid) }) : crawled;
     };
-    return ok(this.works.begin(run, { endsUnread: true }));
+    return ok(this.operations.begin(run, { endsUnread: true }));
   }
 
   async survey(paths: readonly string[]): Outcome<CommandOutput<'tree.survey'>> {
-    const now = await this.#newest(paths[0] ?? '/');
-    if (!now.ok) return now;
+    const latestZxid = await this.#latestZxid(paths[0] ?? '/');
+    if (!latestZxid.ok) return latestZxid;
     const owners = new Map<string, number>();
     const subtrees: CommandOutput<'tree.survey'>['subtrees'] = [];
     const listed: string[] = [];
     for (const root of outermost(paths)) {
-      const own = { path: root, znodes: 0, ephemerals: 0, dataBytes: 0, isReserved: isReserved(root) };
-      subtrees.push(own);
-      if (own.isReserved) continue;
-      const met = await this.#collect(root, new AbortController().signal);
-      if (!met.ok) return met;
-      for (const { path, stat } of met.value) {
+      const subtree = { path: root, znodes: 0, ephemerals: 0, dataBytes: 0, isReserved: isReserved(root) };
+      subtrees.push(subtree);
+      if (subtree.isReserved) continue;
+      const znodes = await this.#collect(root, new AbortController().signal);
+      if (!znodes.ok) return znodes;
+      for (const { path, stat } of znodes.value) {
         const owner = ownerOf(stat);
-        own.znodes += 1;
-        own.dataBytes += stat.dataLength;
+        subtree.znodes += 1;
+        subtree.dataBytes += stat.dataLength;
         if (owner !== null) owners.set(owner, (owners.get(owner) ?? 0) + 1);
-        own.ephemerals += owner === null ? 0 : 1;
+        subtree.ephemerals += owner === null ? 0 : 1;
         if (listed.length < pathsListedMax) listed.push(path);
       }
     }
-    const sum = (of: 'znodes' | 'dataBytes' | 'ephemerals'): number =>
-      subtrees.reduce((total, one) => total + one[of], 0);
+    const sum = (field: 'znodes' | 'dataBytes' | 'ephemerals'): number =>
+      subtrees.reduce((total, entry) => total + entry[field], 0);
     return ok({
-      ...{ zxid: now.value, subtrees, znodes: sum('znodes'), dataBytes: sum('dataBytes') },
+      ...{ zxid: latestZxid.value, subtrees, znodes: sum('znodes'), dataBytes: sum('dataBytes') },
       ...{ ephemerals: sum('ephemerals'), ownersTotal: owners.size, paths: listed },
       // ACL restrictions are only detected during the deletion.
       guarded: 0,
       owners: [...owners]
-        .sort(([, one], [, other]) => other - one)
+        .sort(([, entry], [, other]) => other - entry)
         .slice(0, ownersListedMax)
         .map(([session, znodes]) => ({ session, znodes })),
     });
   }
 
   begin(work: TreeWork): Result<{ readonly id: number }, ApiError> {
-    if (work.kind !== 'delete' || work.withBackup) return fail(notOurs(remoteMessages.deleteOnly));
+    if (work.kind !== 'delete' || work.withBackup)
+      return fail(unsupportedForRemote(remoteMessages.deleteOnly));
     return ok(
-      this.works.begin(async (reporter) => {
+      this.operations.begin(async (reporter) => {
         const deleted = await this.#delete(work, reporter);
         return deleted.ok ? ok({ kind: 'delete', backup: null, ...deleted.value }) : deleted;
       }),
@@ -111,51 +115,53 @@ export class RemoteTree {
     { signal, step, progress }: Reporter,
   ): Promise<Result<Deletion, ApiError>> {
     const result = { deleted: 0, goneAlready: 0, left: 0, leftListed: [] as Deletion['leftListed'] };
-    const stay = (path: string, why: Deletion['leftListed'][number]['why']): void => {
+    const skip = (path: string, why: Deletion['leftListed'][number]['why']): void => {
       result.left += 1;
-      if (result.leftListed.length < leftListedMax) result.leftListed.push({ path, why });
+      if (result.leftListed.length < skippedListedMax) result.leftListed.push({ path, why });
     };
     for (const root of outermost(paths).filter((path) => !isReserved(path))) {
       step('looking');
-      const met = await this.#collect(root, signal);
-      if (!met.ok) return met;
+      const znodes = await this.#collect(root, signal);
+      if (!znodes.ok) return znodes;
       step('deleting');
-      const doomed = met.value.toReversed();
-      for (const [at, { path, stat }] of doomed.entries()) {
+      const childrenFirst = znodes.value.toReversed();
+      for (const [index, { path, stat }] of childrenFirst.entries()) {
         if (signal.aborted) return ok(result);
-        progress({ done: at, total: doomed.length });
+        progress({ done: index, total: childrenFirst.length });
         if (stat.mzxid > Number(seen)) {
-          stay(path, 'changed');
+          skip(path, 'changed');
           continue;
         }
-        const gone = await this.#ask(path, (client) => client.delete({ path, version: stat.version }));
-        if (gone.ok) result.deleted += 1;
-        else if (gone.error.code === 'noNode') result.goneAlready += 1;
-        else if (gone.error.code === 'notEmpty') stay(path, 'hasChildren');
-        else if (gone.error.code === 'badVersion') stay(path, 'changed');
-        else if (gone.error.code === 'noAuth') stay(path, 'failed');
-        else return gone;
+        const deletion = await this.#request(path, (client) =>
+          client.delete({ path, version: stat.version }),
+        );
+        if (deletion.ok) result.deleted += 1;
+        else if (deletion.error.code === 'noNode') result.goneAlready += 1;
+        else if (deletion.error.code === 'notEmpty') skip(path, 'hasChildren');
+        else if (deletion.error.code === 'badVersion') skip(path, 'changed');
+        else if (deletion.error.code === 'noAuth') skip(path, 'failed');
+        else return deletion;
       }
-      progress({ done: doomed.length, total: doomed.length });
+      progress({ done: childrenFirst.length, total: childrenFirst.length });
     }
     return ok(result);
   }
 
-  async #collect(from: string, signal: AbortSignal): Promise<Result<readonly Met[], ApiError>> {
-    const met: Met[] = [];
-    const meet = (znode: Met): void => {
-      met.push(znode);
+  async #collect(from: string, signal: AbortSignal): Promise<Result<readonly VisitedZnode[], ApiError>> {
+    const znodes: VisitedZnode[] = [];
+    const visit = (znode: VisitedZnode): void => {
+      znodes.push(znode);
     };
-    const crawled = await crawl(this.#ask, { from, wantsData: false, signal, meet });
-    return crawled.ok ? ok(met) : crawled;
+    const crawled = await crawl(this.#request, { from, includeData: false, signal, visit });
+    return crawled.ok ? ok(znodes) : crawled;
   }
 
   /** Returns the server's latest zxid after a `sync`. */
-  async #newest(path: string): Promise<Result<string, ApiError>> {
+  async #latestZxid(path: string): Promise<Result<string, ApiError>> {
     let zxid = 0;
-    const synced = await this.#ask(path, async (client) => {
-      const answer = await client.sync(path);
-      if (!answer.ok) return answer;
+    const synced = await this.#request(path, async (client) => {
+      const response = await client.sync(path);
+      if (!response.ok) return response;
       const found = await client.exists(path);
       zxid = found.zxid ?? 0;
       return found;
@@ -165,11 +171,11 @@ export class RemoteTree {
 }
 
 /** Returns the decimal id of the session that owns an ephemeral znode. */
-export function ownerOf({ ephemeralOwner, foreignOwner }: Met['stat']): string | null {
+export function ownerOf({ ephemeralOwner, foreignOwner }: VisitedZnode['stat']): string | null {
   return ephemeralOwner === 0 ? null : String(foreignOwner ?? ephemeralOwner);
 }
 
-function subjectOf({ path, stat, data }: Met): Subject {
+function subjectOf({ path, stat, data }: VisitedZnode): Subject {
   const owner = ownerOf(stat);
   const kind = owner === null ? 'persistent' : 'ephemeral';
   return { path, kind, owner, data, dataLength: stat.dataLength, mtimeMs: stat.mtimeMs };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isWithheld, stateOf } from './server-facts.ts';
+import { isNotWhitelisted, parseServerState } from './server-facts.ts';
 
 const srvr = `Zookeeper version: 3.8.0-5a02a05e, built on 2022-02-25 08:49 UTC
 Latency min/avg/max: 0/1.5/9
@@ -15,7 +15,7 @@ const refusal = 'mntr is not executed because it is not in the whitelist.\n';
 
 it('parses srvr and mntr responses', () => {
   const mntr = 'zk_watch_count\t3\nzk_approximate_data_size\t283\nzk_uptime\t60000\n';
-  expect(stateOf({ text: srvr, tookMs: 2 }, mntr)).toEqual({
+  expect(parseServerState({ text: srvr, tookMs: 2 }, mntr)).toEqual({
     ...{ kind: 'answered', tookMs: 2, version: '3.8.0', mode: 'follower', zxid: '0x10000000c' },
     ...{
       latencyMs: { min: 0, average: 1.5, max: 9 },
@@ -29,14 +29,20 @@ it('parses srvr and mntr responses', () => {
 });
 
 it('recognizes disallowed words and a server without quorum', () => {
-  expect(isWithheld(refusal)).toBe(true);
-  expect(stateOf({ text: srvr, tookMs: 2 }, refusal)).toMatchObject({ kind: 'answered', more: null });
-  expect(stateOf({ text: refusal, tookMs: 2 }, null)).toEqual({ kind: 'withheld' });
-  const alone = 'This ZooKeeper instance is not currently serving requests\n';
-  expect(stateOf({ text: alone, tookMs: 2 }, null)).toEqual({ kind: 'notServing' });
+  expect(isNotWhitelisted(refusal)).toBe(true);
+  expect(parseServerState({ text: srvr, tookMs: 2 }, refusal)).toMatchObject({
+    kind: 'answered',
+    more: null,
+  });
+  expect(parseServerState({ text: refusal, tookMs: 2 }, null)).toEqual({ kind: 'withheld' });
+  const notServing = 'This ZooKeeper instance is not currently serving requests\n';
+  expect(parseServerState({ text: notServing, tookMs: 2 }, null)).toEqual({ kind: 'notServing' });
 });
 
 it('treats a non-ZooKeeper response as unreachable', () => {
   for (const text of ['', 'HTTP/1.1 400 Bad Request'])
-    expect(stateOf({ text, tookMs: 2 }, null)).toMatchObject({ kind: 'unreachable', problem: 'closed' });
+    expect(parseServerState({ text, tookMs: 2 }, null)).toMatchObject({
+      kind: 'unreachable',
+      problem: 'closed',
+    });
 });

@@ -2,52 +2,52 @@
 import type { ServerFacts, ServerLook } from '../api/connections.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 
-const withheld = /is not executed because it is not in the whitelist/;
+const notWhitelisted = /is not executed because it is not in the whitelist/;
 const notServing = /not currently serving requests/;
 
-export function isWithheld(text: string): boolean {
-  return withheld.test(text);
+export function isNotWhitelisted(text: string): boolean {
+  return notWhitelisted.test(text);
 }
 
 /** `mntr` is null if unavailable. The caller sets `perSecond`, which requires two polls. */
-export function stateOf(
+export function parseServerState(
   srvr: { readonly text: string; readonly tookMs: number },
-  more: string | null,
+  mntr: string | null,
 ): ServerLook['state'] {
   const { text, tookMs } = srvr;
-  if (isWithheld(text)) return { kind: 'withheld' };
+  if (isNotWhitelisted(text)) return { kind: 'withheld' };
   if (notServing.test(text)) return { kind: 'notServing' };
   const version = /^Zookeeper version: ([^\s,-]+)/m.exec(text)?.[1];
   if (version === undefined) {
-    const words =
+    const message =
       text === ''
         ? remoteMessages.emptyResponse
         : remoteMessages.unexpectedResponse({ response: text.slice(0, 100) });
-    return { kind: 'unreachable', problem: 'closed', words };
+    return { kind: 'unreachable', problem: 'closed', words: message };
   }
-  const [min = 0, average = 0, max = 0] = textAfter(text, 'Latency min/avg/max').split('/').map(Number);
-  const count = (name: string): number => Number(textAfter(text, name)) || 0;
+  const [min = 0, average = 0, max = 0] = fieldValue(text, 'Latency min/avg/max').split('/').map(Number);
+  const count = (name: string): number => Number(fieldValue(text, name)) || 0;
   return {
     kind: 'answered',
     tookMs,
     version,
-    mode: textAfter(text, 'Mode'),
-    zxid: textAfter(text, 'Zxid'),
+    mode: fieldValue(text, 'Mode'),
+    zxid: fieldValue(text, 'Zxid'),
     latencyMs: { min, average, max },
     connections: count('Connections'),
     outstanding: count('Outstanding'),
     perSecond: null,
     znodes: count('Node count'),
-    more: more === null || isWithheld(more) ? null : moreOf(more),
+    more: mntr === null || isNotWhitelisted(mntr) ? null : parseMntr(mntr),
   };
 }
 
 /** Counts packets since the server started or its statistics were reset. */
-export function receivedIn(srvr: string): number {
-  return Number(textAfter(srvr, 'Received')) || 0;
+export function parseReceivedPackets(srvr: string): number {
+  return Number(fieldValue(srvr, 'Received')) || 0;
 }
 
-function moreOf(mntr: string): ServerFacts['more'] {
+function parseMntr(mntr: string): ServerFacts['more'] {
   const values = new Map(
     mntr.split('\n').map((line) => [line.split('\t')[0] ?? '', line.split('\t')[1] ?? '']),
   );
@@ -60,7 +60,7 @@ function moreOf(mntr: string): ServerFacts['more'] {
   };
 }
 
-function textAfter(text: string, name: string): string {
+function fieldValue(text: string, name: string): string {
   return (
     text
       .split('\n')

@@ -4,22 +4,22 @@ import { formatServer } from '../base/connect-string.ts';
 import { remoteMessages } from '../base/i18n/messages/remote.en.ts';
 import { askWord } from '../ops/inspect/ask-word.ts';
 import type { ConnectionTarget } from './connection-target.ts';
-import { isWithheld, receivedIn, stateOf } from './server-facts.ts';
+import { isNotWhitelisted, parseReceivedPackets, parseServerState } from './server-facts.ts';
 
-const answerMs = 3_000;
+const responseTimeoutMs = 3_000;
 
-export class ServerLooks {
-  readonly #way: ConnectionTarget;
+export class ServerPoller {
+  readonly #target: ConnectionTarget;
   /** Servers that disallow `mntr`. It is not sent to them again. */
-  readonly #withholding = new Set<number>();
+  readonly #mntrDisallowed = new Set<number>();
   /** Each server's packet count at the previous poll. */
   readonly #received = new Map<number, { readonly packets: number; readonly atMs: number }>();
   #latest: readonly ServerLook[];
 
-  constructor(way: ConnectionTarget) {
-    this.#way = way;
-    this.#latest = way.servers.map((server, at) => ({
-      ...{ number: at + 1, address: formatServer(server), atMs: null },
+  constructor(target: ConnectionTarget) {
+    this.#target = target;
+    this.#latest = target.servers.map((server, index) => ({
+      ...{ number: index + 1, address: formatServer(server), atMs: null },
       state: { kind: 'unknown' },
     }));
   }
@@ -28,25 +28,25 @@ export class ServerLooks {
     return this.#latest;
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     this.#latest = await Promise.all(
-      this.#latest.map(async (known) => ({
-        ...known,
-        state: await this.#ask(known.number),
+      this.#latest.map(async (status) => ({
+        ...status,
+        state: await this.#pollServer(status.number),
         atMs: Date.now(),
       })),
     );
   }
 
-  async #ask(number: number): Promise<ServerLook['state']> {
-    const srvr = await this.ask(number, 'srvr');
+  async #pollServer(number: number): Promise<ServerLook['state']> {
+    const srvr = await this.sendWord(number, 'srvr');
     if (!srvr.ok) return { kind: 'unreachable', ...srvr.error };
-    const mntr = this.#withholding.has(number) ? null : await this.ask(number, 'mntr');
-    const more = mntr?.ok === true ? mntr.value.text : null;
-    if (more !== null && isWithheld(more)) this.#withholding.add(number);
-    const state = stateOf(srvr.value, more);
+    const mntr = this.#mntrDisallowed.has(number) ? null : await this.sendWord(number, 'mntr');
+    const mntrText = mntr?.ok === true ? mntr.value.text : null;
+    if (mntrText !== null && isNotWhitelisted(mntrText)) this.#mntrDisallowed.add(number);
+    const state = parseServerState(srvr.value, mntrText);
     if (state.kind !== 'answered') return state;
-    return { ...state, perSecond: this.#rateOf(number, receivedIn(srvr.value.text)) };
+    return { ...state, perSecond: this.#rateOf(number, parseReceivedPackets(srvr.value.text)) };
   }
 
   #rateOf(number: number, packets: number): number | null {
@@ -58,13 +58,13 @@ export class ServerLooks {
     return ((packets - before.packets) * 1_000) / (now.atMs - before.atMs);
   }
 
-  ask(number: number, word: string): ReturnType<typeof askWord> {
-    const server = this.#way.servers[number - 1];
+  sendWord(number: number, word: string): ReturnType<typeof askWord> {
+    const server = this.#target.servers[number - 1];
     return server === undefined
       ? Promise.resolve({
           ok: false,
           error: { problem: 'other', words: remoteMessages.unknownServer({ server: number }) },
         })
-      : askWord(server, { word, tls: this.#way.tls, deadlineMs: answerMs });
+      : askWord(server, { word, tls: this.#target.tls, deadlineMs: responseTimeoutMs });
   }
 }

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import type { ServerLook } from '../api/connections.ts';
-import { stateOf } from './server-facts.ts';
-import { lacking } from './server-versions.ts';
+import { parseServerState } from './server-facts.ts';
+import { findVersionWithout } from './server-versions.ts';
 
 const server = (version: string): ServerLook => ({
   ...{ number: 1, address: 'zk1:2181', atMs: 1 },
-  state: stateOf({ text: `Zookeeper version: ${version}-abc, built on\n`, tookMs: 1 }, null),
+  state: parseServerState({ text: `Zookeeper version: ${version}-abc, built on\n`, tookMs: 1 }, null),
 });
 
 it('limits features to those of the oldest known server version', () => {
-  expect(lacking('lastingWatches', [server('3.8.0'), server('3.5.9')])).toBe('3.5.9');
-  expect(lacking('identities', [server('3.6.4')])).toBe('3.6.4');
-  expect(lacking('leftovers', [server('3.10.1')])).toBeNull();
+  expect(findVersionWithout('persistentWatches', [server('3.8.0'), server('3.5.9')])).toBe('3.5.9');
+  expect(findVersionWithout('identities', [server('3.6.4')])).toBe('3.6.4');
+  expect(findVersionWithout('containersAndTtl', [server('3.10.1')])).toBeNull();
   const silent = { ...server('3.4.6'), state: { kind: 'withheld' as const } };
-  expect(lacking('identities', [silent])).toBeNull();
+  expect(findVersionWithout('identities', [silent])).toBeNull();
 });

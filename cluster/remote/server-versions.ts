@@ -9,30 +9,30 @@ import { apiFailure } from '../server/failures.ts';
 
 type Version = readonly [major: number, minor: number];
 
-const since = {
+const minimumVersions = {
   /** `whoAmI` */
   identities: [3, 7],
   /** `addWatch` */
-  lastingWatches: [3, 6],
+  persistentWatches: [3, 6],
   /** `createContainer`, `createTTL` */
-  leftovers: [3, 5],
+  containersAndTtl: [3, 5],
 } as const satisfies Record<string, Version>;
 
-export type Skill = keyof typeof since;
+export type ServerFeature = keyof typeof minimumVersions;
 
 /** Returns the version of a server that lacks the feature, or null if none is known to. */
-export function lacking(skill: Skill, servers: readonly ServerLook[]): string | null {
-  const [major, minor] = since[skill];
+export function findVersionWithout(feature: ServerFeature, servers: readonly ServerLook[]): string | null {
+  const [major, minor] = minimumVersions[feature];
   const old = servers.find(({ state }) => {
     if (state.kind !== 'answered') return false;
-    const [own = 0, ownMinor = 0] = state.version.split('.').map(Number);
-    return own < major || (own === major && ownMinor < minor);
+    const [serverMajor = 0, serverMinor = 0] = state.version.split('.').map(Number);
+    return serverMajor < major || (serverMajor === major && serverMinor < minor);
   });
   return old?.state.kind === 'answered' ? old.state.version : null;
 }
 
-export function tooOld(skill: Skill, version: string): ApiError {
-  const what = remoteMessages.serverTooOld({ version, required: since[skill].join('.') });
+export function serverTooOld(feature: ServerFeature, version: string): ApiError {
+  const what = remoteMessages.serverTooOld({ version, required: minimumVersions[feature].join('.') });
   return {
     ...apiFailure('unimplemented', what),
     meaning: remoteMessages.serverTooOldDetail,

@@ -24,33 +24,38 @@ export interface ClientSession {
 export function createClientSession(options: {
   readonly backend: Backend;
   readonly outbox: Outbox;
-  readonly onDefect: (defect: unknown) => void;
+  readonly onDefect: (error: unknown) => void;
 }): ClientSession {
   const { backend, outbox } = options;
   const subscriptions = new Map<number, Subscription>();
-  const commandsUnderWay = new Set<number>();
+  const pendingCommands = new Set<number>();
   let readOnly = false;
 
-  async function command({ id, name, input }: MessageOf<'command'>): Promise<void> {
+  async function runCommand({ id, name, input }: MessageOf<'command'>): Promise<void> {
     const refusal =
-      refuse({ id, taken: commandsUnderWay, most: consoleCommandsMax, noun: 'command' }) ??
-      (readOnly ? refuseChange(name) : null);
+      checkRequest({ id, activeIds: pendingCommands, max: consoleCommandsMax, kind: 'command' }) ??
+      (readOnly ? rejectIfWrite(name) : null);
     if (refusal !== null) {
       outbox.send({ kind: 'failure', id, error: refusal });
       return;
     }
-    commandsUnderWay.add(id);
-    const outcome = await backend.execute({ name, input }).catch((defect: unknown) => {
-      options.onDefect(defect);
-      return fail(apiFailure('internal', serverMessages.commandFailed({ name, error: String(defect) })));
+    pendingCommands.add(id);
+    const outcome = await backend.execute({ name, input }).catch((error: unknown) => {
+      options.onDefect(error);
+      return fail(apiFailure('internal', serverMessages.commandFailed({ name, error: String(error) })));
     });
-    commandsUnderWay.delete(id);
+    pendingCommands.delete(id);
     if (outcome.ok) outbox.send({ kind: 'result', id, output: outcome.value });
     else outbox.send({ kind: 'failure', id, error: outcome.error });
   }
 
   function subscribe({ id, view }: MessageOf<'subscribe'>): void {
-    const refusal = refuse({ id, taken: subscriptions, most: consoleSubscriptionsMax, noun: 'subscription' });
+    const refusal = checkRequest({
+      id,
+      activeIds: subscriptions,
+      max: consoleSubscriptionsMax,
+      kind: 'subscription',
+    });
     if (refusal !== null) {
       outbox.send({ kind: 'failure', id, error: refusal });
       return;
@@ -68,7 +73,7 @@ export function createClientSession(options: {
     handle(message) {
       switch (message.kind) {
         case 'command':
-          void command(message);
+          void runCommand(message);
           return;
         case 'restrict':
           readOnly = message.readOnly;
@@ -93,23 +98,23 @@ export function createClientSession(options: {
   };
 }
 
-function refuseChange(name: string): ApiError | null {
+function rejectIfWrite(name: string): ApiError | null {
   if (!isCommandName(name) || !isWriteCommand(name)) return null;
   return apiFailure('readOnly', serverMessages.readOnlyClient({ name }), { name });
 }
 
-function refuse(request: {
+function checkRequest(request: {
   readonly id: number;
-  readonly taken: { has(id: number): boolean; readonly size: number };
-  readonly most: number;
-  readonly noun: string;
+  readonly activeIds: { has(id: number): boolean; readonly size: number };
+  readonly max: number;
+  readonly kind: string;
 }): ApiError | null {
-  const { id, taken, most, noun } = request;
-  if (taken.has(id))
-    return apiFailure('invalidMessage', serverMessages.duplicateId({ kind: termText(noun), id }), { id });
-  if (taken.size >= most)
-    return apiFailure('tooMany', serverMessages.tooManyRequests({ max: most, kind: termText(noun) }), {
-      most,
+  const { id, activeIds, max, kind } = request;
+  if (activeIds.has(id))
+    return apiFailure('invalidMessage', serverMessages.duplicateId({ kind: termText(kind), id }), { id });
+  if (activeIds.size >= max)
+    return apiFailure('tooMany', serverMessages.tooManyRequests({ max: max, kind: termText(kind) }), {
+      most: max,
     });
   return null;
 }

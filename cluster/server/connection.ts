@@ -15,13 +15,13 @@ import { consoleAuthenticateMs, consoleInvalidMessagesMax, consolePingMs } from 
 import type { Stop } from '../base/scope.ts';
 import type { Backend } from './backend.ts';
 import { createClientSession } from './client-session.ts';
-import { endSocket } from './end-socket.ts';
+import { closeWebSocket } from './end-socket.ts';
 import { apiFailure } from './failures.ts';
 import { sameToken } from './guard.ts';
 import { createOutbox } from './outbox.ts';
 
 /** Sent in the `welcome` message. */
-interface InstanceFacts {
+interface InstanceInfo {
   readonly instance: string;
   readonly startedAtMs: number;
   readonly dataFolder: string;
@@ -30,7 +30,7 @@ interface InstanceFacts {
 
 export interface ConnectionOptions {
   readonly token: string;
-  readonly facts: InstanceFacts;
+  readonly facts: InstanceInfo;
   readonly backend: Backend;
   readonly onAuthenticated: () => void;
   /** Receives unexpected exceptions from commands. */
@@ -44,25 +44,25 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
   let invalidMessages = 0;
 
   const deadline = setTimeout(() => {
-    void endSocket(socket, { code: closeCodes.late, reason: 'authentication timed out' });
+    void closeWebSocket(socket, { code: closeCodes.late, reason: 'authentication timed out' });
   }, consoleAuthenticateMs);
-  const stopPinging = dropWhenDead(socket);
+  const stopPinging = startKeepAlive(socket);
 
-  function received(data: RawData, isBinary: boolean): void {
+  function handleMessage(data: RawData, isBinary: boolean): void {
     if (socket.readyState !== socket.OPEN) return;
     const message = isBinary ? null : parseClientMessage(String(data));
     if (!authenticated) authenticate(message?.ok ? message.value : null);
-    else if (message === null) invalid('Binary messages are not supported.');
-    else if (!message.ok) invalid(message.error);
-    else if (message.value.kind === 'authenticate') invalid('Already authenticated.');
+    else if (message === null) rejectMessage('Binary messages are not supported.');
+    else if (!message.ok) rejectMessage(message.error);
+    else if (message.value.kind === 'authenticate') rejectMessage('Already authenticated.');
     else session.handle(message.value);
   }
 
-  function invalid(what: DisplayText): void {
+  function rejectMessage(what: DisplayText): void {
     outbox.send({ kind: 'error', error: apiFailure('invalidMessage', what) });
     invalidMessages += 1;
     if (invalidMessages >= consoleInvalidMessagesMax) {
-      void endSocket(socket, {
+      void closeWebSocket(socket, {
         code: closeCodes.invalidMessage,
         reason: 'too many invalid messages',
       });
@@ -71,7 +71,7 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
 
   function authenticate(message: ClientMessage | null): void {
     if (message?.kind !== 'authenticate' || !sameToken(message.token, options.token)) {
-      void endSocket(socket, { code: closeCodes.notAuthenticated, reason: 'invalid or missing token' });
+      void closeWebSocket(socket, { code: closeCodes.notAuthenticated, reason: 'invalid or missing token' });
       return;
     }
     clearTimeout(deadline);
@@ -80,7 +80,7 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
     outbox.send({ kind: 'welcome', protocol: protocolVersion, ...options.facts, nowMs: Date.now() });
   }
 
-  socket.on('message', received);
+  socket.on('message', handleMessage);
   socket.on('close', () => {
     clearTimeout(deadline);
     stopPinging();
@@ -89,21 +89,21 @@ export function serveConnection(socket: WebSocket, options: ConnectionOptions): 
   // After an oversized message or a malformed frame, ws is already closing with the appropriate code.
   socket.on(
     'error',
-    () => void endSocket(socket, { code: closeCodes.invalidMessage, reason: 'malformed frame' }),
+    () => void closeWebSocket(socket, { code: closeCodes.invalidMessage, reason: 'malformed frame' }),
   );
 }
 
-function dropWhenDead(socket: WebSocket): Stop {
-  let answered = true;
+function startKeepAlive(socket: WebSocket): Stop {
+  let pongReceived = true;
   socket.on('pong', () => {
-    answered = true;
+    pongReceived = true;
   });
   const timer = setInterval(() => {
-    if (!answered) {
+    if (!pongReceived) {
       socket.terminate();
       return;
     }
-    answered = false;
+    pongReceived = false;
     socket.ping();
   }, consolePingMs);
   return () => clearInterval(timer);

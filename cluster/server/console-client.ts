@@ -38,9 +38,9 @@ export interface ConsoleClientOptions {
 }
 
 /** A page of log entries or children with long paths is larger than anything a client sends. */
-const answerBytesMax = 4 * messageBytesMax;
+const responseBytesMax = 4 * messageBytesMax;
 
-type Answer = Result<unknown, ApiError>;
+type CommandResult = Result<unknown, ApiError>;
 
 export interface ConnectFailure {
   /** `gone`: the console is no longer at this address. `silent`: the connection timed out. */
@@ -52,31 +52,31 @@ export function connectConsole(
   options: ConsoleClientOptions,
 ): Promise<Result<ConsoleClient, ConnectFailure>> {
   const socket = new WebSocket(new URL(socketPath, options.url), {
-    maxPayload: answerBytesMax,
+    maxPayload: responseBytesMax,
     perMessageDeflate: false,
   });
-  const waiting = new Map<number, (answer: Answer) => void>();
+  const pending = new Map<number, (response: CommandResult) => void>();
 
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     const deadline = setTimeout(() => {
-      settle(fail({ kind: 'silent', why: `no response within ${options.connectTimeoutMs} ms` }));
+      resolve(fail({ kind: 'silent', why: `no response within ${options.connectTimeoutMs} ms` }));
       socket.terminate();
     }, options.connectTimeoutMs);
 
-    function ended(why: string): void {
+    function handleClose(cause: string): void {
       clearTimeout(deadline);
-      settle(fail({ kind: 'gone', why }));
-      for (const answer of waiting.values()) answer(connectionEnded(why));
-      waiting.clear();
+      resolve(fail({ kind: 'gone', why: cause }));
+      for (const respond of pending.values()) respond(connectionLost(cause));
+      pending.clear();
     }
 
-    function received(message: ServerMessage): void {
+    function handleMessage(message: ServerMessage): void {
       if (message.kind === 'welcome') {
         clearTimeout(deadline);
-        settle(ok(createClient(socket, { waiting, commandTimeoutMs: options.commandTimeoutMs })));
+        resolve(ok(createClient(socket, { pending, commandTimeoutMs: options.commandTimeoutMs })));
       }
-      if (message.kind === 'result') waiting.get(message.id)?.(ok(message.output));
-      if (message.kind === 'failure') waiting.get(message.id)?.(fail(message.error));
+      if (message.kind === 'result') pending.get(message.id)?.(ok(message.output));
+      if (message.kind === 'failure') pending.get(message.id)?.(fail(message.error));
     }
 
     socket.on('open', () =>
@@ -84,12 +84,12 @@ export function connectConsole(
     );
     socket.on('message', (data) => {
       const message = parseServerMessage(String(data));
-      if (message.ok) received(message.value);
+      if (message.ok) handleMessage(message.value);
       else socket.terminate();
     });
-    socket.on('error', (failure) => ended(failure.message));
+    socket.on('error', (failure) => handleClose(failure.message));
     socket.on('close', (code, reason) =>
-      ended(reason.length > 0 ? String(reason) : `closed with code ${code}`),
+      handleClose(reason.length > 0 ? String(reason) : `closed with code ${code}`),
     );
   });
 }
@@ -97,29 +97,28 @@ export function connectConsole(
 function createClient(
   socket: WebSocket,
   options: {
-    readonly waiting: Map<number, (answer: Answer) => void>;
+    readonly pending: Map<number, (response: CommandResult) => void>;
     readonly commandTimeoutMs: number | undefined;
   },
 ): ConsoleClient {
-  const { waiting } = options;
+  const { pending } = options;
   let lastId = 0;
 
-  function ask(name: CommandName, input: unknown): Promise<Answer> {
+  function request(name: CommandName, input: unknown): Promise<CommandResult> {
     // The close event may already have fired, so the request would only time out.
-    if (socket.readyState !== WebSocket.OPEN)
-      return Promise.resolve(connectionEnded('socket already closed'));
+    if (socket.readyState !== WebSocket.OPEN) return Promise.resolve(connectionLost('socket already closed'));
     const timeoutMs = options.commandTimeoutMs ?? commandTimeoutMs(name);
     lastId += 1;
     const id = lastId;
-    return new Promise((settle) => {
+    return new Promise((resolve) => {
       const timer = setTimeout(() => {
-        waiting.delete(id);
-        settle(fail(apiFailure('deadline', `No response to ${name} within ${timeoutMs} ms.`)));
+        pending.delete(id);
+        resolve(fail(apiFailure('deadline', `No response to ${name} within ${timeoutMs} ms.`)));
       }, timeoutMs);
-      waiting.set(id, (answer) => {
+      pending.set(id, (response) => {
         clearTimeout(timer);
-        waiting.delete(id);
-        settle(answer);
+        pending.delete(id);
+        resolve(response);
       });
       send(socket, { kind: 'command', id, name, input });
     });
@@ -127,9 +126,9 @@ function createClient(
 
   return {
     async command(name, input) {
-      const answer = await ask(name, input);
-      if (!answer.ok) return answer;
-      const output = parseOutput(name, answer.value);
+      const response = await request(name, input);
+      if (!response.ok) return response;
+      const output = parseOutput(name, response.value);
       return output.ok
         ? output
         : fail(apiFailure('invalidMessage', `Invalid response to ${name}: ${output.error}`));
@@ -138,8 +137,8 @@ function createClient(
   };
 }
 
-function connectionEnded(why: string): Answer {
-  return fail(apiFailure('outcomeUnknown', `Lost the connection to the console: ${why}.`));
+function connectionLost(cause: string): CommandResult {
+  return fail(apiFailure('outcomeUnknown', `Lost the connection to the console: ${cause}.`));
 }
 
 function send(socket: WebSocket, message: ClientMessage): void {

@@ -3,9 +3,9 @@ import type { WebSocket } from 'ws';
 
 const closeGraceMs = 250;
 
-export function endSocket(
+export function closeWebSocket(
   socket: WebSocket,
-  why: { readonly code: number; readonly reason: string },
+  status: { readonly code: number; readonly reason: string },
 ): Promise<void> {
   if (socket.readyState === socket.CLOSED) return Promise.resolve();
   return new Promise((resolve) => {
@@ -14,6 +14,6 @@ export function endSocket(
       clearTimeout(timer);
       resolve();
     });
-    socket.close(why.code, why.reason);
+    socket.close(status.code, status.reason);
   });
 }

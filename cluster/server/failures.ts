@@ -5,12 +5,12 @@ import { serverMessages } from '../base/i18n/messages/server.en.ts';
 
 type Facts = ApiError['facts'];
 
-interface Words {
+interface Guidance {
   readonly meaning: DisplayText;
   readonly todo: DisplayText;
 }
 
-const words: Readonly<Record<ApiErrorCode, Words>> = {
+const guidance: Readonly<Record<ApiErrorCode, Guidance>> = {
   noNode: { meaning: serverMessages.noNodeDetail, todo: serverMessages.noNodeAdvice },
   nodeExists: { meaning: serverMessages.nothingChanged, todo: serverMessages.nodeExistsAdvice },
   badVersion: { meaning: serverMessages.badVersionDetail, todo: serverMessages.badVersionAdvice },
@@ -48,5 +48,5 @@ const words: Readonly<Record<ApiErrorCode, Words>> = {
 };
 
 export function apiFailure(code: ApiErrorCode, what: DisplayText, facts: Facts = {}): ApiError {
-  return { code, what, ...words[code], facts };
+  return { code, what, ...guidance[code], facts };
 }

@@ -10,12 +10,12 @@ export function hostAllowed(request: IncomingMessage, port: number): boolean {
 /** Allows only the console's own page. Other clients, such as the CLI, send no Origin but need the token. */
 export function originAllowed(request: IncomingMessage, port: number): boolean {
   const { origin } = request.headers;
-  return origin === undefined || ownAuthorities(port).some((own) => origin === `http://${own}`);
+  return origin === undefined || ownAuthorities(port).some((authority) => origin === `http://${authority}`);
 }
 
 /** Compares in constant time. */
-export function sameToken(given: string, expected: string): boolean {
-  return timingSafeEqual(sha256(given), sha256(expected));
+export function sameToken(actual: string, expected: string): boolean {
+  return timingSafeEqual(sha256(actual), sha256(expected));
 }
 
 function ownAuthorities(port: number): readonly string[] {

@@ -32,15 +32,15 @@ export function publishInstance(folder: string, content: Instance): Stop {
   makeFolder(folder);
   chmodSync(folder, 0o700);
   const path = fileOf(folder, content);
-  const draft = `${path}.draft`;
-  writeFileSync(draft, `${JSON.stringify(content)}\n`, { mode: 0o600 });
-  renameSync(draft, path);
+  const tempFile = `${path}.draft`;
+  writeFileSync(tempFile, `${JSON.stringify(content)}\n`, { mode: 0o600 });
+  renameSync(tempFile, path);
   return () => rmSync(path, { force: true });
 }
 
 /** Removes the file of an unreachable instance whose pid was reused. */
-export function withdrawInstance(folder: string, gone: Instance): void {
-  rmSync(fileOf(folder, gone), { force: true });
+export function withdrawInstance(folder: string, stale: Instance): void {
+  rmSync(fileOf(folder, stale), { force: true });
 }
 
 /** Returns the running instances, oldest first, and deletes stale files. */
@@ -52,14 +52,14 @@ export function readInstances(folder: string): readonly Instance[] {
     if (content !== null && isAlive(content.pid)) found.push(content);
     else rmSync(path, { force: true });
   }
-  return found.sort((one, other) => one.startedAtMs - other.startedAtMs);
+  return found.sort((a, b) => a.startedAtMs - b.startedAtMs);
 }
 
 export type ChooseFailure =
   | { readonly kind: 'none'; readonly dataFolder: string | null }
   | { readonly kind: 'several'; readonly instances: readonly Instance[] };
 
-export interface WantedInstance {
+export interface InstanceSelector {
   /** Null requires exactly one candidate. */
   readonly dataFolder: string | null;
   /** Whether to prefer a drill's instance. The other kind is the fallback. */
@@ -68,21 +68,22 @@ export interface WantedInstance {
 
 export function chooseInstance(
   instances: readonly Instance[],
-  { dataFolder, ofDrill }: WantedInstance,
+  { dataFolder, ofDrill }: InstanceSelector,
 ): Result<Instance, ChooseFailure> {
-  const own = instances.filter(({ connection }) => connection === null);
-  const usual = own.filter(({ drill }) => (drill !== null) === ofDrill);
-  const unnamed = usual.length === 0 ? own : usual;
-  const fitting = dataFolder === null ? unnamed : own.filter((one) => one.dataFolder === dataFolder);
-  const [first, second] = fitting;
+  const managed = instances.filter(({ connection }) => connection === null);
+  const preferred = managed.filter(({ drill }) => (drill !== null) === ofDrill);
+  const defaults = preferred.length === 0 ? managed : preferred;
+  const matches =
+    dataFolder === null ? defaults : managed.filter((candidate) => candidate.dataFolder === dataFolder);
+  const [first, second] = matches;
   if (first === undefined) return fail({ kind: 'none', dataFolder });
-  return second === undefined ? ok(first) : fail({ kind: 'several', instances: fitting });
+  return second === undefined ? ok(first) : fail({ kind: 'several', instances: matches });
 }
 
 /** The URL is part of the name because a reopened connection briefly has two consoles. */
 function fileOf(folder: string, { pid, dataFolder, url }: Instance): string {
-  const which = createHash('sha256').update(`${url} ${dataFolder}`).digest('hex').slice(0, 8);
-  return join(folder, `${pid}-${which}.json`);
+  const hash = createHash('sha256').update(`${url} ${dataFolder}`).digest('hex').slice(0, 8);
+  return join(folder, `${pid}-${hash}.json`);
 }
 
 /** Matches only instance files, so that unrelated files are never deleted. */

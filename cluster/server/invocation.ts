@@ -38,6 +38,6 @@ export function quoteArgument(text: string, platform = process.platform): string
   return shellQuote(text);
 }
 
-function isSameFile(one: string, other: string): boolean {
-  return existsSync(one) && existsSync(other) && realpathSync(one) === realpathSync(other);
+function isSameFile(a: string, b: string): boolean {
+  return existsSync(a) && existsSync(b) && realpathSync(a) === realpathSync(b);
 }

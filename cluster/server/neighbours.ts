@@ -4,35 +4,35 @@ import type { RunningInstance } from '../api/instances.ts';
 import { ok } from '../base/result.ts';
 import { connectConsole } from './console-client.ts';
 import { type Instance, readInstances } from './instance-file.ts';
-import type { ConsoleNeighbours, ConsoleSupervisor } from './ports.ts';
+import type { ConsoleSupervisor, LocalInstances } from './ports.ts';
 
 /** A local instance that takes longer is shown as unresponsive. */
-const answerMs = 1_000;
+const responseTimeoutMs = 1_000;
 
-type Described = Pick<RunningInstance, 'name' | 'health'>;
+type InstanceStatus = Pick<RunningInstance, 'name' | 'health'>;
 
 /** `folder` contains the instance files. `self` is this console's ensemble; null if it is remote. */
-export function createNeighbours(
+export function createLocalInstances(
   folder: string,
-  own: { readonly dataFolder: string; readonly supervisor: Pick<ConsoleSupervisor, 'view'> } | null,
-): ConsoleNeighbours {
+  self: { readonly dataFolder: string; readonly supervisor: Pick<ConsoleSupervisor, 'view'> } | null,
+): LocalInstances {
   return {
     async list() {
       const instances = readInstances(folder).filter(({ connection }) => connection === null);
       return ok(
         await Promise.all(
           instances.map(async (instance): Promise<RunningInstance> => {
-            const asked = instance.dataFolder === own?.dataFolder ? own : null;
+            const current = instance.dataFolder === self?.dataFolder ? self : null;
             const { url, token, dataFolder, startedAtMs, drill } = instance;
-            const described = asked === null ? await describe(instance) : asked.supervisor.view();
+            const status = current === null ? await fetchStatus(instance) : current.supervisor.view();
             return {
               address: `${url}#token=${token}`,
-              name: described?.name ?? basename(dataFolder),
+              name: status?.name ?? basename(dataFolder),
               dataFolder,
               startedAtMs,
               drill,
-              isAsked: asked !== null,
-              health: described?.health ?? null,
+              isAsked: current !== null,
+              health: status?.health ?? null,
             };
           }),
         ),
@@ -41,12 +41,12 @@ export function createNeighbours(
   };
 }
 
-async function describe({ url, token }: Instance): Promise<Described | null> {
+async function fetchStatus({ url, token }: Instance): Promise<InstanceStatus | null> {
   const client = await connectConsole({
     url,
     token,
-    connectTimeoutMs: answerMs,
-    commandTimeoutMs: answerMs,
+    connectTimeoutMs: responseTimeoutMs,
+    commandTimeoutMs: responseTimeoutMs,
   });
   if (!client.ok) return null;
   const view = await client.value.command('ensemble.read', {});

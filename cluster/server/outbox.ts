@@ -6,7 +6,7 @@ import type { WebSocket } from 'ws';
 import { closeCodes, type ServerMessage } from '../api/messages.ts';
 import { attachMessageKeys } from '../base/i18n/envelope.ts';
 import { consoleUnsentBytesForGap, consoleUnsentBytesMax } from '../base/limits.ts';
-import { endSocket } from './end-socket.ts';
+import { closeWebSocket } from './end-socket.ts';
 
 export interface Outbox {
   send(message: ServerMessage): void;
@@ -33,7 +33,7 @@ export function createOutbox(socket: WebSocket, drained: () => void): Outbox {
       unsentBytes += bytes.length;
       socket.send(bytes, { binary: false }, () => sent(bytes.length));
       if (unsentBytes > consoleUnsentBytesMax) {
-        void endSocket(socket, { code: closeCodes.tooSlow, reason: 'client too slow' });
+        void closeWebSocket(socket, { code: closeCodes.tooSlow, reason: 'client too slow' });
       }
     },
     full() {

@@ -1,32 +1,32 @@
 /** A throttle that runs on the leading and trailing edge. */
 import type { Stop } from '../base/scope.ts';
 
-export interface Pace {
+export interface Throttle {
   /** Runs the callback now, or at the end of the current period. */
   readonly request: () => void;
   readonly stop: Stop;
 }
 
 /** Runs the callback at most once per `periodMs`. The last request is never dropped. */
-export function createPace(periodMs: number, act: () => void): Pace {
+export function createPace(periodMs: number, callback: () => void): Throttle {
   let timer: NodeJS.Timeout | null = null;
-  let wanted = false;
+  let isPending = false;
   let stopped = false;
 
   function run(): void {
-    wanted = false;
+    isPending = false;
     timer = setTimeout(() => {
       timer = null;
-      if (wanted) run();
+      if (isPending) run();
     }, periodMs);
-    act();
+    callback();
   }
 
   return {
     request() {
       if (stopped) return;
       if (timer === null) run();
-      else wanted = true;
+      else isPending = true;
     },
     stop() {
       stopped = true;

@@ -33,7 +33,7 @@ export interface ConsoleSupervisor {
   readLog(input: CommandInput<'log.read'>): Outcome<LogPage>;
 }
 
-type Answer<Name extends CommandName> = Outcome<CommandOutput<Name>>;
+type CommandResult<Name extends CommandName> = Outcome<CommandOutput<Name>>;
 
 export interface ConsoleWorkload {
   view(): WorkloadView;
@@ -60,9 +60,9 @@ export interface Znodes {
   remove(input: CommandInput<'znode.delete'>): Outcome<null>;
   /** The session's authentication. */
   readonly identity: {
-    read(): Answer<'identity.read'>;
-    add(wish: CommandInput<'identity.add'>['identity']): Answer<'identity.add'>;
-    forget(): Answer<'identity.forget'>;
+    read(): CommandResult<'identity.read'>;
+    add(identity: CommandInput<'identity.add'>['identity']): CommandResult<'identity.add'>;
+    forget(): CommandResult<'identity.forget'>;
   };
   watchZnode(path: string, listener: WatchListener<ZnodeWatch>): Stop;
   watchChildren(path: string, listener: WatchListener<ChildrenWatch>): Stop;
@@ -71,24 +71,24 @@ export interface Znodes {
 }
 
 /** The instances on this machine. */
-export interface ConsoleNeighbours {
-  list(): Answer<'instance.list'>;
+export interface LocalInstances {
+  list(): CommandResult<'instance.list'>;
 }
 
 /** Connections to remote ensembles. */
 export interface ConsoleConnections {
-  list(): Answer<'connection.list'>;
-  save(input: CommandInput<'connection.save'>): Answer<'connection.save'>;
-  forget(input: CommandInput<'connection.forget'>): Answer<'connection.forget'>;
-  attempt(input: CommandInput<'connection.try'>): Answer<'connection.try'>;
-  open(input: CommandInput<'connection.open'>): Answer<'connection.open'>;
-  close(input: CommandInput<'connection.close'>): Answer<'connection.close'>;
+  list(): CommandResult<'connection.list'>;
+  save(input: CommandInput<'connection.save'>): CommandResult<'connection.save'>;
+  remove(input: CommandInput<'connection.forget'>): CommandResult<'connection.forget'>;
+  test(input: CommandInput<'connection.try'>): CommandResult<'connection.try'>;
+  open(input: CommandInput<'connection.open'>): CommandResult<'connection.open'>;
+  close(input: CommandInput<'connection.close'>): CommandResult<'connection.close'>;
 }
 
 /** Shares one process's connections among its consoles. */
 export interface ConnectionSource {
   /** `currentId` is the connection of the calling console; null for a managed ensemble. */
-  seenFrom(own: string | null): ConsoleConnections;
+  seenFrom(currentId: string | null): ConsoleConnections;
   close(): Promise<void>;
 }
 
@@ -116,22 +116,22 @@ export interface ConsoleDrills {
 }
 
 interface DrillRecordings {
-  show(run: string): Answer<'recording.show'>;
-  read(input: { readonly run: string; readonly part: number }): Answer<'recording.read'>;
+  show(run: string): CommandResult<'recording.show'>;
+  read(input: { readonly run: string; readonly part: number }): CommandResult<'recording.read'>;
 }
 
 interface DrillFiles {
-  list(): Answer<'drill.files'>;
-  source(input: CommandInput<'drill.source'>): Answer<'drill.source'>;
-  check(input: CommandInput<'drill.check'>): Answer<'drill.check'>;
-  save(input: CommandInput<'drill.save'>): Answer<'drill.save'>;
-  remove(input: CommandInput<'drill.delete'>): Answer<'drill.delete'>;
+  list(): CommandResult<'drill.files'>;
+  source(input: CommandInput<'drill.source'>): CommandResult<'drill.source'>;
+  check(input: CommandInput<'drill.check'>): CommandResult<'drill.check'>;
+  save(input: CommandInput<'drill.save'>): CommandResult<'drill.save'>;
+  remove(input: CommandInput<'drill.delete'>): CommandResult<'drill.delete'>;
 }
 
 interface DrillCampaigns {
-  list(): Answer<'drill.campaigns'>;
-  begin(input: CommandInput<'drill.beginCampaign'>): Answer<'drill.beginCampaign'>;
-  remove(input: CommandInput<'drill.deleteCampaign'>): Answer<'drill.deleteCampaign'>;
+  list(): CommandResult<'drill.campaigns'>;
+  begin(input: CommandInput<'drill.beginCampaign'>): CommandResult<'drill.beginCampaign'>;
+  remove(input: CommandInput<'drill.deleteCampaign'>): CommandResult<'drill.deleteCampaign'>;
 }
 
 export interface GivenCommand {

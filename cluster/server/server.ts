@@ -11,7 +11,7 @@ import { consoleSocketsMax, consoleSocketsUnauthenticatedMax } from '../base/lim
 import { Scope } from '../base/scope.ts';
 import type { Backend } from './backend.ts';
 import { serveConnection } from './connection.ts';
-import { endSocket } from './end-socket.ts';
+import { closeWebSocket } from './end-socket.ts';
 import { hostAllowed, originAllowed } from './guard.ts';
 import { servePreferences } from './preferences/endpoint.ts';
 import { createStaticFiles } from './static-files.ts';
@@ -103,14 +103,14 @@ function acceptSockets(
   http.on('upgrade', (request, stream, head) => {
     stream.on('error', () => stream.destroy());
     const refusal = refuseUpgrade(request, options.currentPort());
-    if (refusal !== null) answerAndClose(stream, refusal);
+    if (refusal !== null) respondAndClose(stream, refusal);
     else server.handleUpgrade(request, stream, head, accept);
   });
 
   function accept(socket: WebSocket): void {
     if (server.clients.size > consoleSocketsMax || unauthenticated.size >= consoleSocketsUnauthenticatedMax) {
       socket.on('error', () => socket.terminate());
-      void endSocket(socket, { code: closeCodes.tooMany, reason: 'too many clients' });
+      void closeWebSocket(socket, { code: closeCodes.tooMany, reason: 'too many clients' });
       return;
     }
     unauthenticated.add(socket);
@@ -124,7 +124,7 @@ function acceptSockets(
 
   scope.add(async () => {
     const closed = [...server.clients].map((socket) =>
-      endSocket(socket, { code: closeCodes.closing, reason: 'the instance is stopping' }),
+      closeWebSocket(socket, { code: closeCodes.closing, reason: 'the instance is stopping' }),
     );
     server.close();
     await Promise.all(closed);
@@ -138,6 +138,6 @@ function refuseUpgrade(request: IncomingMessage, port: number): string | null {
   return null;
 }
 
-function answerAndClose(stream: Duplex, status: string): void {
+function respondAndClose(stream: Duplex, status: string): void {
   stream.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
 }

@@ -17,8 +17,8 @@ export function hostContext(): HostContext {
  * relative `XDG_STATE_HOME` be ignored.
  */
 export function stateFolder({ env, platform, home }: HostContext): string {
-  const { MUSTER_HOME: own, LOCALAPPDATA: local, XDG_STATE_HOME: xdg } = env;
-  if (own !== undefined && own !== '') return resolve(own);
+  const { MUSTER_HOME: override, LOCALAPPDATA: local, XDG_STATE_HOME: xdg } = env;
+  if (override !== undefined && override !== '') return resolve(override);
   if (platform === 'win32') return join(local ?? join(home, 'AppData', 'Local'), 'Muster');
   if (platform === 'darwin') return join(home, 'Library', 'Application Support', 'Muster');
   const base = xdg !== undefined && isAbsolute(xdg) ? xdg : join(home, '.local', 'state');

@@ -10,7 +10,7 @@ import { hostAllowed } from './guard.ts';
 /** A safety limit; a build has a few dozen files. */
 const filesMax = 2_000;
 /** A rebuild changes file names, so a miss rescans the folder, at most this often. */
-const listAgainMs = 1_000;
+const rescanIntervalMs = 1_000;
 
 interface Asset {
   readonly file: string;
@@ -38,7 +38,7 @@ export function createStaticFiles(options: {
   let assets = listAssets(options.assetsFolder);
   let listedMs = performance.now();
   const find = (path: string): Asset | undefined => {
-    if (!assets.has(path) && performance.now() - listedMs > listAgainMs) {
+    if (!assets.has(path) && performance.now() - listedMs > rescanIntervalMs) {
       assets = listAssets(options.assetsFolder);
       listedMs = performance.now();
     }
@@ -48,11 +48,11 @@ export function createStaticFiles(options: {
     const port = options.port();
     for (const [name, value] of Object.entries(securityHeaders(port))) response.setHeader(name, value);
     const asset = find(pathOf(request));
-    if (!hostAllowed(request, port)) refuse(response, 403, 'Host not allowed.');
+    if (!hostAllowed(request, port)) sendError(response, 403, 'Host not allowed.');
     else if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
-      refuse(response, 405, 'Use GET or HEAD.');
-    } else if (asset === undefined) refuse(response, 404, missing(assets));
+      sendError(response, 405, 'Use GET or HEAD.');
+    } else if (asset === undefined) sendError(response, 404, notFoundMessage(assets));
     else send(asset, { request, response });
   };
 }
@@ -109,15 +109,15 @@ function pathOf(request: IncomingMessage): string {
   }
 }
 
-function missing(assets: ReadonlyMap<string, Asset>): string {
+function notFoundMessage(assets: ReadonlyMap<string, Asset>): string {
   return assets.size === 0
     ? 'The console is not built: run `npm run build`, then load this page again.'
     : 'Not found.';
 }
 
-function refuse(response: ServerResponse, status: number, sentence: string): void {
+function sendError(response: ServerResponse, status: number, message: string): void {
   response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'no-store' });
-  response.end(`${sentence}\n`);
+  response.end(`${message}\n`);
 }
 
 function send(
@@ -133,7 +133,7 @@ function send(
   const stream = createReadStream(asset.file);
   stream.on('error', () => {
     if (response.headersSent) response.destroy();
-    else refuse(response, 404, 'This file no longer exists. Reload the page.');
+    else sendError(response, 404, 'This file no longer exists. Reload the page.');
   });
   response.on('close', () => stream.destroy());
   stream.pipe(response);

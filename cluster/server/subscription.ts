@@ -43,8 +43,8 @@ export function openSubscription(
     if (stopped || behind) return false;
     revision += 1;
     behind = outbox.full();
-    const place = { subscription: id, revision };
-    outbox.send(behind ? { kind: 'gap', ...place } : { ...message, ...place });
+    const header = { subscription: id, revision };
+    outbox.send(behind ? { kind: 'gap', ...header } : { ...message, ...header });
     return !behind;
   }
 
@@ -72,10 +72,10 @@ type Unnumbered<Message> = Message extends { readonly subscription: number }
 type SubscriptionMessage = Exclude<Unnumbered<ServerMessage>, { readonly kind: 'gap' }>;
 
 /** A feed for an unsupported view, which only reports an error. */
-export function troubledFeed(sink: FeedSink, error: ApiError): Feed {
-  const tell = () => sink.trouble(error);
-  tell();
-  return { resync: tell, stop: () => undefined };
+export function errorFeed(sink: FeedSink, error: ApiError): Feed {
+  const sendError = () => sink.trouble(error);
+  sendError();
+  return { resync: sendError, stop: () => undefined };
 }
 
 /** A feed that resends the complete view after each change, at a limited rate. */
@@ -85,13 +85,13 @@ export function throttledFeed(
   content: () => ViewSnapshot & ViewDelta,
 ): Feed {
   sink.snapshot(content());
-  const pace = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
-  const unsubscribe = source.onChange(pace.request);
+  const throttle = createPace(consoleEnsemblePeriodMs, () => sink.delta(content()));
+  const unsubscribe = source.onChange(throttle.request);
   return {
     resync: () => sink.snapshot(content()),
     stop() {
       unsubscribe();
-      pace.stop();
+      throttle.stop();
     },
   };
 }

@@ -18,9 +18,9 @@ export class BackgroundTasks {
   }
 
   /** Never rejects. */
-  async run(act: () => unknown): Promise<void> {
+  async run(task: () => unknown): Promise<void> {
     try {
-      await act();
+      await task();
     } catch (failure) {
       this.report(failure);
     }

@@ -27,10 +27,10 @@ function spawn(request: SpawnRequest, listener: ProcessListener): Promise<Result
   });
   closeSync(output);
   child.on('message', (message) => listener.message(restoreMessages(message)));
-  onEnd(child, listener.exited);
-  return new Promise((settle) => {
-    child.on('error', (failure) => settle(fail(failure.message)));
-    child.once('spawn', () => settle(ok(spawnedProcess(child))));
+  onExit(child, listener.exited);
+  return new Promise((resolve) => {
+    child.on('error', (failure) => resolve(fail(failure.message)));
+    child.once('spawn', () => resolve(ok(spawnedProcess(child))));
   });
 }
 
@@ -48,17 +48,17 @@ function spawnedProcess(child: ChildProcess): SpawnedProcess {
 }
 
 /** Reports the exit after the last message. Node may emit `exit` before it has read all messages. */
-function onEnd(child: ChildProcess, exited: (exit: ProcessExit) => void): void {
+function onExit(child: ChildProcess, exited: (exit: ProcessExit) => void): void {
   child.once('exit', (code, signal) => {
-    let told = false;
-    const tell = () => {
-      if (told) return;
-      told = true;
+    let isReported = false;
+    const report = () => {
+      if (isReported) return;
+      isReported = true;
       clearTimeout(timer);
       exited({ code, signal });
     };
-    const timer = setTimeout(tell, lastMessagesTimeoutMs);
-    if (child.connected) child.once('disconnect', tell);
-    else setImmediate(tell);
+    const timer = setTimeout(report, lastMessagesTimeoutMs);
+    if (child.connected) child.once('disconnect', report);
+    else setImmediate(report);
   });
 }

@@ -53,8 +53,8 @@ describe('the data folder', () => {
     });
     dead.kill('SIGKILL');
     await once(dead, 'exit');
-    const again = await ensembles.startHealthy({ dataFolder: supervisor.dataFolder });
-    expect(eventsOf(again, 'ensembleStarted')).toMatchObject([
+    const restarted = await ensembles.startHealthy({ dataFolder: supervisor.dataFolder });
+    expect(eventsOf(restarted, 'ensembleStarted')).toMatchObject([
       { level: 'warn', facts: { takenOverFrom: pid } },
     ]);
   });
@@ -68,9 +68,9 @@ describe('the data folder', () => {
     process.kill(pid, 'SIGSTOP');
     const file = join(supervisor.dataFolder, 'members/2/process.json');
     writeFileSync(file, JSON.stringify({ pid, start: processStart(pid) }));
-    const ended = once(orphan, 'exit');
+    const exited = once(orphan, 'exit');
     await ensembles.startHealthy({ dataFolder: supervisor.dataFolder });
-    expect(await ended).toEqual([null, 'SIGKILL']);
+    expect(await exited).toEqual([null, 'SIGKILL']);
   });
 
   it('starts the other members if one data directory is unreadable', async () => {
@@ -159,13 +159,13 @@ describe('the data folder', () => {
     await supervisor.close();
     const folder = join(supervisor.dataFolder, 'members/2');
     rmSync(folder, { recursive: true });
-    const again = await ensembles.start({ dataFolder: supervisor.dataFolder });
-    if (!again.ok) throw new Error(String(again.error.what));
-    await eventually('the other members are running', () => again.value.view().health.working === 2);
-    const state = processOf(again.value.view(), 2);
+    const restarted = await ensembles.start({ dataFolder: supervisor.dataFolder });
+    if (!restarted.ok) throw new Error(String(restarted.error.what));
+    await eventually('the other members are running', () => restarted.value.view().health.working === 2);
+    const state = processOf(restarted.value.view(), 2);
     expect(state).toMatchObject({ kind: 'crashed', exitCode: null, signal: null });
     expect(String(state.kind === 'crashed' && state.reason)).toContain('is missing');
-    expect(await again.value.operate(2, 'start')).toMatchObject({
+    expect(await restarted.value.operate(2, 'start')).toMatchObject({
       ok: false,
       error: { code: 'operationFailed' },
     });
@@ -178,9 +178,9 @@ describe('the data folder', () => {
     const { dataFolder } = supervisor;
     const portsOf = (from: typeof supervisor) => from.view().members.map(({ clientPort }) => clientPort);
     const before = portsOf(supervisor);
-    const again = await ensembles.startHealthy({ dataFolder });
-    expect(portsOf(again)).toEqual(before);
-    await again.close();
+    const restarted = await ensembles.startHealthy({ dataFolder });
+    expect(portsOf(restarted)).toEqual(before);
+    await restarted.close();
     const holder = createServer().listen(before[0], '127.0.0.1');
     await once(holder, 'listening');
     try {

@@ -60,15 +60,15 @@ export function openDataFolder(path: string): Result<DataFolder, StartError> {
 }
 
 export function saveRecord(path: string, record: EnsembleRecord): Result<null, StartError> {
-  return written(path, () => writeJson(join(path, recordFileName), record));
+  return tryWrite(path, () => writeJson(join(path, recordFileName), record));
 }
 
 /**
  * Syncs the members' directory entries before saving the record. After a crash, a record without its
  * directories would look like data loss, whereas directories without a record are simply recreated.
  */
-export function saveFounding(path: string, record: EnsembleRecord): Result<null, StartError> {
-  return written(path, () => {
+export function saveRecordWithDirectories(path: string, record: EnsembleRecord): Result<null, StartError> {
+  return tryWrite(path, () => {
     const members = join(path, 'members');
     for (const { id } of record.members) {
       const folder = join(members, String(id));
@@ -79,7 +79,7 @@ export function saveFounding(path: string, record: EnsembleRecord): Result<null,
   });
 }
 
-function written(path: string, write: () => void): Result<null, StartError> {
+function tryWrite(path: string, write: () => void): Result<null, StartError> {
   try {
     write();
     return ok(null);
@@ -103,8 +103,8 @@ export function memberFolders(path: string, id: number): MemberFolders {
 
 /** Deletes a partly created data directory. This is safe because a `making` member has never participated. */
 export function clearUnfinishedMember(path: string, record: EnsembleRecord, id: number): void {
-  const standing = record.members.find((member) => member.id === id)?.standing;
-  if (standing === 'making') rmSync(memberFolders(path, id).data, { recursive: true, force: true });
+  const status = record.members.find((member) => member.id === id)?.standing;
+  if (status === 'making') rmSync(memberFolders(path, id).data, { recursive: true, force: true });
 }
 
 /** An `unreadable` directory may be intact and must not be treated as lost. */
@@ -124,8 +124,8 @@ const identityFiles = ['identity', 'identity.copy'];
 /** True if the directory has content but no identity file, so that no member can start on it. */
 export function isDirectoryNobodys(path: string, id: number): boolean {
   const { data } = memberFolders(path, id);
-  const isThere = dataDirectoryState(path, id) === 'present';
-  return isThere && !identityFiles.some((name) => existsSync(join(data, name)));
+  const isPresent = dataDirectoryState(path, id) === 'present';
+  return isPresent && !identityFiles.some((name) => existsSync(join(data, name)));
 }
 
 export function directoryState(folder: string): DirectoryState {
@@ -167,15 +167,15 @@ export function archivePath(name: string, nowMs: number): string {
 
 /** Returns null for a new folder. */
 export function readRecord(path: string): Result<EnsembleRecord | null, StartError> {
-  const names = readdirSync(path).filter((name) => !isOurs(name) && !ignoredNames.has(name));
+  const names = readdirSync(path).filter((name) => !isTransientFile(name) && !ignoredNames.has(name));
   if (names.length === 0) return ok(null);
-  if (!names.includes(recordFileName)) return fail(foreignFolder(path, names));
+  if (!names.includes(recordFileName)) return fail(unrelatedFolder(path, names));
   const record = readEnsembleFile(join(path, recordFileName));
   return record.ok ? record : fail(unreadableFolder(path, record.error));
 }
 
 /** Matches lock files and the temporary file of an interrupted save. */
-function isOurs(name: string): boolean {
+function isTransientFile(name: string): boolean {
   return name.startsWith(lockFileName) || name === `${recordFileName}.draft`;
 }
 
@@ -191,14 +191,14 @@ function folderInUse(folder: string, { pid, isSure }: LockHolder): StartError {
   };
 }
 
-function foreignFolder(folder: string, names: readonly string[]): StartError {
-  const some = names.slice(0, 3).join(', ');
+function unrelatedFolder(folder: string, names: readonly string[]): StartError {
+  const examples = names.slice(0, 3).join(', ');
   return {
     code: 'foreignFolder',
-    what: `${folder} contains other files (${some}${names.length > 3 ? ', …' : ''}) and no ensemble.`,
+    what: `${folder} contains other files (${examples}${names.length > 3 ? ', …' : ''}) and no ensemble.`,
     meaning: 'It is not a Muster data folder, or its ensemble.json was deleted. Nothing was changed.',
     todo: 'Choose an empty folder with --data, or restore ensemble.json.',
-    facts: { folder, found: some },
+    facts: { folder, found: examples },
   };
 }
 

@@ -5,9 +5,9 @@ export interface Deferred {
 }
 
 export function deferred(): Deferred {
-  let settle: (() => void) | null = null;
+  let resolvePromise: (() => void) | null = null;
   const promise = new Promise<void>((resolve) => {
-    settle = resolve;
+    resolvePromise = resolve;
   });
-  return { promise, settle: () => settle?.() };
+  return { promise, settle: () => resolvePromise?.() };
 }

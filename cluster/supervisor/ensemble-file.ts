@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { autopilotPolicy } from '../api/autopilot.ts';
-import { announcedAddress, ensembleChange, memberPlace } from '../api/changes.ts';
+import { announcedAddress, ensembleChange, memberEndpoints } from '../api/changes.ts';
 import { member } from '../api/member-id.ts';
-import { standing } from '../api/membership.ts';
+import { membershipStatus } from '../api/membership.ts';
 import { ensembleSettings } from '../api/settings.ts';
 import { restoreMessages } from '../base/i18n/envelope.ts';
 import { errorText } from '../base/i18n/error.ts';
@@ -26,7 +26,7 @@ const memberRecord = z.object({
   /** The expected incarnation, generated before the data directory is created. */
   incarnation: id48,
   /** The last known status. The membership in the Raft log is authoritative. */
-  standing,
+  standing: membershipStatus,
 });
 export type MemberRecord = z.infer<typeof memberRecord>;
 
@@ -52,7 +52,7 @@ const changeRecord = ensembleChange.extend({
   newIncarnation: id48.nullable(),
   promote: z.boolean(),
   /** The new member's required ports; null picks free ones. */
-  place: memberPlace.nullable().default(null),
+  place: memberEndpoints.nullable().default(null),
 });
 export type ChangeRecord = z.infer<typeof changeRecord>;
 
@@ -94,12 +94,12 @@ export interface UnreadableRecord {
 export function readEnsembleFile(path: string): Result<EnsembleRecord, UnreadableRecord> {
   try {
     const content: unknown = restoreMessages(JSON.parse(readFileSync(path, 'utf8')));
-    const written = z.object({ format: z.number() }).safeParse(content);
-    if (written.success && written.data.format !== 2) {
-      const kind = written.data.format < 2 ? 'olderFormat' : 'newerFormat';
+    const header = z.object({ format: z.number() }).safeParse(content);
+    if (header.success && header.data.format !== 2) {
+      const kind = header.data.format < 2 ? 'olderFormat' : 'newerFormat';
       return fail({
         kind,
-        problem: supervisorMessages.unsupportedFormat({ format: written.data.format }),
+        problem: supervisorMessages.unsupportedFormat({ format: header.data.format }),
       });
     }
     const parsed = ensembleRecord.safeParse(content);

@@ -1,6 +1,6 @@
 /** Caches `ensemble.json`. An update becomes visible only after it is durable. */
 import { ok, type Result } from '../base/result.ts';
-import { saveFounding, saveRecord } from './data-folder.ts';
+import { saveRecord, saveRecordWithDirectories } from './data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from './ensemble-file.ts';
 import type { StartError } from './failures.ts';
 
@@ -23,25 +23,25 @@ export class EnsembleStore {
   }
 
   /** If saving fails, the previous record remains in effect. */
-  update(parts: Partial<EnsembleRecord>): Result<null, StartError> {
-    return this.#keep({ ...this.#record, ...parts }, saveRecord);
+  update(changes: Partial<EnsembleRecord>): Result<null, StartError> {
+    return this.#commit({ ...this.#record, ...changes }, saveRecord);
   }
 
   /** Like `update`, but first syncs the directory entries of new data directories. */
-  directoriesMade(parts: Partial<EnsembleRecord>): Result<null, StartError> {
-    return this.#keep({ ...this.#record, ...parts }, saveFounding);
+  updateWithDirectories(changes: Partial<EnsembleRecord>): Result<null, StartError> {
+    return this.#commit({ ...this.#record, ...changes }, saveRecordWithDirectories);
   }
 
-  updateMember(id: number, parts: Partial<MemberRecord>): Result<null, StartError> {
-    return this.update({ members: this.withMember(id, parts) });
+  updateMember(id: number, changes: Partial<MemberRecord>): Result<null, StartError> {
+    return this.update({ members: this.withMember(id, changes) });
   }
 
   /** Returns the member list with one member updated, without saving it. */
-  withMember(id: number, parts: Partial<MemberRecord>): MemberRecord[] {
-    return this.#record.members.map((member) => (member.id === id ? { ...member, ...parts } : member));
+  withMember(id: number, changes: Partial<MemberRecord>): MemberRecord[] {
+    return this.#record.members.map((member) => (member.id === id ? { ...member, ...changes } : member));
   }
 
-  #keep(
+  #commit(
     record: EnsembleRecord,
     save: (path: string, record: EnsembleRecord) => Result<null, StartError>,
   ): Result<null, StartError> {

@@ -107,7 +107,7 @@ export function closing(): ApiError {
   };
 }
 
-export function noAnswer(member: number, timeoutMs: number): ApiError {
+export function memberTimedOut(member: number, timeoutMs: number): ApiError {
   return {
     code: 'deadline',
     what: supervisorMessages.requestTimeout({ member, timeoutMs }),
@@ -154,7 +154,7 @@ export function operationFailed(
   return { code: 'operationFailed', what, meaning, todo, facts: { member } };
 }
 
-export function notSignalled(member: number, action: 'pause' | 'resume'): ApiError {
+export function signalFailed(member: number, action: 'pause' | 'resume'): ApiError {
   return operationFailed(member, {
     what: (action === 'pause' ? supervisorMessages.pauseFailed : supervisorMessages.resumeFailed)({ member }),
     meaning: supervisorMessages.signalFailedDetail,

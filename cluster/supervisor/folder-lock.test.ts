@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function leave(content: string): void {
+function writeLock(content: string): void {
   writeFileSync(join(folder, lockFileName), content);
 }
 
@@ -24,20 +24,20 @@ describe('the data folder lock', () => {
   });
 
   it('is taken over when its pid now belongs to another process', () => {
-    leave(JSON.stringify({ pid: process.pid, start: 'before this process', id: 'stale' }));
+    writeLock(JSON.stringify({ pid: process.pid, start: 'before this process', id: 'stale' }));
     expect(lockFolder(folder)).toMatchObject({ ok: true, value: { takenOverFrom: process.pid } });
     expect(readdirSync(folder)).toEqual([lockFileName]);
   });
 
   it('is taken over when no process has its pid', () => {
-    leave(JSON.stringify({ pid: 2 ** 30, start: 'x', id: 'stale' }));
+    writeLock(JSON.stringify({ pid: 2 ** 30, start: 'x', id: 'stale' }));
     expect(lockFolder(folder)).toMatchObject({ ok: true, value: { takenOverFrom: 2 ** 30 } });
   });
 
   it('is not removed on release if another process has taken it over', () => {
     const first = lockFolder(folder);
     const other = JSON.stringify({ pid: process.pid, start: 'y', id: 'other' });
-    leave(other);
+    writeLock(other);
     if (first.ok) first.value.release();
     expect(readFileSync(join(folder, lockFileName), 'utf8')).toBe(other);
   });

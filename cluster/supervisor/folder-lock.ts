@@ -30,53 +30,53 @@ export interface LockHolder {
 /** Takes the lock, or fails with the running process that holds it. */
 export function lockFolder(folder: string): Result<FolderLock, LockHolder> {
   const path = join(folder, lockFileName);
-  const own = { pid: process.pid, start: processStart(process.pid) ?? '', id: randomUUID() };
+  const ownLock = { pid: process.pid, start: processStart(process.pid) ?? '', id: randomUUID() };
   let takenOverFrom: number | null = null;
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
-    if (createLock(path, own)) return ok({ takenOverFrom, release: () => releaseLock(path, own) });
-    const held = readLock(path);
-    if (held === null) continue;
-    const presence = presenceOf(held);
-    if (presence !== 'gone') return fail({ pid: held.pid, isSure: presence === 'running' });
-    if (removeStaleLock(path, held)) takenOverFrom = held.pid;
+    if (createLock(path, ownLock)) return ok({ takenOverFrom, release: () => releaseLock(path, ownLock) });
+    const holder = readLock(path);
+    if (holder === null) continue;
+    const presence = presenceOf(holder);
+    if (presence !== 'gone') return fail({ pid: holder.pid, isSure: presence === 'running' });
+    if (removeStaleLock(path, holder)) takenOverFrom = holder.pid;
   }
   return fail({ pid: readLock(path)?.pid ?? null, isSure: true });
 }
 
 /** Links a complete file into place, so that readers never see partial content. */
 function createLock(path: string, content: LockContent): boolean {
-  const draft = `${path}.${content.id}`;
-  writeFileSync(draft, JSON.stringify(content), { mode: 0o600 });
+  const tempFile = `${path}.${content.id}`;
+  writeFileSync(tempFile, JSON.stringify(content), { mode: 0o600 });
   try {
-    linkSync(draft, path);
+    linkSync(tempFile, path);
     return true;
   } catch (failure) {
     if ((failure as NodeJS.ErrnoException).code === 'EEXIST') return false;
     throw failure;
   } finally {
-    rmSync(draft, { force: true });
+    rmSync(tempFile, { force: true });
   }
 }
 
 /** Renames the file before checking it, so that only one of two competing processes removes it. */
 function removeStaleLock(path: string, stale: LockContent): boolean {
-  const aside = `${path}.${randomUUID()}`;
+  const movedPath = `${path}.${randomUUID()}`;
   try {
-    renameSync(path, aside);
+    renameSync(path, movedPath);
   } catch (failure) {
     if ((failure as NodeJS.ErrnoException).code === 'ENOENT') return false;
     throw failure;
   }
-  const moved = readLock(aside);
+  const moved = readLock(movedPath);
   const isStale = moved?.id === stale.id;
   // Another process acquired the lock in the meantime, so restore it.
   if (moved !== null && !isStale) createLock(path, moved);
-  rmSync(aside, { force: true });
+  rmSync(movedPath, { force: true });
   return isStale;
 }
 
-function releaseLock(path: string, own: LockContent): void {
-  if (readLock(path)?.id === own.id) rmSync(path, { force: true });
+function releaseLock(path: string, ownLock: LockContent): void {
+  if (readLock(path)?.id === ownLock.id) rmSync(path, { force: true });
 }
 
 /** Returns null if the file is absent. Locks are created atomically, so damaged content counts as stale. */

@@ -7,10 +7,10 @@ import type { EnsembleStore } from './ensemble-store.ts';
 import { creationFailed, type StartError } from './failures.ts';
 import type { MemberProcesses } from './member-processes.ts';
 
-export class Founding {
+export class Bootstrap {
   readonly #memberProcesses: MemberProcesses;
   readonly #ensembleStore: EnsembleStore;
-  readonly #made = new Set<number>();
+  readonly #created = new Set<number>();
   readonly #complete = deferred();
 
   constructor(memberProcesses: MemberProcesses, ensembleStore: EnsembleStore) {
@@ -25,37 +25,37 @@ export class Founding {
     const started = await this.#startAll();
     if (!started.ok) return fail(creationFailed(path, started.error));
     const members = record.members.map((member) => ({ ...member, standing: 'voter' as const }));
-    const saved = this.#ensembleStore.directoriesMade({ state: 'created', members });
+    const saved = this.#ensembleStore.updateWithDirectories({ state: 'created', members });
     if (!saved.ok) return saved;
-    for (const id of this.#memberProcesses.ids) this.#memberProcesses.made(id);
+    for (const id of this.#memberProcesses.ids) this.#memberProcesses.confirmDirectory(id);
     return ok(null);
   }
 
   /** Called when a member has created its data directory and is waiting for `proceed`. */
   created(id: number): void {
     if (this.#ensembleStore.record.state === 'creating') {
-      this.#made.add(id);
-      if (this.#made.size === this.#memberProcesses.ids.length) this.#complete.settle();
+      this.#created.add(id);
+      if (this.#created.size === this.#memberProcesses.ids.length) this.#complete.settle();
       return;
     }
     // In a drill, a voter can recreate a lost directory and keep its status.
     if (this.#ensembleStore.member(id)?.standing !== 'making') {
-      this.#memberProcesses.made(id);
+      this.#memberProcesses.confirmDirectory(id);
       return;
     }
     const members = this.#ensembleStore.withMember(id, { standing: 'joining' });
     // If saving fails, the startup timeout kills the waiting process.
-    if (this.#ensembleStore.directoriesMade({ members }).ok) this.#memberProcesses.made(id);
+    if (this.#ensembleStore.updateWithDirectories({ members }).ok) this.#memberProcesses.confirmDirectory(id);
   }
 
   /** Resolves when all directories are created, or with the first failure. */
   #startAll(): Promise<Result<null, ApiError>> {
-    return new Promise((settle) => {
-      void this.#complete.promise.then(() => settle(ok(null)));
+    return new Promise((resolve) => {
+      void this.#complete.promise.then(() => resolve(ok(null)));
       for (const member of this.#memberProcesses.members) {
         this.#memberProcesses.mayMake(member.id);
         void member.start().then((started) => {
-          if (!started.ok) settle(fail(started.error));
+          if (!started.ok) resolve(fail(started.error));
         });
       }
     });

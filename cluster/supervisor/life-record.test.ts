@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { forgetLife, livesSeen, recordLife } from './life-record.ts';
+import { forgetLife, livesSeen, saveBootRecord } from './life-record.ts';
 
 let folder: string;
 let file: string;
@@ -14,8 +14,8 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 describe('the boot count', () => {
   it('is the last recorded value for the same incarnation', () => {
-    recordLife(file, { incarnation: 'ff', life: 2 });
-    recordLife(file, { incarnation: 'ff', life: 3 });
+    saveBootRecord(file, { incarnation: 'ff', life: 2 });
+    saveBootRecord(file, { incarnation: 'ff', life: 3 });
     expect(livesSeen(file, 255)).toBe(3);
     expect(livesSeen(file, 254)).toBe(0);
   });
@@ -24,13 +24,13 @@ describe('the boot count', () => {
     expect(livesSeen(file, 255)).toBe(0);
     writeFileSync(file, '{"incarnation":"ff","li');
     expect(livesSeen(file, 255)).toBe(0);
-    recordLife(file, { incarnation: 'ff', life: 3 });
+    saveBootRecord(file, { incarnation: 'ff', life: 3 });
     forgetLife(file);
     expect(livesSeen(file, 255)).toBe(0);
   });
 
   it('ignores write failures', () => {
-    recordLife(join(folder, 'absent/life.json'), { incarnation: 'ff', life: 3 });
+    saveBootRecord(join(folder, 'absent/life.json'), { incarnation: 'ff', life: 3 });
     expect(livesSeen(join(folder, 'absent/life.json'), 255)).toBe(0);
   });
 });

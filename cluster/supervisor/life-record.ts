@@ -9,20 +9,20 @@ import { z } from 'zod';
 const reportedCommit = z.object({ commit: z.number(), applied: z.number(), zxid: z.string() });
 export type ReportedCommit = z.infer<typeof reportedCommit>;
 
-const lifeRecord = z.object({
+const bootRecord = z.object({
   /** Hexadecimal, as members report it. */
   incarnation: z.string(),
   life: z.number().int().positive(),
   /** Outlives the data directory, so that a recovery plan can count what was lost with it. */
   committed: reportedCommit.optional(),
 });
-type LifeRecord = z.infer<typeof lifeRecord>;
+type BootRecord = z.infer<typeof bootRecord>;
 
 /** Best effort: without the record, an outdated copy goes undetected. */
-export function recordLife(file: string, report: LifeRecord & Partial<ReportedCommit>): void {
+export function saveBootRecord(file: string, report: BootRecord & Partial<ReportedCommit>): void {
   const { incarnation, life } = report;
-  const [known, reported] = [readLife(file, incarnation)?.committed, reportedCommit.safeParse(report).data];
-  const committed = (reported?.commit ?? 0) > (known?.commit ?? 0) ? reported : known;
+  const [stored, reported] = [readLife(file, incarnation)?.committed, reportedCommit.safeParse(report).data];
+  const committed = (reported?.commit ?? 0) > (stored?.commit ?? 0) ? reported : stored;
   try {
     // Replaced by a rename: a full disk must not empty the previous record.
     writeFileSync(`${file}.new`, JSON.stringify({ incarnation, life, committed }), { mode: 0o600 });
@@ -41,9 +41,9 @@ export function livesSeen(file: string, incarnation: number): number {
   return readLife(file, incarnation.toString(16))?.life ?? 0;
 }
 
-export function readLife(file: string, incarnation: string): LifeRecord | null {
+export function readLife(file: string, incarnation: string): BootRecord | null {
   try {
-    const parsed = lifeRecord.safeParse(JSON.parse(readFileSync(file, 'utf8')));
+    const parsed = bootRecord.safeParse(JSON.parse(readFileSync(file, 'utf8')));
     return parsed.success && parsed.data.incarnation === incarnation ? parsed.data : null;
   } catch {
     // The file is missing or was truncated by a power failure.

@@ -5,31 +5,31 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { makeFolder } from './make-folder.ts';
 
 /** Folders cannot be created in /proc, which exists only on Linux. */
-const unmakeable = ['/proc'].filter((path) => existsSync(path)).map((path) => join(path, 'muster/data'));
+const unwritablePaths = ['/proc'].filter((path) => existsSync(path)).map((path) => join(path, 'muster/data'));
 
-let room: string;
+let root: string;
 beforeEach(() => {
-  room = mkdtempSync(join(tmpdir(), 'muster-make-folder-'));
+  root = mkdtempSync(join(tmpdir(), 'muster-make-folder-'));
 });
-afterEach(() => rmSync(room, { recursive: true, force: true }));
+afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 describe('makeFolder', () => {
   it('creates private parent folders and is idempotent', () => {
-    const path = join(room, 'one', 'two');
+    const path = join(root, 'one', 'two');
     makeFolder(path);
     makeFolder(path);
-    const modes = [join(room, 'one'), path].map((folder) => statSync(folder).mode & 0o777);
+    const modes = [join(root, 'one'), path].map((folder) => statSync(folder).mode & 0o777);
     if (process.platform !== 'win32') expect(modes).toEqual([0o700, 0o700]);
     expect(statSync(path).isDirectory()).toBe(true);
   });
 
   it.each(['file', join('file', 'below')])('reports a file that blocks the path %s', (name) => {
-    const file = join(room, 'file');
+    const file = join(root, 'file');
     writeFileSync(file, '');
-    expect(() => makeFolder(join(room, name))).toThrow(`${file} is a file, not a folder`);
+    expect(() => makeFolder(join(root, name))).toThrow(`${file} is a file, not a folder`);
   });
 
-  it.each(unmakeable)('fails without hanging for %s', (path) => {
+  it.each(unwritablePaths)('fails without hanging for %s', (path) => {
     expect(() => makeFolder(path)).toThrow('ENOENT');
   });
 });

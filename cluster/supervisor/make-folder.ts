@@ -22,11 +22,11 @@ export function makeFolder(path: string): void {
 }
 
 function isFolder(path: string): boolean {
-  const found = statSync(path, { throwIfNoEntry: false });
-  if (found !== undefined && !found.isDirectory())
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats !== undefined && !stats.isDirectory())
     throw Object.assign(new LocalizedError(supervisorMessages.notAFolder({ path })), {
       code: 'ENOTDIR',
       syscall: 'mkdir',
     });
-  return found !== undefined;
+  return stats !== undefined;
 }

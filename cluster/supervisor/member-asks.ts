@@ -11,9 +11,9 @@ export async function readLog(
   member: Member,
   range: { readonly from: number | null; readonly count: number },
 ): Promise<Result<LogPage, ApiError>> {
-  const answer = await member.ask((request) => ({ kind: 'readLog', request, ...range }));
-  if (!answer.ok) return answer;
-  return answer.value.kind === 'logPage' ? ok(answer.value.page) : fail(wrongAnswer(member.id));
+  const response = await member.ask((request) => ({ kind: 'readLog', request, ...range }));
+  if (!response.ok) return response;
+  return response.value.kind === 'logPage' ? ok(response.value.page) : fail(wrongAnswer(member.id));
 }
 
 /** Resolves with null if the member accepted the operation, or with the reason for rejecting it. */
@@ -21,9 +21,9 @@ export async function requestOf(
   member: Member,
   operation: MemberOperationRequest,
 ): Promise<Result<OperationRefusal | null, ApiError>> {
-  const answer = await member.ask((request) => ({ kind: 'operate', request, operation }));
-  if (!answer.ok) return answer;
-  if (answer.value.kind !== 'operated') return fail(wrongAnswer(member.id));
-  const { outcome } = answer.value;
+  const response = await member.ask((request) => ({ kind: 'operate', request, operation }));
+  if (!response.ok) return response;
+  if (response.value.kind !== 'operated') return fail(wrongAnswer(member.id));
+  const { outcome } = response.value;
   return ok(outcome.kind === 'taken' ? null : outcome.refusal);
 }

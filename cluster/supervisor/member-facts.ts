@@ -4,7 +4,7 @@ import { allSafeguards } from '../api/faults.ts';
 import { assert } from '../base/assert.ts';
 import { cutsAmong, type MemberFaults, outlivingProcess } from '../fault/member-faults.ts';
 import type { MemberConfiguration } from '../member/protocol/member-messages.ts';
-import type { Peer, SeatRecord } from '../member/protocol/member-operations.ts';
+import type { IdentityRecord, Peer } from '../member/protocol/member-operations.ts';
 import { tlsFiles } from './certificates/tls-folder.ts';
 import { isDirectoryLost, memberFolders } from './data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from './ensemble-file.ts';
@@ -25,22 +25,22 @@ export function configurationOf(
   { dataFolder, record, faults, drill }: Context,
 ): MemberConfiguration {
   const { clusterId, secret, timing, settings } = record;
-  const own = memberOf(record, id);
+  const entry = memberOf(record, id);
   const folders = memberFolders(dataFolder, id);
   return {
     clusterId,
     secret,
     member: id,
-    clientPort: own.clientPort,
-    adminPort: own.adminPort === 0 ? null : own.adminPort,
+    clientPort: entry.clientPort,
+    adminPort: entry.adminPort === 0 ? null : entry.adminPort,
     tls: tlsOf(id, { dataFolder, record }),
     peers: peersOf(record),
-    removed: removedSeatsOf(record),
+    removed: removedIdentitiesOf(record),
     timing,
     settings,
     dataFolder: folders.data,
     logFile: folders.logFile,
-    directory: directoryOf(own, { dataFolder, record, drill }),
+    directory: directoryOf(entry, { dataFolder, record, drill }),
     faults: outlivingProcess(faults),
     safeguards: drill?.safeguards ?? allSafeguards,
   };
@@ -69,7 +69,7 @@ export function peersOf(record: EnsembleRecord): Peer[] {
     .map(({ id, peerPort, clientPort, announced }) => ({ member: id, peerPort, clientPort, announced }));
 }
 
-export function removedSeatsOf({ removed }: EnsembleRecord): SeatRecord[] {
+export function removedIdentitiesOf({ removed }: EnsembleRecord): IdentityRecord[] {
   return removed.map(({ member, incarnation }) => ({ member, incarnation }));
 }
 
@@ -82,22 +82,22 @@ export function connectString(record: EnsembleRecord): string {
 }
 
 function directoryOf(
-  own: MemberRecord,
+  entry: MemberRecord,
   { dataFolder, record: { state, members }, drill }: Pick<Context, 'dataFolder' | 'record' | 'drill'>,
 ): MemberConfiguration['directory'] {
-  const { id, standing, incarnation } = own;
-  const lives = livesSeen(memberFolders(dataFolder, id).lifeFile, incarnation);
-  const isFounder = standing === 'making' && state === 'creating';
+  const { id, standing, incarnation } = entry;
+  const bootCount = livesSeen(memberFolders(dataFolder, id).lifeFile, incarnation);
+  const isBootstrapping = standing === 'making' && state === 'creating';
   // With this safeguard off, a voter restarts under its old identity without its votes or log.
   const isEmptyVoter =
     standing === 'voter' && drill?.safeguards.emptyVoters === 'off' && isDirectoryLost(dataFolder, id);
-  if (isFounder || isEmptyVoter) {
-    const founders = members.map((founder) => ({ member: founder.id, incarnation: founder.incarnation }));
-    return { kind: 'found', incarnation, founders, livesSeen: lives };
+  if (isBootstrapping || isEmptyVoter) {
+    const founders = members.map((voter) => ({ member: voter.id, incarnation: voter.incarnation }));
+    return { kind: 'found', incarnation, founders, livesSeen: bootCount };
   }
   return standing === 'making'
     ? { kind: 'join', incarnation }
-    : { kind: 'open', incarnation, livesSeen: lives };
+    : { kind: 'open', incarnation, livesSeen: bootCount };
 }
 
 function tlsOf(
@@ -109,7 +109,7 @@ function tlsOf(
 }
 
 function memberOf({ members }: EnsembleRecord, id: number): MemberRecord {
-  const own = members.find((member) => member.id === id);
-  assert(own !== undefined, 'the member is not in the ensemble record', { id });
-  return own;
+  const entry = members.find((member) => member.id === id);
+  assert(entry !== undefined, 'the member is not in the ensemble record', { id });
+  return entry;
 }

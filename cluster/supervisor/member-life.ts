@@ -15,37 +15,37 @@ import {
 import type { ReconfigOutcome, ReconfigPlan } from '../member/protocol/member-operations.ts';
 import type { MemberFolders } from './data-folder.ts';
 import { deferred } from './deferred.ts';
-import { noAnswer } from './failures.ts';
+import { memberTimedOut } from './failures.ts';
 import type { MemberHost } from './member-host.ts';
-import { type MemberAnswer, MemberRequests } from './member-requests.ts';
-import { notReady, notStopped, readyTimeoutMs, stopTimeoutMs } from './member-words.ts';
+import { MemberRequests, type MemberResponse } from './member-requests.ts';
+import { readyTimeoutMs, startTimedOut, stopTimedOut, stopTimeoutMs } from './member-words.ts';
 import type { ProcessExit, ProcessSignal, SpawnedProcess } from './spawn-port.ts';
 
 const requestTimeoutMs = 2_000;
 
-export interface LifeListener {
+export interface MemberProcessListener {
   /** The data directory was initialised; the process waits for `proceed`. */
   created(incarnation: number): void;
-  ready(life: MemberLife): void;
+  ready(child: MemberProcess): void;
   report(report: MemberReport, isIdle: boolean): void;
   event(event: MemberEvent): void;
   /** A client sent a `reconfig` request. */
   reconfigure(plan: ReconfigPlan): Promise<ReconfigOutcome>;
   /** Always the last callback. */
-  ended(life: MemberLife, exit: ProcessExit): void;
+  ended(child: MemberProcess, exit: ProcessExit): void;
 }
 
-export async function launchLife(
+export async function spawnMemberProcess(
   { spawn, memberModule }: MemberHost,
   { id, folders }: { readonly id: number; readonly folders: MemberFolders },
-  listener: LifeListener,
-): Promise<Result<MemberLife, string>> {
+  listener: MemberProcessListener,
+): Promise<Result<MemberProcess, string>> {
   // Messages and the exit can arrive before the caller has the process object, so they are queued.
-  let life: MemberLife | null = null;
-  const early: ((life: MemberLife) => void)[] = [];
-  const deliver = (input: (life: MemberLife) => void) => {
-    if (life === null) early.push(input);
-    else input(life);
+  let child: MemberProcess | null = null;
+  const queued: ((child: MemberProcess) => void)[] = [];
+  const deliver = (callback: (child: MemberProcess) => void) => {
+    if (child === null) queued.push(callback);
+    else callback(child);
   };
   mkdirSync(folders.log, { recursive: true, mode: 0o700 });
   const request = { modulePath: memberModule, args: [`--member=${id}`], outputFile: folders.outputFile };
@@ -54,16 +54,16 @@ export async function launchLife(
     exited: (exit) => deliver((current) => current.exited(exit)),
   });
   if (!spawned.ok) return spawned;
-  const started = new MemberLife(id, spawned.value, listener);
+  const started = new MemberProcess(id, spawned.value, listener);
   setImmediate(() => {
-    life = started;
-    for (const input of early) input(started);
+    child = started;
+    for (const callback of queued) callback(started);
   });
   return ok(started);
 }
 
-export class MemberLife {
-  asked: 'nothing' | 'stop' | 'kill' = 'nothing';
+export class MemberProcess {
+  requestedExit: 'nothing' | 'stop' | 'kill' = 'nothing';
   /** Set for every deliberate kill, including one that a drill presents as a crash. */
   isKilled = false;
   /** The fatal error reported by the process or set by the supervisor. */
@@ -71,12 +71,12 @@ export class MemberLife {
   readonly #ready = deferred();
   readonly #ended = deferred();
   readonly #process: SpawnedProcess;
-  readonly #listener: LifeListener;
+  readonly #listener: MemberProcessListener;
   readonly #requests = new MemberRequests();
   readonly #memberId: number;
   #startupTimer: NodeJS.Timeout | null = null;
 
-  constructor(memberId: number, process: SpawnedProcess, listener: LifeListener) {
+  constructor(memberId: number, process: SpawnedProcess, listener: MemberProcessListener) {
     this.#memberId = memberId;
     this.#process = process;
     this.#listener = listener;
@@ -99,38 +99,38 @@ export class MemberLife {
   }
 
   /** Kills the process. A fatal error that it already reported takes precedence over `reason`. */
-  condemn(reason: FatalReason): void {
+  killWithReason(reason: FatalReason): void {
     this.fatal ??= reason;
     this.signal('SIGKILL');
   }
 
   /** Waits until the process is ready or has exited. It is killed if it stops reporting progress. */
   async waitForStartup(): Promise<void> {
-    this.#startupTimer = setTimeout(() => this.condemn(notReady), readyTimeoutMs);
+    this.#startupTimer = setTimeout(() => this.killWithReason(startTimedOut), readyTimeoutMs);
     await Promise.race([this.#ready.promise, this.ended]);
     clearTimeout(this.#startupTimer);
   }
 
   /** Waits for a requested exit, and kills the process after the grace period. */
   async waitForStop(): Promise<void> {
-    const timer = setTimeout(() => this.condemn(notStopped), stopTimeoutMs);
+    const timer = setTimeout(() => this.killWithReason(stopTimedOut), stopTimeoutMs);
     await this.ended;
     clearTimeout(timer);
   }
 
-  ask(createMessage: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
-    const deadline = { timeoutMs: requestTimeoutMs, error: noAnswer(this.#memberId, requestTimeoutMs) };
-    return this.#requests.ask((request) => this.send(createMessage(request)), deadline);
+  request(createMessage: (request: number) => SupervisorMessage): Promise<Result<MemberResponse, ApiError>> {
+    const deadline = { timeoutMs: requestTimeoutMs, error: memberTimedOut(this.#memberId, requestTimeoutMs) };
+    return this.#requests.send((request) => this.send(createMessage(request)), deadline);
   }
 
   received(value: unknown): void {
     const parsed = parseMemberMessage(value);
     if (parsed.ok) this.#handle(parsed.value);
-    else this.condemn(notUnderstood(parsed.error));
+    else this.killWithReason(protocolViolation(parsed.error));
   }
 
   exited(exit: ProcessExit): void {
-    this.#requests.failAll(endedMeanwhile(this.pid));
+    this.#requests.failAll(exitedDuringRequest(this.pid));
     this.#listener.ended(this, exit);
     this.#ended.settle();
   }
@@ -158,7 +158,7 @@ export class MemberLife {
       case 'operated':
       case 'done':
       case 'probed':
-        this.#requests.answered(message);
+        this.#requests.handleResponse(message);
         break;
       case 'reconfigure':
         void this.#reconfigure(message);
@@ -180,7 +180,7 @@ export class MemberLife {
   }
 }
 
-function notUnderstood(problem: string): FatalReason {
+function protocolViolation(problem: string): FatalReason {
   return {
     code: 'protocol',
     what: supervisorMessages.invalidMessage({ problem }),
@@ -189,7 +189,7 @@ function notUnderstood(problem: string): FatalReason {
   };
 }
 
-function endedMeanwhile(pid: number): ApiError {
+function exitedDuringRequest(pid: number): ApiError {
   return {
     code: 'operationFailed',
     what: supervisorMessages.exitedDuringRequest({ pid }),

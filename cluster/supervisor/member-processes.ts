@@ -11,7 +11,7 @@ import type { EnsembleStore } from './ensemble-store.ts';
 import { operationFailed, wrongState } from './failures.ts';
 import { Member } from './member.ts';
 import { configurationOf, viewOf } from './member-facts.ts';
-import { type Mistake, withMistake } from './mistake.ts';
+import { applyMisconfiguration, type Misconfiguration } from './mistake.ts';
 import { ReportOrder } from './report-order.ts';
 import type { SpawnPort } from './spawn-port.ts';
 import { filesInUse, startRefusal } from './start-refusal.ts';
@@ -37,13 +37,13 @@ export class MemberProcesses {
   readonly #reportOrder = new ReportOrder();
   readonly #members = new Map<number, Member>();
   /** A function, so that it also covers members that are added later. */
-  #feltBy: (id: number) => MemberFaults = () => noMemberFaults;
+  #faultsOf: (id: number) => MemberFaults = () => noMemberFaults;
   /** Injected misconfigurations by member and fault id, newest last. */
-  readonly #mistakes = new Map<number, Map<string, Mistake>>();
+  readonly #misconfigurations = new Map<number, Map<string, Misconfiguration>>();
   /** Members that must not start because their files are being modified. */
-  readonly #heldDown = new Set<number>();
+  readonly #locked = new Set<number>();
   /** Members that may create their data directory. */
-  readonly #making = new Set<number>();
+  readonly #creating = new Set<number>();
   readonly #startedWith = new Map<number, EnsembleSettings>();
   #closed = false;
 
@@ -89,11 +89,11 @@ export class MemberProcesses {
         return configuration;
       },
       refusal: () =>
-        this.#heldDown.has(id)
+        this.#locked.has(id)
           ? filesInUse(id)
           : startRefusal(this.#options.ensembleStore, {
               id,
-              making: this.#making.has(id),
+              mayCreate: this.#creating.has(id),
               drill: this.#options.drill,
             }),
       created: (incarnation) => this.#options.created(id, incarnation),
@@ -108,13 +108,13 @@ export class MemberProcesses {
 
   /** Also clears misconfigurations, so that the data directory is created at the correct path. */
   mayMake(id: number): void {
-    this.#mistakes.delete(id);
-    this.#making.add(id);
+    this.#misconfigurations.delete(id);
+    this.#creating.add(id);
   }
 
   /** Lets the member proceed once its new data directory is recorded. */
-  made(id: number): void {
-    this.#making.delete(id);
+  confirmDirectory(id: number): void {
+    this.#creating.delete(id);
     this.get(id)?.proceed();
   }
 
@@ -122,7 +122,7 @@ export class MemberProcesses {
   async dismiss(id: number): Promise<void> {
     await this.get(id)?.close();
     this.#members.delete(id);
-    this.#mistakes.delete(id);
+    this.#misconfigurations.delete(id);
     this.#options.changed();
   }
 
@@ -131,7 +131,7 @@ export class MemberProcesses {
     return firstFailure(
       this.members.map((member) => {
         const { peers, removed } = this.#configurationOf(member.id);
-        return member.tell((request) => ({ kind: 'setPeers', request, peers, removed }));
+        return member.sendUpdate((request) => ({ kind: 'setPeers', request, peers, removed }));
       }),
     );
   }
@@ -141,70 +141,70 @@ export class MemberProcesses {
     const { settings } = this.#options.ensembleStore.record;
     const running = this.members.filter(({ state }) => state.kind === 'up');
     return firstFailure(
-      running.map((member) => member.tell((request) => ({ kind: 'setSettings', request, settings }))),
+      running.map((member) => member.sendUpdate((request) => ({ kind: 'setSettings', request, settings }))),
     );
   }
 
   /** Runs a task on a stopped member's files and prevents the member from starting meanwhile. */
   async whileDown<Value>(
     id: number,
-    act: () => Promise<Result<Value, ApiError>>,
+    task: () => Promise<Result<Value, ApiError>>,
   ): Promise<Result<Value, ApiError>> {
     const member = this.get(id);
     if (member !== null && !member.isDown) return fail(wrongState(id, member.state.kind, 'modifyFiles'));
-    if (this.#heldDown.has(id)) return fail(operationFailed(id, filesInUse(id)));
-    this.#heldDown.add(id);
+    if (this.#locked.has(id)) return fail(operationFailed(id, filesInUse(id)));
+    this.#locked.add(id);
     try {
-      return await act();
+      return await task();
     } finally {
-      this.#heldDown.delete(id);
+      this.#locked.delete(id);
     }
   }
 
   /** Stops all members, runs a task on their files and prevents them from starting meanwhile. */
-  async whileAllDown<Value>(act: () => Promise<Result<Value, ApiError>>): Promise<Result<Value, ApiError>> {
+  async whileAllDown<Value>(task: () => Promise<Result<Value, ApiError>>): Promise<Result<Value, ApiError>> {
     const { ids } = this;
-    const busy = ids.find((id) => this.#heldDown.has(id));
+    const busy = ids.find((id) => this.#locked.has(id));
     if (busy !== undefined) return fail(operationFailed(busy, filesInUse(busy)));
-    for (const id of ids) this.#heldDown.add(id);
+    for (const id of ids) this.#locked.add(id);
     try {
       await Promise.all(this.members.filter(({ isDown }) => !isDown).map((member) => member.stop()));
-      return await act();
+      return await task();
     } finally {
-      for (const id of ids) this.#heldDown.delete(id);
+      for (const id of ids) this.#locked.delete(id);
     }
   }
 
   /** Takes effect at the member's next start. Only the newest misconfiguration applies. */
-  mislead(id: number, fault: string, mistake: Mistake): void {
-    const known = this.#mistakes.get(id) ?? new Map<string, Mistake>();
-    this.#mistakes.set(id, known.set(fault, mistake));
+  mislead(id: number, fault: string, misconfiguration: Misconfiguration): void {
+    const byFault = this.#misconfigurations.get(id) ?? new Map<string, Misconfiguration>();
+    this.#misconfigurations.set(id, byFault.set(fault, misconfiguration));
   }
 
   /** Returns whether the member's effective configuration changed. */
   correct(id: number, fault: string): boolean {
     const before = this.mistakeOf(id);
-    this.#mistakes.get(id)?.delete(fault);
+    this.#misconfigurations.get(id)?.delete(fault);
     return this.mistakeOf(id) !== before;
   }
 
-  mistakeOf(id: number): Mistake | null {
-    return [...(this.#mistakes.get(id)?.values() ?? [])].at(-1) ?? null;
+  mistakeOf(id: number): Misconfiguration | null {
+    return [...(this.#misconfigurations.get(id)?.values() ?? [])].at(-1) ?? null;
   }
 
   faultsOf(id: number): MemberFaults {
-    return this.#feltBy(id);
+    return this.#faultsOf(id);
   }
 
   /** Replaces all members' faults. They persist across restarts, except those tied to one process. */
-  setFaults(feltBy: (id: number) => MemberFaults): Promise<Result<null, ApiError>> {
-    this.#feltBy = feltBy;
-    const told = this.members.map((member) => {
-      const faults = feltBy(member.id);
-      return member.tell((request) => ({ kind: 'setFaults', request, faults }));
+  setFaults(faultsOf: (id: number) => MemberFaults): Promise<Result<null, ApiError>> {
+    this.#faultsOf = faultsOf;
+    const updates = this.members.map((member) => {
+      const faults = faultsOf(member.id);
+      return member.sendUpdate((request) => ({ kind: 'setFaults', request, faults }));
     });
     this.#options.changed();
-    return firstFailure(told);
+    return firstFailure(updates);
   }
 
   /** Stops all members permanently, including any that are added later. */
@@ -214,9 +214,9 @@ export class MemberProcesses {
   }
 
   #configurationOf(id: number): MemberConfiguration {
-    const right = configurationOf(id, this.#context(id));
-    const mistake = this.mistakeOf(id);
-    return mistake === null ? right : withMistake(right, mistake);
+    const correct = configurationOf(id, this.#context(id));
+    const misconfiguration = this.mistakeOf(id);
+    return misconfiguration === null ? correct : applyMisconfiguration(correct, misconfiguration);
   }
 
   #context(id: number): Parameters<typeof viewOf>[1] {
@@ -226,7 +226,7 @@ export class MemberProcesses {
 }
 
 async function firstFailure(
-  answers: readonly Promise<Result<null, ApiError>>[],
+  responses: readonly Promise<Result<null, ApiError>>[],
 ): Promise<Result<null, ApiError>> {
-  return (await Promise.all(answers)).find((answer) => !answer.ok) ?? ok(null);
+  return (await Promise.all(responses)).find((response) => !response.ok) ?? ok(null);
 }

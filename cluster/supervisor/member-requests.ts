@@ -3,44 +3,44 @@ import type { ApiError } from '../api/errors.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MemberMessage } from '../member/protocol/member-messages.ts';
 
-export type MemberAnswer = Extract<MemberMessage, { readonly request: number }>;
+export type MemberResponse = Extract<MemberMessage, { readonly request: number }>;
 
-interface Waiting {
-  settle(answer: Result<MemberAnswer, ApiError>): void;
+interface PendingRequest {
+  resolve(response: Result<MemberResponse, ApiError>): void;
   readonly timer: NodeJS.Timeout;
 }
 
 export class MemberRequests {
-  readonly #waiting = new Map<number, Waiting>();
-  #next = 1;
+  readonly #pending = new Map<number, PendingRequest>();
+  #nextId = 1;
 
-  ask(
+  send(
     send: (request: number) => void,
     deadline: { readonly timeoutMs: number; readonly error: ApiError },
-  ): Promise<Result<MemberAnswer, ApiError>> {
-    const request = this.#next;
-    this.#next += 1;
-    return new Promise((settle) => {
+  ): Promise<Result<MemberResponse, ApiError>> {
+    const request = this.#nextId;
+    this.#nextId += 1;
+    return new Promise((resolve) => {
       const timer = setTimeout(() => this.#settle(request, fail(deadline.error)), deadline.timeoutMs);
-      this.#waiting.set(request, { settle, timer });
+      this.#pending.set(request, { resolve, timer });
       send(request);
     });
   }
 
   /** A response that arrives after the timeout is ignored. */
-  answered(answer: MemberAnswer): void {
-    this.#settle(answer.request, ok(answer));
+  handleResponse(response: MemberResponse): void {
+    this.#settle(response.request, ok(response));
   }
 
   failAll(error: ApiError): void {
-    for (const request of [...this.#waiting.keys()]) this.#settle(request, fail(error));
+    for (const request of [...this.#pending.keys()]) this.#settle(request, fail(error));
   }
 
-  #settle(request: number, answer: Result<MemberAnswer, ApiError>): void {
-    const waiting = this.#waiting.get(request);
-    if (waiting === undefined) return;
-    this.#waiting.delete(request);
-    clearTimeout(waiting.timer);
-    waiting.settle(answer);
+  #settle(request: number, response: Result<MemberResponse, ApiError>): void {
+    const pending = this.#pending.get(request);
+    if (pending === undefined) return;
+    this.#pending.delete(request);
+    clearTimeout(pending.timer);
+    pending.resolve(response);
   }
 }

@@ -12,14 +12,14 @@ export const stopTimeoutMs = 3_000;
 /** The limit from spawn to `ready`, which allows for reading a long log. */
 export const readyTimeoutMs = 30_000;
 
-export const notReady: FatalReason = {
+export const startTimedOut: FatalReason = {
   code: 'notReady',
   what: supervisorMessages.startTimeout({ seconds: readyTimeoutMs / 1_000 }),
   meaning: supervisorMessages.startTimeoutDetail,
   todo: supervisorMessages.startTimeoutAdvice,
 };
 
-export const notStopped: FatalReason = {
+export const stopTimedOut: FatalReason = {
   code: 'notStopped',
   what: supervisorMessages.stopTimeout({ seconds: stopTimeoutMs / 1_000 }),
   meaning: supervisorMessages.stopTimeoutDetail,
@@ -27,7 +27,7 @@ export const notStopped: FatalReason = {
 };
 
 /** The process exited during startup without reporting an error. */
-export function endedEarly(
+export function exitedEarly(
   member: number,
   { logFile, outputFile }: { readonly logFile: string; readonly outputFile: string },
 ): Omit<FatalReason, 'code'> {
@@ -38,7 +38,7 @@ export function endedEarly(
   };
 }
 
-export function systemRefused(problem: DisplayText): FatalReason {
+export function spawnFailed(problem: DisplayText): FatalReason {
   return {
     code: 'spawnFailed',
     what: supervisorMessages.spawnFailed({ problem }),
@@ -47,8 +47,8 @@ export function systemRefused(problem: DisplayText): FatalReason {
   };
 }
 
-export interface ProcessEnd {
-  readonly asked: 'nothing' | 'stop' | 'kill';
+export interface ExitDetails {
+  readonly requestedExit: 'nothing' | 'stop' | 'kill';
   /** Null if the process was never spawned. */
   readonly pid: number | null;
   readonly exit: ProcessExit;
@@ -56,43 +56,43 @@ export interface ProcessEnd {
 }
 
 /** The state after a kill, an unexpected exit or a failed start. */
-export function crashed({ asked, exit, fatal }: Omit<ProcessEnd, 'pid'>): ProcessState {
+export function crashedState({ requestedExit, exit, fatal }: Omit<ExitDetails, 'pid'>): ProcessState {
   const reason = fatal === null ? null : reasonText(fatal);
-  const ended = { exitCode: exit.code, signal: exit.signal, killed: asked === 'kill' };
-  return { kind: 'crashed', ...ended, reason, code: fatal?.code ?? null };
+  const status = { exitCode: exit.code, signal: exit.signal, killed: requestedExit === 'kill' };
+  return { kind: 'crashed', ...status, reason, code: fatal?.code ?? null };
 }
 
 function reasonText({ what, meaning, todo }: FatalReason): DisplayText {
   return concatText`${what} ${meaning} ${todo}`;
 }
 
-export function describeEnd(end: ProcessEnd): Omit<NewEvent, 'member'> {
-  const facts = { pid: end.pid, exitCode: end.exit.code, signal: end.exit.signal };
-  switch (end.asked) {
+export function exitEvent(details: ExitDetails): Omit<NewEvent, 'member'> {
+  const facts = { pid: details.pid, exitCode: details.exit.code, signal: details.exit.signal };
+  switch (details.requestedExit) {
     case 'stop': {
-      const forced = end.exit.signal !== null;
+      const forced = details.exit.signal !== null;
       return { kind: 'memberStopped', level: forced ? 'warn' : 'info', facts: { ...facts, forced } };
     }
     case 'kill':
       return { kind: 'memberKilled', level: 'warn', facts };
     case 'nothing':
       // The member learned of its removal before the stop request arrived, so this is not a crash.
-      if (end.fatal?.code === 'removedSeat') {
-        return { kind: 'memberStopped', level: 'warn', facts: { ...facts, reason: end.fatal.what } };
+      if (details.fatal?.code === 'removedSeat') {
+        return { kind: 'memberStopped', level: 'warn', facts: { ...facts, reason: details.fatal.what } };
       }
       return {
         kind: 'memberCrashed',
         level: 'error',
         facts: {
           ...facts,
-          code: end.fatal?.code ?? null,
-          reason: end.fatal?.what ?? null,
-          todo: end.fatal?.todo ?? null,
+          code: details.fatal?.code ?? null,
+          reason: details.fatal?.what ?? null,
+          todo: details.fatal?.todo ?? null,
           // The supervisor itself does not restart crashed members.
           recovery: 'operator',
         },
       };
     default:
-      return unreachable(end.asked);
+      return unreachable(details.requestedExit);
   }
 }

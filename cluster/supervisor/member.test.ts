@@ -17,8 +17,8 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 describe('a member whose pid file cannot be written', () => {
   it('is killed before it is configured, and the error is reported', async () => {
-    const seen: string[] = [];
-    const told: NewEvent[] = [];
+    const calls: string[] = [];
+    const events: NewEvent[] = [];
     const processFile = join(folder, 'absent', 'process.json');
     const member = new Member(
       1,
@@ -28,9 +28,9 @@ describe('a member whose pid file cannot be written', () => {
           spawn: async (_request, listener) =>
             ok({
               pid: process.pid,
-              send: (message) => void seen.push(JSON.stringify(message)),
+              send: (message) => void calls.push(JSON.stringify(message)),
               signal: (signal) => {
-                seen.push(signal);
+                calls.push(signal);
                 listener.exited({ code: null, signal });
                 return true;
               },
@@ -43,18 +43,18 @@ describe('a member whose pid file cannot be written', () => {
         created: () => undefined,
         changed: () => undefined,
         reconfigure: async () => ({ kind: 'done' }),
-        event: (event) => void told.push(event),
+        event: (event) => void events.push(event),
       },
     );
     expect(inEnglish(await member.start())).toMatchObject({
       ok: false,
       error: { what: expect.stringContaining('ENOENT'), todo: expect.stringContaining('disk space') },
     });
-    expect(seen).toEqual(['SIGKILL']);
+    expect(calls).toEqual(['SIGKILL']);
     expect(inEnglish(member.state)).toMatchObject({
       kind: 'crashed',
       reason: expect.stringContaining('ENOENT'),
     });
-    expect(told.map(({ kind }) => kind)).toEqual(['memberCrashed']);
+    expect(events.map(({ kind }) => kind)).toEqual(['memberCrashed']);
   });
 });

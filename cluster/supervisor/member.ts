@@ -15,12 +15,12 @@ import { errorText } from '../base/i18n/error.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { FatalReason, SupervisorMessage } from '../member/protocol/member-messages.ts';
 import type { MemberFolders } from './data-folder.ts';
-import { closing, type MemberAction, notSignalled, operationFailed, wrongState } from './failures.ts';
-import { recordLife } from './life-record.ts';
+import { closing, type MemberAction, operationFailed, signalFailed, wrongState } from './failures.ts';
+import { saveBootRecord } from './life-record.ts';
 import type { MemberHost } from './member-host.ts';
-import { type LifeListener, launchLife, type MemberLife } from './member-life.ts';
-import type { MemberAnswer } from './member-requests.ts';
-import { crashed, describeEnd, endedEarly, systemRefused } from './member-words.ts';
+import { type MemberProcess, type MemberProcessListener, spawnMemberProcess } from './member-life.ts';
+import type { MemberResponse } from './member-requests.ts';
+import { crashedState, exitEvent, exitedEarly, spawnFailed } from './member-words.ts';
 import { forgetProcess, recordProcess } from './process-record.ts';
 import type { ProcessExit } from './spawn-port.ts';
 import type { NewEvent } from './timeline.ts';
@@ -34,12 +34,12 @@ export class Member {
   /** The wall-clock time of the last exit; null if that exit was deliberate. */
   fellAtMs: number | null = null;
   #state: ProcessState = { kind: 'stopped' };
-  #life: MemberLife | null = null;
+  #child: MemberProcess | null = null;
   /** Set while the process is being spawned. */
   #launching: Promise<unknown> | null = null;
   #closed = false;
   /** A drill sent SIGSTOP; the state stays `up` to hide the fault. */
-  #frozen = false;
+  #isPauseHidden = false;
   #report: { readonly report: MemberReport; readonly atMs: number } | null = null;
 
   constructor(id: number, folders: MemberFolders, host: MemberHost) {
@@ -57,7 +57,7 @@ export class Member {
   }
 
   get isStill(): boolean {
-    return this.#frozen || this.#state.kind === 'paused';
+    return this.#isPauseHidden || this.#state.kind === 'paused';
   }
 
   get report(): { readonly report: MemberReport; readonly atMs: number } | null {
@@ -73,25 +73,25 @@ export class Member {
     const launched = await launching;
     this.#launching = null;
     if (!launched.ok) return launched;
-    const life = launched.value;
-    await life.waitForStartup();
-    if (this.#life === life) return ok(null);
-    return fail(operationFailed(this.id, life.fatal ?? endedEarly(this.id, this.folders)));
+    const child = launched.value;
+    await child.waitForStartup();
+    if (this.#child === child) return ok(null);
+    return fail(operationFailed(this.id, child.fatal ?? exitedEarly(this.id, this.folders)));
   }
 
   /** Requests a clean shutdown, kills the process after a timeout, and waits for the exit. */
-  async stop(seat: 'kept' | 'removed' = 'kept'): Promise<Result<null, ApiError>> {
+  async stop(membership: 'kept' | 'removed' = 'kept'): Promise<Result<null, ApiError>> {
     await this.#launching;
-    const life = this.#life;
-    if (life === null) return this.#wrongState('stop');
-    if (life.asked === 'nothing') {
-      life.asked = 'stop';
+    const child = this.#child;
+    if (child === null) return this.#wrongState('stop');
+    if (child.requestedExit === 'nothing') {
+      child.requestedExit = 'stop';
       // A suspended process cannot handle the request.
-      if (this.isStill) life.signal('SIGCONT');
-      this.#enter({ kind: 'stopping', pid: life.pid });
-      life.send({ kind: 'stop', removed: seat === 'removed' });
+      if (this.isStill) child.signal('SIGCONT');
+      this.#setState({ kind: 'stopping', pid: child.pid });
+      child.send({ kind: 'stop', removed: membership === 'removed' });
     }
-    await life.waitForStop();
+    await child.waitForStop();
     return ok(null);
   }
 
@@ -102,143 +102,150 @@ export class Member {
   }
 
   /** Sends SIGKILL and waits for the exit. With `unseen`, it is reported as a crash. */
-  async kill(how: 'asked' | 'unseen' = 'asked'): Promise<Result<null, ApiError>> {
+  async kill(mode: 'asked' | 'unseen' = 'asked'): Promise<Result<null, ApiError>> {
     await this.#launching;
-    const life = this.#life;
-    if (life === null) return this.#wrongState('kill');
-    life.isKilled = true;
-    if (how === 'asked') life.asked = 'kill';
-    life.signal('SIGKILL');
-    await life.ended;
+    const child = this.#child;
+    if (child === null) return this.#wrongState('kill');
+    child.isKilled = true;
+    if (mode === 'asked') child.requestedExit = 'kill';
+    child.signal('SIGKILL');
+    await child.ended;
     return ok(null);
   }
 
   /** Sends SIGSTOP; the ports stay open. With `unseen`, the state and timeline do not show the pause. */
-  pause(how: 'asked' | 'unseen' = 'asked'): Result<null, ApiError> {
-    const life = this.#life;
-    if (life === null || this.#state.kind !== 'up') return this.#wrongState('pause');
-    if (!life.signal('SIGSTOP')) return fail(notSignalled(this.id, 'pause'));
-    this.#frozen = how === 'unseen';
-    if (this.#frozen) return ok(null);
-    this.#enter({ kind: 'paused', pid: life.pid });
-    this.#announce({ kind: 'memberPaused', level: 'warn', facts: { pid: life.pid } });
+  pause(mode: 'asked' | 'unseen' = 'asked'): Result<null, ApiError> {
+    const child = this.#child;
+    if (child === null || this.#state.kind !== 'up') return this.#wrongState('pause');
+    if (!child.signal('SIGSTOP')) return fail(signalFailed(this.id, 'pause'));
+    this.#isPauseHidden = mode === 'unseen';
+    if (this.#isPauseHidden) return ok(null);
+    this.#setState({ kind: 'paused', pid: child.pid });
+    this.#emit({ kind: 'memberPaused', level: 'warn', facts: { pid: child.pid } });
     return ok(null);
   }
 
   resume(): Result<null, ApiError> {
-    const life = this.#life;
-    if (life === null || !this.isStill) return this.#wrongState('resume');
-    if (!life.signal('SIGCONT')) return fail(notSignalled(this.id, 'resume'));
-    this.#frozen = false;
-    this.#enter({ kind: 'up', pid: life.pid });
-    this.#announce({ kind: 'memberResumed', level: 'info', facts: { pid: life.pid } });
+    const child = this.#child;
+    if (child === null || !this.isStill) return this.#wrongState('resume');
+    if (!child.signal('SIGCONT')) return fail(signalFailed(this.id, 'resume'));
+    this.#isPauseHidden = false;
+    this.#setState({ kind: 'up', pid: child.pid });
+    this.#emit({ kind: 'memberResumed', level: 'info', facts: { pid: child.pid } });
     return ok(null);
   }
 
   async restart(): Promise<Result<null, ApiError>> {
     await this.#launching;
-    if (this.#life !== null) await this.stop();
+    if (this.#child !== null) await this.stop();
     return this.start();
   }
 
   /** Lets the process continue once its new data directory is recorded. */
   proceed(): void {
-    this.#life?.send({ kind: 'proceed' });
+    this.#child?.send({ kind: 'proceed' });
   }
 
   /**
    * Sends a state update, and waits for `done` only if the member is running. A paused member reads the
    * update when it resumes; a stopped one receives it with its next configuration.
    */
-  async tell(createMessage: (request: number) => SupervisorMessage): Promise<Result<null, ApiError>> {
-    const life = this.#life;
-    if (life === null) return ok(null);
-    const answer = life.ask(createMessage);
-    if (this.#state.kind !== 'up' || this.#frozen) return ok(null);
-    const answered = await answer;
-    return answered.ok || this.#life !== life ? ok(null) : answered;
+  async sendUpdate(createMessage: (request: number) => SupervisorMessage): Promise<Result<null, ApiError>> {
+    const child = this.#child;
+    if (child === null) return ok(null);
+    const response = child.request(createMessage);
+    if (this.#state.kind !== 'up' || this.#isPauseHidden) return ok(null);
+    const result = await response;
+    return result.ok || this.#child !== child ? ok(null) : result;
   }
 
-  async ask(createMessage: (request: number) => SupervisorMessage): Promise<Result<MemberAnswer, ApiError>> {
-    if (this.#life === null || this.#state.kind !== 'up') return this.#wrongState('request');
-    return this.#life.ask(createMessage);
+  async ask(
+    createMessage: (request: number) => SupervisorMessage,
+  ): Promise<Result<MemberResponse, ApiError>> {
+    if (this.#child === null || this.#state.kind !== 'up') return this.#wrongState('request');
+    return this.#child.request(createMessage);
   }
 
-  async #launch(): Promise<Result<MemberLife, ApiError>> {
+  async #launch(): Promise<Result<MemberProcess, ApiError>> {
     try {
       const refusal = this.#host.refusal();
-      if (refusal !== null) return this.#couldNotStart(refusal);
-      const launched = await launchLife(this.#host, this, this.#listener());
-      if (!launched.ok) return this.#couldNotStart(systemRefused(launched.error));
-      const life = launched.value;
-      this.#life = life;
+      if (refusal !== null) return this.#failStart(refusal);
+      const launched = await spawnMemberProcess(this.#host, this, this.#listener());
+      if (!launched.ok) return this.#failStart(spawnFailed(launched.error));
+      const child = launched.value;
+      this.#child = child;
       this.launches += 1;
       this.#report = null;
-      this.#enter({ kind: 'starting', pid: life.pid });
-      this.#introduce(life);
-      return ok(life);
+      this.#setState({ kind: 'starting', pid: child.pid });
+      this.#configure(child);
+      return ok(child);
     } catch (failure) {
-      return this.#couldNotStart(systemRefused(errorText(failure)));
+      return this.#failStart(spawnFailed(errorText(failure)));
     }
   }
 
   /** If the pid file cannot be written, the process is killed: a later supervisor could not find it. */
-  #introduce(life: MemberLife): void {
+  #configure(child: MemberProcess): void {
     try {
-      recordProcess(this.folders.processFile, life.pid);
-      life.send({ kind: 'configure', configuration: this.#host.configuration() });
+      recordProcess(this.folders.processFile, child.pid);
+      child.send({ kind: 'configure', configuration: this.#host.configuration() });
     } catch (failure) {
-      life.condemn(systemRefused(errorText(failure)));
+      child.killWithReason(spawnFailed(errorText(failure)));
     }
   }
 
-  #listener(): LifeListener {
+  #listener(): MemberProcessListener {
     return {
       created: (incarnation) => this.#host.created(incarnation),
-      ready: (life) => {
+      ready: (child) => {
         if (this.#state.kind !== 'starting') return;
-        this.#enter({ kind: 'up', pid: life.pid });
-        this.#announce({ kind: 'memberStarted', level: 'info', facts: { pid: life.pid } });
+        this.#setState({ kind: 'up', pid: child.pid });
+        this.#emit({ kind: 'memberStarted', level: 'info', facts: { pid: child.pid } });
       },
       report: (report, isIdle) => {
-        if (this.#report === null) recordLife(this.folders.lifeFile, report);
+        if (this.#report === null) saveBootRecord(this.folders.lifeFile, report);
         const atMs = Date.now();
         this.#host.reportOrder.received(this.id, report, () => {
           this.#report = { report, atMs };
           this.#host.changed(isIdle);
         });
       },
-      event: (event) => this.#announce(event),
+      event: (event) => this.#emit(event),
       reconfigure: (plan) => this.#host.reconfigure(plan),
-      ended: (life, exit) => this.#ended(life, exit),
+      ended: (child, exit) => this.#handleExit(child, exit),
     };
   }
 
-  #ended(life: MemberLife, exit: ProcessExit): void {
+  #handleExit(child: MemberProcess, exit: ProcessExit): void {
     forgetProcess(this.folders.processFile);
     this.#host.reportOrder.flush(this.id);
-    if (this.#report !== null) recordLife(this.folders.lifeFile, this.#report.report);
-    this.#life = null;
-    this.#frozen = false;
-    this.fellAtMs = life.isKilled || life.asked === 'stop' ? null : Date.now();
-    const end = { asked: life.asked, pid: life.pid, exit, fatal: life.fatal };
-    this.#enter(life.asked === 'stop' ? { kind: 'stopped' } : crashed(end));
-    this.#announce(describeEnd(end));
+    if (this.#report !== null) saveBootRecord(this.folders.lifeFile, this.#report.report);
+    this.#child = null;
+    this.#isPauseHidden = false;
+    this.fellAtMs = child.isKilled || child.requestedExit === 'stop' ? null : Date.now();
+    const details = { requestedExit: child.requestedExit, pid: child.pid, exit, fatal: child.fatal };
+    this.#setState(child.requestedExit === 'stop' ? { kind: 'stopped' } : crashedState(details));
+    this.#emit(exitEvent(details));
   }
 
-  #couldNotStart(reason: FatalReason): Result<never, ApiError> {
-    const end = { asked: 'nothing', pid: null, exit: { code: null, signal: null }, fatal: reason } as const;
-    this.#enter(crashed(end));
-    this.#announce(describeEnd(end));
+  #failStart(reason: FatalReason): Result<never, ApiError> {
+    const details = {
+      requestedExit: 'nothing',
+      pid: null,
+      exit: { code: null, signal: null },
+      fatal: reason,
+    } as const;
+    this.#setState(crashedState(details));
+    this.#emit(exitEvent(details));
     return fail(operationFailed(this.id, reason));
   }
 
-  #enter(state: ProcessState): void {
+  #setState(state: ProcessState): void {
     this.#state = state;
     this.#host.changed();
   }
 
-  #announce(event: Omit<NewEvent, 'member'>): void {
+  #emit(event: Omit<NewEvent, 'member'>): void {
     this.#host.event({ ...event, member: this.id });
   }
 

@@ -5,37 +5,41 @@ import type { MemberConfiguration } from '../member/protocol/member-messages.ts'
 
 export type MistakeKind = Extract<Fault, { readonly kind: 'misconfigure' }>['what'];
 
-export interface Mistake {
+export interface Misconfiguration {
   readonly what: MistakeKind;
   /** The incorrect listen port for `ownAddress`. */
   readonly port: number;
 }
 
-export function withMistake(right: MemberConfiguration, { what, port }: Mistake): MemberConfiguration {
-  const { member: own, peers } = right;
+export function applyMisconfiguration(
+  correct: MemberConfiguration,
+  { what, port }: Misconfiguration,
+): MemberConfiguration {
+  const { member: self, peers } = correct;
   switch (what) {
     case 'peerAddresses':
       // Confuses the client port with the peer port.
       return {
-        ...right,
-        peers: peers.map((peer) => (peer.member === own ? peer : { ...peer, peerPort: peer.clientPort })),
+        ...correct,
+        peers: peers.map((peer) => (peer.member === self ? peer : { ...peer, peerPort: peer.clientPort })),
       };
     case 'ownAddress':
       return {
-        ...right,
-        peers: peers.map((peer) => (peer.member === own ? { ...peer, peerPort: port } : peer)),
+        ...correct,
+        peers: peers.map((peer) => (peer.member === self ? { ...peer, peerPort: port } : peer)),
       };
     case 'memberId': {
-      const other = peers.find(({ member }) => member !== own)?.member ?? own + 1;
-      const swapped = (member: number): number => (member === own ? other : member === other ? own : member);
+      const other = peers.find(({ member }) => member !== self)?.member ?? self + 1;
+      const swapped = (member: number): number =>
+        member === self ? other : member === other ? self : member;
       return {
-        ...right,
+        ...correct,
         member: other,
         peers: peers.map((peer) => ({ ...peer, member: swapped(peer.member) })),
       };
     }
     case 'dataFolder':
-      return { ...right, dataFolder: strayFolder(right.dataFolder) };
+      return { ...correct, dataFolder: strayFolder(correct.dataFolder) };
     default:
       return unreachable(what);
   }

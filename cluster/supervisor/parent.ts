@@ -35,15 +35,15 @@ interface ParentPort {
 export function connectParent<Incoming, Outgoing extends object>(
   listener: ParentListener<Incoming>,
 ): Parent<Outgoing> | null {
-  const take = (value: unknown) => {
+  const receive = (value: unknown) => {
     const parsed = listener.parse(restoreMessages(value));
     if (parsed.ok) listener.message(parsed.value);
     else listener.notUnderstood(parsed.error);
   };
   const port = (process as { readonly parentPort?: ParentPort | null }).parentPort ?? null;
-  if (port !== null) return connectPort(port, take);
+  if (port !== null) return connectPort(port, receive);
   if (process.send === undefined) return null;
-  process.on('message', take);
+  process.on('message', receive);
   process.on('disconnect', listener.gone);
   return { send: sendToParent, sendLast: sendToParent };
 }
@@ -69,9 +69,9 @@ function connectPort(port: ParentPort, receive: (value: unknown) => void): Paren
 }
 
 function sendToParent(message: object): Promise<void> {
-  return new Promise((settle) => {
-    if (!process.connected || process.send === undefined) settle();
+  return new Promise((resolve) => {
+    if (!process.connected || process.send === undefined) resolve();
     // A failure means that the supervisor has just gone; `disconnect` follows.
-    else process.send(attachMessageKeys(message), undefined, undefined, () => settle());
+    else process.send(attachMessageKeys(message), undefined, undefined, () => resolve());
   });
 }

@@ -34,9 +34,9 @@ export interface RequestedEnsemble {
 /** Persists the record before any member starts with it. */
 export async function planAndSave(
   folder: DataFolder,
-  wish: RequestedEnsemble,
+  options: RequestedEnsemble,
 ): Promise<Result<EnsembleRecord, StartError>> {
-  const planned = await planEnsemble(folder.record, wish);
+  const planned = await planEnsemble(folder.record, options);
   if (!planned.ok) return planned;
   const saved = saveRecord(folder.path, planned.value);
   if (!saved.ok) return saved;
@@ -47,13 +47,13 @@ export async function planAndSave(
 /** Preserves the stored members and identities, and their ports where those are free. */
 async function planEnsemble(
   stored: EnsembleRecord | null,
-  wish: RequestedEnsemble,
+  options: RequestedEnsemble,
 ): Promise<Result<EnsembleRecord, StartError>> {
-  const before = stored ?? newRecord(wish);
-  if (stored !== null && wish.members !== null && wish.members !== stored.members.length) {
-    return fail(membersDiffer(stored.members.length, wish.members));
+  const before = stored ?? newRecord(options);
+  if (stored !== null && options.members !== null && options.members !== stored.members.length) {
+    return fail(membersDiffer(stored.members.length, options.members));
   }
-  const base = wish.clientPortBase ?? before.clientPortBase;
+  const base = options.clientPortBase ?? before.clientPortBase;
   const keepsPorts = stored !== null && base === before.clientPortBase;
   const clientPorts = await planPorts(
     before.members.map(({ id, clientPort }) => (keepsPorts ? clientPort : base === 0 ? 0 : base + id - 1)),
@@ -69,18 +69,18 @@ async function planEnsemble(
     new Set([...clientPorts, ...peerPorts]),
   );
   if (adminPorts === null) return fail(noPorts(base));
-  const members = before.members.map((member, at) => ({
+  const members = before.members.map((member, index) => ({
     ...member,
-    clientPort: clientPorts[at] ?? member.clientPort,
-    peerPort: peerPorts[at] ?? member.peerPort,
-    adminPort: adminPorts[at] ?? member.adminPort,
+    clientPort: clientPorts[index] ?? member.clientPort,
+    peerPort: peerPorts[index] ?? member.peerPort,
+    adminPort: adminPorts[index] ?? member.adminPort,
   }));
-  const timing = wish.timing ?? before.timing;
-  const settings = mergeSettings(before.settings, wish.settings);
-  const asksForTls = (wish.settings.clients?.tlsPortBase ?? null) !== null;
-  const problem = settingsProblem(settings) ?? (asksForTls ? tlsPortProblem(settings, members) : null);
-  if (problem !== null) return fail(settingsContradict(problem));
-  const name = wish.name ?? before.name;
+  const timing = options.timing ?? before.timing;
+  const settings = mergeSettings(before.settings, options.settings);
+  const isTlsRequested = (options.settings.clients?.tlsPortBase ?? null) !== null;
+  const problem = settingsProblem(settings) ?? (isTlsRequested ? tlsPortProblem(settings, members) : null);
+  if (problem !== null) return fail(conflictingSettings(problem));
+  const name = options.name ?? before.name;
   return ok({ ...before, name, clientPortBase: base, timing, settings, members });
 }
 
@@ -99,19 +99,19 @@ export async function preparedFor(
 }
 
 /** The ports are placeholders until they are allocated. */
-export function newRecord(wish: Pick<RequestedEnsemble, 'name' | 'members'>): EnsembleRecord {
-  const count = wish.members ?? defaultMembers;
+export function newRecord(options: Pick<RequestedEnsemble, 'name' | 'members'>): EnsembleRecord {
+  const count = options.members ?? defaultMembers;
   return {
     format: 2,
     state: 'creating',
-    name: wish.name ?? 'muster',
+    name: options.name ?? 'muster',
     clusterId: randomBytes(6).readUIntBE(0, 6),
     secret: randomBytes(32).toString('hex'),
     timing: defaultTiming,
     settings: defaultSettings,
     clientPortBase: defaultClientPort,
-    members: Array.from({ length: count }, (_, at) => ({
-      id: at + 1,
+    members: Array.from({ length: count }, (_, index) => ({
+      id: index + 1,
       clientPort: 1,
       peerPort: 1,
       adminPort: 0,
@@ -130,17 +130,17 @@ export function drawIncarnation(): number {
   return randomBytes(6).readUIntBE(0, 6);
 }
 
-function membersDiffer(stored: number, wished: number): StartError {
+function membersDiffer(stored: number, requested: number): StartError {
   return {
     code: 'membersDiffer',
-    what: `The ensemble in this data folder has size ${stored}, not ${wished}.`,
+    what: `The ensemble in this data folder has size ${stored}, not ${requested}.`,
     meaning: '--members applies only to a new ensemble.',
     todo: 'Omit --members and use `muster member add` or `muster member remove`, or create a new ensemble in another folder with --data.',
-    facts: { stored, wished },
+    facts: { stored, wished: requested },
   };
 }
 
-function settingsContradict(problem: DisplayText): StartError {
+function conflictingSettings(problem: DisplayText): StartError {
   return {
     code: 'settingsContradict',
     what: `Conflicting settings: ${problem}.`,

@@ -8,17 +8,17 @@ afterEach(() => {
   for (const holder of holders.splice(0)) holder.close();
 });
 
-async function hold(port: number, host = '127.0.0.1'): Promise<void> {
+async function occupy(port: number, host = '127.0.0.1'): Promise<void> {
   const holder = createServer().listen(port, host);
   holders.push(holder);
   await once(holder, 'listening');
 }
 
 /** Returns the first of `count` consecutive free ports. */
-async function freeRun(count: number): Promise<number> {
+async function findFreeRange(count: number): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt += 1) {
     const first = (await planPorts([0]))?.[0] ?? 0;
-    const free = await Promise.all(Array.from({ length: count }, (_, at) => isFree(first + at)));
+    const free = await Promise.all(Array.from({ length: count }, (_, index) => isFree(first + index)));
     if (free.every(Boolean)) return first;
   }
   throw new Error('no consecutive free ports found');
@@ -26,25 +26,25 @@ async function freeRun(count: number): Promise<number> {
 
 describe('planPorts', () => {
   it('uses the preferred ports if they are free', async () => {
-    const base = await freeRun(3);
+    const base = await findFreeRange(3);
     expect(await planPorts([base, base + 1, base + 2])).toEqual([base, base + 1, base + 2]);
   });
 
   it('moves only the member whose port is in use, to the next free one', async () => {
-    const base = await freeRun(4);
-    await hold(base);
+    const base = await findFreeRange(4);
+    await occupy(base);
     expect(await planPorts([base, base + 1, base + 2])).toEqual([base + 3, base + 1, base + 2]);
   });
 
   it('skips a port that is in use on ::1', async () => {
-    const base = await freeRun(2);
-    await hold(base, '::1');
+    const base = await findFreeRange(2);
+    await occupy(base, '::1');
     expect(await planPorts([base])).toEqual([base + 1]);
   });
 
   it('gives concurrent callers different ports', async () => {
-    const base = await freeRun(3);
-    await hold(base);
+    const base = await findFreeRange(3);
+    await occupy(base);
     const found = await Promise.all([planPorts([base]), planPorts([base])]);
     expect(found.flat().sort()).toEqual([base + 1, base + 2]);
   });
@@ -56,7 +56,7 @@ describe('planPorts', () => {
   });
 
   it('avoids duplicate and excluded ports', async () => {
-    const base = await freeRun(4);
+    const base = await findFreeRange(4);
     expect(await planPorts([base, base, base], new Set([base + 1]))).toEqual([base, base + 2, base + 3]);
   });
 

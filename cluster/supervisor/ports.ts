@@ -28,13 +28,13 @@ export async function planPorts(
   const planned: (number | null)[] = [];
   // Assign the available preferred ports first, so that one conflict does not shift the others.
   for (const port of preferred) {
-    const gets = port !== 0 && !used.has(port) && (await isFree(port));
-    if (gets) used.add(port);
-    planned.push(gets ? port : null);
+    const isAvailable = port !== 0 && !used.has(port) && (await isFree(port));
+    if (isAvailable) used.add(port);
+    planned.push(isAvailable ? port : null);
   }
   const ports: number[] = [];
-  for (const [at, port] of planned.entries()) {
-    const found = port ?? (await nextFree(preferred[at] ?? 0, used));
+  for (const [index, port] of planned.entries()) {
+    const found = port ?? (await nextFree(preferred[index] ?? 0, used));
     if (found === null) return null;
     used.add(found);
     ports.push(found);
@@ -56,16 +56,16 @@ async function nextFree(preferred: number, used: ReadonlySet<number>): Promise<n
  * concurrently would pick the same ports. Returns false if the port is already reserved.
  */
 function reserve(port: number): Promise<boolean> {
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     const holder = createSocket('udp4');
     holder.once('error', ({ code }: NodeJS.ErrnoException) => {
       holder.close();
-      settle(code !== 'EADDRINUSE');
+      resolve(code !== 'EADDRINUSE');
     });
     holder.bind({ port, address: '127.0.0.1', exclusive: true }, () => {
       holder.unref();
       setTimeout(() => holder.close(), reservedMs).unref();
-      settle(true);
+      resolve(true);
     });
   });
 }
@@ -73,15 +73,15 @@ function reserve(port: number): Promise<boolean> {
 /** Checks 127.0.0.1 and, if available, ::1, because `localhost` can resolve to either. */
 export async function isFree(port: number): Promise<boolean> {
   if (port > portMax) return false;
-  if ((await problemAt('127.0.0.1', port)) !== null) return false;
-  return (await problemAt('::1', port)) !== 'EADDRINUSE';
+  if ((await tryListen('127.0.0.1', port)) !== null) return false;
+  return (await tryListen('::1', port)) !== 'EADDRINUSE';
 }
 
 /** Returns the error code, or null if listening succeeds. */
-function problemAt(host: string, port: number): Promise<string | null> {
-  return new Promise((settle) => {
+function tryListen(host: string, port: number): Promise<string | null> {
+  return new Promise((resolve) => {
     const probe = createServer();
-    probe.once('error', (failure: NodeJS.ErrnoException) => settle(failure.code ?? failure.message));
-    probe.listen({ host, port, exclusive: true }, () => probe.close(() => settle(null)));
+    probe.once('error', (failure: NodeJS.ErrnoException) => resolve(failure.code ?? failure.message));
+    probe.listen({ host, port, exclusive: true }, () => probe.close(() => resolve(null)));
   });
 }

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { posixStart, presenceBy, presenceOf, processStart } from './process-identity.ts';
+import { posixStart, presenceByStartTime, presenceOf, processStart } from './process-identity.ts';
 
 it('detects a reused pid', () => {
   const { pid } = process;
@@ -11,10 +11,10 @@ it('detects a reused pid', () => {
 });
 
 it('treats a process that started after the recorded time as a different process', () => {
-  expect(presenceBy('by 2000', 1_500)).toBe('running');
-  expect(presenceBy('by 2000', 2_500)).toBe('gone');
-  expect(presenceBy('by 2000', null)).toBe('unsure');
-  expect(presenceBy('unknown', 1_500)).toBe('unsure');
+  expect(presenceByStartTime('by 2000', 1_500)).toBe('running');
+  expect(presenceByStartTime('by 2000', 2_500)).toBe('gone');
+  expect(presenceByStartTime('by 2000', null)).toBe('unsure');
+  expect(presenceByStartTime('unknown', 1_500)).toBe('unsure');
 });
 
 it('reads the same start time from ps in every time zone', () => {

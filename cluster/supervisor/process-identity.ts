@@ -14,7 +14,7 @@ const unknownStart = 'unknown';
 
 const utcPrefix = 'UTC ';
 
-export interface ProcessMark {
+export interface ProcessIdentity {
   readonly pid: number;
   /** The value from `processStart`. */
   readonly start: string;
@@ -31,8 +31,9 @@ export function processStart(pid: number): string | null {
   return process.platform === 'win32' ? `by ${Date.now()}` : posixStart(pid);
 }
 
-export function presenceOf({ pid, start }: ProcessMark): Presence {
-  if (process.platform === 'win32') return exists(pid) ? presenceBy(start, windowsStartMs(pid)) : 'gone';
+export function presenceOf({ pid, start }: ProcessIdentity): Presence {
+  if (process.platform === 'win32')
+    return exists(pid) ? presenceByStartTime(start, windowsStartMs(pid)) : 'gone';
   const current = processStart(pid);
   if (current === null) return 'gone';
   if (current === unknownStart || start === unknownStart) return 'unsure';
@@ -43,15 +44,15 @@ export function presenceOf({ pid, start }: ProcessMark): Presence {
 }
 
 /** Compares a recorded upper bound (`by TIME`) with the actual start time, which is null if unknown. */
-export function presenceBy(mark: string, startedMs: number | null): Presence {
-  const markedMs = Number(/^by (\d+)$/.exec(mark)?.[1] ?? Number.NaN);
-  if (startedMs === null || Number.isNaN(markedMs)) return 'unsure';
-  return startedMs <= markedMs ? 'running' : 'gone';
+export function presenceByStartTime(recorded: string, startedMs: number | null): Presence {
+  const recordedMs = Number(/^by (\d+)$/.exec(recorded)?.[1] ?? Number.NaN);
+  if (startedMs === null || Number.isNaN(recordedMs)) return 'unsure';
+  return startedMs <= recordedMs ? 'running' : 'gone';
 }
 
 /** An unidentifiable process counts as running. */
-export function isRunning(mark: ProcessMark): boolean {
-  return presenceOf(mark) !== 'gone';
+export function isRunning(recorded: ProcessIdentity): boolean {
+  return presenceOf(recorded) !== 'gone';
 }
 
 /** True when the signal was delivered. */
@@ -95,12 +96,12 @@ function windowsStartMs(pid: number): number | null {
   const command = `([DateTimeOffset]${created}).ToUnixTimeMilliseconds()`;
   try {
     const options = { timeout: powershellTimeoutMs, windowsHide: true };
-    const said = execFileSync(
+    const output = execFileSync(
       'powershell.exe',
       ['-NoProfile', '-NonInteractive', '-Command', command],
       options,
     );
-    return /^\d+$/.test(said.toString().trim()) ? Number(said) : null;
+    return /^\d+$/.test(output.toString().trim()) ? Number(output) : null;
   } catch {
     return null;
   }

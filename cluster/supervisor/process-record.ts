@@ -46,13 +46,13 @@ export async function endOrphan(file: string): Promise<number | null> {
   // A paused process must resume to detect that its supervisor has exited.
   const presence = presenceOf(orphan);
   if (presence === 'running') deliverSignal(orphan.pid, 'SIGCONT');
-  if (presence !== 'gone' && !(await ended(orphan, orphanGraceMs))) {
+  if (presence !== 'gone' && !(await waitForExit(orphan, orphanGraceMs))) {
     // Check again, because the pid may have been reused during the wait.
-    const stillThere = presenceOf(orphan);
-    if (stillThere === 'unsure') return orphan.pid;
-    if (stillThere === 'running') {
+    const currentPresence = presenceOf(orphan);
+    if (currentPresence === 'unsure') return orphan.pid;
+    if (currentPresence === 'running') {
       deliverSignal(orphan.pid, 'SIGKILL');
-      await ended(orphan, orphanGraceMs);
+      await waitForExit(orphan, orphanGraceMs);
     }
   }
   forgetProcess(file);
@@ -61,13 +61,13 @@ export async function endOrphan(file: string): Promise<number | null> {
 
 /** Fails if a remaining process might belong to Muster. */
 export async function endAllOrphans(files: readonly string[]): Promise<Result<null, StartError>> {
-  const left = await Promise.all(files.map(async (file) => ({ file, pid: await endOrphan(file) })));
-  for (const { file, pid } of left) if (pid !== null) return fail(mayStillRun(file, pid));
+  const results = await Promise.all(files.map(async (file) => ({ file, pid: await endOrphan(file) })));
+  for (const { file, pid } of results) if (pid !== null) return fail(possibleOrphan(file, pid));
   return ok(null);
 }
 
-async function ended({ pid }: ProcessRecord, withinMs: number): Promise<boolean> {
-  for (let waitedMs = 0; waitedMs < withinMs; waitedMs += pollMs) {
+async function waitForExit({ pid }: ProcessRecord, timeoutMs: number): Promise<boolean> {
+  for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += pollMs) {
     if (processStart(pid) === null) return true;
     await delay(pollMs);
   }
@@ -84,7 +84,7 @@ function readRecord(file: string): ProcessRecord | null {
   }
 }
 
-function mayStillRun(file: string, pid: number): StartError {
+function possibleOrphan(file: string, pid: number): StartError {
   return {
     code: 'folderUnusable',
     what: supervisorMessages.possibleOrphan({ pid, file }),

@@ -12,13 +12,13 @@ export function startRefusal(
   ensembleStore: EnsembleStore,
   {
     id,
-    making,
+    mayCreate,
     drill,
-  }: { readonly id: number; readonly making: boolean; readonly drill: DrillOptions | null },
+  }: { readonly id: number; readonly mayCreate: boolean; readonly drill: DrillOptions | null },
 ): FatalReason | null {
-  const standing = ensembleStore.member(id)?.standing ?? 'lost';
-  if (standing === 'making') return making ? null : neverMade(id);
-  if (standing === 'lost') return givenUp(id);
+  const status = ensembleStore.member(id)?.standing ?? 'lost';
+  if (status === 'making') return mayCreate ? null : directoryIncomplete(id);
+  if (status === 'lost') return directoryRemoved(id);
   if (drill?.safeguards.emptyVoters === 'off') return null;
   const folder = memberFolders(ensembleStore.path, id).data;
   const state = dataDirectoryState(ensembleStore.path, id);
@@ -64,7 +64,7 @@ function directoryUnreadable(folder: string, id: number): FatalReason {
   };
 }
 
-function givenUp(id: number): FatalReason {
+function directoryRemoved(id: number): FatalReason {
   return {
     code: 'removedSeat',
     what: supervisorMessages.directoryRemoved({ member: id }),
@@ -73,7 +73,7 @@ function givenUp(id: number): FatalReason {
   };
 }
 
-function neverMade(id: number): FatalReason {
+function directoryIncomplete(id: number): FatalReason {
   return {
     code: 'neverMade',
     what: supervisorMessages.directoryIncomplete({ member: id }),

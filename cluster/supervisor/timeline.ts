@@ -28,9 +28,9 @@ export class Timeline {
 
   /** The events kept with a sequence above `sequence`, oldest first. */
   after(sequence: number): readonly TimelineEvent[] {
-    const kept = this.#events.slice(-eventsKeptMax);
-    const first = kept[0]?.sequence ?? 1;
-    return kept.slice(Math.max(0, sequence + 1 - first));
+    const retained = this.#events.slice(-eventsKeptMax);
+    const first = retained[0]?.sequence ?? 1;
+    return retained.slice(Math.max(0, sequence + 1 - first));
   }
 
   subscribe(listener: (event: TimelineEvent) => void): Stop {

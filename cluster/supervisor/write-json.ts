@@ -6,8 +6,8 @@ import { syncFolder } from './sync-folder.ts';
 
 /** Creates the file with mode 0600. Throws on I/O errors. */
 export function writeJson(path: string, value: unknown): void {
-  const draft = `${path}.draft`;
-  const file = openSync(draft, 'w', 0o600);
+  const tempFile = `${path}.draft`;
+  const file = openSync(tempFile, 'w', 0o600);
   try {
     // `writeSync` could return after a partial write when the disk fills up.
     writeFileSync(file, `${JSON.stringify(attachMessageKeys(value), null, 2)}\n`);
@@ -15,6 +15,6 @@ export function writeJson(path: string, value: unknown): void {
   } finally {
     closeSync(file);
   }
-  renameSync(draft, path);
+  renameSync(tempFile, path);
   syncFolder(dirname(path));
 }

@@ -19,13 +19,13 @@ export class RawClient {
       for (const wake of this.#waiting.splice(0)) wake();
     });
     this.socket.on('error', () => undefined);
-    this.closed = new Promise((settle) => this.socket.on('close', (code) => settle(code)));
+    this.closed = new Promise((resolve) => this.socket.on('close', (code) => resolve(code)));
   }
 
   opened(): Promise<void> {
     if (this.socket.readyState === WebSocket.OPEN) return Promise.resolve();
-    return new Promise((settle, reject) => {
-      this.socket.once('open', () => settle());
+    return new Promise((resolve, reject) => {
+      this.socket.once('open', () => resolve());
       this.socket.once('error', reject);
     });
   }
@@ -40,20 +40,20 @@ export class RawClient {
   ): Promise<Extract<ServerMessage, { kind: Kind }>> {
     const deadline = performance.now() + waitTimeoutMs;
     for (;;) {
-      const at = this.messages.findIndex((message) => message.kind === kind);
-      const [found] = at === -1 ? [] : this.messages.splice(at, 1);
+      const index = this.messages.findIndex((message) => message.kind === kind);
+      const [found] = index === -1 ? [] : this.messages.splice(index, 1);
       if (found !== undefined) return found as Extract<ServerMessage, { kind: Kind }>;
       if (performance.now() > deadline) throw new Error(`no ${kind} within ${waitTimeoutMs} ms`);
-      await this.#more(deadline - performance.now());
+      await this.#waitForMessage(deadline - performance.now());
     }
   }
 
-  #more(timeoutMs: number): Promise<void> {
-    return new Promise((settle) => {
-      const timer = setTimeout(settle, timeoutMs);
+  #waitForMessage(timeoutMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, timeoutMs);
       this.#waiting.push(() => {
         clearTimeout(timer);
-        settle();
+        resolve();
       });
     });
   }

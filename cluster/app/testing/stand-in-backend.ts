@@ -10,7 +10,7 @@ import { ensembleBackend } from '../ensemble-backend.ts';
 import { ensembleHandlers } from '../handlers.ts';
 import { noConnections, noDrills, noNeighbours, type StandInSupervisor } from './stand-in.ts';
 
-export function standInBackend(parts: {
+export function fakeBackend(parts: {
   readonly supervisor: StandInSupervisor;
   readonly znodes: Znodes;
 }): Backend {

@@ -33,8 +33,8 @@ export class StandInZnodes implements Znodes {
   }
 
   breakWatches(path: string): void {
-    const trouble = apiFailure('noQuorum', 'The fake ensemble has no quorum.');
-    for (const listener of this.#watchers.get(path) ?? []) listener(fail(trouble));
+    const error = apiFailure('noQuorum', 'The fake ensemble has no quorum.');
+    for (const listener of this.#watchers.get(path) ?? []) listener(fail(error));
   }
 
   watchers(path: string): number {
@@ -77,7 +77,7 @@ export class StandInZnodes implements Znodes {
     return ok({ path, stat: zeroStat });
   }
 
-  readonly identity = { read: nobody, add: nobody, forget: nobody };
+  readonly identity = { read: anonymousIdentity, add: anonymousIdentity, forget: anonymousIdentity };
 
   /** Never resolves, so that tests can exercise timeouts. */
   remove() {
@@ -109,6 +109,6 @@ export class StandInZnodes implements Znodes {
   }
 }
 
-async function nobody() {
+async function anonymousIdentity() {
   return ok({ session: null, identities: [] });
 }

@@ -17,8 +17,8 @@ import type {
   ConnectionSource,
   ConsoleConnections,
   ConsoleDrills,
-  ConsoleNeighbours,
   ConsoleSupervisor,
+  LocalInstances,
 } from '../../server/ports.ts';
 import { emptyChange, emptyEntry, emptyMember, emptyReport, emptyView } from './idle-ensemble.ts';
 
@@ -30,7 +30,7 @@ export class StandInSupervisor implements ConsoleSupervisor {
   #events: TimelineEvent[] = [];
   #view: EnsembleView = emptyView;
   #log: LogEntryView[] = [];
-  kept = 10_000;
+  eventsMax = 10_000;
 
   view(): EnsembleView {
     return this.#view;
@@ -42,7 +42,7 @@ export class StandInSupervisor implements ConsoleSupervisor {
   }
 
   happen(count: number, text = ''): void {
-    for (let made = 0; made < count; made += 1) {
+    for (let emitted = 0; emitted < count; emitted += 1) {
       const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
       const event = {
         sequence,
@@ -53,14 +53,14 @@ export class StandInSupervisor implements ConsoleSupervisor {
         facts: { text },
       } as const;
       this.#events.push(event);
-      this.#events = this.#events.slice(-this.kept);
+      this.#events = this.#events.slice(-this.eventsMax);
       for (const listener of this.#eventListeners) listener(event);
     }
   }
 
   /** Replaces member 1's log with one entry per element of `terms`. */
-  log(terms: readonly number[], commit: number): void {
-    this.#log = terms.map((term, at) => ({ ...emptyEntry, index: at + 1, term }));
+  setLog(terms: readonly number[], commit: number): void {
+    this.#log = terms.map((term, index) => ({ ...emptyEntry, index: index + 1, term }));
     const report = { ...emptyReport, last: terms.length, commit, applied: commit, term: terms.at(-1) ?? 0 };
     this.change({ members: [{ ...emptyMember, report }] });
   }
@@ -121,13 +121,13 @@ export class StandInSupervisor implements ConsoleSupervisor {
   }
 }
 
-export const noNeighbours: ConsoleNeighbours = { list: async () => ok([]) };
+export const noNeighbours: LocalInstances = { list: async () => ok([]) };
 
 export const noConnections: ConsoleConnections = {
   list: async () => ok([]),
   save: noConnection,
-  forget: noConnection,
-  attempt: noConnection,
+  remove: noConnection,
+  test: noConnection,
   open: noConnection,
   close: noConnection,
 };

@@ -4,7 +4,7 @@ import { crashPoint } from '../../api/faults.ts';
 import { member } from '../../api/member-id.ts';
 import type { MemberFaults } from '../../fault/member-faults.ts';
 
-const chance = z.number().min(0).max(1);
+const probability = z.number().min(0).max(1);
 const milliseconds = z.number().nonnegative();
 
 const link = z.object({
@@ -13,9 +13,9 @@ const link = z.object({
   cut: z.boolean(),
   delayMs: milliseconds,
   jitterMs: milliseconds,
-  loss: chance,
-  duplicate: chance,
-  reorder: chance,
+  loss: probability,
+  duplicate: probability,
+  reorder: probability,
   bytesPerSecond: z.number().positive().nullable(),
   resetEveryMs: z.number().positive().nullable(),
 });
@@ -35,7 +35,7 @@ const apply = z.discriminatedUnion('kind', [
 
 export const memberFaults = z.object({
   links: z.array(link).readonly(),
-  clients: z.object({ share: chance, delayMs: milliseconds.nullable() }),
+  clients: z.object({ share: probability, delayMs: milliseconds.nullable() }),
   disk,
   clock: z.object({ offsetMs: z.number(), rate: z.number().nonnegative(), sinceMs: z.number() }),
   apply,

@@ -16,14 +16,14 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { memberFaults } from './fault-messages.ts';
 import {
   id48,
+  identityRecord,
   memberOperation,
   operationOutcome,
   peer,
   reconfigOutcome,
   reconfigPlan,
-  seat,
 } from './member-operations.ts';
-import { memberFinding, memberQuestion } from './member-queries.ts';
+import { memberQuery, memberQueryResult } from './member-queries.ts';
 
 const port = z.number().int().min(1).max(65_535);
 const milliseconds = z.number().positive();
@@ -54,7 +54,7 @@ const memberConfiguration = z.object({
   /** The addresses of all members, including this one. The log determines the actual membership. */
   peers: z.array(peer).min(1),
   /** Removed incarnations. Their data directories and peer connections are rejected. */
-  removed: z.array(seat),
+  removed: z.array(identityRecord),
   timing: memberTiming,
   settings: ensembleSettings,
   dataFolder: z.string(),
@@ -68,7 +68,7 @@ const memberConfiguration = z.object({
     z.object({
       kind: z.literal('found'),
       incarnation: id48,
-      founders: z.array(seat).min(1),
+      founders: z.array(identityRecord).min(1),
       livesSeen: z.number().int().nonnegative(),
     }),
     z.object({ kind: z.literal('join'), incarnation: id48 }),
@@ -94,9 +94,14 @@ const supervisorMessage = z.discriminatedUnion('kind', [
     count: z.number().int().min(1),
   }),
   /** Runs an inspection query. Response: `looked`. */
-  z.object({ kind: z.literal('look'), request, question: memberQuestion }),
+  z.object({ kind: z.literal('look'), request, question: memberQuery }),
   /** Response: `done`. */
-  z.object({ kind: z.literal('setPeers'), request, peers: z.array(peer).min(1), removed: z.array(seat) }),
+  z.object({
+    kind: z.literal('setPeers'),
+    request,
+    peers: z.array(peer).min(1),
+    removed: z.array(identityRecord),
+  }),
   /** Client settings apply immediately, the others at the next start. Response: `done`. */
   z.object({ kind: z.literal('setSettings'), request, settings: ensembleSettings }),
   /** Replaces all injected faults. Response: `done`. */
@@ -158,7 +163,7 @@ const memberMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('report'), report: memberReport, isIdle: z.boolean().default(false) }),
   z.object({ kind: z.literal('event'), event: memberEvent }),
   z.object({ kind: z.literal('logPage'), request, page: logPage }),
-  z.object({ kind: z.literal('looked'), request, finding: memberFinding }),
+  z.object({ kind: z.literal('looked'), request, finding: memberQueryResult }),
   z.object({ kind: z.literal('done'), request }),
   z.object({
     kind: z.literal('probed'),

@@ -1,7 +1,7 @@
 /** IPC schemas for peer addresses, member identities and administrative operations. */
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
-import { memberPlace } from '../../api/changes.ts';
+import { memberEndpoints } from '../../api/changes.ts';
 import { displayText } from '../../api/display-text.ts';
 import { member } from '../../api/member-id.ts';
 import type { ConsensusRefusal } from '../../ports/consensus.ts';
@@ -12,11 +12,11 @@ export const id48 = z
   .nonnegative()
   .max(2 ** 48 - 1);
 
-export const peer = memberPlace;
+export const peer = memberEndpoints;
 export type Peer = z.infer<typeof peer>;
 
-export const seat = z.object({ member, incarnation: id48 });
-export type SeatRecord = z.infer<typeof seat>;
+export const identityRecord = z.object({ member, incarnation: id48 });
+export type IdentityRecord = z.infer<typeof identityRecord>;
 
 export const memberOperation = z.discriminatedUnion('kind', [
   /** Leader only. A null `to` selects the most up-to-date follower. */
@@ -25,7 +25,7 @@ export const memberOperation = z.discriminatedUnion('kind', [
   /** Leader only. Moves to a term greater than `above`. */
   z.object({ kind: z.literal('newTerm'), above: z.number().int().nonnegative() }),
   /** Leader only, as are `promote` and `remove`. */
-  z.object({ kind: z.literal('addLearner'), seat }),
+  z.object({ kind: z.literal('addLearner'), seat: identityRecord }),
   z.object({ kind: z.literal('promote'), members: z.array(member).min(1) }),
   z.object({ kind: z.literal('remove'), members: z.array(member).min(1) }),
   z.object({ kind: z.literal('snapshot') }),
@@ -67,7 +67,7 @@ export type OperationOutcome = z.infer<typeof operationOutcome>;
 export const reconfigPlan = z.object({
   leaving: z.array(member),
   promoted: z.array(member),
-  joining: z.array(memberPlace.extend({ role: z.enum(['participant', 'observer']) })),
+  joining: z.array(memberEndpoints.extend({ role: z.enum(['participant', 'observer']) })),
 });
 export type ReconfigPlan = z.infer<typeof reconfigPlan>;
 

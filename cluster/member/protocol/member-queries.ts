@@ -1,9 +1,9 @@
 /** IPC schemas for on-demand queries whose results are too large for periodic reports. */
 import { z } from 'zod';
 import { decimalId } from '../../api/bytes.ts';
-import { logFound, logPlace, logSearch } from '../../api/log.ts';
+import { logLocator, logSearch, logSearchResult } from '../../api/log.ts';
 import { connectedClient, sessionDetail, sessionView, watchedPath } from '../../api/sessions.ts';
-import { znodeNature } from '../../api/tree-listing.ts';
+import { znodeLifetime } from '../../api/tree-listing.ts';
 import { znodeCommands } from '../../api/znode-commands.ts';
 
 const count = z.number().int().positive();
@@ -18,11 +18,11 @@ const knownSession = sessionView.pick({
 });
 export type KnownSession = z.infer<typeof knownSession>;
 
-const standing = { applied: z.number(), leads: z.boolean() } as const;
+const replicaPosition = { applied: z.number(), leads: z.boolean() } as const;
 
-export const memberQuestion = z.discriminatedUnion('kind', [
+export const memberQuery = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('searchLog'), search: logSearch.omit({ member: true }) }),
-  z.object({ kind: z.literal('findInLog'), place: logPlace }),
+  z.object({ kind: z.literal('findInLog'), place: logLocator }),
   z.object({ kind: z.literal('listSessions'), after: decimalId.nullable(), count }),
   z.object({ kind: z.literal('showSession'), id: decimalId, namesMax: count }),
   /** Returns the connections that these sessions have to this member. */
@@ -33,21 +33,21 @@ export const memberQuestion = z.discriminatedUnion('kind', [
   /** Returns the type, TTL and owner of each znode. */
   z.object({ kind: z.literal('describeZnodes'), paths: z.array(z.string()).max(1_000) }),
 ]);
-export type MemberQuestion = z.infer<typeof memberQuestion>;
+export type MemberQuestion = z.infer<typeof memberQuery>;
 
-export const memberFinding = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('searchLog'), found: logFound }),
+export const memberQueryResult = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('searchLog'), found: logSearchResult }),
   z.object({ kind: z.literal('findInLog'), index: z.number().nullable() }),
   z.object({
     kind: z.literal('listSessions'),
-    ...standing,
+    ...replicaPosition,
     total: z.number(),
     sessions: z.array(knownSession),
     next: decimalId.nullable(),
   }),
   z.object({
     kind: z.literal('showSession'),
-    ...standing,
+    ...replicaPosition,
     session: knownSession.nullable(),
     ephemerals: z.array(z.string()),
   }),
@@ -64,7 +64,10 @@ export const memberFinding = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('readAcls'), acls: znodeCommands['znode.acls'].output }),
   /** Null for missing znodes. */
-  z.object({ kind: z.literal('describeZnodes'), natures: z.array(znodeNature.nullable()) }),
+  z.object({ kind: z.literal('describeZnodes'), natures: z.array(znodeLifetime.nullable()) }),
 ]);
-export type MemberFinding = z.infer<typeof memberFinding>;
-export type FindingOf<Kind extends MemberQuestion['kind']> = Extract<MemberFinding, { readonly kind: Kind }>;
+export type MemberQueryResult = z.infer<typeof memberQueryResult>;
+export type FindingOf<Kind extends MemberQuestion['kind']> = Extract<
+  MemberQueryResult,
+  { readonly kind: Kind }
+>;

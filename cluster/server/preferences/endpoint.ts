@@ -57,12 +57,12 @@ export function servePreferences(options: EndpointOptions, next: RequestListener
 }
 
 function isAuthorized(request: IncomingMessage, { port, token }: EndpointOptions): boolean {
-  const [scheme, given = ''] = (request.headers.authorization ?? '').split(' ');
+  const [scheme, credential = ''] = (request.headers.authorization ?? '').split(' ');
   return (
     hostAllowed(request, port()) &&
     originAllowed(request, port()) &&
     scheme === 'Bearer' &&
-    sameToken(given, token)
+    sameToken(credential, token)
   );
 }
 

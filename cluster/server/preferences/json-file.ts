@@ -32,9 +32,11 @@ export class JsonFile<Content extends object> {
       return this.#schema.parse(content);
     } catch (failure) {
       if (!(failure instanceof SyntaxError || failure instanceof z.ZodError)) throw failure;
-      const kept = `${this.#path}.invalid`;
-      renameSync(this.#path, kept);
-      process.stderr.write(`muster: ${this.#path} is invalid and was moved to ${kept}. Using defaults.\n`);
+      const backupPath = `${this.#path}.invalid`;
+      renameSync(this.#path, backupPath);
+      process.stderr.write(
+        `muster: ${this.#path} is invalid and was moved to ${backupPath}. Using defaults.\n`,
+      );
       return this.#schema.parse({});
     }
   }

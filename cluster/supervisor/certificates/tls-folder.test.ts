@@ -13,38 +13,40 @@ import { createClientCertificate, prepareTls, tlsFiles } from './tls-folder.ts';
 
 const folders: string[] = [];
 afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
+  for (const createFolder of folders.splice(0)) rmSync(createFolder, { recursive: true, force: true });
 });
 
-function folder(): string {
-  const made = mkdtempSync(join(tmpdir(), 'muster-tls-'));
-  folders.push(made);
-  return made;
+function createFolder(): string {
+  const path = mkdtempSync(join(tmpdir(), 'muster-tls-'));
+  folders.push(path);
+  return path;
 }
 
 const certificateIn = (file: string) => new X509Certificate(readFileSync(file));
 
 describe('ensemble certificates', () => {
   it('are issued by the ensemble CA for localhost and named clients', async () => {
-    const data = folder();
+    const data = createFolder();
     const { authority, server } = await prepareTls(data);
     const ca = certificateIn(authority);
-    const shown = certificateIn(server);
+    const serverCertificate = certificateIn(server);
     const client = certificateIn(await createClientCertificate(data, 'ann'));
-    expect([ca, shown, client].map((one) => one.checkIssued(ca) && one.verify(ca.publicKey))).toEqual([
-      true,
-      true,
-      true,
-    ]);
-    expect([ca.ca, shown.ca, client.ca]).toEqual([true, false, false]);
-    expect([shown.checkHost('localhost'), shown.checkIP('127.0.0.1'), shown.checkIP('::1')]).not.toContain(
-      undefined,
-    );
+    expect(
+      [ca, serverCertificate, client].map(
+        (certificate) => certificate.checkIssued(ca) && certificate.verify(ca.publicKey),
+      ),
+    ).toEqual([true, true, true]);
+    expect([ca.ca, serverCertificate.ca, client.ca]).toEqual([true, false, false]);
+    expect([
+      serverCertificate.checkHost('localhost'),
+      serverCertificate.checkIP('127.0.0.1'),
+      serverCertificate.checkIP('::1'),
+    ]).not.toContain(undefined);
     expect(client.subject).toBe('CN=ann');
   });
 
   it('are readable only by their owner', async () => {
-    const data = folder();
+    const data = createFolder();
     await createClientCertificate(data, 'ann');
     const modes = readdirSync(join(data, 'tls')).map(
       (file) => statSync(join(data, 'tls', file)).mode & 0o777,
@@ -53,7 +55,7 @@ describe('ensemble certificates', () => {
   });
 
   it('are reused, and regenerated when the CA is missing', async () => {
-    const data = folder();
+    const data = createFolder();
     const { server, authority } = await prepareTls(data);
     const before = readFileSync(server, 'utf8');
     await prepareTls(data);
@@ -65,24 +67,23 @@ describe('ensemble certificates', () => {
   });
 
   it('are signed by an existing CA regardless of its key identifier', async () => {
-    const data = folder();
+    const data = createFolder();
     const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
     const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
     const extensions = [new BasicConstraintsExtension(true), new SubjectKeyIdentifierExtension('0102')];
     const name = 'CN=Earlier authority';
-    const kept = await X509CertificateGenerator.createSelfSigned({ name, keys, extensions });
+    const existing = await X509CertificateGenerator.createSelfSigned({ name, keys, extensions });
     mkdirSync(join(data, 'tls'));
     writeFileSync(
       join(data, 'tls/ca-key.pem'),
       KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }),
     );
-    writeFileSync(join(data, 'tls/ca.pem'), kept.toString('pem'));
+    writeFileSync(join(data, 'tls/ca.pem'), existing.toString('pem'));
     const client = certificateIn(await createClientCertificate(data, 'ann'));
     const { authority, server } = tlsFiles(data);
-    expect(readFileSync(authority, 'utf8')).toBe(kept.toString('pem'));
-    expect([client, certificateIn(server)].map((one) => one.checkIssued(certificateIn(authority)))).toEqual([
-      true,
-      true,
-    ]);
+    expect(readFileSync(authority, 'utf8')).toBe(existing.toString('pem'));
+    expect(
+      [client, certificateIn(server)].map((certificate) => certificate.checkIssued(certificateIn(authority))),
+    ).toEqual([true, true]);
   });
 });

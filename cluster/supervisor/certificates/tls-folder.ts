@@ -39,13 +39,13 @@ export async function createClientCertificate(dataFolder: string, name: string):
 async function prepareAuthority(dataFolder: string): Promise<Identity> {
   const files = tlsFiles(dataFolder);
   const keyFile = join(dataFolder, 'tls', 'ca-key.pem');
-  const kept = readAuthority(keyFile, files.authority);
-  if (kept !== null && isFresh(files.server, kept)) return kept;
-  const wanted = { name: 'Muster authority', purpose: 'authority', days: authorityDays } as const;
-  const authority = kept ?? (await issue(wanted, null));
+  const existing = readAuthority(keyFile, files.authority);
+  if (existing !== null && isFresh(files.server, existing)) return existing;
+  const request = { name: 'Muster authority', purpose: 'authority', days: authorityDays } as const;
+  const authority = existing ?? (await issue(request, null));
   const server = await issue({ name: 'localhost', purpose: 'server', days: certificateDays }, authority);
   mkdirSync(join(dataFolder, 'tls'), { recursive: true, mode: 0o700 });
-  if (kept === null) {
+  if (existing === null) {
     writeSecret(keyFile, authority.key);
     writeSecret(files.authority, authority.certificate);
   }
@@ -54,9 +54,9 @@ async function prepareAuthority(dataFolder: string): Promise<Identity> {
 }
 
 /** Imported lazily because the X.509 library is large and rarely needed. */
-async function issue(...wanted: Parameters<typeof issueIdentity>): Promise<Identity> {
+async function issue(...request: Parameters<typeof issueIdentity>): Promise<Identity> {
   const { issueIdentity } = await import('./issue.ts');
-  return issueIdentity(...wanted);
+  return issueIdentity(...request);
 }
 
 function readAuthority(keyFile: string, certificateFile: string): Identity | null {

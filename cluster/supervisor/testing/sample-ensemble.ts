@@ -29,14 +29,14 @@ export function crashedWith(
 
 /** Assigns ids from 1. */
 export function sampleMembers(members: readonly SampleMember[], atMs = sampleNowMs): MemberView[] {
-  const voters = members.map((_, at) => ({ id: at + 1, incarnation: String(at + 1) }));
+  const voters = members.map((_, index) => ({ id: index + 1, incarnation: String(index + 1) }));
   const membership = { voters, outgoing: [], learners: [], removed: [] };
-  return members.map(({ standing = 'voter', process, report, ageMs = 100 }, at) => ({
-    id: at + 1,
-    clientPort: at + 1,
-    peerPort: at + 1,
+  return members.map(({ standing = 'voter', process, report, ageMs = 100 }, index) => ({
+    id: index + 1,
+    clientPort: index + 1,
+    peerPort: index + 1,
     adminPort: 0,
-    dataFolder: `/members/${at + 1}/data`,
+    dataFolder: `/members/${index + 1}/data`,
     logFile: '',
     standing,
     process: process ?? { kind: 'up', pid: 1 },

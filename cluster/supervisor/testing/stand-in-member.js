@@ -9,50 +9,50 @@ import { defaultReport } from './default-report.js';
 /** The entry script to pass as `memberModule`. */
 export const standInModule = fileURLToPath(import.meta.url);
 
-/** @param {string} behaviour */
-const behaves = (behaviour) => process.argv.includes(`--${behaviour}`);
+/** @param {string} flag */
+const hasFlag = (flag) => process.argv.includes(`--${flag}`);
 
 /** @param {object} message */
-const tell = (message) => process.send?.(message);
+const send = (message) => process.send?.(message);
 
-/** @typedef {{ id: number, incarnation: string }} Seat */
-/** @typedef {{ voters: Seat[], outgoing: Seat[], learners: Seat[], removed: Seat[] }} Membership */
-/** @typedef {{ leader: number, term: number, index: number, membership: Membership }} Agreed */
+/** @typedef {{ id: number, incarnation: string }} MemberIdentity */
+/** @typedef {{ voters: MemberIdentity[], outgoing: MemberIdentity[], learners: MemberIdentity[], removed: MemberIdentity[] }} Membership */
+/** @typedef {{ leader: number, term: number, index: number, membership: Membership }} SharedState */
 
-/** @param {{ member: number, incarnation: number }} seat @returns {Seat} */
-const seatOf = ({ member, incarnation }) => ({ id: member, incarnation: incarnation.toString(16) });
+/** @param {{ member: number, incarnation: number }} record @returns {MemberIdentity} */
+const toIdentity = ({ member, incarnation }) => ({ id: member, incarnation: incarnation.toString(16) });
 
 /** @param {any} configuration */
-const agreedFile = ({ dataFolder }) => join(dataFolder, '../../agreed.json');
+const stateFile = ({ dataFolder }) => join(dataFolder, '../../agreed.json');
 
-/** @param {any} configuration @returns {Agreed} */
-const readAgreed = (configuration) => JSON.parse(readFileSync(agreedFile(configuration), 'utf8'));
+/** @param {any} configuration @returns {SharedState} */
+const readState = (configuration) => JSON.parse(readFileSync(stateFile(configuration), 'utf8'));
 
-/** @param {any} configuration @param {Agreed} agreed */
-function writeAgreed(configuration, agreed) {
-  writeWhole(agreedFile(configuration), { ...agreed, index: agreed.index + 1 });
+/** @param {any} configuration @param {SharedState} state */
+function writeState(configuration, state) {
+  writeAtomically(stateFile(configuration), { ...state, index: state.index + 1 });
 }
 
 /**
  * Other fake members may read the file concurrently.
  * @param {string} file @param {unknown} content
  */
-function writeWhole(file, content) {
-  const draft = `${file}.${process.pid}`;
-  writeFileSync(draft, JSON.stringify(content));
-  renameSync(draft, file);
+function writeAtomically(file, content) {
+  const tempFile = `${file}.${process.pid}`;
+  writeFileSync(tempFile, JSON.stringify(content));
+  renameSync(tempFile, file);
 }
 
 /** @param {any} configuration @returns {import('../../api/ensemble.ts').MemberReport} */
 function report(configuration) {
-  const { leader, term, index, membership } = readAgreed(configuration);
+  const { leader, term, index, membership } = readState(configuration);
   const others = [...membership.voters, ...membership.learners].filter(
     ({ id }) => id !== configuration.member,
   );
-  const leads = leader === configuration.member;
+  const isLeader = leader === configuration.member;
   return {
     ...defaultReport,
-    role: leads ? 'leader' : 'follower',
+    role: isLeader ? 'leader' : 'follower',
     term,
     leader,
     votedFor: leader,
@@ -62,7 +62,7 @@ function report(configuration) {
     applied: index,
     zxid: '4294967296',
     digest: '0',
-    followers: leads
+    followers: isLeader
       ? others.map(({ id }) => ({ id, match: index, next: index + 1, silentMs: 0, mode: 'replicate' }))
       : [],
     links: others.map(({ id }) => ({ id, heardMsAgo: 0, roundTripMs: 1, losses: 0 })),
@@ -80,41 +80,41 @@ let snapshot = null;
 
 /** @param {any} configuration @param {any} operation @returns {string | null} why it is refused */
 function operate(configuration, operation) {
-  const agreed = readAgreed(configuration);
-  const { voters, learners, removed } = agreed.membership;
+  const state = readState(configuration);
+  const { voters, learners, removed } = state.membership;
   /** @param {number} id */
-  const gone = (id) => operation.members?.includes(id) ?? false;
-  const become = (/** @type {number} */ leader) => ({ ...agreed, leader, term: agreed.term + 1 });
+  const isTarget = (id) => operation.members?.includes(id) ?? false;
+  const withLeader = (/** @type {number} */ leader) => ({ ...state, leader, term: state.term + 1 });
   if (operation.kind === 'snapshot') {
-    snapshot = { index: agreed.index, term: agreed.term, sizeBytes: 10, digest: '0', zxid: '1' };
+    snapshot = { index: state.index, term: state.term, sizeBytes: 10, digest: '0', zxid: '1' };
     return null;
   }
   if (operation.kind === 'campaign') {
-    writeAgreed(configuration, become(configuration.member));
+    writeState(configuration, withLeader(configuration.member));
     return null;
   }
-  if (agreed.leader !== configuration.member) return 'notLeader';
-  if (behaves('loses-quorum')) return 'wouldLoseQuorum';
-  if (behaves('lags')) return 'lagging';
+  if (state.leader !== configuration.member) return 'notLeader';
+  if (hasFlag('loses-quorum')) return 'wouldLoseQuorum';
+  if (hasFlag('lags')) return 'lagging';
   switch (operation.kind) {
     case 'transfer':
-      writeAgreed(configuration, become(operation.to ?? voters.find(({ id }) => id !== agreed.leader)?.id));
+      writeState(configuration, withLeader(operation.to ?? voters.find(({ id }) => id !== state.leader)?.id));
       return null;
     case 'addLearner':
-      agreed.membership.learners.push(seatOf(operation.seat));
+      state.membership.learners.push(toIdentity(operation.seat));
       break;
     case 'promote':
-      voters.push(...learners.filter(({ id }) => gone(id)));
+      voters.push(...learners.filter(({ id }) => isTarget(id)));
       voters.sort((a, b) => a.id - b.id);
-      agreed.membership.learners = learners.filter(({ id }) => !gone(id));
+      state.membership.learners = learners.filter(({ id }) => !isTarget(id));
       break;
     case 'remove':
-      removed.push(...[...voters, ...learners].filter(({ id }) => gone(id)));
-      agreed.membership.voters = voters.filter(({ id }) => !gone(id));
-      agreed.membership.learners = learners.filter(({ id }) => !gone(id));
+      removed.push(...[...voters, ...learners].filter(({ id }) => isTarget(id)));
+      state.membership.voters = voters.filter(({ id }) => !isTarget(id));
+      state.membership.learners = learners.filter(({ id }) => !isTarget(id));
       break;
   }
-  writeAgreed(configuration, agreed);
+  writeState(configuration, state);
   return null;
 }
 
@@ -133,8 +133,8 @@ function openDirectory(configuration) {
   mkdirSync(dataFolder, { recursive: true });
   writeFileSync(file, String(directory.incarnation));
   if (directory.kind === 'join') return;
-  const voters = directory.founders.map(seatOf);
-  writeAgreed(configuration, {
+  const voters = directory.founders.map(toIdentity);
+  writeState(configuration, {
     leader: voters[0].id,
     term: 1,
     index: 0,
@@ -142,8 +142,8 @@ function openDirectory(configuration) {
   });
 }
 
-function refuse() {
-  tell({
+function exitWithFatalError() {
+  send({
     kind: 'fatal',
     reason: { code: 'damaged', what: 'Entry 7 is damaged.', meaning: 'It is lost.', todo: 'Restore it.' },
   });
@@ -156,50 +156,50 @@ function run() {
   process.on('SIGINT', () => undefined);
   process.on('disconnect', () => process.exit(0));
 
-  const begin = () => {
+  const start = () => {
     const { clientPort, peers, member } = configuration;
-    const own = peers.find((/** @type {any} */ peer) => peer.member === member);
-    for (const port of [clientPort, own.peerPort]) listen(port);
-    const push = () => tell({ kind: 'report', report: report(configuration) });
+    const self = peers.find((/** @type {any} */ peer) => peer.member === member);
+    for (const port of [clientPort, self.peerPort]) listen(port);
+    const push = () => send({ kind: 'report', report: report(configuration) });
     push();
     setInterval(push, 100);
-    tell({ kind: 'ready' });
-    if (behaves('nonsense')) tell({ kind: 'song', verse: 1 });
+    send({ kind: 'ready' });
+    if (hasFlag('nonsense')) send({ kind: 'song', verse: 1 });
   };
-  const keep = (/** @type {string} */ name, /** @type {unknown} */ content) =>
-    writeWhole(join(configuration.dataFolder, name), content);
+  const save = (/** @type {string} */ name, /** @type {unknown} */ content) =>
+    writeAtomically(join(configuration.dataFolder, name), content);
 
   process.on('message', (/** @type {any} */ message) => {
     switch (message.kind) {
       case 'configure':
         configuration = message.configuration;
-        if (behaves('refuse')) return refuse();
+        if (hasFlag('refuse')) return exitWithFatalError();
         openDirectory(configuration);
-        if (configuration.directory.kind === 'open') begin();
-        else tell({ kind: 'created', incarnation: configuration.directory.incarnation });
+        if (configuration.directory.kind === 'open') start();
+        else send({ kind: 'created', incarnation: configuration.directory.incarnation });
         break;
       case 'proceed':
-        begin();
+        start();
         break;
       case 'setFaults':
-        keep('faults', message.faults);
-        if (!behaves('silent')) tell({ kind: 'done', request: message.request });
+        save('faults', message.faults);
+        if (!hasFlag('silent')) send({ kind: 'done', request: message.request });
         break;
       case 'setPeers':
-        keep('peers', message.peers);
-        tell({ kind: 'done', request: message.request });
+        save('peers', message.peers);
+        send({ kind: 'done', request: message.request });
         break;
       case 'probe':
-        tell({ kind: 'probed', request: message.request, wallMs: Date.now(), writeMs: 1, problem: null });
+        send({ kind: 'probed', request: message.request, wallMs: Date.now(), writeMs: 1, problem: null });
         break;
       case 'operate': {
         const refusal = operate(configuration, message.operation);
         const outcome = refusal === null ? { kind: 'taken' } : { kind: 'refused', refusal };
-        tell({ kind: 'operated', request: message.request, outcome });
+        send({ kind: 'operated', request: message.request, outcome });
         break;
       }
       case 'stop':
-        if (!behaves('stubborn')) process.exit(0);
+        if (!hasFlag('stubborn')) process.exit(0);
         break;
     }
   });

@@ -82,15 +82,15 @@ export function spawnWith(argsOf: (member: number) => readonly string[]): SpawnP
 
 /** Polls until the callback returns a value, and throws on timeout. */
 export async function eventually<Value>(
-  what: string,
-  found: () => Value | null | undefined | false,
+  description: string,
+  check: () => Value | null | undefined | false,
 ): Promise<Value> {
   for (const startedMs = performance.now(); performance.now() - startedMs < waitMaxMs; ) {
-    const value = found();
+    const value = check();
     if (value !== null && value !== undefined && value !== false) return value;
     await new Promise((resolve) => setTimeout(resolve, pollMs));
   }
-  throw new Error(`timed out after ${waitMaxMs} ms waiting for: ${what}`);
+  throw new Error(`timed out after ${waitMaxMs} ms waiting for: ${description}`);
 }
 
 export function processOf(view: EnsembleView, member: number): ProcessState {

@@ -8,17 +8,18 @@ const reportPeriodMs = 200;
 
 /** `membersAt` returns the members' state at the given elapsed time. */
 export function watched<Memory>(
-  judge: Judge<Memory>,
-  forMs: number,
-  at: (afterMs: number) => readonly SampleMember[],
+  rule: Judge<Memory>,
+  durationMs: number,
+  membersAt: (elapsedMs: number) => readonly SampleMember[],
   changes: Partial<Seen> = {},
 ): readonly HealthReason[] {
-  const seat = seated(judge);
-  const beganMs = 5_000_000;
-  const sceneAt = (afterMs: number) => {
-    const nowMs = beganMs + afterMs;
-    return sceneOf(sampleSeen(sampleMembers(at(afterMs), nowMs), changes), nowMs);
+  const evaluator = seated(rule);
+  const startMs = 5_000_000;
+  const stateAt = (elapsedMs: number) => {
+    const nowMs = startMs + elapsedMs;
+    return sceneOf(sampleSeen(sampleMembers(membersAt(elapsedMs), nowMs), changes), nowMs);
   };
-  for (let afterMs = 0; afterMs <= forMs; afterMs += reportPeriodMs) seat.look(sceneAt(afterMs));
-  return seat.reasons(sceneAt(forMs));
+  for (let elapsedMs = 0; elapsedMs <= durationMs; elapsedMs += reportPeriodMs)
+    evaluator.look(stateAt(elapsedMs));
+  return evaluator.reasons(stateAt(durationMs));
 }
