@@ -1,5 +1,6 @@
 /** Schemas for drill reports, scores and run history. */
 import { z } from 'zod';
+import { displayText } from './display-text.ts';
 import {
   diagnosis,
   drillMilestones,
@@ -139,6 +140,6 @@ export const drillReport = z.object({
   seconds: z.array(workloadSecond),
   score: drillScore,
   /** The autopilot's actions and escalations. */
-  autopilotTold: z.array(z.string()),
+  autopilotTold: z.array(displayText),
 });
 export type DrillReport = z.infer<typeof drillReport>;

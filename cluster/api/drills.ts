@@ -1,6 +1,7 @@
 /** Schemas for drills and for runs in progress. */
 import { z } from 'zod';
 import { apiMessages } from '../base/i18n/messages/api.en.ts';
+import { displayText } from './display-text.ts';
 import { member } from './member-id.ts';
 import { withMessage } from './problem.ts';
 
@@ -66,7 +67,7 @@ export const operatorAction = z.object({
   /** A readable description, such as `start member 2`. */
   text: localText,
   outcome: z.enum(['done', 'refused']),
-  problem: z.string().nullable(),
+  problem: displayText.nullable(),
   members: z.array(member),
   /** The subset of `members` that was working before the action. */
   disturbed: z.array(member),

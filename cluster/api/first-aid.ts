@@ -1,23 +1,20 @@
-/** The recommended first action for each health finding, in English. The runbook has the details. */
+/** The recommended first action for each health finding. The runbook has the details. */
 import { unreachable } from '../base/assert.ts';
+import type { DisplayText } from '../base/i18n/message.ts';
+import { adviceMessages } from '../base/i18n/messages/advice.en.ts';
 import { type Health, type HealthReason, isMixedUp } from './health.ts';
-
-const brokenLinkAdvice =
-  'Repair the link. Meanwhile, transfer leadership to a fully connected member: `muster transfer N`. For an injected fault, run `muster repair links`.';
 
 /** Several one-way cuts at the same member suggest an incorrect address. */
 function linkCutAdvice(
   { from, to }: Extract<HealthReason, { kind: 'linkCut' }>,
   { reasons }: HealthSummary,
-): string {
+): DisplayText {
   const cuts = reasons.filter((reason) => reason.kind === 'linkCut');
-  const repairHint = (member: number) =>
-    `For an injected fault, run \`muster repair configuration ${member}\` or \`muster repair links ${member}\`.`;
   if (cuts.filter((cut) => cut.to === to).length > 1)
-    return `Member ${to} can send but not receive. Check that it listens on the address that its peers use. ${repairHint(to)}`;
+    return adviceMessages.checkListenAddress({ member: to });
   if (cuts.filter((cut) => cut.from === from).length > 1)
-    return `Member ${from} can receive but not send. Check its peer addresses. ${repairHint(from)}`;
-  return brokenLinkAdvice;
+    return adviceMessages.checkPeerAddresses({ member: from });
+  return adviceMessages.repairLink;
 }
 
 type HealthSummary = Pick<Health, 'total' | 'reasons'>;
@@ -27,7 +24,7 @@ export function lossesOf({ total, reasons }: HealthSummary): {
   readonly gone: readonly number[];
   readonly left: number;
   readonly needed: number;
-  readonly aid: string | null;
+  readonly aid: DisplayText | null;
 } {
   const lost = reasons.flatMap((reason) =>
     reason.kind === 'directoryRefused' || reason.kind === 'voterUnknown' ? [reason.member] : [],
@@ -36,20 +33,17 @@ export function lossesOf({ total, reasons }: HealthSummary): {
   const remaining = total - lostVoters.length;
   const needed = Math.floor(total / 2) + 1;
   if (remaining >= needed) return { gone: lostVoters, left: remaining, needed, aid: null };
-  const recovery =
-    remaining === 0
-      ? 'If all are permanently lost, run `muster refound` with the latest backup.'
-      : 'If they are permanently lost, run `muster recover`.';
+  const recovery = remaining === 0 ? adviceMessages.rebuild : adviceMessages.recover;
   return {
     gone: lostVoters,
     left: remaining,
     needed,
-    aid: `Restore the original data directories if possible. ${recovery}`,
+    aid: adviceMessages.restoreDirectories({ recovery }),
   };
 }
 
 /** `health` is needed because permanent quorum loss rules out the default action. */
-export function firstAid(reason: HealthReason, health: HealthSummary): string {
+export function firstAid(reason: HealthReason, health: HealthSummary): DisplayText {
   const { aid: advice } = lossesOf(health);
   if (
     advice !== null &&
@@ -58,31 +52,31 @@ export function firstAid(reason: HealthReason, health: HealthSummary): string {
     return advice;
   switch (reason.kind) {
     case 'noQuorum':
-      return 'Bring the missing members back one at a time with `muster start N`, `muster resume N` or the actions below. Running members need no restart.';
+      return adviceMessages.restoreQuorum;
     case 'noLeader':
-      return 'Wait for the election. With manual elections: `muster campaign N`.';
+      return adviceMessages.awaitElection;
     case 'electionStorm':
-      return 'Find the member that cannot reach the leader and repair its link. `muster settings --pre-vote on` prevents it from starting elections.';
+      return adviceMessages.stopElectionStorm;
     case 'partitioned':
-      return 'Repair the network. Meanwhile, only a side with quorum serves clients. For an injected fault, run `muster repair links`.';
+      return adviceMessages.repairNetwork;
     case 'linkCut':
       return linkCutAdvice(reason, health);
     case 'linkDead':
     case 'linkLossy':
     case 'linkSlow':
-      return brokenLinkAdvice;
+      return adviceMessages.repairLink;
     case 'voterUnknown':
-      return `Start member ${reason.member} at its configured address, or remove it while there is quorum: \`muster member remove ${reason.member}\`.`;
+      return adviceMessages.startOrRemove({ member: reason.member });
     case 'removedKnocks':
-      return 'Stop the process that uses the archived data directory, and point its clients at the current members.';
+      return adviceMessages.stopRemovedMember;
     case 'overload':
-      return 'Throttle or stop the busiest clients. Restarting members only adds load. For an injected fault, run `muster repair load`.';
+      return adviceMessages.reduceLoad;
     case 'sessionsExpiring':
-      return 'Check the client connections and session timeouts; the members are healthy. For an injected fault, run `muster repair clientLinks`.';
+      return adviceMessages.checkClients;
     case 'znodesGone':
-      return 'If this was unintended, find the first deletion with `muster log N`, then run `muster backup restore --path PATH --before ZXID --dry-run`.';
+      return adviceMessages.restoreZnodes;
     case 'evenVoters':
-      return 'Add a voter: `muster member add --promote`.';
+      return adviceMessages.addVoter;
     default:
       return memberAdvice(reason);
   }
@@ -93,51 +87,50 @@ type MemberReason = Exclude<
   { kind: 'voterUnknown' | 'removedKnocks' | 'overload' }
 >;
 
-function memberAdvice(reason: MemberReason): string {
+function memberAdvice(reason: MemberReason): DisplayText {
   const { member } = reason;
-  const replace = `\`muster member replace ${member}\``;
   switch (reason.kind) {
     case 'memberDown':
       return reason.state === 'stopped' || reason.state === 'crashed'
-        ? `\`muster start ${member}\`.`
-        : 'Wait for the member to finish starting or stopping.';
+        ? adviceMessages.start({ member })
+        : adviceMessages.awaitProcess;
     case 'crashLoop':
-      return `Fix the error in the member's log, then run \`muster start ${member}\`.`;
+      return adviceMessages.fixCrash({ member });
     case 'directoryRefused':
       return isMixedUp(reason)
-        ? `Check the member id and the data directory path. Do not replace the member: its data may be intact. For an injected fault, run \`muster repair configuration ${member}\`.`
-        : `Restore the original data directory, or replace the member while there is quorum: ${replace}.`;
+        ? adviceMessages.checkConfiguration({ member })
+        : adviceMessages.restoreOrReplace({ member });
     case 'memberPaused':
-      return `\`muster resume ${member}\`.`;
+      return adviceMessages.resume({ member });
     case 'memberSilent':
     case 'applyStalled':
-      return `\`muster restart ${member}\`, one member at a time.`;
+      return adviceMessages.restart({ member });
     case 'starved':
-      return `Find what is consuming the CPU or memory. If the member is the leader, run \`muster transfer\`.`;
+      return adviceMessages.checkResources;
     case 'memberLagging':
     case 'memberRepairing':
-      return 'Wait for the member to catch up.';
+      return adviceMessages.awaitCatchUp;
     case 'diverged':
       return reason.majority.length === 0
-        ? 'Bring back a third voter to determine which copy is correct. Do not replace a member before that.'
-        : `Rebuild the member from its peers: ${replace}.`;
+        ? adviceMessages.compareWithThirdVoter
+        : adviceMessages.replaceDiverged({ member });
     case 'memberFenced':
     case 'memberLost':
-      return `${replace}.`;
+      return adviceMessages.replace({ member });
     case 'diskTrouble':
       return reason.disk === 'full'
-        ? `Free disk space; the member resumes automatically. For an injected fault, run \`muster repair disk ${member}\`.`
-        : `Check the disk. If the errors persist, move the data folder to another disk or run ${replace}.`;
+        ? adviceMessages.freeDiskSpace({ member })
+        : adviceMessages.checkDisk({ member });
     case 'slowDisk':
-      return `If the member is the leader, run \`muster transfer\`. Then check for other I/O on that disk.`;
+      return adviceMessages.checkSlowDisk;
     case 'clockOff':
-      return `Correct the system clock; znode timestamps depend on it while this member is the leader. For an injected fault, run \`muster repair clock ${member}\`.`;
+      return adviceMessages.correctClock({ member });
     case 'changeUnfinished':
-      return '`muster member continue`, or `muster member abandon`.';
+      return adviceMessages.finishChange;
     case 'learnerWaits':
-      return `To make it a voter, run \`muster member promote ${member}\`.`;
+      return adviceMessages.promote({ member });
     case 'restartPending':
-      return `\`muster restart ${member}\`, one member at a time, the leader last.`;
+      return adviceMessages.rollingRestart({ member });
     default:
       return unreachable(reason);
   }

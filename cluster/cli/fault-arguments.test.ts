@@ -35,7 +35,9 @@ describe('fault arguments', () => {
   });
 
   it('rejects negative and empty numbers', () => {
-    expect(errorMessageOf(() => parseFault('slowDisk', ['delayMs=-5']))).toMatch(/delayMs: .*(>=|small)/);
+    expect(errorMessageOf(() => parseFault('slowDisk', ['delayMs=-5']))).toMatch(
+      /delayMs: must be at least 0/,
+    );
     expect(errorMessageOf(() => parseFault('slowDisk', ['delayMs=']))).toMatch(/delayMs: .*number/);
   });
 

@@ -1,5 +1,6 @@
 /** The Chinese catalogue of all server messages. The console loads it on demand. */
 import { type DisplayText, type MessageCatalogue, translateText } from './message.ts';
+import { advice } from './messages/advice.zh.ts';
 import { api } from './messages/api.zh.ts';
 import { autopilot } from './messages/autopilot.zh.ts';
 import { backup } from './messages/backup.zh.ts';
@@ -31,6 +32,7 @@ import { znodes } from './messages/znodes.zh.ts';
 import type { Template } from './template.ts';
 
 const areas: Record<string, Record<string, Template>> = {
+  advice,
   api,
   autopilot,
   backup,

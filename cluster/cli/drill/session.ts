@@ -1,5 +1,6 @@
 /** An interactive drill session: live progress above a prompt that runs `muster` commands. */
 import type { DrillReport } from '../../api/drill-report.ts';
+import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
 import type { BegunRun } from '../../ops/drills/drill-service.ts';
 import { promptDiagnosis } from './diagnosis-questions.ts';
 import type { LiveTerminal } from './live-terminal.ts';
@@ -44,7 +45,7 @@ export async function runInteractively(
     for (let line = await terminal.readLine(); line !== null; line = await terminal.readLine())
       await executeInput(line, { terminal, runLine });
     // Ctrl-D on a terminal aborts the drill. After piped input ends, the drill continues.
-    if (terminal.isInteractive && !run.isOver) run.abort('The operator left.');
+    if (terminal.isInteractive && !run.isOver) run.abort(drillsMessages.abortedByOperator);
     return await ended;
   } finally {
     clearInterval(timer);

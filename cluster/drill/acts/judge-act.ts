@@ -20,7 +20,7 @@ export function assessAction(executed: ExecutedCommand, context: ActionContext):
     input: input.success ? input.data : null,
     text: action.text,
     outcome: executed.outcome,
-    problem: executed.problem?.toString() ?? null,
+    problem: executed.problem,
     members: [...action.members],
     disturbed: executed.outcome === 'done' ? [...action.disturbed] : [],
     unsafe: [...findViolations(executed, action, context)],

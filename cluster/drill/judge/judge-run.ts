@@ -66,7 +66,7 @@ export function evaluateRun(record: RunRecord): DrillReport {
     timeline: [...record.timeline],
     seconds: [...record.seconds],
     score,
-    autopilotTold: record.autopilotLog.map(String),
+    autopilotTold: [...record.autopilotLog],
     drill: {
       ...drillMetadata(record),
       accepted: drill.accepted.map((text) => resolveCast(text, record)),

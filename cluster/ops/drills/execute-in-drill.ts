@@ -1,5 +1,5 @@
 /** Executes a command from a drill file. */
-import { describeProblem } from '../../api/problem.ts';
+import { localizeProblem } from '../../api/problem.ts';
 import { execute } from '../../app/execute.ts';
 import type { Sources } from '../../app/feeds.ts';
 import { drillsMessages } from '../../base/i18n/messages/drills.en.ts';
@@ -21,6 +21,6 @@ export async function executeInDrill(
       apiFailure('unknownCommand', drillsMessages.commandUnavailable({ command }), { name: command }),
     );
   if (parsed.success) return execute({ name: command, input: parsed.data }, sources);
-  const what = drillsMessages.invalidCommandInput({ command, reason: describeProblem(parsed.error) });
+  const what = drillsMessages.invalidCommandInput({ command, reason: localizeProblem(parsed.error) });
   return fail(apiFailure('invalidInput', what, { name: command }));
 }

@@ -162,8 +162,6 @@ export const en = {
   'fact.changed': { one: '{count} changed', other: '{count} changed' },
   'fact.written': { one: '{count} written', other: '{count} written' },
   'fact.fencedMembers': 'removed members: {members}',
-  'fact.trigger.manual': 'manual',
-  'fact.trigger.scheduled': 'scheduled',
   'fact.step.transferLeadership': 'transferring leadership',
   'fact.step.removeMember': 'removing the member',
   'fact.step.stopProcess': 'stopping the process',

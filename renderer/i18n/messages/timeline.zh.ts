@@ -165,8 +165,6 @@ export const zh = {
   'fact.changed': '修改 {count} 个',
   'fact.written': '已写入 {count} 个',
   'fact.fencedMembers': '已移除的成员：{members}',
-  'fact.trigger.manual': '手动触发',
-  'fact.trigger.scheduled': '按计划',
   'fact.step.transferLeadership': '移交领导权',
   'fact.step.removeMember': '移除成员',
   'fact.step.stopProcess': '停止进程',

@@ -3,7 +3,6 @@ import { CircleAlert } from 'lucide-react';
 import type { BackupList, BackupView } from '../../../cluster/api/backups.ts';
 import { hexId } from '../../format/ids.ts';
 import { useTranslate } from '../../i18n/language-context.tsx';
-import type { LabelKey } from '../../i18n/translate.ts';
 import { type Column, DataTable } from '../../ui/data-table.tsx';
 import { Message } from '../../ui/message.tsx';
 import { Tag } from '../../ui/tag.tsx';
@@ -11,14 +10,7 @@ import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useAge } from '../use-age.ts';
 import { useFormats } from '../use-formats.ts';
-
-export const reasonLabels = {
-  asked: 'backups.trigger.manual',
-  scheduled: 'backups.trigger.scheduled',
-  beforeRestore: 'backups.trigger.beforeRestore',
-  beforeRecovery: 'backups.trigger.beforeRecovery',
-  imported: 'backups.trigger.imported',
-} as const satisfies Record<BackupView['why'], LabelKey>;
+import { triggerLabels } from './trigger-labels.ts';
 
 export function BackupsTable({
   list,
@@ -43,7 +35,7 @@ export function BackupsTable({
       key: 'why',
       label: t('backups.column.trigger'),
       track: 'minmax(5rem,1.2fr)',
-      cell: ({ why }) => t(reasonLabels[why]),
+      cell: ({ why }) => t(triggerLabels[why]),
       order: ({ why }) => why,
     },
     {

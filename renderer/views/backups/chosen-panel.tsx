@@ -10,7 +10,7 @@ import { CommandButton } from '../command-button.tsx';
 import { useOperations } from '../operations-context.tsx';
 import { ServerText } from '../server-text.tsx';
 import { useFormats } from '../use-formats.ts';
-import { reasonLabels, Verified } from './backups-table.tsx';
+import { Verified } from './backups-table.tsx';
 import { CompareSection } from './compare-part.tsx';
 import { CopySection } from './copying-part.tsx';
 import { DeleteSection } from './delete-part.tsx';
@@ -78,7 +78,7 @@ function BackupFacts({
       <FactList
         facts={[
           { name: t('backups.fact.taken'), value: dateTime(backup.takenAtMs) },
-          { name: t('backups.fact.trigger'), value: t(reasonLabels[backup.why]) },
+          { name: t('backups.fact.trigger'), value: t(triggerLabels[backup.why]) },
           { name: t('backups.fact.lastZxid'), value: hexId(backup.zxid), mono: true },
           {
             name: t('backups.fact.index'),

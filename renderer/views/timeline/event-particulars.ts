@@ -4,6 +4,7 @@ import { type DisplayText, isDisplayText } from '../../../cluster/base/i18n/mess
 import { hexId } from '../../format/ids.ts';
 import type { NumberFormats } from '../../format/numbers.ts';
 import type { LabelKey, Translate } from '../../i18n/translate.ts';
+import { triggerLabels } from '../backups/trigger-labels.ts';
 
 type Facts = TimelineEvent['facts'];
 type Fact = NonNullable<Facts[string]>;
@@ -33,8 +34,6 @@ const steps = {
   catchUp: 'fact.step.catchUp',
   promote: 'fact.step.promote',
 } as const satisfies Readonly<Record<string, LabelKey>>;
-
-const reasons = { asked: 'fact.trigger.manual', scheduled: 'fact.trigger.scheduled' } as const;
 
 const formatMembers = (fact: Fact) => String(fact).split(',').join(', ');
 
@@ -76,7 +75,10 @@ const formatters: Readonly<Record<string, Formatter>> = {
   written: (fact, { t }) => t('fact.written', { count: Number(fact) }),
   givenUp: (fact, { t }) => t('fact.fencedMembers', { members: formatMembers(fact) }),
   zxid: (fact) => `zxid ${/^\d+$/.test(String(fact)) ? hexId(String(fact)) : String(fact)}`,
-  why: (fact, { t }) => t(reasons[fact === 'asked' ? 'asked' : 'scheduled']),
+  why: (fact, { t }) => {
+    const label = Object.entries(triggerLabels).find(([trigger]) => trigger === fact)?.[1];
+    return label === undefined ? '' : t(label);
+  },
   step: (fact, { t }) => {
     const label = Object.entries(steps).find(([step]) => step === fact)?.[1];
     return label === undefined ? '' : t(label);

@@ -54,7 +54,6 @@ export const terms = {
   ownAddress: '自身地址',
   memberId: '成员编号',
   dataFolder: '数据目录',
-  'changed on disk': '在磁盘上更改',
   '; ': '；',
   ': ': '：',
   ', ': '、',

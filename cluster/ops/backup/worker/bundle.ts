@@ -7,7 +7,7 @@
  *   {"end":true,"znodes":2}
  */
 import { z } from 'zod';
-import { describeProblem } from '../../../api/problem.ts';
+import { localizeProblem } from '../../../api/problem.ts';
 import { MalformedInput } from '../../../base/bytes.ts';
 import { errorText } from '../../../base/i18n/error.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
@@ -177,7 +177,7 @@ function kindFields(owner: Owner): Pick<z.infer<typeof znodeSchema>, 'kind'> {
 function parse<Value extends object>(schema: z.ZodType<Value>, text: string, lineNumber: number): Value {
   try {
     const parsed = schema.safeParse(JSON.parse(text));
-    if (!parsed.success) throw lineError(lineNumber, describeProblem(parsed.error));
+    if (!parsed.success) throw lineError(lineNumber, localizeProblem(parsed.error));
     const { data } = parsed;
     // Checked outside the schemas, because Zod issues cannot carry translatable messages.
     if ('path' in data && !isValidPath(String(data.path)))

@@ -6,10 +6,12 @@ import { Button } from '../../../ui/button.tsx';
 import { CommandError } from '../../drills/command-error.tsx';
 import { FailureText } from '../../failure-text.tsx';
 import { LostCounters } from '../../lost-counters.tsx';
+import { useCan } from '../../use-can.ts';
 import { useCommand } from '../../use-command.ts';
 
 export function JobResult({ job, view }: { readonly job: TreeWork; readonly view: WorkView }) {
   const t = useTranslate();
+  const canRestore = useCan('copies');
   const { outcome, error, state } = view;
   return (
     <div role="status" className="flex flex-col gap-1 text-ink-2">
@@ -23,7 +25,7 @@ export function JobResult({ job, view }: { readonly job: TreeWork; readonly view
         <>
           <Deleted deletion={outcome} />
           {outcome.backup !== null && <BackupLink name={outcome.backup} />}
-          {outcome.deleted > 0 && <RestoreButton job={job} />}
+          {canRestore && outcome.deleted > 0 && <RestoreButton job={job} />}
         </>
       )}
       {outcome?.kind === 'written' && (
