@@ -108,7 +108,7 @@ it('browses, backs up, restores, survives a renderer crash, runs a drill and qui
   page.setDefaultTimeout(60_000);
   await page.getByRole('link', { name: 'Backups', exact: true }).click();
   await page.getByRole('button', { name: 'Take a backup' }).first().click();
-  await page.getByRole('heading', { name: 'The chosen backup' }).waitFor();
+  await page.getByRole('heading', { name: 'Selected backup' }).waitFor();
   await muster('set', '/config', 'changed');
   await page.getByRole('link', { name: 'Znodes', exact: true }).click();
   await page.getByRole('treeitem', { name: /config/ }).click();
@@ -120,7 +120,7 @@ it('browses, backs up, restores, survives a renderer crash, runs a drill and qui
   await page.getByText('original', { exact: true }).first().waitFor();
 
   await startDrill(page);
-  await memberAction(page, 'Crashed', /^Start New process/);
+  await memberAction(page, 'Crashed', /^Start Uses the existing data/);
   await untilDrillPassed(page);
 
   const pids = children();

@@ -32,7 +32,7 @@ const processes = async () =>
 
 it('starts an ensemble with the options of muster up', async () => {
   await button(/^Healthy/).waitFor();
-  await button('Leave the tour').click();
+  await button('Skip tour').click();
   expect(await muster.page.title()).toBe('orders · Muster');
   expect(await muster.app.evaluate(({ app }) => app.name)).toBe('Muster');
   expect((await muster.command('ensemble.read', {})).settings.preVote).toBe('off');
@@ -88,7 +88,7 @@ it('asks before quitting during a drill, notifies of its end and saves the repor
 it('asks before closing with unsaved edits', async () => {
   await muster.clickMenu('znodes');
   await button('Add to favourites').click();
-  await muster.page.getByLabel('Name of this favourite').press('Enter');
+  await muster.page.getByLabel('Favourite name').press('Enter');
   await muster.page.keyboard.press('Escape');
   await button('Edit').click();
   await muster.page.getByRole('textbox', { name: 'New data as text' }).fill('draft');

@@ -28,10 +28,10 @@ export async function memberAction(page: Page, state: string, action: RegExp): P
 /** From the card of D01 to its own console, once the leader has crashed. Returns that member's id. */
 export async function startDrill(page: Page): Promise<string> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
-  await page.getByRole('listitem').filter({ hasText: 'Leader crash' }).getByRole('link').click();
-  await page.getByText('More choices').click();
-  await page.getByLabel('Success has to last').selectOption('5 s');
-  await page.getByRole('button', { name: 'Start the drill' }).click();
+  await page.getByRole('listitem').filter({ hasText: 'Checkout stalled briefly' }).getByRole('link').click();
+  await page.getByText('More options').click();
+  await page.getByLabel('Stabilization period').selectOption('5 s');
+  await page.getByRole('button', { name: 'Start drill' }).click();
   const label = await page.getByRole('button', { name: /^Member \d: Crashed/ }).getAttribute('aria-label');
   return label?.replace(/\D/g, '') ?? '';
 }

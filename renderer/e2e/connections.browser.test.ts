@@ -8,7 +8,7 @@ import { goTo, LiveConsole } from '../testing/live-console.ts';
 describe.skipIf(!hasChromium)('more than one ensemble', () => {
   let live: LiveConsole;
   let other: ChildProcess;
-  let theirs: string;
+  let remoteConnectString: string;
 
   beforeAll(async () => {
     live = await LiveConsole.open(['--members', '1', '--name', 'orders']);
@@ -23,7 +23,7 @@ describe.skipIf(!hasChromium)('more than one ensemble', () => {
       '--name',
       'payments',
     );
-    theirs = await connectStringOf(other);
+    remoteConnectString = await connectStringOf(other);
   });
   afterAll(async () => {
     const ended = new Promise((resolve) => other?.once('exit', resolve));
@@ -48,21 +48,21 @@ describe.skipIf(!hasChromium)('more than one ensemble', () => {
   it('browses an ensemble that it does not run, and writes there only after a yes', async () => {
     const page = await live.page('#/znodes');
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
-    await page.getByRole('menuitem', { name: /Connect to another ensemble/ }).click();
-    await page.getByLabel('Name').fill('theirs');
-    await page.getByLabel('Connection string').fill(theirs);
+    await page.getByRole('menuitem', { name: /Connect to a remote ensemble/ }).click();
+    await page.getByLabel('Name').fill('remote');
+    await page.getByLabel('Connection string').fill(remoteConnectString);
     await page.getByRole('radio', { name: 'Staging' }).click();
-    await page.getByRole('button', { name: 'Try it' }).click();
-    await page.getByText(/It works: connected to/).waitFor();
+    await page.getByRole('button', { name: 'Test connection' }).click();
+    await page.getByText(/^Connected to /).waitFor();
     expect(await obstacles(page)).toEqual([]);
     await page.getByRole('button', { name: 'Save and open' }).click();
-    await page.getByRole('button', { name: /^theirs/ }).waitFor();
-    await page.getByText('The server serves').waitFor();
+    await page.getByRole('button', { name: /^remote/ }).waitFor();
+    await page.getByText('Server up').waitFor();
     await page.getByRole('button', { name: 'Create child' }).click();
-    await page.getByRole('dialog').getByLabel('Name').fill('made');
+    await page.getByRole('dialog').getByLabel('Name').fill('example');
     await page.getByRole('dialog').getByRole('button', { name: 'Create', exact: true }).click();
     await page.getByRole('button', { name: 'Write', exact: true }).click();
-    await page.getByRole('treeitem', { name: /made/ }).waitFor();
+    await page.getByRole('treeitem', { name: /example/ }).waitFor();
     await goTo(page, '#/overview');
     await page.getByRole('row', { name: /Standalone|Leader/ }).waitFor();
     expect(await obstacles(page)).toEqual([]);

@@ -203,7 +203,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
   it('goes everywhere by keyboard', async () => {
     const page = await open('#/overview');
     await page.keyboard.press('Tab');
-    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('Skip to the main content');
+    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('Skip to main content');
     await page.keyboard.press('Enter');
     expect(await page.evaluate(() => document.activeElement?.id)).toBe('main');
     await page.keyboard.press('g');
@@ -245,13 +245,13 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     const page = await open('#/overview');
     stopped = true;
     server.hangUp();
-    await page.getByText(/The instance stopped/).waitFor();
+    await page.getByText(/The instance has stopped/).waitFor();
     await page.waitForTimeout(3_000);
     await shoot(page, 'disconnected-light-en');
     expect(await obstacles(page)).toEqual([]);
     stopped = false;
     const stranger = await open('', {}, 'a token of another run');
-    await stranger.getByRole('heading', { name: 'This token belongs to another run' }).waitFor();
+    await stranger.getByRole('heading', { name: 'Access token invalid' }).waitFor();
     await shoot(stranger, 'refused-light-en');
     expect(await obstacles(stranger)).toEqual([]);
     // The server also refuses to send the preferences.

@@ -15,9 +15,9 @@ const member = (state: string) => page.getByRole('button', { name: new RegExp(`^
 async function begin(title: string): Promise<void> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
   await page.getByRole('listitem').filter({ hasText: title }).getByRole('link').click();
-  await page.getByText('More choices').click();
-  await page.getByLabel('Success has to last').selectOption('5 s');
-  await page.getByRole('button', { name: 'Start the drill' }).click();
+  await page.getByText('More options').click();
+  await page.getByLabel('Stabilization period').selectOption('5 s');
+  await page.getByRole('button', { name: 'Start drill' }).click();
   await dock().waitFor();
   await dock().getByText('Running').waitFor();
 }
@@ -28,9 +28,9 @@ async function diagnose(members: readonly string[], cause: string): Promise<void
     await dock()
       .getByRole('button', { name: `Member ${id}`, exact: true })
       .click();
-  await dock().getByLabel('What is behind it').selectOption(cause);
+  await dock().getByLabel('Root cause').selectOption(cause);
   await dock().getByRole('button', { name: 'Submit diagnosis' }).click();
-  await dock().getByText('Right', { exact: true }).waitFor();
+  await dock().getByText('Correct', { exact: true }).waitFor();
 }
 
 /** Starts every member that ended, and answers which they were. */
@@ -44,7 +44,7 @@ async function idsOf(state: string, count: number): Promise<readonly string[]> {
 
 async function start(id: string): Promise<void> {
   await page.getByRole('button', { name: new RegExp(`^Member ${id}:`) }).click();
-  await page.getByRole('menuitem', { name: /^Start New process/ }).click();
+  await page.getByRole('menuitem', { name: /^Start Uses the existing data/ }).click();
 }
 
 /** The drill's console ends; the page is back where it came from, at the report. */
@@ -64,18 +64,18 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   afterAll(() => live.close());
 
   it('leads from the crash of a leader to a report (D01)', async () => {
-    await begin('Leader crash');
+    await begin('Checkout stalled briefly');
     const [id = ''] = await idsOf('Crashed', 1);
     expect(await obstacles(page)).toEqual([]);
-    await diagnose([id], 'A process ended');
+    await diagnose([id], 'Process terminated');
     await start(id);
     await dock().getByText(`start member ${id}`).waitFor();
-    await reportSays('Leader crash');
+    await reportSays('Checkout stalled briefly');
     expect(await obstacles(page)).toEqual([]);
   }, 300_000);
 
   it('is found again from another tab, in the language that was chosen (D05)', async () => {
-    await begin('The rack is off');
+    await begin('Deployments hanging');
     const drill = page.url();
     await page.close();
     page = await live.page('#/drills');
@@ -86,51 +86,51 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
 
     const ids = await idsOf('Crashed', 3);
-    await diagnose(ids, 'A process ended');
+    await diagnose(ids, 'Process terminated');
     for (const id of ids) await start(id);
-    await reportSays('The rack is off');
+    await reportSays('Deployments hanging');
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
   }, 300_000);
 
   it('takes a member with a damaged log in anew (D13)', async () => {
-    await begin('One does not come back');
+    await begin('Member down after patching');
     const words = await page
-      .getByText(/^The data directory of member \d is damaged$/)
+      .getByText(/^The data directory of member \d is corrupt$/)
       .first()
       .textContent();
     const id = /\d/.exec(words ?? '')?.[0] ?? '';
-    await diagnose([id], 'A log is damaged');
+    await diagnose([id], 'Corrupt log');
     await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
     await page
       .getByRole('region', { name: 'Replace a member' })
       .getByRole('button', { name: `Replace member ${id}` })
       .click();
-    await reportSays('One does not come back');
+    await reportSays('Member down after patching');
   }, 300_000);
 
   it('goes on from the one survivor of a lost majority (D18)', async () => {
-    await begin('Nobody answers');
-    await expect.poll(() => page.getByText(/^The data directory of member \d is gone$/).count()).toBe(2);
-    const words = await page.getByText(/^The data directory of member \d is gone$/).allTextContents();
+    await begin('All members unreachable');
+    await expect.poll(() => page.getByText(/^The data directory of member \d is missing$/).count()).toBe(2);
+    const words = await page.getByText(/^The data directory of member \d is missing$/).allTextContents();
     const lost = words.map((text) => /\d/.exec(text)?.[0] ?? '').sort();
-    await diagnose(lost, 'A data directory is gone');
+    await diagnose(lost, 'Data directory lost');
     await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
 
-    const steps = page.getByRole('region', { name: 'Go on from one survivor' });
+    const steps = page.getByRole('region', { name: 'Force quorum recovery' });
     for (const id of lost)
-      await steps.getByRole('checkbox', { name: `No copy of the directory of member ${id} exists` }).click();
+      await steps.getByRole('checkbox', { name: `No copy of the data directory of member ${id} exists` }).click();
     await steps.getByRole('button', { name: 'Take a backup now' }).click();
-    await steps.getByText(/after the trouble began/).waitFor();
+    await steps.getByText(/after the outage started/).waitFor();
     const survivor = ['1', '2', '3'].find((id) => !lost.includes(id)) ?? '';
     await steps.getByRole('textbox', { name: /to confirm/ }).fill(`survivor ${survivor}`);
-    await steps.getByRole('button', { name: `Go on from member ${survivor}` }).click();
-    for (const id of lost) await steps.getByRole('button', { name: `Take member ${id} in anew` }).click();
-    await reportSays('Nobody answers');
+    await steps.getByRole('button', { name: `Recover from member ${survivor}` }).click();
+    for (const id of lost) await steps.getByRole('button', { name: `Replace member ${id}` }).click();
+    await reportSays('All members unreachable');
   }, 300_000);
 
   it('keeps what was done in the history, and has nothing to complain about', async () => {
     await goTo(page, '#/drills/history');
-    await page.getByRole('row', { name: /The rack is off/ }).waitFor();
+    await page.getByRole('row', { name: /Deployments hanging/ }).waitFor();
     expect(await obstacles(page)).toEqual([]);
     expect(live.complaints).toEqual([]);
   });

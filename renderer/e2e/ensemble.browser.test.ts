@@ -65,14 +65,14 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('log').getByText(`Member ${id} was killed`).waitFor();
 
     await page.getByRole('button', { name: `Actions for member ${id}` }).click();
-    await page.getByRole('menuitem', { name: /^Start New process/ }).click();
+    await page.getByRole('menuitem', { name: /^Start Uses the existing data/ }).click();
     await health(/Healthy: 3 of 3/).waitFor();
   });
 
   it('cuts the leader off, and heals', async () => {
-    await page.getByRole('button', { name: 'Break something' }).click();
+    await page.getByRole('button', { name: 'Inject fault' }).click();
     await page.getByRole('tab', { name: 'Links' }).click();
-    await page.getByRole('button', { name: 'Leader alone' }).click();
+    await page.getByRole('button', { name: 'Isolate leader' }).click();
     await page.getByRole('button', { name: 'Cut', exact: true }).click();
     await health(/Degraded/).waitFor();
     await page.getByRole('banner').getByRole('button', { name: 'Heal everything' }).click();
@@ -81,6 +81,6 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
 
   it('says that the instance stopped', async () => {
     await live.stopInstance();
-    await page.getByText(/The instance stopped/).waitFor();
+    await page.getByText(/The instance has stopped/).waitFor();
   });
 });

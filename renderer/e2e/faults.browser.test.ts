@@ -21,32 +21,32 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
   afterAll(() => live.close());
 
   it('cuts one direction, reads in the health what that means, and heals it', async () => {
-    await way(1, 2, 'works').focus();
+    await way(1, 2, 'up').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
     await way(1, 3, 'cut').waitFor();
-    await way(3, 1, 'works').waitFor();
+    await way(3, 1, 'up').waitFor();
     await health(/^(Degraded|Healthy)/).click();
-    await page.getByRole('link', { name: 'Link 1 → 3 is cut: 3 does not hear 1' }).waitFor();
+    await page.getByRole('link', { name: 'Link 1 → 3 is down in one direction' }).waitFor();
     await page.keyboard.press('Escape');
     await page
-      .getByRole('region', { name: 'Broken now' })
+      .getByRole('region', { name: 'Active faults' })
       .getByRole('button', { name: 'Heal everything' })
       .click();
-    await page.getByText(/nothing is felt any more/).waitFor();
-    await way(1, 3, 'works').waitFor();
+    await page.getByText(/all checks passed/).waitFor();
+    await way(1, 3, 'up').waitFor();
   });
 
   it('strikes whom it said it would', async () => {
     await page.getByRole('tab', { name: 'Inject' }).click();
     await page.getByRole('radio', { name: 'Pause' }).click();
     await page.getByRole('combobox', { name: 'Target' }).selectOption('random');
-    const sentence = (await page.getByText(/^Freezes member \d: /).textContent()) ?? '';
+    const sentence = (await page.getByText(/^Pauses member \d\. /).textContent()) ?? '';
     const member = /\d/.exec(sentence)?.[0];
     await page.getByRole('button', { name: 'Inject', exact: true }).click();
-    await page.getByText(new RegExp(`struck: ${member}`)).waitFor();
+    await page.getByText(new RegExp(`affected members: ${member}`)).waitFor();
     await page.getByRole('button', { name: /^Heal: Pause/ }).click();
-    await page.getByText('Nothing is broken on purpose.').waitFor();
+    await page.getByText('No active faults.').waitFor();
   });
 
   it.each(['light', 'dark'] as const)('keeps nobody out, in %s', async (colorScheme) => {

@@ -47,9 +47,9 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     const tour = page.getByRole('region', { name: 'Tour' });
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Next' }).click();
-    await tour.getByRole('button', { name: 'Begin with drill D01' }).waitFor();
+    await tour.getByRole('button', { name: 'Start with drill D01' }).waitFor();
     expect(await obstacles(page)).toEqual([]);
-    await tour.getByRole('button', { name: 'Leave the tour' }).click();
+    await tour.getByRole('button', { name: 'Skip tour' }).click();
     await page.reload();
     await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
     expect(await tour.count()).toBe(0);
@@ -69,7 +69,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
       await expect.poll(() => page.evaluate(() => location.hash)).toContain(`#/${screen}`);
     }
     await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: 'Search and run anything' }).waitFor();
+    await page.getByRole('combobox', { name: 'Open the command palette' }).waitFor();
     await page.keyboard.type('kill 3');
     await page.getByRole('option', { name: 'Kill member 3', selected: true }).waitFor();
     await page.keyboard.press('Enter');
@@ -101,7 +101,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     page = await live.page();
     await page.getByRole('switch', { name: 'Read-only' }).click();
     await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: 'Search and run anything' }).waitFor();
+    await page.getByRole('combobox', { name: 'Open the command palette' }).waitFor();
     await page.keyboard.type('kill 1');
     const line = page.getByRole('option', { name: /Kill member 1/ });
     expect(await line.getAttribute('aria-disabled')).toBe('true');
@@ -113,7 +113,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
   it('sees the ensemble die, brings it back, and is told when the instance goes', async () => {
     page = await live.page();
     for (const member of ['1', '2', '3']) await live.muster('kill', member);
-    await page.getByText('Stopped: none of 3 members runs').waitFor();
+    await page.getByText('Stopped: 0 of 3 members running').waitFor();
     await page.keyboard.press('h');
     for (const member of [1, 2, 3]) {
       const start = page.getByRole('button', { name: `Start member ${member}` });
@@ -122,6 +122,6 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     }
     await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
     await live.stopInstance();
-    await page.getByText(/The instance stopped. What is shown is/).waitFor();
+    await page.getByText(/The instance has stopped\. The data shown is/).waitFor();
   });
 });

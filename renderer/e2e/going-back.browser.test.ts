@@ -38,36 +38,36 @@ describe.skipIf(!hasChromium)('a subtree that was deleted by mistake', () => {
   it('comes back as it was right before, while clients work', async () => {
     for (const path of [limits, '/config/payments/fees', '/config/payments', '/config'])
       await live.muster('rm', path);
-    await page.getByRole('button', { name: 'Go back…' }).click();
-    await page.getByRole('textbox', { name: 'At or below' }).fill('/config');
-    await page.getByRole('textbox', { name: 'At or below' }).press('Enter');
+    await page.getByRole('button', { name: 'Point-in-time restore' }).click();
+    await page.getByRole('textbox', { name: 'Subtree' }).fill('/config');
+    await page.getByRole('textbox', { name: 'Subtree' }).press('Enter');
     // Typed one after the other they may be several acts: the oldest has everything before it.
     await page
       .getByRole('button', { name: /\/config.* deleted/ })
       .last()
       .click();
-    await page.getByRole('textbox', { name: 'What comes back' }).fill('/config');
-    await page.getByRole('textbox', { name: 'What comes back' }).press('Enter');
-    await page.getByRole('region', { name: '2. See what comes back' }).getByText('4 added').waitFor();
+    await page.getByRole('textbox', { name: 'Path to restore' }).fill('/config');
+    await page.getByRole('textbox', { name: 'Path to restore' }).press('Enter');
+    await page.getByRole('region', { name: '2. Preview the restore' }).getByText('4 added').waitFor();
     await page.getByRole('treeitem', { name: /limits/ }).click();
     await page.getByRole('region', { name: limits }).getByText('{"revision":8}').waitFor();
     expect(await obstacles(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Bring /config back' }).click();
-    await page.getByText('It is back').waitFor();
+    await page.getByRole('button', { name: 'Restore /config' }).click();
+    await page.getByText('Restore complete').waitFor();
     expect(await live.muster('get', limits)).toContain('{"revision":8}');
   });
 
   it('shows what a backup lacks, and what deleting it would cost', async () => {
     await page.getByRole('link', { name: 'All backups' }).click();
     await page.getByRole('button', { name: 'Take a backup' }).click();
-    await page.getByRole('heading', { name: 'The chosen backup' }).waitFor();
+    await page.getByRole('heading', { name: 'Selected backup' }).waitFor();
     await live.muster('set', limits, '{"revision":9}');
     await page.getByRole('button', { name: 'Compare' }).click();
-    await page.getByRole('button', { name: 'Show what differs' }).click();
+    await page.getByRole('button', { name: 'Show differences' }).click();
     await page.getByRole('treeitem', { name: /limits/ }).click();
     await page.getByRole('region', { name: limits }).getByText('{"revision":9}').waitFor();
     await page.getByRole('button', { name: 'Delete', exact: true }).click();
-    await page.getByText(/is deleted for good/).waitFor();
+    await page.getByText(/will be permanently deleted/).waitFor();
     expect(await obstacles(page)).toEqual([]);
   });
 

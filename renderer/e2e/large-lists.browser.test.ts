@@ -90,7 +90,7 @@ describe.skipIf(!hasChromium)('lists as long as they get', () => {
     await page.getByText('10,000 sessions').waitFor();
     expect(await mostRowsDrawn(page, 'grid')).toBeLessThan(100);
     await page.getByRole('columnheader', { name: 'Ephemerals' }).getByRole('button').click();
-    await page.getByRole('searchbox', { name: 'Search by id, address or login' }).fill('0x10000270f');
+    await page.getByRole('searchbox', { name: 'Search by ID, address or identity' }).fill('0x10000270f');
     await page.getByRole('row', { name: /0x10000270f/ }).waitFor();
   });
 });

@@ -39,7 +39,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
       await page.getByRole('button', { name: 'Export' }).click();
       const [saved] = await Promise.all([
         page.waitForEvent('download'),
-        page.getByRole('menuitem', { name: 'Numbers (CSV)' }).click(),
+        page.getByRole('menuitem', { name: 'Data (CSV)' }).click(),
       ]);
       return readFileSync(await saved.path(), 'utf8')
         .trimEnd()
@@ -54,7 +54,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('button', { name: 'Export' }).click();
     const [picture] = await Promise.all([
       page.waitForEvent('download'),
-      page.getByRole('menuitem', { name: 'Picture (PNG)' }).click(),
+      page.getByRole('menuitem', { name: 'Image (PNG)' }).click(),
     ]);
     expect(
       readFileSync(await picture.path())
@@ -77,7 +77,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('cell', { name: 'leader', exact: true }).waitFor();
     expect(await obstacles(page)).toEqual([]);
     await goTo(page, '#/connect');
-    await page.getByRole('region', { name: 'In a terminal' }).waitFor();
+    await page.getByRole('region', { name: 'Terminal' }).waitFor();
     expect(await obstacles(page)).toEqual([]);
   });
 });

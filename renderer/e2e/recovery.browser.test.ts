@@ -32,14 +32,14 @@ describe.skipIf(!hasChromium)('a majority that is lost', () => {
   afterAll(() => live.close());
 
   it('is not forced while it can be started', async () => {
-    await page.getByRole('heading', { name: 'Nothing has to be recovered' }).waitFor();
+    await page.getByRole('heading', { name: 'No recovery needed', exact: true }).waitFor();
     expect(await obstacles(page)).toEqual([]);
     for (const member of ['2', '3']) await live.muster('kill', member);
-    await page.getByRole('heading', { name: /Nothing is lost: members 1, 2, 3 have their data/ }).waitFor();
-    await page.getByRole('link', { name: /^Go on from one survivor/ }).click();
-    const refusal = page.getByRole('alert').filter({ hasText: 'nothing has to be lost here' });
+    await page.getByRole('heading', { name: /No data lost: members 1, 2, 3 have intact data/ }).waitFor();
+    await page.getByRole('link', { name: /^Force quorum recovery/ }).click();
+    const refusal = page.getByRole('alert').filter({ hasText: 'quorum can be restored without data loss' });
     await refusal.waitFor();
-    expect(await button(/Go on from member/).count()).toBe(0);
+    expect(await button(/Recover from member/).count()).toBe(0);
     expect(await obstacles(page)).toEqual([]);
   });
 
@@ -47,24 +47,24 @@ describe.skipIf(!hasChromium)('a majority that is lost', () => {
     const directories = [await directoryOf(2), await directoryOf(3)];
     for (const directory of directories) rmSync(directory, { recursive: true });
     await page.reload();
-    await page.getByRole('heading', { name: /A majority is gone: 1 of 3/ }).waitFor();
+    await page.getByRole('heading', { name: /Majority lost: 1 of 3/ }).waitFor();
     for (const member of [2, 3]) await giveWord(new RegExp(`directory of member ${member} exists`));
     await button('Take a backup now').click();
-    await page.getByText(/after the trouble began/).waitFor();
+    await page.getByText(/after the outage started/).waitFor();
     // The operator's word and the backup are the server's facts, not this page's.
     await page.reload();
     await page.getByRole('textbox', { name: /Type "survivor 1"/ }).fill('survivor 1');
     expect(await obstacles(page)).toEqual([]);
-    await button('Go on from member 1').click();
+    await button('Recover from member 1').click();
     for (const member of [2, 3]) {
-      await button(`Take member ${member} in anew`).click();
-      await button(`Take member ${member} in anew`).waitFor({ state: 'detached' });
+      await button(`Replace member ${member}`).click();
+      await button(`Replace member ${member}`).waitFor({ state: 'detached' });
     }
     await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
-    await page.getByText('All voters hold the same data', { exact: false }).waitFor();
-    await button('Try a write').click();
-    await page.getByText(/A majority confirmed it in/).waitFor();
-    await giveWord('The clients that matter were looked at');
+    await page.getByText('All voters have identical data', { exact: false }).waitFor();
+    await button('Test a write').click();
+    await page.getByText(/Committed in/).waitFor();
+    await giveWord('I have checked the critical clients');
     expect(await obstacles(page)).toEqual([]);
   });
 

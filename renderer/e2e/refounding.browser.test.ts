@@ -9,7 +9,7 @@ let live: LiveConsole;
 describe.skipIf(!hasChromium)('an ensemble without a single directory', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
-    await live.muster('create', '/kept', 'by the backup');
+    await live.muster('create', '/config', 'backed-up value');
     await live.muster('backup', 'take');
   });
   afterAll(() => live?.close());
@@ -21,19 +21,19 @@ describe.skipIf(!hasChromium)('an ensemble without a single directory', () => {
     for (const { dataFolder } of ensemble.members) rmSync(dataFolder, { recursive: true });
     await page.getByRole('link', { name: 'Recovery' }).click();
 
-    const confirm = page.getByRole('textbox', { name: /begin anew/ });
-    const go = page.getByRole('button', { name: 'Begin anew from this backup' });
+    const confirm = page.getByRole('textbox', { name: /Type "rebuild"/ });
+    const go = page.getByRole('button', { name: 'Rebuild from this backup' });
     for (const { id } of ensemble.members) {
       const word = new RegExp(`directory of member ${id} exists`);
       await page.getByRole('checkbox', { name: word }).click();
       await page.getByRole('checkbox', { name: word, checked: true }).waitFor();
     }
-    await confirm.fill('begin anew');
+    await confirm.fill('rebuild');
     expect(await obstacles(page)).toEqual([]);
     await go.click();
     await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
-    await page.getByRole('checkbox', { name: 'The clients that matter were looked at' }).waitFor();
+    await page.getByRole('checkbox', { name: 'I have checked the critical clients' }).waitFor();
     expect(await obstacles(page)).toEqual([]);
-    expect(await live.muster('get', '/kept')).toContain('by the backup');
+    expect(await live.muster('get', '/config')).toContain('backed-up value');
   });
 });

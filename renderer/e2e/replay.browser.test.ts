@@ -8,9 +8,9 @@ let live: LiveConsole;
 let page: Page;
 
 const member = (words: string) => page.getByRole('img', { name: new RegExp(`^Member ${words}$`) });
-const past = () => page.getByRole('region', { name: 'The past' });
+const past = () => page.getByRole('region', { name: 'Replay', exact: true });
 const step = (words: RegExp) =>
-  page.getByRole('region', { name: 'What happened' }).getByRole('button', { name: words });
+  page.getByRole('region', { name: 'Events' }).getByRole('button', { name: words });
 
 /** The line of the timeline that says so leads to its moment. */
 async function goToLine(words: string): Promise<void> {
@@ -60,7 +60,7 @@ describe.skipIf(!hasChromium)('an episode that is over', () => {
         .count(),
     ).toBe(0);
     expect(page.url()).toMatch(/overview\?at=\d+$/);
-    await page.getByRole('slider', { name: 'Moment' }).focus();
+    await page.getByRole('slider', { name: 'Playback position' }).focus();
     await page.keyboard.press('l');
     await page.getByRole('button', { name: /^Member \d: Leader$/ }).waitFor();
     expect(page.url()).not.toContain('at=');
@@ -70,11 +70,11 @@ describe.skipIf(!hasChromium)('an episode that is over', () => {
     await live.muster('drill', 'run', 'D01', '--operator', 'reference');
     await goTo(page, '#/drills/history');
     await page
-      .getByRole('row', { name: /Leader crash/ })
+      .getByRole('row', { name: /Checkout stalled briefly/ })
       .first()
       .click();
     await page.getByRole('radio', { name: 'Replay' }).click();
-    await page.getByRole('region', { name: 'Recording of the drill' }).waitFor();
+    await page.getByRole('region', { name: 'Drill recording' }).waitFor();
     await member('\\d: Leader').waitFor();
     await step(/is killed/)
       .first()

@@ -31,26 +31,26 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     await page.getByRole('row', { name: new RegExp(`${id}.*connected`) }).click();
     const panel = page.getByRole('complementary', { name: `Session ${id}` });
     await panel.getByRole('link', { name: '/worker', exact: true }).waitFor();
-    await panel.getByText('creation').waitFor();
+    await panel.getByText('exists').waitFor();
     expect(await obstacles(page)).toEqual([]);
 
     await page.getByRole('tab', { name: 'Watches by path' }).click();
-    await page.getByRole('row', { name: new RegExp(`/leader.*${id} creation`) }).waitFor();
+    await page.getByRole('row', { name: new RegExp(`/leader.*${id} exists`) }).waitFor();
 
     await goTo(page, `#/sessions/${id}`);
     await panel.getByRole('button', { name: 'Expire session…' }).click();
     const dialog = page.getByRole('dialog', { name: `Expire session ${id}?` });
     await dialog.getByText('/worker').waitFor();
     await dialog.getByRole('button', { name: 'Expire session' }).click();
-    await page.getByText(/This session is over/).waitFor();
+    await page.getByText(/This session has closed or expired/).waitFor();
     worker.close();
 
     await goTo(page, `#/log?session=${id}`);
     await page.getByRole('row', { name: /Expire session/ }).click();
-    await page.getByRole('complementary').getByText('Applied as asked.').waitFor();
+    await page.getByRole('complementary').getByText('Applied successfully.').waitFor();
     expect(await obstacles(page)).toEqual([]);
     await goTo(page, '#/znodes/worker');
-    await page.getByText('There is no znode here').waitFor();
+    await page.getByText('Znode does not exist').waitFor();
   });
 
   it('go on through an election while one follows', async () => {
@@ -64,7 +64,7 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
       return Number(rows.at(-1)?.textContent?.replaceAll(',', '')) > index;
     }, before);
     await page
-      .getByRole('row', { name: /Term opened/ })
+      .getByRole('row', { name: /No-op \(new term\)/ })
       .last()
       .click();
     await page

@@ -23,7 +23,7 @@ describe.skipIf(!hasChromium)('znodes side by side', () => {
     const page = await live.page('#/znodes/app/blue', { colorScheme: 'dark' });
     page.on('dialog', (dialog) => void dialog.accept());
     await page.getByRole('treeitem', { name: 'green' }).click({ button: 'right' });
-    await page.getByRole('menuitem', { name: /Open beside/ }).click();
+    await page.getByRole('menuitem', { name: /Open in a new pane/ }).click();
     const blue = page.getByRole('region', { name: 'Pane 1: /app/blue' });
     const green = page.getByRole('region', { name: 'Pane 2: /app/green' });
 
@@ -31,9 +31,9 @@ describe.skipIf(!hasChromium)('znodes side by side', () => {
     await green.getByRole('textbox').fill('{"port":82}');
     await blue.getByRole('button', { name: 'Edit' }).click();
     await blue.getByRole('textbox').fill('{"port":79}');
-    await live.muster('set', '/app/green', 'somebody else');
-    await green.getByText('Somebody wrote version 1 while you were editing.').waitFor();
-    expect(await blue.getByText('Somebody wrote').count()).toBe(0);
+    await live.muster('set', '/app/green', 'concurrent write');
+    await green.getByText('Another client wrote version 1 while you were editing.').waitFor();
+    expect(await blue.getByText('Another client wrote').count()).toBe(0);
     expect(await obstacles(page)).toEqual([]);
 
     await page.reload();
@@ -42,16 +42,16 @@ describe.skipIf(!hasChromium)('znodes side by side', () => {
     await blue.getByRole('button', { name: 'Discard' }).click();
     await green.getByRole('button', { name: 'Discard' }).click();
 
-    await green.getByRole('tab', { name: 'Difference' }).click();
-    const difference = green.getByRole('region', { name: 'Difference from /app/green to /app/blue' });
-    await difference.getByText('somebody else').waitFor();
+    await green.getByRole('tab', { name: 'Diff' }).click();
+    const difference = green.getByRole('region', { name: 'Diff from /app/green to /app/blue' });
+    await difference.getByText('concurrent write').waitFor();
     expect(await obstacles(page)).toEqual([]);
-    await green.getByRole('button', { name: 'Edit: take over this value…' }).click();
+    await green.getByRole('button', { name: 'Use the other value…' }).click();
     await green.getByRole('button', { name: 'Write if still version 1' }).click();
     await expect.poll(() => live.muster('get', '/app/green')).toContain('"port":80');
 
-    await green.getByRole('tab', { name: 'Difference' }).click();
-    await green.getByText('No difference.').waitFor();
+    await green.getByRole('tab', { name: 'Diff' }).click();
+    await green.getByText('No differences.').waitFor();
     await page.getByRole('button', { name: 'Close /app/green' }).click();
     await green.waitFor({ state: 'detached' });
     await page.goBack();
@@ -68,7 +68,7 @@ describe.skipIf(!hasChromium)('znodes side by side', () => {
     await page.getByRole('region', { name: 'Pane 2: /app/green' }).waitFor();
     expect(await page.getByRole('region', { name: /^Pane/ }).count()).toBe(1);
     expect(await obstacles(page)).toEqual([]);
-    await page.getByRole('button', { name: 'To the parent' }).focus();
+    await page.getByRole('button', { name: 'Go to parent' }).focus();
     await page.keyboard.press('n');
     await page.getByRole('region', { name: 'Pane 1: /app/blue' }).waitFor();
   });

@@ -41,14 +41,14 @@ describe.skipIf(!hasChromium)('a large tree', () => {
     };
     await search();
     const results = page.getByRole('listbox', { name: 'Search results' });
-    await page.getByText(/^4 found, 40\d of 40\d looked at$/).waitFor();
+    await page.getByText(/^4 found, 40\d of 40\d scanned$/).waitFor();
     expect(await obstacles(page)).toEqual([]);
 
     await results.focus();
     for (const key of [' ', 'ArrowDown', ' ']) await page.keyboard.press(key);
     await page.getByRole('button', { name: 'Delete…' }).click();
-    const dialog = page.getByRole('dialog', { name: 'Delete 2 subtrees with everything below?' });
-    await dialog.getByRole('checkbox', { name: 'Take a backup before' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Delete 2 subtrees?' });
+    await dialog.getByRole('checkbox', { name: 'Take a backup first' }).click();
     expect(await obstacles(page)).toEqual([]);
     await dialog.getByRole('textbox').fill('2');
     await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
@@ -57,15 +57,15 @@ describe.skipIf(!hasChromium)('a large tree', () => {
     await search();
     await page.getByText(/^2 found/).waitFor();
     await page.getByText('More options').click();
-    const moments = page.getByRole('combobox', { name: 'Look in' });
+    const moments = page.getByRole('combobox', { name: 'Source' });
     await expect.poll(() => moments.locator('option').count()).toBeGreaterThan(1);
     await moments.selectOption({ index: 1 });
     await search();
     await page.getByText(/^4 found/).waitFor();
-    await page.getByText('As the tree was in the backup').waitFor();
+    await page.getByText('Results from the backup').waitFor();
 
-    await page.getByRole('button', { name: 'Bring them back' }).click();
-    await page.getByText(/^They are back/).waitFor();
+    await page.getByRole('button', { name: 'Restore deleted znodes' }).click();
+    await page.getByText(/^Restored, except for ephemeral znodes/).waitFor();
     expect(await live.muster('get', '/services/svc7')).toContain('CHF');
   });
 
@@ -76,15 +76,15 @@ describe.skipIf(!hasChromium)('a large tree', () => {
     await page.getByRole('button', { name: 'Import a file…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Import a file' });
     await dialog.getByLabel('Choose a file, or drop it here').setInputFiles(file);
-    await dialog.getByText('Kept as it is 1').waitFor();
+    await dialog.getByText('Kept 1').waitFor();
     await dialog.getByRole('button', { name: 'Write 1 znode' }).waitFor();
     await dialog.getByRole('radio', { name: 'Overwrite' }).click();
     await dialog.getByText('Changed 1').waitFor();
     await dialog.getByRole('row', { name: /svc1/ }).click();
-    await dialog.getByRole('region', { name: 'Change of /services/svc1' }).getByText('mine').waitFor();
+    await dialog.getByRole('region', { name: 'Diff of /services/svc1' }).getByText('mine').waitFor();
     expect(await obstacles(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Write 2 znodes' }).click();
-    await page.getByText('Compared: it is the same as the source.').waitFor();
+    await page.getByText('Verified: the target matches the source.').waitFor();
     expect(await live.muster('get', '/services/svc1')).toContain('mine');
   });
 

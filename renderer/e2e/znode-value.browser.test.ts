@@ -28,11 +28,11 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
     await button('Review change').click();
     await live.muster('set', '/deploy', 'replicas: 3\ntag: 1.3.0\nlog: warn\n');
     await button('Write if still version 0').click();
-    await page.getByText(/somebody else wrote version 1 first/).waitFor();
+    await page.getByText(/another client wrote version 1 first/).waitFor();
     expect(await dataOf('/deploy')).toContain('log: warn');
 
     expect(await button('Review the merged result').isDisabled()).toBe(true);
-    const conflict = page.getByRole('group', { name: /Both changed this/ });
+    const conflict = page.getByRole('group', { name: /Conflict/ });
     await conflict.getByRole('radio', { name: 'Yours' }).click();
     await button('Review the merged result').click();
     await button('Write if still version 1').click();
@@ -41,11 +41,11 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
 
   it('keeps an unsaved edit through a reload', async () => {
     await button('Edit').click();
-    await page.getByRole('textbox', { name: 'New data as text' }).fill('half a thought');
+    await page.getByRole('textbox', { name: 'New data as text' }).fill('unsaved draft text');
     page.once('dialog', (dialog) => void dialog.accept());
     await page.waitForTimeout(500);
     await page.reload();
-    await page.getByText('half a thought').waitFor();
+    await page.getByText('unsaved draft text').waitFor();
     await button('Discard').click();
     await page.getByText('tag: 1.3.0').waitFor();
   });
@@ -53,24 +53,24 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
   it('goes back to an earlier version through the same review', async () => {
     await tab('History').click();
     await page.getByRole('row', { name: /Created/ }).click();
-    await button('Bring this version back…').click();
+    await button('Restore this version…').click();
     await button('Write if still version 2').click();
     await expect.poll(() => dataOf('/deploy')).toBe('replicas: 3\ntag: 1.2.3\nlog: info');
   });
 
   it('locks itself out, explains it, and gets in again as the owner', async () => {
     await tab('ACL').click();
-    await button('Edit the ACL').click();
-    await page.getByRole('combobox', { name: 'Who' }).selectOption('digest');
+    await button('Edit ACL').click();
+    await page.getByRole('combobox', { name: 'Scheme' }).selectOption('digest');
     const entry = page.getByRole('group', { name: 'Entry 1' });
     await entry.getByRole('textbox', { name: 'User' }).fill('ann');
     await entry.getByLabel('Password').fill('secret');
-    await page.getByText('The console itself could no longer read it.').waitFor();
+    await page.getByText('The console will lose read access to this znode.').waitFor();
     await button(/Write if still ACL version/).click();
-    await page.getByText('The permission "Read" on /deploy is missing.').waitFor();
+    await page.getByText('Missing "Read" permission on /deploy.').waitFor();
     await page.getByText('digest:ann').waitFor();
     expect(await obstacles(page)).toEqual([]);
-    await button('Act as the owner').click();
+    await button('Act as owner').click();
     await page.getByRole('cell', { name: /digest:ann/ }).waitFor();
     await button('Log out').click();
   });

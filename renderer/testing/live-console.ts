@@ -13,7 +13,7 @@ import { launchChromium } from './chromium.ts';
 const program = join(repositoryRoot, 'dist/node/muster.js');
 const run = promisify(execFile);
 /** A condition that never comes true fails at last, on a busy machine too. */
-const patienceMs = 60_000;
+const patienceMs = 20_000;
 const desktop = { width: 1440, height: 900 } as const;
 
 export class LiveConsole {
