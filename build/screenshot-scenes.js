@@ -1,14 +1,14 @@
-// What the screenshots show: the ensemble's content, and each scene with the way to it.
+// Screenshot scenes and the sample data that they show.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
  * @typedef {object} Scene
- * @property {string} hash where in the console
- * @property {(page: import('playwright-core').Page) => Promise<void>} [act] what is done there first
+ * @property {string} hash console route
+ * @property {(page: import('playwright-core').Page) => Promise<void>} [prepare] runs before the capture
  */
 
-/** What a key shows over the screen. @param {import('playwright-core').Page} page @param {string} key */
+/** @param {import('playwright-core').Page} page @param {string} key */
 async function open(page, key) {
   await page.keyboard.press(key);
   await page.getByRole('dialog').waitFor();
@@ -98,7 +98,7 @@ export const scenes = {
     },
   },
   connect: { hash: '#/connect' },
-  // To the ensemble itself: any ZooKeeper would do.
+  // The local ensemble serves as the remote ZooKeeper.
   connection: {
     hash: '#/connect',
     act: async (page) => {
@@ -114,7 +114,7 @@ export const scenes = {
   shell: { hash: '#/connect/shell' },
   words: { hash: '#/connect/words' },
   settings: { hash: '#/settings' },
-  // What breaks something comes last.
+  // Scenes that inject faults come last, so that they do not affect the others.
   links: {
     hash: '#/faults/links',
     act: async (page) => {
@@ -132,21 +132,24 @@ export const scenes = {
       }
     },
   },
-  // Goes on to the console of the drill.
+  // Navigates to the drill's own console, so no scene can follow it.
   cockpit: {
     hash: '#/drills/D01',
     async act(page) {
       await page.locator('main form button[type=submit]').click();
       await page.locator('aside').waitFor({ timeout: 120_000 });
-      // Until something has gone wrong.
+      // D01 injects its fault after 5 s plus up to 20 s of jitter.
       await page.waitForTimeout(25_000);
     },
   },
 };
 
-/** Commands of `muster` that give the ensemble something to show. @param {string} home a folder to write into */
+/**
+ * Writes an import file and returns the `muster` commands that load the sample data.
+ * @param {string} home folder for the import file
+ */
 export function preparations(home) {
-  // The format of zkui's exports: folder = name = value.
+  // zkui export format: parent=name=value.
   const lines = [
     '/app=config={"timeoutMs":30000,"retries":5,"features":["search","export"]}',
     '/app=name=orders',

@@ -1,5 +1,4 @@
-// `npm run screenshots`: every screen of the console on a real ensemble, in both themes and languages, into a folder
-// that git ignores. With arguments only some of them.
+// `npm run screenshots`: captures each console screen on a real ensemble, in both themes and languages.
 import { execFile, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,11 +24,10 @@ const chosen = readArguments(usage, () => {
     },
   });
   const unknown = values.scene.filter((name) => !Object.hasOwn(scenes, name));
-  if (unknown.length > 0) throw new Error(`there is no scene ${unknown.join(', ')}`);
+  if (unknown.length > 0) throw new Error(`unknown scene: ${unknown.join(', ')}`);
   return values;
 });
 
-/** A step of a scene that takes longer does not come. */
 const actMs = 15_000;
 const folder = join(repositoryRoot, 'screenshots');
 const program = join(repositoryRoot, 'dist/node/muster.js');
@@ -37,14 +35,14 @@ const run = promisify(execFile);
 
 /** @param {import('node:child_process').ChildProcess} instance */
 async function addressOf(instance) {
-  if (instance.stdout === null) throw new Error('no standard output');
+  if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
   for await (const line of createInterface(instance.stdout)) return String(JSON.parse(line).console);
-  throw new Error('the instance ended before it was ready');
+  throw new Error('muster up exited before it was ready');
 }
 
 /**
  * @param {import('playwright-core').Browser} browser
- * @param {{ address: string, theme: string, language: string }} look
+ * @param {{ address: string, theme: string, language: string }} options
  */
 async function shoot(browser, { address, theme, language }) {
   const context = await browser.newContext({
@@ -63,11 +61,11 @@ async function shoot(browser, { address, theme, language }) {
   for (const name of chosen.scene) {
     const scene = scenes[name];
     if (scene === undefined) continue;
-    // What the scene before left open.
+    // Close any dialog or menu left open by the previous scene.
     await page.keyboard.press('Escape');
     await page.evaluate(`location.hash = ${JSON.stringify(scene.hash)}`);
     await page.waitForTimeout(800);
-    // The picture shows how far it came.
+    // Capture a failed scene too: the image shows where it stopped.
     await scene.act?.(page).catch((failure) => {
       console.error(`${name}: ${failure.message.split('\n')[0]}`);
       process.exitCode = 1;
@@ -79,7 +77,10 @@ async function shoot(browser, { address, theme, language }) {
   await context.close();
 }
 
-/** Runs `act` with the address of a new ensemble that has something to show. @param {(address: string) => Promise<void>} act */
+/**
+ * Runs `action` with the console URL of a temporary ensemble that holds sample data.
+ * @param {(address: string) => Promise<void>} action
+ */
 async function withEnsemble(act) {
   const home = mkdtempSync(join(tmpdir(), 'muster-screenshots-'));
   const env = { ...process.env, MUSTER_HOME: home };

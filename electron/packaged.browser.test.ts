@@ -1,4 +1,4 @@
-// The packaged Linux app, outside the checkout, from its asar and with its fuses set.
+// Tests the packaged Linux app outside the checkout, loaded from its asar archive with Electron fuses set.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -52,7 +52,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 
-it('has its fuses set', async () => {
+it('sets the Electron fuses', async () => {
   const wire = await getCurrentFuseWire(executable);
   const {
     RunAsNode,

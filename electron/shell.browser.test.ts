@@ -1,4 +1,4 @@
-// The desktop app on a real Electron. The tests share one home and run in order.
+// Tests the desktop app in Electron. The tests share one MUSTER_HOME and must run in order.
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -38,7 +38,7 @@ it('starts an ensemble with the options of muster up', async () => {
   expect((await muster.command('ensemble.read', {})).settings.preVote).toBe('off');
 });
 
-it('gives the page a validating bridge and nothing of Node or Electron', async () => {
+it('exposes a validating bridge to the page, and no Node or Electron APIs', async () => {
   const seen = await muster.page.evaluate(async () => ({
     bridge: Object.keys(Reflect.get(globalThis, 'musterDesktop')).sort().join(' '),
     answer: await Reflect.get(globalThis, 'musterDesktop').notify({ title: '', body: '' }),
@@ -136,7 +136,7 @@ it('restores language, favourites and window bounds', async () => {
   await expect.poll(menuTitles).toContain('帮助(&H)');
   expect(await muster.window.evaluate((window) => window.getBounds())).toEqual(bounds);
   await muster.clickMenu('znodes');
-  await button('已收藏：重命名或移除').waitFor();
+  await button('编辑收藏').waitFor();
 });
 
 it('opens a second ensemble for another data folder', async () => {
@@ -145,7 +145,7 @@ it('opens a second ensemble for another data folder', async () => {
   expect((await second.command('ensemble.read', {})).members).toHaveLength(1);
 });
 
-it('leaves no process behind when it is killed, not even a paused member', async () => {
+it('leaves no processes after SIGKILL, including paused members', async () => {
   await muster.command('member.pause', { member: 1 });
   expect((await processes())[0]?.kind).toBe('paused');
   const pids = descendantsOf(muster.pid);

@@ -35,7 +35,7 @@ function npmStart(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
 }
 
 it.each(['SIGTERM', 'SIGINT'])(
-  'opens the window although its port is taken, and stops on %s',
+  'opens the window when the client port is in use, and stops on %s',
   async (signal) => {
     const taken = createServer().listen(0, '127.0.0.1');
     onTestFinished(() => void taken.close());
@@ -65,7 +65,7 @@ it.each([
   ['no display is available', [], { DISPLAY: '', WAYLAND_DISPLAY: '' }],
   ['the display cannot be opened', ['--ozone-platform=x11'], { DISPLAY: 'invalid' }],
   ["Electron's sandbox cannot start", ['--disable-namespace-sandbox', '--disable-setuid-sandbox'], {}],
-])('says in its first line that %s', async (reason, args, env) => {
+])('falls back to the browser and reports that %s', async (reason, args, env) => {
   const { output } = npmStart(['--client-port', '0', ...args], env);
   await expect.poll(() => output().split('\n')[0]).toContain(`in the browser: ${reason}`);
 });

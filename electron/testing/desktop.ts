@@ -1,4 +1,4 @@
-/** Shared by the tests that run a real Electron. */
+/** Helpers for the Electron tests. */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { findElectron, hostContext } from '../../build/electron-binary.js';
@@ -14,7 +14,6 @@ export function electronBinary(): string {
 export const stillRunning = (pids: readonly number[]): readonly number[] =>
   pids.filter((pid) => processStart(pid) !== null);
 
-/** Empty until the file exists. */
 export const contentOf = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
 
 export async function memberAction(page: Page, state: string, action: RegExp): Promise<void> {
@@ -25,7 +24,7 @@ export async function memberAction(page: Page, state: string, action: RegExp): P
   await page.getByRole('menuitem', { name: action }).click();
 }
 
-/** From the card of D01 to its own console, once the leader has crashed. Returns that member's id. */
+/** Starts drill D01, waits for the leader to crash and returns its member ID. */
 export async function startDrill(page: Page): Promise<string> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
   await page.getByRole('listitem').filter({ hasText: 'Checkout stalled briefly' }).getByRole('link').click();

@@ -1,4 +1,4 @@
-/** The app under Playwright. Calls to the operating system's UI are recorded and answered instead of shown. */
+/** Launches the desktop app under Playwright, with recording stubs for native dialogs and notifications. */
 import { join } from 'node:path';
 import type { MessageBoxOptions } from 'electron';
 import { _electron } from 'playwright-core';
@@ -49,13 +49,13 @@ export async function launchApp(home: string, ...args: readonly string[]) {
     calls: () => native.evaluate(({ calls }) => calls),
     clickMenu: (id: string) =>
       app.evaluate(({ Menu }, item) => void Menu.getApplicationMenu()?.getMenuItemById(item)?.click(), id),
-    /** Sends a command to the app's newest ensemble: the drill's, while one runs. */
+    /** Sends a command to the app's newest ensemble, which is the drill ensemble during a drill. */
     async command<Name extends CommandName>(
       name: Name,
       input: CommandInput<Name>,
     ): Promise<CommandOutput<Name>> {
       const instance = readInstances(join(home, 'instances')).findLast((one) => one.pid === pid);
-      if (instance === undefined) throw new Error('the app runs no ensemble');
+      if (instance === undefined) throw new Error('the app has no running ensemble');
       const client = await connectConsole({
         ...instance,
         connectTimeoutMs: 30_000,

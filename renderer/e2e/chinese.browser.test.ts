@@ -1,4 +1,4 @@
-// Every screen in Chinese, on a real ensemble: no sentence is left in English, and nothing keeps anybody out.
+// Checks the Chinese console for untranslated text and accessibility violations on a real ensemble.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
@@ -21,7 +21,7 @@ const screens = [
   '#/settings/instance',
 ];
 
-/** Three words in a row with no Chinese around them; commands, names and what is marked as English may stay. */
+/** Finds text with three consecutive English words and no Chinese, outside code and `lang=en` elements. */
 function englishSentences(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -48,7 +48,7 @@ describe.skipIf(!hasChromium)('the console in Chinese', () => {
   });
   afterAll(() => live?.close());
 
-  it('has every sentence of every screen', async () => {
+  it('has no untranslated sentences on any screen', async () => {
     const left: string[] = [];
     for (const hash of screens) {
       await goTo(page, hash);
@@ -58,7 +58,7 @@ describe.skipIf(!hasChromium)('the console in Chinese', () => {
     expect(left).toEqual([]);
   });
 
-  it('says why something is refused, and what to do', async () => {
+  it('translates the server\'s reason for rejecting a member removal', async () => {
     await live.muster('stop', '3');
     await goTo(page, '#/recovery/members?member=1');
     await page.getByRole('radio', { name: '移除' }).click();

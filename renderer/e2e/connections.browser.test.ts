@@ -1,11 +1,11 @@
-/** From one ensemble to others: one that runs here, and one that somebody else runs, browsed and written to. */
+/** Tests switching between local ensembles and connecting to a remote one. */
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
-describe.skipIf(!hasChromium)('more than one ensemble', () => {
+describe.skipIf(!hasChromium)('multiple ensembles', () => {
   let live: LiveConsole;
   let other: ChildProcess;
   let remoteConnectString: string;
@@ -32,7 +32,7 @@ describe.skipIf(!hasChromium)('more than one ensemble', () => {
     await live?.close();
   });
 
-  it('goes from one to the other on the same screen, and on when one ends', async () => {
+  it('stays on the same screen when switching ensembles', async () => {
     const page = await live.page('#/connect');
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
     await page.getByRole('menuitem', { name: /payments/ }).click();
@@ -45,7 +45,7 @@ describe.skipIf(!hasChromium)('more than one ensemble', () => {
     expect(live.complaints).toEqual([]);
   });
 
-  it('browses an ensemble that it does not run, and writes there only after a yes', async () => {
+  it('browses a remote ensemble and writes to it after confirmation', async () => {
     const page = await live.page('#/znodes');
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
     await page.getByRole('menuitem', { name: /Connect to a remote ensemble/ }).click();
@@ -73,7 +73,7 @@ describe.skipIf(!hasChromium)('more than one ensemble', () => {
 });
 
 async function connectStringOf(instance: ChildProcess): Promise<string> {
-  if (instance.stdout === null) throw new Error('no standard output');
+  if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
   for await (const line of createInterface(instance.stdout)) return JSON.parse(line).connect;
-  throw new Error('the instance ended before it was ready');
+  throw new Error('muster up exited before it was ready');
 }

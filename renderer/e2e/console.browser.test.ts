@@ -1,4 +1,4 @@
-// The console in Chromium against a scripted server: what it looks like, whether everyone can use it, and its keys.
+// Tests layout, accessibility and keyboard navigation in Chromium against a scripted server.
 import { mkdirSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -35,7 +35,7 @@ let http: Server;
 let sockets: WebSocketServer;
 let origin: string;
 let server: ScriptedServer;
-/** Whether the server plays one that has stopped. */
+/** When true, the server closes new connections as if it were shutting down. */
 let stopped: boolean;
 let complaints: string[];
 
@@ -88,7 +88,6 @@ async function open(hash: string, options: BrowserContextOptions = {}, token = s
   return page;
 }
 
-/** The name of what has the focus. */
 function focused(page: Page): Promise<string | null | undefined> {
   return page.evaluate(() => {
     const element = document.activeElement;
@@ -127,7 +126,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
 
   for (const { name, options } of variants) {
     for (const [screen, hash] of Object.entries(screens)) {
-      it(`shows ${screen} in ${name} without an obstacle, at both sizes`, async () => {
+      it(`renders ${screen} in ${name} without accessibility violations or overflow`, async () => {
         const page = await open(hash, options);
         await shoot(page, `${screen}-${name}-1440`);
         expect(await obstacles(page)).toEqual([]);
@@ -141,13 +140,13 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     }
   }
 
-  it('would notice an obstacle: a button without a name', async () => {
+  it('reports an unnamed button as an accessibility violation', async () => {
     const page = await open('#/overview');
     await page.evaluate(() => document.querySelector('main')?.append(document.createElement('button')));
     expect(await obstacles(page)).toEqual([expect.stringContaining('button-name')]);
   });
 
-  it('draws every condition of a member and a one-way cut so that each can be told from the others', async () => {
+  it('renders every member state and a one-way partition accessibly', async () => {
     const future = Date.now() + 3_600_000;
     const running = (id: number, change = {}) => sampleMember(id, { reportedAtMs: future, ...change });
     server.publish({
@@ -185,7 +184,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     }
   });
 
-  it('opens its menus, dialogs and panels without an obstacle', async () => {
+  it('has accessible menus, dialogs and panels', async () => {
     const page = await open('#/overview', variants[2].options);
     await page.getByRole('button', { name: 'Member 2: Leader' }).click();
     expect(await obstacles(page)).toEqual([]);
@@ -200,7 +199,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     expect(await obstacles(page)).toEqual([]);
   });
 
-  it('goes everywhere by keyboard', async () => {
+  it('supports keyboard navigation', async () => {
     const page = await open('#/overview');
     await page.keyboard.press('Tab');
     expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('Skip to main content');
@@ -220,7 +219,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     await page.getByRole('dialog').waitFor({ state: 'detached' });
   });
 
-  it('scrolls through a hundred thousand children, loading those in sight', async () => {
+  it('loads 100,000 children on demand while scrolling', async () => {
     server.znodes.fill('/services', 100_000);
     const page = await open('#/znodes/services/n0000000');
     const tree = page.getByRole('tree');
@@ -232,7 +231,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     expect(await tree.getByRole('treeitem').count()).toBeLessThan(80);
   });
 
-  it('stays at the newest entries of the log while it follows', async () => {
+  it('keeps the newest log entries visible in follow mode', async () => {
     const page = await open('#/log');
     await page.getByRole('rowheader', { name: '120' }).waitFor();
     const entries = Array.from({ length: 40 }, (_, at) => sampleEntry(121 + at));
@@ -241,7 +240,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     await page.getByRole('rowheader', { name: '160' }).waitFor();
   });
 
-  it('says what it no longer knows when the server goes, and how to get in with a wrong token', async () => {
+  it('reports a stopped instance and an invalid token', async () => {
     const page = await open('#/overview');
     stopped = true;
     server.hangUp();
@@ -250,11 +249,11 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     await shoot(page, 'disconnected-light-en');
     expect(await obstacles(page)).toEqual([]);
     stopped = false;
-    const stranger = await open('', {}, 'a token of another run');
+    const stranger = await open('', {}, 'invalid-token');
     await stranger.getByRole('heading', { name: 'Access token invalid' }).waitFor();
     await shoot(stranger, 'refused-light-en');
     expect(await obstacles(stranger)).toEqual([]);
-    // The server also refuses to send the preferences.
+    // The preferences request is also rejected.
     expect(complaints.splice(0)).toEqual([expect.stringContaining('403')]);
   });
 });

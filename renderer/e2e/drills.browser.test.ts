@@ -1,4 +1,4 @@
-// Drills as a person does them, from the card to the report, with the screen alone.
+// Completes drills through the UI only, from the catalogue to the report.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
@@ -8,10 +8,10 @@ let live: LiveConsole;
 let page: Page;
 
 const dock = () => page.getByRole('complementary', { name: /^Drill / });
-/** Discs of the Overview, by what the member is. */
+/** Locates the members in a given state in the Overview diagram. */
 const member = (state: string) => page.getByRole('button', { name: new RegExp(`^Member \\d: ${state}`) });
 
-/** From the card through the briefing into the drill's own console. */
+/** Starts a drill from the catalogue and waits until it is running in its own console. */
 async function begin(title: string): Promise<void> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
   await page.getByRole('listitem').filter({ hasText: title }).getByRole('link').click();
@@ -33,7 +33,7 @@ async function diagnose(members: readonly string[], cause: string): Promise<void
   await dock().getByText('Correct', { exact: true }).waitFor();
 }
 
-/** Starts every member that ended, and answers which they were. */
+/** Waits until `count` members are in `state` and returns their IDs. */
 async function idsOf(state: string, count: number): Promise<readonly string[]> {
   await expect.poll(() => member(state).count(), { timeout: 60_000 }).toBe(count);
   const names = await member(state).evaluateAll((discs) =>
@@ -47,7 +47,7 @@ async function start(id: string): Promise<void> {
   await page.getByRole('menuitem', { name: /^Start Uses the existing data/ }).click();
 }
 
-/** The drill's console ends; the page is back where it came from, at the report. */
+/** Waits for the drill to end and for the original console to show a passing report. */
 async function reportSays(title: string): Promise<void> {
   await page.getByRole('toolbar', { name: 'Report' }).waitFor({ timeout: 180_000 });
   await page.getByRole('heading', { name: title, level: 1 }).waitFor();
@@ -63,7 +63,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
 
   afterAll(() => live.close());
 
-  it('leads from the crash of a leader to a report (D01)', async () => {
+  it('passes after the crashed leader is restarted (D01)', async () => {
     await begin('Checkout stalled briefly');
     const [id = ''] = await idsOf('Crashed', 1);
     expect(await obstacles(page)).toEqual([]);
@@ -74,7 +74,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     expect(await obstacles(page)).toEqual([]);
   }, 300_000);
 
-  it('is found again from another tab, in the language that was chosen (D05)', async () => {
+  it('continues a drill in a new tab and keeps the selected theme (D05)', async () => {
     await begin('Deployments hanging');
     const drill = page.url();
     await page.close();
@@ -92,7 +92,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
   }, 300_000);
 
-  it('takes a member with a damaged log in anew (D13)', async () => {
+  it('replaces a member with a corrupt log (D13)', async () => {
     await begin('Member down after patching');
     const words = await page
       .getByText(/^The data directory of member \d is corrupt$/)
@@ -108,7 +108,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await reportSays('Member down after patching');
   }, 300_000);
 
-  it('goes on from the one survivor of a lost majority (D18)', async () => {
+  it('forces quorum recovery from the only survivor (D18)', async () => {
     await begin('All members unreachable');
     await expect.poll(() => page.getByText(/^The data directory of member \d is missing$/).count()).toBe(2);
     const words = await page.getByText(/^The data directory of member \d is missing$/).allTextContents();
@@ -128,7 +128,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await reportSays('All members unreachable');
   }, 300_000);
 
-  it('keeps what was done in the history, and has nothing to complain about', async () => {
+  it('lists completed runs in the history and logs no page errors', async () => {
     await goTo(page, '#/drills/history');
     await page.getByRole('row', { name: /Deployments hanging/ }).waitFor();
     expect(await obstacles(page)).toEqual([]);

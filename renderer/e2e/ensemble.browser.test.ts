@@ -1,4 +1,4 @@
-// The console in Chromium on a real ensemble: a leader is killed from the screen, and the screen tells what follows.
+// Tests znode editing, leader failover and partitions in Chromium on a real ensemble.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium } from '../testing/chromium.ts';
@@ -18,7 +18,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
 
   afterAll(() => live.close());
 
-  it('shows it healthy, and keeps the token out of the address', async () => {
+  it('shows a healthy ensemble and removes the token from the URL', async () => {
     await health(/Healthy: 3 of 3, can lose 1/).waitFor();
     await leader().waitFor();
     expect(page.url()).not.toContain('token');
@@ -38,7 +38,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('row', { name: /Create \/example/ }).waitFor();
   });
 
-  it('writes over the version it read, and keeps an edit that came too late', async () => {
+  it('writes an edit conditionally on the version it read', async () => {
     await page.evaluate(() => {
       location.hash = '#/znodes/example';
     });
@@ -46,12 +46,12 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('textbox', { name: 'New data as text' }).fill('hello zookeeper');
     await page.getByRole('button', { name: 'Review change' }).click();
     await page.getByRole('button', { name: 'Write if still version 0' }).click();
-    // The review shows the new text too; once it is written, another edit may begin.
+    // The review also shows the new text, so first wait for the write to re-enable Edit.
     await expect.poll(() => page.getByRole('button', { name: 'Edit' }).isEnabled()).toBe(true);
     await page.getByText('hello zookeeper').waitFor();
   });
 
-  it('kills the leader, shows its successor, and starts it again', async () => {
+  it('kills the leader, shows the new leader and restarts the killed member', async () => {
     await page.getByRole('link', { name: 'Overview' }).click();
     const name = (await leader().getAttribute('aria-label')) ?? '';
     const id = Number(/\d/.exec(name)?.[0]);
@@ -69,7 +69,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await health(/Healthy: 3 of 3/).waitFor();
   });
 
-  it('cuts the leader off, and heals', async () => {
+  it('isolates the leader and heals the partition', async () => {
     await page.getByRole('button', { name: 'Inject fault' }).click();
     await page.getByRole('tab', { name: 'Links' }).click();
     await page.getByRole('button', { name: 'Isolate leader' }).click();
@@ -79,7 +79,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await health(/Healthy: 3 of 3/).waitFor();
   });
 
-  it('says that the instance stopped', async () => {
+  it('reports that the instance has stopped', async () => {
     await live.stopInstance();
     await page.getByText(/The instance has stopped/).waitFor();
   });

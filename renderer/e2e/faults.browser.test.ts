@@ -1,4 +1,4 @@
-// Faults in Chromium on a real ensemble: one direction of a link is cut by keyboard, named by the health, and healed.
+// Tests fault injection and healing in Chromium on a real ensemble.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
@@ -20,7 +20,7 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
 
   afterAll(() => live.close());
 
-  it('cuts one direction, reads in the health what that means, and heals it', async () => {
+  it('cuts a link in one direction, reports it in cluster health and heals it', async () => {
     await way(1, 2, 'up').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
@@ -37,7 +37,7 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
     await way(1, 3, 'up').waitFor();
   });
 
-  it('strikes whom it said it would', async () => {
+  it('injects the fault into the member named in the preview', async () => {
     await page.getByRole('tab', { name: 'Inject' }).click();
     await page.getByRole('radio', { name: 'Pause' }).click();
     await page.getByRole('combobox', { name: 'Target' }).selectOption('random');
@@ -49,7 +49,7 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
     await page.getByText('No active faults.').waitFor();
   });
 
-  it.each(['light', 'dark'] as const)('keeps nobody out, in %s', async (colorScheme) => {
+  it.each(['light', 'dark'] as const)('has no accessibility violations in the %s theme', async (colorScheme) => {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     for (const hash of [
       '#/overview',

@@ -1,4 +1,4 @@
-/** Stories of somebody at the console, on a real ensemble: the first minutes, without a mouse, in Chinese, in trouble. */
+/** Tests the tour, keyboard control, localization, read-only mode and health status on a real ensemble. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
@@ -10,7 +10,7 @@ const screens = [
 ] as const;
 const sections = ['ensemble', 'recovery', 'appearance', 'shortcuts', 'instance'] as const;
 
-/** Sentences in Latin letters; what is marked as English, code, paths and the words of programs may be. */
+/** Finds text with three consecutive English words, outside code and `lang=en` elements. */
 function latinSentences(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const found = new Set<string>();
@@ -26,7 +26,7 @@ function latinSentences(page: Page): Promise<readonly string[]> {
   });
 }
 
-describe.skipIf(!hasChromium)('somebody at the console', () => {
+describe.skipIf(!hasChromium)('the application frame', () => {
   let live: LiveConsole;
   let page: Page;
 
@@ -42,7 +42,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     await page.context().close();
   });
 
-  it('is led around once, and makes a first znode', async () => {
+  it('shows the tour only once and creates a first znode', async () => {
     page = await live.page('#/overview', { firstTime: true });
     const tour = page.getByRole('region', { name: 'Tour' });
     await tour.getByRole('button', { name: 'Next' }).click();
@@ -61,7 +61,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     expect(await live.muster('get', '/first')).toBeDefined();
   });
 
-  it('gets everywhere and mends a member without a mouse', async () => {
+  it('navigates, kills a member and restarts it by keyboard', async () => {
     page = await live.page();
     for (const [key, screen] of Object.entries({ z: 'znodes', f: 'faults', s: 'settings', o: 'overview' })) {
       await page.keyboard.press('g');
@@ -82,7 +82,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
   });
 
-  it('reads Chinese on every screen', async () => {
+  it('translates every screen into Chinese', async () => {
     page = await live.page('#/overview', { locale: 'zh-CN' });
     const found: string[] = [];
     const hashes = [
@@ -97,7 +97,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     expect(found).toEqual([]);
   });
 
-  it('changes nothing from a read-only console, whatever the page tries', async () => {
+  it('disables the kill command in read-only mode', async () => {
     page = await live.page();
     await page.getByRole('switch', { name: 'Read-only' }).click();
     await page.keyboard.press('Control+k');
@@ -110,7 +110,7 @@ describe.skipIf(!hasChromium)('somebody at the console', () => {
     await page.getByRole('switch', { name: 'Read-only' }).click();
   });
 
-  it('sees the ensemble die, brings it back, and is told when the instance goes', async () => {
+  it('reports a full outage, the recovery and the instance shutdown', async () => {
     page = await live.page();
     for (const member of ['1', '2', '3']) await live.muster('kill', member);
     await page.getByText('Stopped: 0 of 3 members running').waitFor();

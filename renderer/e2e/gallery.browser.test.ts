@@ -1,4 +1,4 @@
-/** The page of all components, in every theme: nothing on it may keep anybody out. */
+/** Checks the component gallery for completeness and for accessibility in every theme. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
@@ -9,13 +9,13 @@ import { hasChromium, launchChromium, obstacles } from '../testing/chromium.ts';
 
 const folder = join(repositoryRoot, 'renderer');
 
-it('shows every component there is', () => {
+it('includes every UI component', () => {
   const shown = readdirSync(join(folder, 'gallery'))
     .filter((file) => file.endsWith('.tsx'))
     .map((file) => readFileSync(join(folder, 'gallery', file), 'utf8'))
     .join('\n');
   const components = readdirSync(join(folder, 'ui')).filter((file) => file.endsWith('.tsx'));
-  // These are parts of others.
+  // These are rendered only inside other components.
   const parts = ['chart-legend.tsx', 'hex-row.tsx', 'scroll-region.tsx'];
   const hidden = components.filter((file) => !parts.includes(file) && !shown.includes(`/ui/${file}'`));
   expect(hidden).toEqual([]);
@@ -44,7 +44,7 @@ describe.skipIf(!hasChromium)('the gallery in Chromium', () => {
 
   for (const colorScheme of ['light', 'dark'] as const) {
     for (const contrast of ['no-preference', 'more'] as const) {
-      it(`has no obstacle in the ${colorScheme} theme, contrast ${contrast}`, async () => {
+      it(`has no accessibility violations in the ${colorScheme} theme, contrast ${contrast}`, async () => {
         const context = await browser.newContext({ colorScheme, contrast, reducedMotion: 'reduce' });
         const page = await context.newPage();
         await page.goto(`${server.resolvedUrls?.local[0]}gallery/`);

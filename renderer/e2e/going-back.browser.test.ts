@@ -1,4 +1,4 @@
-// Somebody deleted /config: it is back after a few clicks, as it was right before, and nobody else loses a write.
+// Tests point-in-time restore of a deleted subtree while a workload is running.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ let live: LiveConsole;
 let page: Page;
 let folder: string;
 
-describe.skipIf(!hasChromium)('a subtree that was deleted by mistake', () => {
+describe.skipIf(!hasChromium)('point-in-time restore', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
     folder = mkdtempSync(join(tmpdir(), 'muster-going-back-'));
@@ -35,13 +35,13 @@ describe.skipIf(!hasChromium)('a subtree that was deleted by mistake', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('comes back as it was right before, while clients work', async () => {
+  it('restores a subtree to its state just before the deletion', async () => {
     for (const path of [limits, '/config/payments/fees', '/config/payments', '/config'])
       await live.muster('rm', path);
     await page.getByRole('button', { name: 'Point-in-time restore' }).click();
     await page.getByRole('textbox', { name: 'Subtree' }).fill('/config');
     await page.getByRole('textbox', { name: 'Subtree' }).press('Enter');
-    // Typed one after the other they may be several acts: the oldest has everything before it.
+    // The deletions may be listed as separate changes. Select the oldest, which is listed last.
     await page
       .getByRole('button', { name: /\/config.* deleted/ })
       .last()
@@ -57,7 +57,7 @@ describe.skipIf(!hasChromium)('a subtree that was deleted by mistake', () => {
     expect(await live.muster('get', limits)).toContain('{"revision":8}');
   });
 
-  it('shows what a backup lacks, and what deleting it would cost', async () => {
+  it('compares a backup with the current tree and warns before deleting it', async () => {
     await page.getByRole('link', { name: 'All backups' }).click();
     await page.getByRole('button', { name: 'Take a backup' }).click();
     await page.getByRole('heading', { name: 'Selected backup' }).waitFor();
@@ -71,7 +71,7 @@ describe.skipIf(!hasChromium)('a subtree that was deleted by mistake', () => {
     expect(await obstacles(page)).toEqual([]);
   });
 
-  it('costs no client a write', async () => {
+  it('loses no acknowledged workload writes', async () => {
     const { verdict } = JSON.parse(await live.muster('workload', 'stop', '--json'));
     expect(verdict).toMatchObject({ lostCount: 0, phantom: 0, broken: [] });
     expect(live.complaints).toEqual([]);

@@ -12,7 +12,7 @@ const jumps = 60;
 const entries = 1_000_000;
 const sessions = 10_000;
 
-/** A server whose lists are as long as lists get: real members would take minutes to have them. */
+/** Uses scripted data because real members would take minutes to build lists this large. */
 function fill(server: ScriptedServer): void {
   server.logs = [1, 2, 3].map((member) => ({
     ...samplePage(member, { first: entries - 199, last: entries, commit: entries, applied: entries }),
@@ -23,7 +23,7 @@ function fill(server: ScriptedServer): void {
   server.znodes.fill('/services', 100_000);
 }
 
-/** Jumps all over the list. Returns the most rows that were in the page at once: only visible ones should be. */
+/** Scrolls to scattered positions and returns the largest number of rows in the DOM at once. */
 function mostRowsDrawn(page: Page, role: 'grid' | 'tree'): Promise<number> {
   return page.getByRole(role).evaluate(async (list, count) => {
     let most = 0;
@@ -36,7 +36,7 @@ function mostRowsDrawn(page: Page, role: 'grid' | 'tree'): Promise<number> {
   }, jumps);
 }
 
-describe.skipIf(!hasChromium)('lists as long as they get', () => {
+describe.skipIf(!hasChromium)('large lists', () => {
   let site: ScriptedSite;
   let browser: Browser;
   let page: Page;
@@ -55,13 +55,13 @@ describe.skipIf(!hasChromium)('lists as long as they get', () => {
     site.close();
   });
 
-  it('a hundred thousand children scroll', async () => {
+  it('virtualizes a tree with 100,000 children', async () => {
     await goTo(page, '#/znodes/services/n0000000');
     await page.getByRole('treeitem', { name: 'n0000000' }).waitFor();
     expect(await mostRowsDrawn(page, 'tree')).toBeLessThan(100);
   });
 
-  it('a burst of 15,000 events leaves the page small and current', async () => {
+  it('keeps the DOM small and up to date after a burst of 15,000 events', async () => {
     await goTo(page, '#/overview');
     for (let first = 100; first < 15_100; first += 500) {
       site.server.events = Array.from({ length: 500 }, (_, at) =>
@@ -73,7 +73,7 @@ describe.skipIf(!hasChromium)('lists as long as they get', () => {
     expect(await page.locator('*').count()).toBeLessThan(3_000);
   });
 
-  it('a million entries scroll, and both ends are there', async () => {
+  it('virtualizes 1,000,000 log entries and reaches the first and last', async () => {
     await goTo(page, '#/log');
     const grid = page.getByRole('grid');
     await grid.getByRole('rowheader', { name: '1,000,000' }).waitFor();
@@ -85,7 +85,7 @@ describe.skipIf(!hasChromium)('lists as long as they get', () => {
     await grid.getByRole('rowheader', { name: '1,000,000' }).waitFor();
   });
 
-  it('ten thousand sessions scroll, and sort while one waits', async () => {
+  it('virtualizes, sorts and searches 10,000 sessions', async () => {
     await goTo(page, '#/sessions');
     await page.getByText('10,000 sessions').waitFor();
     expect(await mostRowsDrawn(page, 'grid')).toBeLessThan(100);

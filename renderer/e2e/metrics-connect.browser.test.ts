@@ -1,11 +1,11 @@
-// The metrics and the shell on a real ensemble, as a person uses them.
+// Tests the Metrics and Connect screens on a real ensemble.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
-describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
+describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
   let live: LiveConsole;
   let page: Page;
 
@@ -18,7 +18,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     expect(live?.complaints).toEqual([]);
   });
 
-  /** What the legend of a chart says of a member: its newest value. */
+  /** Reads a member's latest value from a chart legend. */
   const shownOf = (title: string, member: string) =>
     page
       .locator('figure', { has: page.getByRole('img', { name: new RegExp(`^${title} over time`) }) })
@@ -26,7 +26,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
       .first()
       .textContent();
 
-  it('shows a killed leader without a line, says what happened, zooms there and saves it', async () => {
+  it('shows no value for a killed leader, zooms to the event and exports CSV and PNG', async () => {
     const { leader } = JSON.parse(await live.muster('status', '--json')).ensemble;
     await expect.poll(() => shownOf('Memory', `Member ${leader}`)).toMatch(/MiB/);
     await live.muster('kill', String(leader));
@@ -45,7 +45,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
         .trimEnd()
         .split('\r\n');
     };
-    // A row for each second around it, as they come.
+    // The export gains one row per second as samples arrive.
     await expect.poll(async () => (await savedRows()).length).toBeGreaterThan(5);
     const rows = await savedRows();
     const column = rows[0]?.split('","').findIndex((head) => head.includes(`Memory, Member ${leader}`)) ?? -1;
@@ -64,7 +64,7 @@ describe.skipIf(!hasChromium)('the console on a real ensemble', () => {
     await page.getByRole('button', { name: 'Back' }).click();
   });
 
-  it('creates and reads a znode in the shell, and asks members for their role', async () => {
+  it('runs shell commands and four-letter words', async () => {
     await goTo(page, '#/connect/shell');
     const line = page.getByRole('textbox', { name: 'Command' });
     for (const command of ['create /from-shell "a value"', 'get /from-shell']) {

@@ -1,4 +1,4 @@
-// Somebody who has never done it brings an ensemble back that lost its majority: with the screen alone, without harm.
+// Tests forced quorum recovery through the UI while a workload is running.
 import { rmSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -10,19 +10,18 @@ let page: Page;
 
 const button = (name: string | RegExp) => page.getByRole('button', { name });
 
-/** Where a member keeps its data. */
 async function directoryOf(member: number): Promise<string> {
   const { ensemble } = JSON.parse(await live.muster('status', '--json'));
   return ensemble.members.find(({ id }: { readonly id: number }) => id === member).dataFolder;
 }
 
-/** It counts once the server has it. */
+/** The box becomes checked only after the server has stored the confirmation. */
 async function giveWord(name: string | RegExp): Promise<void> {
   await page.getByRole('checkbox', { name }).click();
   await page.getByRole('checkbox', { name, checked: true }).waitFor();
 }
 
-describe.skipIf(!hasChromium)('a majority that is lost', () => {
+describe.skipIf(!hasChromium)('forced quorum recovery', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
     await live.muster('workload', 'start', '--clients', '3', '--rate', '20');
@@ -31,7 +30,7 @@ describe.skipIf(!hasChromium)('a majority that is lost', () => {
 
   afterAll(() => live.close());
 
-  it('is not forced while it can be started', async () => {
+  it('is rejected while a majority of members can still be started', async () => {
     await page.getByRole('heading', { name: 'No recovery needed', exact: true }).waitFor();
     expect(await obstacles(page)).toEqual([]);
     for (const member of ['2', '3']) await live.muster('kill', member);
@@ -43,7 +42,7 @@ describe.skipIf(!hasChromium)('a majority that is lost', () => {
     expect(await obstacles(page)).toEqual([]);
   });
 
-  it('is forced step by step when its directories are gone, and ends with three voters', async () => {
+  it('restores three voters after two data directories are lost', async () => {
     const directories = [await directoryOf(2), await directoryOf(3)];
     for (const directory of directories) rmSync(directory, { recursive: true });
     await page.reload();
@@ -51,7 +50,7 @@ describe.skipIf(!hasChromium)('a majority that is lost', () => {
     for (const member of [2, 3]) await giveWord(new RegExp(`directory of member ${member} exists`));
     await button('Take a backup now').click();
     await page.getByText(/after the outage started/).waitFor();
-    // The operator's word and the backup are the server's facts, not this page's.
+    // The server stores the confirmations and the backup status, so both survive a reload.
     await page.reload();
     await page.getByRole('textbox', { name: /Type "survivor 1"/ }).fill('survivor 1');
     expect(await obstacles(page)).toEqual([]);
@@ -68,9 +67,9 @@ describe.skipIf(!hasChromium)('a majority that is lost', () => {
     expect(await obstacles(page)).toEqual([]);
   });
 
-  it('loses nothing that could be kept', async () => {
+  it('loses no writes that the survivor had', async () => {
     const { verdict } = JSON.parse(await live.muster('workload', 'stop', '--json'));
-    // What the dead alone had confirmed is gone; nothing else is.
+    // Only writes stored solely on the lost members may be missing.
     expect(verdict).toMatchObject({ lostCount: verdict.lostByCut, phantom: 0, broken: [] });
     expect(live.complaints).toEqual([]);
   });

@@ -1,4 +1,4 @@
-// Every data directory is gone: the ensemble is founded anew from a backup, with the screen alone.
+// Tests rebuilding from a backup through the UI after all data directories are lost.
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
@@ -6,7 +6,7 @@ import { LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
 
-describe.skipIf(!hasChromium)('an ensemble without a single directory', () => {
+describe.skipIf(!hasChromium)('rebuild from a backup', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
     await live.muster('create', '/config', 'backed-up value');
@@ -14,7 +14,7 @@ describe.skipIf(!hasChromium)('an ensemble without a single directory', () => {
   });
   afterAll(() => live?.close());
 
-  it('is founded anew from its backup, after somebody answered for what is lost', async () => {
+  it('restores the data after the operator confirms each lost directory', async () => {
     const page = await live.page('#/overview');
     const { ensemble } = JSON.parse(await live.muster('status', '--json'));
     for (const { id } of ensemble.members) await live.muster('kill', String(id));

@@ -1,4 +1,4 @@
-// A leader is killed; afterwards the election is gone back to, played slowly, and left again. So is a whole drill.
+// Tests the replay of a leader election and of a finished drill.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
@@ -12,13 +12,13 @@ const past = () => page.getByRole('region', { name: 'Replay', exact: true });
 const step = (words: RegExp) =>
   page.getByRole('region', { name: 'Events' }).getByRole('button', { name: words });
 
-/** The line of the timeline that says so leads to its moment. */
+/** Opens the replay at the timeline event with this text. */
 async function goToLine(words: string): Promise<void> {
   const line = page.getByRole('log').getByText(words, { exact: true }).locator('..');
   await line.getByRole('link').first().click();
 }
 
-describe.skipIf(!hasChromium)('an episode that is over', () => {
+describe.skipIf(!hasChromium)('replay', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
     page = await live.page('#/overview', { colorScheme: 'dark' });
@@ -26,7 +26,7 @@ describe.skipIf(!hasChromium)('an episode that is over', () => {
 
   afterAll(() => live.close());
 
-  it('is seen again: who fell, who asked, who voted, who led', async () => {
+  it('shows the leader crash, the votes and the new leader', async () => {
     const disc = page.getByRole('button', { name: /^Member \d: Leader$/ });
     const killed = /\d/.exec((await disc.getAttribute('aria-label')) ?? '')?.[0] ?? '';
     await live.muster('kill', killed);
@@ -52,7 +52,7 @@ describe.skipIf(!hasChromium)('an episode that is over', () => {
       .waitFor();
   }, 300_000);
 
-  it('changes nothing, and is left with one key', async () => {
+  it('is read-only and returns to the live view with the L key', async () => {
     expect(
       await page
         .getByRole('main')
@@ -66,7 +66,7 @@ describe.skipIf(!hasChromium)('an episode that is over', () => {
     expect(page.url()).not.toContain('at=');
   });
 
-  it('of a drill is played from its report, when its ensemble is long gone', async () => {
+  it('plays a drill from its report after the drill ensemble is deleted', async () => {
     await live.muster('drill', 'run', 'D01', '--operator', 'reference');
     await goTo(page, '#/drills/history');
     await page
@@ -79,7 +79,7 @@ describe.skipIf(!hasChromium)('an episode that is over', () => {
     await step(/is killed/)
       .first()
       .click();
-    await step(/The incident is declared/)
+    await step(/Incident declared/)
       .first()
       .click();
     await member('\\d: Crashed').waitFor();

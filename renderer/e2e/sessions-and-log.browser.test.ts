@@ -18,13 +18,13 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     return ensemble.connect;
   }
 
-  /** Of the newest entry in sight. */
+  /** Returns the index of the last rendered log entry. */
   async function newestIndex(page: Page): Promise<number> {
     const row = page.getByRole('grid').getByRole('rowheader').last();
     return Number((await row.textContent())?.replaceAll(',', ''));
   }
 
-  it('show a client with its znode and watch, and what follows when its session is expired', async () => {
+  it('shows a session\'s ephemeral znode and watch, and the effects of expiring it', async () => {
     const worker = await connectWorker(await connectString(), { owns: '/worker', awaits: '/leader' });
     const id = worker.session;
     const page = await live.page('#/sessions');
@@ -53,7 +53,7 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     await page.getByText('Znode does not exist').waitFor();
   });
 
-  it('go on through an election while one follows', async () => {
+  it('keeps following the log through a leader change', async () => {
     const page = await live.page('#/log', { colorScheme: 'dark' });
     await page.getByRole('grid').getByRole('row').nth(2).waitFor();
     expect(await obstacles(page)).toEqual([]);

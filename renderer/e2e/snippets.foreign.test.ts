@@ -1,4 +1,5 @@
-// The examples that the console shows, run as they stand against real members, with the clients that are here.
+// Runs the Connect screen's client examples unmodified on a real ensemble. Skips clients that are not
+// installed.
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +16,7 @@ const hasJava = existsSync('/usr/share/java/zookeeper.jar') && works('javac -ver
 const hasKazoo = works('/usr/bin/python3 -c "import kazoo"');
 const hasC = existsSync('/usr/include/zookeeper/zookeeper.h') && works('cc --version');
 
-describe('the examples of the console', () => {
+describe('client examples', () => {
   let snippets: readonly Snippet[];
   let folder: string;
 
@@ -26,21 +27,21 @@ describe('the examples of the console', () => {
   });
   afterAll(() => ensembles.cleanUp());
 
-  /** Writes the files of an example, and answers its commands. */
+  /** Writes the files of an example and returns its shell commands. */
   function prepare(id: string): readonly string[] {
     const files = snippets.find((snippet) => snippet.id === id)?.files ?? [];
     for (const { name, text } of files) if (name !== null) writeFileSync(join(folder, name), text);
     return files.flatMap(({ name, text }) => (name === null ? [text] : []));
   }
 
-  /** What a command prints, given this input. */
+  /** Runs a shell command and returns its stdout. */
   function run(command: string, input = ''): Promise<string> {
     const child = spawn('/bin/sh', ['-c', command], { cwd: folder, stdio: ['pipe', 'pipe', 'inherit'] });
     let printed = '';
     child.stdout.setEncoding('utf8').on('data', (text) => {
       printed += text;
     });
-    // A program that does not listen is no failure.
+    // Ignore EPIPE from programs that exit without reading stdin.
     child.stdin.on('error', () => undefined);
     child.stdin.end(input);
     return new Promise((resolve) => child.once('close', () => resolve(printed.trim())));

@@ -1,4 +1,4 @@
-// `npm run bench-console`: the console's speed and memory against their budgets, in Chromium with a scripted server.
+// `npm run bench-console`: checks the console's speed and memory budgets in Chromium with a scripted server.
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { noon, sampleEntry, sampleEvent, samplePage } from '../store/testing/samples.ts';
@@ -7,12 +7,12 @@ import { heapBytes, type PageWork, workOf } from '../testing/page-work.ts';
 import { openScriptedSite, type ScriptedSite } from '../testing/scripted-site.ts';
 import { sessionList } from '../testing/session-list.ts';
 
-/** Minutes for which memory is watched. */
+/** Duration of the memory growth test. */
 const minutes = Number(process.env['MUSTER_BENCH_MINUTES'] ?? 1);
 
 const rows: { readonly what: string; readonly result: string; readonly budget: string }[] = [];
 
-describe('the speed of the console', () => {
+describe('console performance', () => {
   let site: ScriptedSite;
   let browser: Browser;
   let page: Page;
@@ -47,14 +47,13 @@ describe('the speed of the console', () => {
     expect.soft(result, what).toBeLessThan(budget);
   }
 
-  /** Sixty frames in each second, none of them long. On a busy machine fewer are drawn, each with no more work. */
+  /** Checks CPU time against a 60 fps budget. The frame rate depends on machine load, so it is only reported. */
   function judgeScrolling(what: string, { perFrameMs, longestMs, framesPerSecond }: PageWork): void {
-    judge(`${what}: work for a frame`, perFrameMs, { budget: 16.7, unit: 'ms' });
-    judge(`${what}: longest work`, longestMs, { budget: 50, unit: 'ms' });
-    rows.push({ what: `${what}: frames`, result: `${framesPerSecond.toFixed(0)}/s`, budget: '60/s' });
+    judge(`${what}: CPU time per frame`, perFrameMs, { budget: 16.7, unit: 'ms' });
+    judge(`${what}: longest task`, longestMs, { budget: 50, unit: 'ms' });
+    rows.push({ what: `${what}: frame rate`, result: `${framesPerSecond.toFixed(0)}/s`, budget: '60/s' });
   }
 
-  /** Scrolls for some seconds, a good part of a page with each frame. */
   function scroll(role: 'tree' | 'grid'): Promise<void> {
     return page.getByRole(role).evaluate(async (element, untilMs) => {
       for (const startedMs = performance.now(); performance.now() - startedMs < untilMs; ) {
@@ -94,10 +93,10 @@ describe('the speed of the console', () => {
     await open('#/sessions');
     await page.getByText('10,000 sessions').waitFor();
     const { perFrameMs } = await workOf({ browser, page }, () => scroll('grid'));
-    judge('10,000 sessions: work for a frame', perFrameMs, { budget: 200, unit: 'ms' });
+    judge('10,000 sessions: CPU time per frame', perFrameMs, { budget: 200, unit: 'ms' });
   });
 
-  /** So many events in each of these tenths of a second. */
+  /** Publishes one batch of events every 100 ms. */
   async function happen(perTenth: number, tenths: number): Promise<void> {
     for (let tenth = 0; tenth < tenths; tenth += 1) {
       const last = site.server.events.at(-1)?.sequence ?? 0;
@@ -112,12 +111,12 @@ describe('the speed of the console', () => {
   it('shows 5,000 events a second', async () => {
     await open('#/overview');
     const { perSecondMs, longestMs } = await workOf({ browser, page }, () => happen(500, 30));
-    judge('5,000 events a second: work in a second', perSecondMs, { budget: 500, unit: 'ms' });
-    judge('5,000 events a second: longest work', longestMs, { budget: 50, unit: 'ms' });
+    judge('5,000 events/s: CPU time per second', perSecondMs, { budget: 500, unit: 'ms' });
+    judge('5,000 events/s: longest task', longestMs, { budget: 50, unit: 'ms' });
   });
 
   it(
-    'needs no more memory the longer it is open',
+    'keeps heap usage stable under a continuous event stream',
     async () => {
       await open('#/overview');
       const devTools = await page.context().newCDPSession(page);
@@ -125,13 +124,13 @@ describe('the speed of the console', () => {
       const before = await heapBytes(devTools);
       await happen(500, minutes * 600);
       const grownMiB = ((await heapBytes(devTools)) - before) / 1024 / 1024;
-      rows.push({ what: 'memory grown', result: `${grownMiB.toFixed(1)} MiB`, budget: '5 MiB' });
+      rows.push({ what: 'heap growth', result: `${grownMiB.toFixed(1)} MiB`, budget: '5 MiB' });
       expect(grownMiB).toBeLessThan(5);
     },
     180_000 + minutes * 120_000,
   );
 
-  it('is there soon, and is not large', async () => {
+  it('loads the first page within the time and size budgets', async () => {
     const startedMs = performance.now();
     await page.goto(site.address);
     await page.getByRole('button', { name: /Healthy/ }).waitFor();
@@ -141,7 +140,7 @@ describe('the speed of the console', () => {
         .getEntriesByType('resource')
         .reduce((sum, entry) => sum + (entry as PerformanceResourceTiming).encodedBodySize, 0),
     );
-    judge('loaded at first', bytes / 1024, { budget: 1_000, unit: 'KiB' });
-    judge('first page', tookMs, { budget: 1_000, unit: 'ms' });
+    judge('initial download', bytes / 1024, { budget: 1_000, unit: 'KiB' });
+    judge('first page load', tookMs, { budget: 1_000, unit: 'ms' });
   });
 });

@@ -1,4 +1,4 @@
-/** Znodes side by side, as a person works with them: in Chromium, on a real ensemble. */
+/** Tests side-by-side znode panes in Chromium on a real ensemble. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
 
-describe.skipIf(!hasChromium)('znodes side by side', () => {
+describe.skipIf(!hasChromium)('znode panes', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
     const folder = mkdtempSync(join(tmpdir(), 'muster-panes-'));
@@ -19,7 +19,7 @@ describe.skipIf(!hasChromium)('znodes side by side', () => {
   });
   afterAll(() => live?.close());
 
-  it('are edited, compared and kept, each for itself', async () => {
+  it('keeps a separate draft per pane and compares the values', async () => {
     const page = await live.page('#/znodes/app/blue', { colorScheme: 'dark' });
     page.on('dialog', (dialog) => void dialog.accept());
     await page.getByRole('treeitem', { name: 'green' }).click({ button: 'right' });
@@ -58,7 +58,7 @@ describe.skipIf(!hasChromium)('znodes side by side', () => {
     await green.waitFor();
   });
 
-  it('are shown one at a time where there is no room, and opened by keys', async () => {
+  it('opens panes by keyboard and shows one at a time in a narrow window', async () => {
     const page = await live.page('#/znodes/app/blue', { viewport: { width: 1024, height: 700 } });
     await page.getByRole('treeitem', { name: 'green' }).waitFor();
     await page.keyboard.press('Control+k');

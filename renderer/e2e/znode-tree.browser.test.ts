@@ -1,4 +1,4 @@
-/** Looking through a large tree, and working on many znodes of it, as a person does: in Chromium, on a real ensemble. */
+/** Tests search, bulk operations and navigation in a large znode tree on a real ensemble. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { goTo, LiveConsole } from '../testing/live-console.ts';
 let live: LiveConsole;
 let folder: string;
 
-/** As zkui writes them: folder, name and value. */
+/** Imports lines in the zkui export format: parent=name=value. */
 async function fill(name: string, lines: readonly string[]): Promise<void> {
   const file = join(folder, name);
   writeFileSync(file, `${lines.join('\n')}\n`);
@@ -21,7 +21,7 @@ const services = Array.from({ length: 400 }, (_, at) => {
   return `/services=svc${at}={"port":${8_000 + at},"currency":"${currency}"}`;
 });
 
-describe.skipIf(!hasChromium)('a large tree', () => {
+describe.skipIf(!hasChromium)('the znode tree', () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'muster-tree-'));
     live = await LiveConsole.open();
@@ -32,7 +32,7 @@ describe.skipIf(!hasChromium)('a large tree', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('is searched by value; what was deleted by mistake is found in the backup, and comes back', async () => {
+  it('searches by value, finds deleted znodes in a backup and restores them', async () => {
     const page = await live.page('#/znodes/services');
     await page.getByRole('tab', { name: 'Search' }).click();
     const search = async () => {
@@ -69,7 +69,7 @@ describe.skipIf(!hasChromium)('a large tree', () => {
     expect(await live.muster('get', '/services/svc7')).toContain('CHF');
   });
 
-  it('takes in a file with a conflict only as it was told to, and shows the difference before', async () => {
+  it('previews an import and applies the selected conflict rule', async () => {
     const page = await live.page('#/znodes/services', { colorScheme: 'dark' });
     const file = join(folder, 'conflict.txt');
     writeFileSync(file, '/services=svc1=mine\n/services=extra=fresh\n');
@@ -88,7 +88,7 @@ describe.skipIf(!hasChromium)('a large tree', () => {
     expect(await live.muster('get', '/services/svc1')).toContain('mine');
   });
 
-  it('completes a path from the server, and reveals what is far down', async () => {
+  it('autocompletes a path and scrolls the tree to it', async () => {
     const page = await live.page('#/znodes');
     const path = page.getByRole('combobox', { name: 'Path' });
     await path.fill('/serv');
@@ -101,7 +101,7 @@ describe.skipIf(!hasChromium)('a large tree', () => {
     await page.getByRole('treeitem', { name: /svc399/ }).waitFor();
   });
 
-  it('has no obstacle in its menus, by keyboard', async () => {
+  it('opens an accessible context menu by keyboard and restores focus', async () => {
     const page = await live.page('#/znodes/services/svc1', { locale: 'zh-CN' });
     await page.getByRole('treeitem', { name: /svc1/ }).first().waitFor();
     await page.getByRole('tree').focus();

@@ -1,4 +1,4 @@
-// Values of znodes in Chromium on a real ensemble: somebody else writes meanwhile, and nobody's work is lost.
+// Tests editing znode data and ACLs, including concurrent writes, on a real ensemble.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, obstacles } from '../testing/chromium.ts';
@@ -11,7 +11,7 @@ const button = (name: string | RegExp) => page.getByRole('button', { name, exact
 const tab = (name: string) => page.getByRole('tab', { name });
 const dataOf = async (path: string) => String(await live.muster('get', path)).trimEnd();
 
-describe.skipIf(!hasChromium)('the value of a znode', () => {
+describe.skipIf(!hasChromium)('the znode editor', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
     await live.muster('create', '/deploy', 'replicas: 3\ntag: 1.2.3\nlog: info\n');
@@ -20,7 +20,7 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
 
   afterAll(() => live.close());
 
-  it('keeps an edit through a foreign write, and merges both', async () => {
+  it('merges an edit with a concurrent write', async () => {
     await button('Edit').click();
     await page
       .getByRole('textbox', { name: 'New data as text' })
@@ -39,7 +39,7 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
     await expect.poll(() => dataOf('/deploy')).toBe('replicas: 5\ntag: 1.3.0\nlog: debug');
   });
 
-  it('keeps an unsaved edit through a reload', async () => {
+  it('keeps an unsaved edit after a reload', async () => {
     await button('Edit').click();
     await page.getByRole('textbox', { name: 'New data as text' }).fill('unsaved draft text');
     page.once('dialog', (dialog) => void dialog.accept());
@@ -50,7 +50,7 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
     await page.getByText('tag: 1.3.0').waitFor();
   });
 
-  it('goes back to an earlier version through the same review', async () => {
+  it('restores an earlier version through the review step', async () => {
     await tab('History').click();
     await page.getByRole('row', { name: /Created/ }).click();
     await button('Restore this version…').click();
@@ -58,7 +58,7 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
     await expect.poll(() => dataOf('/deploy')).toBe('replicas: 3\ntag: 1.2.3\nlog: info');
   });
 
-  it('locks itself out, explains it, and gets in again as the owner', async () => {
+  it('explains an ACL lockout and regains access as the owner', async () => {
     await tab('ACL').click();
     await button('Edit ACL').click();
     await page.getByRole('combobox', { name: 'Scheme' }).selectOption('digest');
@@ -75,7 +75,7 @@ describe.skipIf(!hasChromium)('the value of a znode', () => {
     await button('Log out').click();
   });
 
-  it('has no obstacles, in any of its views', async () => {
+  it('has no accessibility violations in any view', async () => {
     await live.muster('create', '/open', '{"a":1}');
     await goTo(page, '#/znodes/open');
     for (const name of ['Data', 'ACL', 'History', 'Changes']) {

@@ -1,4 +1,4 @@
-/** Chromium for tests of the whole console, and what keeps someone from using a page of it. */
+/** Chromium launcher and accessibility check for browser tests. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
@@ -22,7 +22,6 @@ export function launchChromium(): Promise<Browser> {
   return chromium.launch({ executablePath, args });
 }
 
-/** Pages of this profile are for somebody who has been here before. */
 export function skipTour(context: BrowserContext): Promise<unknown> {
   return context.addInitScript(() => {
     const key = 'muster.preferences';
@@ -31,8 +30,8 @@ export function skipTour(context: BrowserContext): Promise<unknown> {
 }
 
 /**
- * What axe finds, WCAG 2.2 AA and good practice: nothing of it is allowed. An open menu lies outside every landmark, as
- * the pattern wants it: whoever opened it has the focus in it.
+ * Returns the WCAG 2.2 AA and best-practice violations that axe finds. The `region` rule is off while a menu
+ * is open: menus render outside all landmarks by design, and they hold the focus.
  */
 export async function obstacles(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe);

@@ -1,4 +1,4 @@
-/** An instance of its own with a real ensemble, and its console in Chromium: for tests that act as a person does. */
+/** End-to-end test fixture: a temporary Muster instance with its console open in Chromium. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ import { launchChromium } from './chromium.ts';
 
 const program = join(repositoryRoot, 'dist/node/muster.js');
 const run = promisify(execFile);
-/** A condition that never comes true fails at last, on a busy machine too. */
+/** Long enough for a heavily loaded machine. */
 const patienceMs = 20_000;
 const desktop = { width: 1440, height: 900 } as const;
 
@@ -20,9 +20,9 @@ export class LiveConsole {
   readonly #folder: string;
   readonly #instance: ChildProcess;
   readonly #browser: Browser;
-  /** With the token of the run. */
+  /** Console URL, including the access token. */
   readonly address: string;
-  /** Errors that pages wrote to their consoles, or threw. */
+  /** Uncaught exceptions and `console.error` messages from all pages. */
   readonly complaints: string[] = [];
 
   private constructor(parts: {
@@ -37,7 +37,7 @@ export class LiveConsole {
     this.address = parts.address;
   }
 
-  /** Starts an ensemble with free ports; `flags` as for `muster up`. */
+  /** Starts an ensemble on free ports. `flags` are passed to `muster up`. */
   static async open(flags: readonly string[] = []): Promise<LiveConsole> {
     const folder = mkdtempSync(join(tmpdir(), 'muster-console-'));
     const own = ['up', '--no-open', '--json', '--client-port', '0', '--data', join(folder, 'data')];
@@ -49,7 +49,7 @@ export class LiveConsole {
     return new LiveConsole({ folder, instance, browser: await launchChromium(), address });
   }
 
-  /** A page of the console, with a new browser profile and default preferences; `firstTime`: nobody has taken its tour. */
+  /** Opens a page with a new browser profile and default preferences. `firstTime` shows the tour. */
   async page(
     hash = '#/overview',
     { firstTime = false, ...options }: BrowserContextOptions & { readonly firstTime?: boolean } = {},
@@ -71,7 +71,7 @@ export class LiveConsole {
     writeFileSync(join(this.#folder, 'preferences.json'), JSON.stringify({ format: 1, settings }));
   }
 
-  /** Runs the command line against this instance, and answers what it printed. */
+  /** Runs a CLI command against this instance and returns its stdout. */
   async muster(...words: readonly string[]): Promise<string> {
     const { stdout } = await run(process.execPath, [program, ...words], {
       env: { ...process.env, MUSTER_HOME: this.#folder },
@@ -79,7 +79,10 @@ export class LiveConsole {
     return stdout;
   }
 
-  /** Begins a program of the command line that goes on, in the same home; whoever begins it ends it. */
+  /**
+   * Spawns a long-running CLI command in the same MUSTER_HOME, with a data folder named after the last
+   * argument. The caller must stop the process.
+   */
   begin(...words: readonly string[]): ChildProcess {
     return spawn(
       process.execPath,
@@ -91,7 +94,7 @@ export class LiveConsole {
     );
   }
 
-  /** Ends the instance alone; its pages stay open. */
+  /** Stops the instance and leaves its pages open. */
   async stopInstance(): Promise<void> {
     if (this.#instance.exitCode !== null) return;
     const ended = new Promise((resolve) => this.#instance.once('exit', resolve));
@@ -106,7 +109,7 @@ export class LiveConsole {
   }
 }
 
-/** Follows an address of the console, such as `#/znodes/a`. */
+/** Navigates to a console route, such as `#/znodes/a`. */
 export async function goTo(page: Page, hash: string): Promise<void> {
   await page.evaluate((to) => {
     location.hash = to;
@@ -114,7 +117,7 @@ export async function goTo(page: Page, hash: string): Promise<void> {
 }
 
 async function addressOf(instance: ChildProcess): Promise<string> {
-  if (instance.stdout === null) throw new Error('no standard output');
+  if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
   for await (const line of createInterface(instance.stdout)) return JSON.parse(line).console;
-  throw new Error('the instance ended before it was ready');
+  throw new Error('muster up exited before it was ready');
 }

@@ -1,16 +1,13 @@
-/**
- * How much a page works while something happens to it: processor time of its main thread, which a busy machine does
- * not make longer, and frames that it drew, which it does.
- */
+/** Measures a page's main-thread CPU time and frame rate. Only the frame rate depends on machine load. */
 import type { Browser, CDPSession, Page } from 'playwright-core';
 
 export interface PageWork {
-  /** The longest time that the main thread was busy with one thing. */
+  /** CPU time of the longest task. */
   readonly longestMs: number;
-  /** On average for each frame that was drawn. */
+  /** Mean CPU time per frame. */
   readonly perFrameMs: number;
   readonly framesPerSecond: number;
-  /** Milliseconds of work in each second. */
+  /** CPU time per second of wall-clock time. */
   readonly perSecondMs: number;
 }
 
@@ -19,7 +16,7 @@ interface TraceEvent {
   readonly ph: string;
   readonly pid: number;
   readonly tid: number;
-  /** Microseconds of the thread's own processor time. */
+  /** Thread CPU time in microseconds. */
   readonly tdur?: number;
   readonly args?: { readonly name?: string };
 }
@@ -59,7 +56,10 @@ export async function workOf(
   };
 }
 
-/** Of the busiest main thread: a browser has other pages, too. Each task is traced under a second name as well. */
+/**
+ * Returns task CPU times (ms) for the busiest renderer main thread, since the trace includes other pages.
+ * Each task is traced under two names, so only `RunTask` is counted.
+ */
 function mainThreadTasks(events: readonly TraceEvent[]): readonly number[] {
   const threads = events.filter(
     ({ name, args }) => name === 'thread_name' && args?.name === 'CrRendererMain',
@@ -73,7 +73,7 @@ function mainThreadTasks(events: readonly TraceEvent[]): readonly number[] {
   return byThread.sort((one, other) => sum(other) - sum(one))[0] ?? [];
 }
 
-/** Bytes of JavaScript objects that are still in use. */
+/** Returns the JavaScript heap size after garbage collection. */
 export async function heapBytes(devTools: CDPSession): Promise<number> {
   await devTools.send('HeapProfiler.collectGarbage');
   const { usedSize } = await devTools.send('Runtime.getHeapUsage');

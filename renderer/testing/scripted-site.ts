@@ -1,4 +1,4 @@
-/** The built console on a port of its own, served by a scripted server: an ensemble of any size, without one. */
+/** Serves the built console with a scripted server, so that tests need no real ensemble. */
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -14,7 +14,7 @@ import { ScriptedServer, scriptedToken } from '../bridge/testing/scripted-server
 
 export interface ScriptedSite {
   readonly server: ScriptedServer;
-  /** With the token. */
+  /** Console URL, including the access token. */
   readonly address: string;
   readonly close: () => void;
 }

@@ -1,4 +1,4 @@
-/** An answer to `session.list` of any length. */
+/** Builds a `session.list` response with any number of sessions. */
 import type { SessionView } from '../../cluster/api/sessions.ts';
 import { noon } from '../store/testing/samples.ts';
 

@@ -1,11 +1,11 @@
-// A client as people write them, with node-zookeeper-client: it owns an ephemeral znode, and waits for another one.
+// A node-zookeeper-client session that owns one ephemeral znode and watches for the creation of another.
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-// @ts-expect-error: it has no types
+// @ts-expect-error: the package has no type declarations
 import zookeeper from 'node-zookeeper-client';
 
 /**
- * Answers its session, as ZooKeeper's tools print it.
+ * The returned session ID is hexadecimal, as ZooKeeper's tools print it.
  * @param {string} servers @param {{ owns: string, awaits: string }} paths
  * @returns {Promise<{ session: string, close: () => void }>}
  */
