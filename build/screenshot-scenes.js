@@ -9,7 +9,7 @@ import { join } from 'node:path';
  */
 
 /** @param {import('playwright-core').Page} page @param {string} key */
-async function open(page, key) {
+async function openDialog(page, key) {
   await page.keyboard.press(key);
   await page.getByRole('dialog').waitFor();
 }
@@ -17,12 +17,12 @@ async function open(page, key) {
 /** @type {Readonly<Record<string, Scene>>} */
 export const scenes = {
   overview: { hash: '#/overview' },
-  health: { hash: '#/overview', act: (page) => open(page, 'h') },
-  palette: { hash: '#/overview', act: (page) => open(page, 'Control+k') },
-  shortcuts: { hash: '#/overview', act: (page) => open(page, '?') },
+  health: { hash: '#/overview', prepare: (page) => openDialog(page, 'h') },
+  palette: { hash: '#/overview', prepare: (page) => openDialog(page, 'Control+k') },
+  shortcuts: { hash: '#/overview', prepare: (page) => openDialog(page, '?') },
   'member-menu': {
     hash: '#/overview',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.getByRole('row').nth(2).getByRole('button').last().click();
       await page.getByRole('menu').waitFor();
     },
@@ -30,7 +30,7 @@ export const scenes = {
   znodes: { hash: '#/znodes/app/config' },
   znodePanes: {
     hash: '#/znodes/app/workers/a?beside=%2Fapp%2Fworkers%2Fb',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.locator('main section').first().waitFor();
       await page.keyboard.press('c');
       await page.waitForTimeout(600);
@@ -38,7 +38,7 @@ export const scenes = {
   },
   znodeReview: {
     hash: '#/znodes/app/name',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.keyboard.press('e');
       await page.locator('.cm-content').first().fill('orders\nregion=eu\n');
       await page.keyboard.press('Control+s');
@@ -47,7 +47,7 @@ export const scenes = {
   },
   znodeHistory: {
     hash: '#/znodes/app/config',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.getByRole('tab').nth(4).click();
       await page.getByRole('grid').waitFor();
       await page.waitForTimeout(1_000);
@@ -55,7 +55,7 @@ export const scenes = {
   },
   znodeAcl: {
     hash: '#/znodes/app/config',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.getByRole('tab').nth(3).click();
       await page.waitForTimeout(600);
     },
@@ -63,14 +63,14 @@ export const scenes = {
   log: { hash: '#/log' },
   'log-search': {
     hash: '#/log?path=%2Fapp',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.getByRole('row', { name: /\/app/ }).first().click();
       await page.waitForTimeout(400);
     },
   },
   sessions: {
     hash: '#/sessions',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.getByRole('row').nth(1).click();
       await page.waitForTimeout(600);
     },
@@ -79,7 +79,7 @@ export const scenes = {
   metrics: { hash: '#/metrics' },
   faults: {
     hash: '#/faults',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.locator('[data-kind="slowDisk"]').click();
       await page.waitForTimeout(1_000);
     },
@@ -92,7 +92,7 @@ export const scenes = {
   backups: { hash: '#/backups' },
   restore: {
     hash: '#/backups?path=/',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.getByRole('button', { name: /\/old/ }).click();
       await page.getByRole('tree').waitFor();
     },
@@ -101,7 +101,7 @@ export const scenes = {
   // The local ensemble serves as the remote ZooKeeper.
   connection: {
     hash: '#/connect',
-    act: async (page) => {
+    prepare: async (page) => {
       const servers = await page.locator('main pre').first().innerText();
       await page.locator('header h1 button').click();
       await page.getByRole('menuitem').filter({ hasText: /…$/ }).first().click();
@@ -117,7 +117,7 @@ export const scenes = {
   // Scenes that inject faults come last, so that they do not affect the others.
   links: {
     hash: '#/faults/links',
-    act: async (page) => {
+    prepare: async (page) => {
       await page.locator('[data-link="1>2"]').click();
       await page.waitForTimeout(3_000);
     },
@@ -125,8 +125,8 @@ export const scenes = {
   brokenLink: { hash: '#/overview' },
   past: {
     hash: '#/overview',
-    act: async (page) => {
-      for (let back = 0; back < 2; back += 1) {
+    prepare: async (page) => {
+      for (let step = 0; step < 2; step += 1) {
         await page.keyboard.press(',');
         await page.waitForTimeout(700);
       }
@@ -135,7 +135,7 @@ export const scenes = {
   // Navigates to the drill's own console, so no scene can follow it.
   cockpit: {
     hash: '#/drills/D01',
-    async act(page) {
+    async prepare(page) {
       await page.locator('main form button[type=submit]').click();
       await page.locator('aside').waitFor({ timeout: 120_000 });
       // D01 injects its fault after 5 s plus up to 20 s of jitter.
@@ -148,7 +148,7 @@ export const scenes = {
  * Writes an import file and returns the `muster` commands that load the sample data.
  * @param {string} home folder for the import file
  */
-export function preparations(home) {
+export function sampleDataCommands(home) {
   // zkui export format: parent=name=value.
   const lines = [
     '/app=config={"timeoutMs":30000,"retries":5,"features":["search","export"]}',

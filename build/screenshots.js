@@ -8,12 +8,12 @@ import { parseArgs, promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { make, repositoryRoot } from './make.js';
 import { readArguments } from './read-arguments.js';
-import { preparations, scenes } from './screenshot-scenes.js';
+import { sampleDataCommands, scenes } from './screenshot-scenes.js';
 
 const usage = `npm run screenshots -- [--scene NAME]… [--theme light|dark] [--language en|zh] [--width PIXELS] [--height PIXELS]
 Writes screenshots/SCENE-THEME-LANGUAGE-WIDTH.png. Scenes: ${Object.keys(scenes).join(', ')}`;
 
-const chosen = readArguments(usage, () => {
+const cliOptions = readArguments(usage, () => {
   const { values } = parseArgs({
     options: {
       scene: { type: 'string', multiple: true, default: Object.keys(scenes) },
@@ -28,13 +28,13 @@ const chosen = readArguments(usage, () => {
   return values;
 });
 
-const actMs = 15_000;
+const stepTimeoutMs = 15_000;
 const folder = join(repositoryRoot, 'screenshots');
 const program = join(repositoryRoot, 'dist/node/muster.js');
 const run = promisify(execFile);
 
 /** @param {import('node:child_process').ChildProcess} instance */
-async function addressOf(instance) {
+async function readConsoleUrl(instance) {
   if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
   for await (const line of createInterface(instance.stdout)) return String(JSON.parse(line).console);
   throw new Error('muster up exited before it was ready');
@@ -44,21 +44,21 @@ async function addressOf(instance) {
  * @param {import('playwright-core').Browser} browser
  * @param {{ address: string, theme: string, language: string }} options
  */
-async function shoot(browser, { address, theme, language }) {
+async function captureScenes(browser, { address, theme, language }) {
   const context = await browser.newContext({
-    viewport: { width: Number(chosen.width), height: Number(chosen.height) },
+    viewport: { width: Number(cliOptions.width), height: Number(cliOptions.height) },
     locale: language === 'zh' ? 'zh-CN' : 'en-US',
     colorScheme: theme === 'dark' ? 'dark' : 'light',
     reducedMotion: 'reduce',
   });
   await context.addInitScript(`localStorage['muster.preferences'] ??= '{"tourSeen":true}'`);
   const page = await context.newPage();
-  page.setDefaultTimeout(actMs);
+  page.setDefaultTimeout(stepTimeoutMs);
   page.on('console', (message) => message.type() === 'error' && console.error(`page: ${message.text()}`));
   page.on('pageerror', (error) => console.error(`page: ${error.message}`));
   await page.goto(address);
   await page.locator('main').waitFor();
-  for (const name of chosen.scene) {
+  for (const name of cliOptions.scene) {
     const scene = scenes[name];
     if (scene === undefined) continue;
     // Close any dialog or menu left open by the previous scene.
@@ -66,11 +66,11 @@ async function shoot(browser, { address, theme, language }) {
     await page.evaluate(`location.hash = ${JSON.stringify(scene.hash)}`);
     await page.waitForTimeout(800);
     // Capture a failed scene too: the image shows where it stopped.
-    await scene.act?.(page).catch((failure) => {
+    await scene.prepare?.(page).catch((failure) => {
       console.error(`${name}: ${failure.message.split('\n')[0]}`);
       process.exitCode = 1;
     });
-    const file = join(folder, `${name}-${theme}-${language}-${chosen.width}.png`);
+    const file = join(folder, `${name}-${theme}-${language}-${cliOptions.width}.png`);
     await page.screenshot({ path: file });
     console.log(file);
   }
@@ -81,7 +81,7 @@ async function shoot(browser, { address, theme, language }) {
  * Runs `action` with the console URL of a temporary ensemble that holds sample data.
  * @param {(address: string) => Promise<void>} action
  */
-async function withEnsemble(act) {
+async function withEnsemble(action) {
   const home = mkdtempSync(join(tmpdir(), 'muster-screenshots-'));
   const env = { ...process.env, MUSTER_HOME: home };
   const flags = ['up', '--no-open', '--json', '--client-port', '0', '--data', join(home, 'data')];
@@ -90,13 +90,13 @@ async function withEnsemble(act) {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {
-    const address = await addressOf(instance);
-    for (const words of preparations(home)) await run(process.execPath, [program, ...words], { env });
-    await act(address);
+    const address = await readConsoleUrl(instance);
+    for (const args of sampleDataCommands(home)) await run(process.execPath, [program, ...args], { env });
+    await action(address);
   } finally {
-    const ended = new Promise((resolve) => instance.once('exit', resolve));
+    const exited = new Promise((resolve) => instance.once('exit', resolve));
     instance.kill('SIGTERM');
-    await ended;
+    await exited;
     rmSync(home, { recursive: true, force: true });
   }
 }
@@ -108,9 +108,9 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-background-networking'],
 });
 try {
-  for (const theme of chosen.theme) {
-    for (const language of chosen.language) {
-      await withEnsemble((address) => shoot(browser, { address, theme, language }));
+  for (const theme of cliOptions.theme) {
+    for (const language of cliOptions.language) {
+      await withEnsemble((address) => captureScenes(browser, { address, theme, language }));
     }
   }
 } finally {

@@ -13,12 +13,12 @@ import config from '../build/electron-builder.config.js';
 import { repositoryRoot } from '../build/make.js';
 import { descendantsOf } from '../cluster/supervisor/testing/process-tree.ts';
 import {
-  contentOf,
   electronBinary,
-  memberAction,
+  readFileOrEmpty,
+  runMemberAction,
   startDrill,
   stillRunning,
-  untilDrillPassed,
+  waitForDrillPassed,
 } from './testing/desktop.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'muster packaged-'));
@@ -95,7 +95,7 @@ it('browses, backs up, restores, survives a renderer crash, runs a drill and qui
 
   const children = () => descendantsOf(app.pid ?? Number.NaN);
   const renderers = () =>
-    children().filter((pid) => contentOf(`/proc/${pid}/cmdline`).includes('--type=renderer'));
+    children().filter((pid) => readFileOrEmpty(`/proc/${pid}/cmdline`).includes('--type=renderer'));
   const crashed = renderers();
   expect(crashed).not.toEqual([]);
   for (const pid of crashed) process.kill(pid, 'SIGKILL');
@@ -120,8 +120,8 @@ it('browses, backs up, restores, survives a renderer crash, runs a drill and qui
   await page.getByText('original', { exact: true }).first().waitFor();
 
   await startDrill(page);
-  await memberAction(page, 'Crashed', /^Start Uses the existing data/);
-  await untilDrillPassed(page);
+  await runMemberAction(page, 'Crashed', /^Start Uses the existing data/);
+  await waitForDrillPassed(page);
 
   const pids = children();
   app.kill('SIGTERM');

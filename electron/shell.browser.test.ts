@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { descendantsOf } from '../cluster/supervisor/testing/process-tree.ts';
-import { contentOf, startDrill, stillRunning, untilDrillPassed } from './testing/desktop.ts';
+import { readFileOrEmpty, startDrill, stillRunning, waitForDrillPassed } from './testing/desktop.ts';
 import { type LaunchedApp, launchApp } from './testing/launched-app.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'muster-shell-'));
@@ -39,12 +39,12 @@ it('starts an ensemble with the options of muster up', async () => {
 });
 
 it('exposes a validating bridge to the page, and no Node or Electron APIs', async () => {
-  const seen = await muster.page.evaluate(async () => ({
+  const exposed = await muster.page.evaluate(async () => ({
     bridge: Object.keys(Reflect.get(globalThis, 'musterDesktop')).sort().join(' '),
     answer: await Reflect.get(globalThis, 'musterDesktop').notify({ title: '', body: '' }),
     leaked: ['require', 'process', 'module', 'Buffer', 'ipcRenderer'].filter((name) => name in globalThis),
   }));
-  expect(seen).toMatchObject({
+  expect(exposed).toMatchObject({
     bridge:
       'choosePath electronVersion notify onMenuCommand openDataFolder platform readPassword savePassword savePdf setPageState',
     answer: { ok: false },
@@ -80,9 +80,9 @@ it('asks before quitting during a drill, notifies of its end and saves the repor
   await muster.command('member.start', { member });
   await expectCall('Drill D01 ended: passed');
   await muster.window.evaluate((window) => window.show());
-  await untilDrillPassed(muster.page);
+  await waitForDrillPassed(muster.page);
   await button('PDF').click();
-  await expect.poll(() => contentOf(join(home, 'saved')).slice(0, 5)).toBe('%PDF-');
+  await expect.poll(() => readFileOrEmpty(join(home, 'saved')).slice(0, 5)).toBe('%PDF-');
 });
 
 it('asks before closing with unsaved edits', async () => {
@@ -124,7 +124,7 @@ it('passes links to the system browser and never loads them', async () => {
 it('stops every process when the user confirms quitting', async () => {
   const pids = [muster.pid, ...descendantsOf(muster.pid)];
   await muster.window.evaluate((window, next) => window.setBounds(next), bounds);
-  await expect.poll(() => contentOf(join(home, 'window.json'))).toContain('1400');
+  await expect.poll(() => readFileOrEmpty(join(home, 'window.json'))).toContain('1400');
   await muster.native.evaluate((state) => Object.assign(state, { button: 1 }));
   await muster.app.close();
   await expect.poll(() => stillRunning(pids)).toEqual([]);

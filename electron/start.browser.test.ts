@@ -37,12 +37,12 @@ function npmStart(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
 it.each(['SIGTERM', 'SIGINT'])(
   'opens the window when the client port is in use, and stops on %s',
   async (signal) => {
-    const taken = createServer().listen(0, '127.0.0.1');
-    onTestFinished(() => void taken.close());
-    await once(taken, 'listening');
+    const portBlocker = createServer().listen(0, '127.0.0.1');
+    onTestFinished(() => void portBlocker.close());
+    await once(portBlocker, 'listening');
     const { pid, exited, output } = npmStart([
       '--client-port',
-      String((taken.address() as AddressInfo).port),
+      String((portBlocker.address() as AddressInfo).port),
     ]);
     await expect.poll(output).toContain('Muster is ready');
     expect(output()).not.toContain('in the browser');

@@ -14,9 +14,9 @@ export function electronBinary(): string {
 export const stillRunning = (pids: readonly number[]): readonly number[] =>
   pids.filter((pid) => processStart(pid) !== null);
 
-export const contentOf = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+export const readFileOrEmpty = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
 
-export async function memberAction(page: Page, state: string, action: RegExp): Promise<void> {
+export async function runMemberAction(page: Page, state: string, action: RegExp): Promise<void> {
   await page
     .getByRole('button', { name: new RegExp(`^Member \\d: ${state}`) })
     .first()
@@ -35,7 +35,7 @@ export async function startDrill(page: Page): Promise<string> {
   return label?.replace(/\D/g, '') ?? '';
 }
 
-export async function untilDrillPassed(page: Page): Promise<void> {
+export async function waitForDrillPassed(page: Page): Promise<void> {
   await page.getByRole('toolbar', { name: 'Report' }).waitFor();
   await page.getByText('Passed', { exact: true }).first().waitFor();
 }

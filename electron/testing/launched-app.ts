@@ -54,7 +54,7 @@ export async function launchApp(home: string, ...args: readonly string[]) {
       name: Name,
       input: CommandInput<Name>,
     ): Promise<CommandOutput<Name>> {
-      const instance = readInstances(join(home, 'instances')).findLast((one) => one.pid === pid);
+      const instance = readInstances(join(home, 'instances')).findLast((candidate) => candidate.pid === pid);
       if (instance === undefined) throw new Error('the app has no running ensemble');
       const client = await connectConsole({
         ...instance,
@@ -62,10 +62,10 @@ export async function launchApp(home: string, ...args: readonly string[]) {
         commandTimeoutMs: 30_000,
       });
       if (!client.ok) throw new Error(client.error.why);
-      const answer = await client.value.command(name, input);
+      const response = await client.value.command(name, input);
       client.value.close();
-      if (!answer.ok) throw new Error(String(answer.error.what));
-      return answer.value;
+      if (!response.ok) throw new Error(String(response.error.what));
+      return response.value;
     },
   };
 }

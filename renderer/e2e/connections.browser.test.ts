@@ -2,17 +2,17 @@
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 describe.skipIf(!hasChromium)('multiple ensembles', () => {
   let live: LiveConsole;
-  let other: ChildProcess;
+  let secondInstance: ChildProcess;
   let remoteConnectString: string;
 
   beforeAll(async () => {
     live = await LiveConsole.open(['--members', '1', '--name', 'orders']);
-    other = live.begin(
+    secondInstance = live.spawnMuster(
       'up',
       '--no-open',
       '--json',
@@ -23,12 +23,12 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
       '--name',
       'payments',
     );
-    remoteConnectString = await connectStringOf(other);
+    remoteConnectString = await readConnectString(secondInstance);
   });
   afterAll(async () => {
-    const ended = new Promise((resolve) => other?.once('exit', resolve));
-    other?.kill('SIGTERM');
-    await ended;
+    const exited = new Promise((resolve) => secondInstance?.once('exit', resolve));
+    secondInstance?.kill('SIGTERM');
+    await exited;
     await live?.close();
   });
 
@@ -42,7 +42,7 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
     await page.getByRole('button', { name: /Switch ensemble/ }).click();
     await page.getByRole('menuitem', { name: /orders/ }).click();
     await page.getByRole('button', { name: /^orders/ }).waitFor();
-    expect(live.complaints).toEqual([]);
+    expect(live.pageErrors).toEqual([]);
   });
 
   it('browses a remote ensemble and writes to it after confirmation', async () => {
@@ -54,7 +54,7 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
     await page.getByRole('radio', { name: 'Staging' }).click();
     await page.getByRole('button', { name: 'Test connection' }).click();
     await page.getByText(/^Connected to /).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Save and open' }).click();
     await page.getByRole('button', { name: /^remote/ }).waitFor();
     await page.getByText('Server up').waitFor();
@@ -65,14 +65,14 @@ describe.skipIf(!hasChromium)('multiple ensembles', () => {
     await page.getByRole('treeitem', { name: /example/ }).waitFor();
     await goTo(page, '#/overview');
     await page.getByRole('row', { name: /Standalone|Leader/ }).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Disconnect' }).click();
     await page.getByRole('button', { name: /^(orders|payments)/ }).waitFor();
-    expect(live.complaints).toEqual([]);
+    expect(live.pageErrors).toEqual([]);
   });
 });
 
-async function connectStringOf(instance: ChildProcess): Promise<string> {
+async function readConnectString(instance: ChildProcess): Promise<string> {
   if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
   for await (const line of createInterface(instance.stdout)) return JSON.parse(line).connect;
   throw new Error('muster up exited before it was ready');

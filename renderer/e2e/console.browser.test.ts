@@ -10,7 +10,7 @@ import { repositoryRoot } from '../../build/make.js';
 import { closeCodes, socketPath } from '../../cluster/api/messages.ts';
 import { ScriptedServer, scriptedToken } from '../bridge/testing/scripted-server.ts';
 import { sampleEntry, sampleMember, samplePage, sampleReport } from '../store/testing/samples.ts';
-import { hasChromium, launchChromium, obstacles, skipTour } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium, launchChromium, skipTour } from '../testing/chromium.ts';
 import { createSiteServer } from '../testing/scripted-site.ts';
 
 const screenshots = join(repositoryRoot, 'screenshots');
@@ -37,7 +37,7 @@ let origin: string;
 let server: ScriptedServer;
 /** When true, the server closes new connections as if it were shutting down. */
 let stopped: boolean;
-let complaints: string[];
+let pageErrors: string[];
 
 async function listen(): Promise<void> {
   let port = 0;
@@ -57,7 +57,7 @@ async function listen(): Promise<void> {
   origin = `http://127.0.0.1:${port}`;
 }
 
-function script(): ScriptedServer {
+function createScriptedServer(): ScriptedServer {
   const scripted = new ScriptedServer();
   scripted.now = Date.now;
   const members = [1, 2, 3].map((id) => sampleMember(id, { reportedAtMs: Date.now() + 3_600_000 }));
@@ -75,8 +75,8 @@ async function open(hash: string, options: BrowserContextOptions = {}, token = s
   const context = await browser.newContext({ viewport: large, reducedMotion: 'reduce', ...options });
   await skipTour(context);
   const page = await context.newPage();
-  page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
-  page.on('pageerror', (error) => complaints.push(error.message));
+  page.on('console', (message) => message.type() === 'error' && pageErrors.push(message.text()));
+  page.on('pageerror', (error) => pageErrors.push(error.message));
   await page.goto(`${origin}/#token=${token}`);
   if (token === scriptedToken) {
     await page.waitForSelector('main');
@@ -88,21 +88,21 @@ async function open(hash: string, options: BrowserContextOptions = {}, token = s
   return page;
 }
 
-function focused(page: Page): Promise<string | null | undefined> {
+function focusedElementName(page: Page): Promise<string | null | undefined> {
   return page.evaluate(() => {
     const element = document.activeElement;
     return element?.getAttribute('aria-label') ?? element?.id ?? element?.tagName;
   });
 }
 
-async function shoot(page: Page, name: string): Promise<void> {
+async function saveScreenshot(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: join(screenshots, `${name}.png`) });
 }
 
 describe.skipIf(!hasChromium)('the console in Chromium', () => {
   beforeAll(async () => {
     mkdirSync(screenshots, { recursive: true });
-    server = script();
+    server = createScriptedServer();
     await listen();
     browser = await launchChromium();
   });
@@ -114,25 +114,25 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
   });
 
   beforeEach(() => {
-    server = script();
+    server = createScriptedServer();
     stopped = false;
-    complaints = [];
+    pageErrors = [];
   });
 
   afterEach(async () => {
     await Promise.all(browser.contexts().map((context) => context.close()));
-    expect(complaints).toEqual([]);
+    expect(pageErrors).toEqual([]);
   });
 
   for (const { name, options } of variants) {
     for (const [screen, hash] of Object.entries(screens)) {
       it(`renders ${screen} in ${name} without accessibility violations or overflow`, async () => {
         const page = await open(hash, options);
-        await shoot(page, `${screen}-${name}-1440`);
-        expect(await obstacles(page)).toEqual([]);
+        await saveScreenshot(page, `${screen}-${name}-1440`);
+        expect(await accessibilityViolations(page)).toEqual([]);
         await page.setViewportSize(small);
         await page.waitForTimeout(150);
-        await shoot(page, `${screen}-${name}-1024`);
+        await saveScreenshot(page, `${screen}-${name}-1024`);
         const overflow = () =>
           page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
         await expect.poll(overflow).toBe(0);
@@ -143,7 +143,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
   it('reports an unnamed button as an accessibility violation', async () => {
     const page = await open('#/overview');
     await page.evaluate(() => document.querySelector('main')?.append(document.createElement('button')));
-    expect(await obstacles(page)).toEqual([expect.stringContaining('button-name')]);
+    expect(await accessibilityViolations(page)).toEqual([expect.stringContaining('button-name')]);
   });
 
   it('renders every member state and a one-way partition accessibly', async () => {
@@ -179,24 +179,24 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     });
     for (const { name, options } of [variants[0], variants[3]]) {
       const page = await open('#/overview', options);
-      await shoot(page, `conditions-${name}`);
-      expect(await obstacles(page)).toEqual([]);
+      await saveScreenshot(page, `conditions-${name}`);
+      expect(await accessibilityViolations(page)).toEqual([]);
     }
   });
 
   it('has accessible menus, dialogs and panels', async () => {
     const page = await open('#/overview', variants[2].options);
     await page.getByRole('button', { name: 'Member 2: Leader' }).click();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('menuitem', { name: /Kill/ }).click();
     await page.getByRole('dialog').waitFor();
-    await shoot(page, 'confirm-dark-en');
-    expect(await obstacles(page)).toEqual([]);
+    await saveScreenshot(page, 'confirm-dark-en');
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
-    await expect.poll(() => focused(page)).toBe('Member 2: Leader');
+    await expect.poll(() => focusedElementName(page)).toBe('Member 2: Leader');
     await page.getByRole('button', { name: /Healthy/ }).click();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   it('supports keyboard navigation', async () => {
@@ -234,7 +234,7 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
   it('keeps the newest log entries visible in follow mode', async () => {
     const page = await open('#/log');
     await page.getByRole('rowheader', { name: '120' }).waitFor();
-    const entries = Array.from({ length: 40 }, (_, at) => sampleEntry(121 + at));
+    const entries = Array.from({ length: 40 }, (_, index) => sampleEntry(121 + index));
     server.logs = [1, 2, 3].map((id) => samplePage(id, { last: 160, commit: 158, applied: 158, entries }));
     server.publish();
     await page.getByRole('rowheader', { name: '160' }).waitFor();
@@ -246,14 +246,14 @@ describe.skipIf(!hasChromium)('the console in Chromium', () => {
     server.hangUp();
     await page.getByText(/The instance has stopped/).waitFor();
     await page.waitForTimeout(3_000);
-    await shoot(page, 'disconnected-light-en');
-    expect(await obstacles(page)).toEqual([]);
+    await saveScreenshot(page, 'disconnected-light-en');
+    expect(await accessibilityViolations(page)).toEqual([]);
     stopped = false;
-    const stranger = await open('', {}, 'invalid-token');
-    await stranger.getByRole('heading', { name: 'Access token invalid' }).waitFor();
-    await shoot(stranger, 'refused-light-en');
-    expect(await obstacles(stranger)).toEqual([]);
+    const unauthorizedPage = await open('', {}, 'invalid-token');
+    await unauthorizedPage.getByRole('heading', { name: 'Access token invalid' }).waitFor();
+    await saveScreenshot(unauthorizedPage, 'refused-light-en');
+    expect(await accessibilityViolations(unauthorizedPage)).toEqual([]);
     // The preferences request is also rejected.
-    expect(complaints.splice(0)).toEqual([expect.stringContaining('403')]);
+    expect(pageErrors.splice(0)).toEqual([expect.stringContaining('403')]);
   });
 });

@@ -1,54 +1,54 @@
 // Completes drills through the UI only, from the catalogue to the report.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
 let page: Page;
 
-const dock = () => page.getByRole('complementary', { name: /^Drill / });
+const drillPanel = () => page.getByRole('complementary', { name: /^Drill / });
 /** Locates the members in a given state in the Overview diagram. */
 const member = (state: string) => page.getByRole('button', { name: new RegExp(`^Member \\d: ${state}`) });
 
 /** Starts a drill from the catalogue and waits until it is running in its own console. */
-async function begin(title: string): Promise<void> {
+async function startDrill(title: string): Promise<void> {
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
   await page.getByRole('listitem').filter({ hasText: title }).getByRole('link').click();
   await page.getByText('More options').click();
   await page.getByLabel('Stabilization period').selectOption('5 s');
   await page.getByRole('button', { name: 'Start drill' }).click();
-  await dock().waitFor();
-  await dock().getByText('Running').waitFor();
+  await drillPanel().waitFor();
+  await drillPanel().getByText('Running', { exact: true }).waitFor();
 }
 
 async function diagnose(members: readonly string[], cause: string): Promise<void> {
-  await dock().getByRole('button', { name: 'Declare incident' }).click();
+  await drillPanel().getByRole('button', { name: 'Declare incident' }).click();
   for (const id of members)
-    await dock()
+    await drillPanel()
       .getByRole('button', { name: `Member ${id}`, exact: true })
       .click();
-  await dock().getByLabel('Root cause').selectOption(cause);
-  await dock().getByRole('button', { name: 'Submit diagnosis' }).click();
-  await dock().getByText('Correct', { exact: true }).waitFor();
+  await drillPanel().getByLabel('Root cause').selectOption(cause);
+  await drillPanel().getByRole('button', { name: 'Submit diagnosis' }).click();
+  await drillPanel().getByText('Correct', { exact: true }).waitFor();
 }
 
 /** Waits until `count` members are in `state` and returns their IDs. */
-async function idsOf(state: string, count: number): Promise<readonly string[]> {
+async function waitForMembers(state: string, count: number): Promise<readonly string[]> {
   await expect.poll(() => member(state).count(), { timeout: 60_000 }).toBe(count);
-  const names = await member(state).evaluateAll((discs) =>
-    discs.map((disc) => disc.getAttribute('aria-label') ?? ''),
+  const names = await member(state).evaluateAll((nodes) =>
+    nodes.map((node) => node.getAttribute('aria-label') ?? ''),
   );
   return names.map((name) => /\d+/.exec(name)?.[0] ?? '');
 }
 
-async function start(id: string): Promise<void> {
+async function startMember(id: string): Promise<void> {
   await page.getByRole('button', { name: new RegExp(`^Member ${id}:`) }).click();
   await page.getByRole('menuitem', { name: /^Start Uses the existing data/ }).click();
 }
 
 /** Waits for the drill to end and for the original console to show a passing report. */
-async function reportSays(title: string): Promise<void> {
+async function expectPassingReport(title: string): Promise<void> {
   await page.getByRole('toolbar', { name: 'Report' }).waitFor({ timeout: 180_000 });
   await page.getByRole('heading', { name: title, level: 1 }).waitFor();
   expect(new URL(page.url()).origin).toBe(new URL(live.address).origin);
@@ -64,74 +64,78 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   afterAll(() => live.close());
 
   it('passes after the crashed leader is restarted (D01)', async () => {
-    await begin('Checkout stalled briefly');
-    const [id = ''] = await idsOf('Crashed', 1);
-    expect(await obstacles(page)).toEqual([]);
+    await startDrill('Checkout stalled briefly');
+    const [id = ''] = await waitForMembers('Crashed', 1);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await diagnose([id], 'Process terminated');
-    await start(id);
-    await dock().getByText(`start member ${id}`).waitFor();
-    await reportSays('Checkout stalled briefly');
-    expect(await obstacles(page)).toEqual([]);
+    await startMember(id);
+    await drillPanel().getByText(`start member ${id}`).waitFor();
+    await expectPassingReport('Checkout stalled briefly');
+    expect(await accessibilityViolations(page)).toEqual([]);
   }, 300_000);
 
   it('continues a drill in a new tab and keeps the selected theme (D05)', async () => {
-    await begin('Deployments hanging');
+    await startDrill('Deployments hanging');
     const drill = page.url();
     await page.close();
     page = await live.page('#/drills');
     live.setPreferences({ tourSeen: true, theme: 'dark' });
     await page.getByRole('button', { name: 'Continue', exact: true }).click();
-    await dock().waitFor();
+    await drillPanel().waitFor();
     expect(new URL(page.url()).origin).toBe(new URL(drill).origin);
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
 
-    const ids = await idsOf('Crashed', 3);
+    const ids = await waitForMembers('Crashed', 3);
     await diagnose(ids, 'Process terminated');
-    for (const id of ids) await start(id);
-    await reportSays('Deployments hanging');
+    for (const id of ids) await startMember(id);
+    await expectPassingReport('Deployments hanging');
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
   }, 300_000);
 
   it('replaces a member with a corrupt log (D13)', async () => {
-    await begin('Member down after patching');
-    const words = await page
+    await startDrill('Member down after patching');
+    const findingText = await page
       .getByText(/^The data directory of member \d is corrupt$/)
       .first()
       .textContent();
-    const id = /\d/.exec(words ?? '')?.[0] ?? '';
+    const id = /\d/.exec(findingText ?? '')?.[0] ?? '';
     await diagnose([id], 'Corrupt log');
     await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
     await page
       .getByRole('region', { name: 'Replace a member' })
       .getByRole('button', { name: `Replace member ${id}` })
       .click();
-    await reportSays('Member down after patching');
+    await expectPassingReport('Member down after patching');
   }, 300_000);
 
   it('forces quorum recovery from the only survivor (D18)', async () => {
-    await begin('All members unreachable');
+    await startDrill('All members unreachable');
     await expect.poll(() => page.getByText(/^The data directory of member \d is missing$/).count()).toBe(2);
-    const words = await page.getByText(/^The data directory of member \d is missing$/).allTextContents();
-    const lost = words.map((text) => /\d/.exec(text)?.[0] ?? '').sort();
+    const findingText = await page
+      .getByText(/^The data directory of member \d is missing$/)
+      .allTextContents();
+    const lost = findingText.map((text) => /\d/.exec(text)?.[0] ?? '').sort();
     await diagnose(lost, 'Data directory lost');
     await page.getByRole('link', { name: 'Recovery', exact: true }).first().click();
 
     const steps = page.getByRole('region', { name: 'Force quorum recovery' });
     for (const id of lost)
-      await steps.getByRole('checkbox', { name: `No copy of the data directory of member ${id} exists` }).click();
+      await steps
+        .getByRole('checkbox', { name: `No copy of the data directory of member ${id} exists` })
+        .click();
     await steps.getByRole('button', { name: 'Take a backup now' }).click();
     await steps.getByText(/after the outage started/).waitFor();
     const survivor = ['1', '2', '3'].find((id) => !lost.includes(id)) ?? '';
     await steps.getByRole('textbox', { name: /to confirm/ }).fill(`survivor ${survivor}`);
     await steps.getByRole('button', { name: `Recover from member ${survivor}` }).click();
     for (const id of lost) await steps.getByRole('button', { name: `Replace member ${id}` }).click();
-    await reportSays('All members unreachable');
+    await expectPassingReport('All members unreachable');
   }, 300_000);
 
   it('lists completed runs in the history and logs no page errors', async () => {
     await goTo(page, '#/drills/history');
     await page.getByRole('row', { name: /Deployments hanging/ }).waitFor();
-    expect(await obstacles(page)).toEqual([]);
-    expect(live.complaints).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect(live.pageErrors).toEqual([]);
   });
 });

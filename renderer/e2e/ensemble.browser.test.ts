@@ -7,7 +7,7 @@ import { LiveConsole } from '../testing/live-console.ts';
 let live: LiveConsole;
 let page: Page;
 
-const health = (sentence: RegExp) => page.locator('header').getByRole('button', { name: sentence });
+const health = (status: RegExp) => page.locator('header').getByRole('button', { name: status });
 const leader = () => page.getByRole('button', { name: /^Member \d: Leader$/ });
 
 describe.skipIf(!hasChromium)('the console on a real ensemble', () => {

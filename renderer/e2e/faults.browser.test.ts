@@ -1,14 +1,14 @@
 // Tests fault injection and healing in Chromium on a real ensemble.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
 let page: Page;
 
-const health = (sentence: RegExp) => page.locator('header').getByRole('button', { name: sentence });
-const way = (from: number, to: number, state: string) =>
+const health = (text: RegExp) => page.locator('header').getByRole('button', { name: text });
+const link = (from: number, to: number, state: string) =>
   page.getByRole('button', { name: new RegExp(`^From ${from} to ${to}: ${state}`) });
 
 describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
@@ -21,11 +21,11 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
   afterAll(() => live.close());
 
   it('cuts a link in one direction, reports it in cluster health and heals it', async () => {
-    await way(1, 2, 'up').focus();
+    await link(1, 2, 'up').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
-    await way(1, 3, 'cut').waitFor();
-    await way(3, 1, 'up').waitFor();
+    await link(1, 3, 'cut').waitFor();
+    await link(3, 1, 'up').waitFor();
     await health(/^(Degraded|Healthy)/).click();
     await page.getByRole('link', { name: 'Link 1 → 3 is down in one direction' }).waitFor();
     await page.keyboard.press('Escape');
@@ -34,34 +34,37 @@ describe.skipIf(!hasChromium)('the faults screen on a real ensemble', () => {
       .getByRole('button', { name: 'Heal everything' })
       .click();
     await page.getByText(/all checks passed/).waitFor();
-    await way(1, 3, 'up').waitFor();
+    await link(1, 3, 'up').waitFor();
   });
 
   it('injects the fault into the member named in the preview', async () => {
     await page.getByRole('tab', { name: 'Inject' }).click();
     await page.getByRole('radio', { name: 'Pause' }).click();
     await page.getByRole('combobox', { name: 'Target' }).selectOption('random');
-    const sentence = (await page.getByText(/^Pauses member \d\. /).textContent()) ?? '';
-    const member = /\d/.exec(sentence)?.[0];
+    const text = (await page.getByText(/^Pauses member \d\. /).textContent()) ?? '';
+    const member = /\d/.exec(text)?.[0];
     await page.getByRole('button', { name: 'Inject', exact: true }).click();
     await page.getByText(new RegExp(`affected members: ${member}`)).waitFor();
     await page.getByRole('button', { name: /^Heal: Pause/ }).click();
     await page.getByText('No active faults.').waitFor();
   });
 
-  it.each(['light', 'dark'] as const)('has no accessibility violations in the %s theme', async (colorScheme) => {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    for (const hash of [
-      '#/overview',
-      '#/faults',
-      '#/faults/links',
-      '#/faults/schedule',
-      '#/faults/history',
-    ]) {
-      await goTo(page, hash);
-      await page.locator('main section').first().waitFor();
-      expect({ hash, found: await obstacles(page) }).toEqual({ hash, found: [] });
-    }
-    expect(live.complaints).toEqual([]);
-  });
+  it.each(['light', 'dark'] as const)(
+    'has no accessibility violations in the %s theme',
+    async (colorScheme) => {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      for (const hash of [
+        '#/overview',
+        '#/faults',
+        '#/faults/links',
+        '#/faults/schedule',
+        '#/faults/history',
+      ]) {
+        await goTo(page, hash);
+        await page.locator('main section').first().waitFor();
+        expect({ hash, found: await accessibilityViolations(page) }).toEqual({ hash, found: [] });
+      }
+      expect(live.pageErrors).toEqual([]);
+    },
+  );
 });

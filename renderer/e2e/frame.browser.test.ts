@@ -1,7 +1,7 @@
 /** Tests the tour, keyboard control, localization, read-only mode and health status on a real ensemble. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 const screens = [
@@ -11,7 +11,7 @@ const screens = [
 const sections = ['ensemble', 'recovery', 'appearance', 'shortcuts', 'instance'] as const;
 
 /** Finds text with three consecutive English words, outside code and `lang=en` elements. */
-function latinSentences(page: Page): Promise<readonly string[]> {
+function findUntranslatedText(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const found = new Set<string>();
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -48,7 +48,7 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Next' }).click();
     await tour.getByRole('button', { name: 'Start with drill D01' }).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await tour.getByRole('button', { name: 'Skip tour' }).click();
     await page.reload();
     await page.getByText('Healthy: 3 of 3, can lose 1').waitFor();
@@ -92,7 +92,7 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     for (const hash of hashes) {
       await goTo(page, hash);
       await page.waitForTimeout(1_500);
-      found.push(...(await latinSentences(page)).map((text) => `${hash}: ${text}`));
+      found.push(...(await findUntranslatedText(page)).map((text) => `${hash}: ${text}`));
     }
     expect(found).toEqual([]);
   });
@@ -103,10 +103,10 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Open the command palette' }).waitFor();
     await page.keyboard.type('kill 1');
-    const line = page.getByRole('option', { name: /Kill member 1/ });
-    expect(await line.getAttribute('aria-disabled')).toBe('true');
+    const option = page.getByRole('option', { name: /Kill member 1/ });
+    expect(await option.getAttribute('aria-disabled')).toBe('true');
     await page.keyboard.press('Escape');
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('switch', { name: 'Read-only' }).click();
   });
 

@@ -5,20 +5,22 @@ import type { Browser } from 'playwright-core';
 import { createServer, type ViteDevServer } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { rendererConfig, repositoryRoot } from '../../build/make.js';
-import { hasChromium, launchChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium, launchChromium } from '../testing/chromium.ts';
 
 const folder = join(repositoryRoot, 'renderer');
 
 it('includes every UI component', () => {
-  const shown = readdirSync(join(folder, 'gallery'))
+  const gallerySource = readdirSync(join(folder, 'gallery'))
     .filter((file) => file.endsWith('.tsx'))
     .map((file) => readFileSync(join(folder, 'gallery', file), 'utf8'))
     .join('\n');
   const components = readdirSync(join(folder, 'ui')).filter((file) => file.endsWith('.tsx'));
   // These are rendered only inside other components.
-  const parts = ['chart-legend.tsx', 'hex-row.tsx', 'scroll-region.tsx'];
-  const hidden = components.filter((file) => !parts.includes(file) && !shown.includes(`/ui/${file}'`));
-  expect(hidden).toEqual([]);
+  const subcomponents = ['chart-legend.tsx', 'hex-row.tsx', 'scroll-region.tsx'];
+  const missing = components.filter(
+    (file) => !subcomponents.includes(file) && !gallerySource.includes(`/ui/${file}'`),
+  );
+  expect(missing).toEqual([]);
 });
 
 describe.skipIf(!hasChromium)('the gallery in Chromium', () => {
@@ -52,10 +54,10 @@ describe.skipIf(!hasChromium)('the gallery in Chromium', () => {
         expect(await page.locator('html').getAttribute('data-contrast')).toBe(
           contrast === 'more' ? 'high' : 'normal',
         );
-        expect(await obstacles(page)).toEqual([]);
+        expect(await accessibilityViolations(page)).toEqual([]);
         await page.getByRole('button', { name: 'Dialog', exact: true }).click();
         await page.getByRole('dialog').waitFor();
-        expect(await obstacles(page)).toEqual([]);
+        expect(await accessibilityViolations(page)).toEqual([]);
         await context.close();
       });
     }

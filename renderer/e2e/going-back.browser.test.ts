@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { LiveConsole } from '../testing/live-console.ts';
 
 const lines = [
@@ -21,7 +21,7 @@ let folder: string;
 describe.skipIf(!hasChromium)('point-in-time restore', () => {
   beforeAll(async () => {
     live = await LiveConsole.open();
-    folder = mkdtempSync(join(tmpdir(), 'muster-going-back-'));
+    folder = mkdtempSync(join(tmpdir(), 'muster-restore-'));
     const file = join(folder, 'znodes.txt');
     writeFileSync(file, `${lines.join('\n')}\n`);
     await live.muster('import', file, '/');
@@ -51,7 +51,7 @@ describe.skipIf(!hasChromium)('point-in-time restore', () => {
     await page.getByRole('region', { name: '2. Preview the restore' }).getByText('4 added').waitFor();
     await page.getByRole('treeitem', { name: /limits/ }).click();
     await page.getByRole('region', { name: limits }).getByText('{"revision":8}').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Restore /config' }).click();
     await page.getByText('Restore complete').waitFor();
     expect(await live.muster('get', limits)).toContain('{"revision":8}');
@@ -68,12 +68,12 @@ describe.skipIf(!hasChromium)('point-in-time restore', () => {
     await page.getByRole('region', { name: limits }).getByText('{"revision":9}').waitFor();
     await page.getByRole('button', { name: 'Delete', exact: true }).click();
     await page.getByText(/will be permanently deleted/).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   it('loses no acknowledged workload writes', async () => {
     const { verdict } = JSON.parse(await live.muster('workload', 'stop', '--json'));
     expect(verdict).toMatchObject({ lostCount: 0, phantom: 0, broken: [] });
-    expect(live.complaints).toEqual([]);
+    expect(live.pageErrors).toEqual([]);
   });
 });

@@ -13,7 +13,7 @@ const entries = 1_000_000;
 const sessions = 10_000;
 
 /** Uses scripted data because real members would take minutes to build lists this large. */
-function fill(server: ScriptedServer): void {
+function populate(server: ScriptedServer): void {
   server.logs = [1, 2, 3].map((member) => ({
     ...samplePage(member, { first: entries - 199, last: entries, commit: entries, applied: entries }),
     first: 1,
@@ -24,15 +24,15 @@ function fill(server: ScriptedServer): void {
 }
 
 /** Scrolls to scattered positions and returns the largest number of rows in the DOM at once. */
-function mostRowsDrawn(page: Page, role: 'grid' | 'tree'): Promise<number> {
+function maxRenderedRows(page: Page, role: 'grid' | 'tree'): Promise<number> {
   return page.getByRole(role).evaluate(async (list, count) => {
-    let most = 0;
+    let max = 0;
     for (let jump = 0; jump < count; jump += 1) {
       list.scrollTop = (list.scrollHeight * ((jump * 37) % count)) / count;
-      await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
-      most = Math.max(most, list.querySelectorAll('[role=row], [role=treeitem]').length);
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+      max = Math.max(max, list.querySelectorAll('[role=row], [role=treeitem]').length);
     }
-    return most;
+    return max;
   }, jumps);
 }
 
@@ -43,7 +43,7 @@ describe.skipIf(!hasChromium)('large lists', () => {
 
   beforeAll(async () => {
     site = await openScriptedSite();
-    fill(site.server);
+    populate(site.server);
     browser = await launchChromium();
     page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
     await skipTour(page.context());
@@ -58,14 +58,14 @@ describe.skipIf(!hasChromium)('large lists', () => {
   it('virtualizes a tree with 100,000 children', async () => {
     await goTo(page, '#/znodes/services/n0000000');
     await page.getByRole('treeitem', { name: 'n0000000' }).waitFor();
-    expect(await mostRowsDrawn(page, 'tree')).toBeLessThan(100);
+    expect(await maxRenderedRows(page, 'tree')).toBeLessThan(100);
   });
 
   it('keeps the DOM small and up to date after a burst of 15,000 events', async () => {
     await goTo(page, '#/overview');
     for (let first = 100; first < 15_100; first += 500) {
-      site.server.events = Array.from({ length: 500 }, (_, at) =>
-        sampleEvent(first + at, { atMs: noon + first + at }),
+      site.server.events = Array.from({ length: 500 }, (_, index) =>
+        sampleEvent(first + index, { atMs: noon + first + index }),
       );
       site.server.publish({ name: `after ${first}` });
     }
@@ -77,7 +77,7 @@ describe.skipIf(!hasChromium)('large lists', () => {
     await goTo(page, '#/log');
     const grid = page.getByRole('grid');
     await grid.getByRole('rowheader', { name: '1,000,000' }).waitFor();
-    expect(await mostRowsDrawn(page, 'grid')).toBeLessThan(100);
+    expect(await maxRenderedRows(page, 'grid')).toBeLessThan(100);
     await grid.focus();
     await page.keyboard.press('Home');
     await grid.getByRole('rowheader', { name: '1', exact: true }).waitFor();
@@ -88,7 +88,7 @@ describe.skipIf(!hasChromium)('large lists', () => {
   it('virtualizes, sorts and searches 10,000 sessions', async () => {
     await goTo(page, '#/sessions');
     await page.getByText('10,000 sessions').waitFor();
-    expect(await mostRowsDrawn(page, 'grid')).toBeLessThan(100);
+    expect(await maxRenderedRows(page, 'grid')).toBeLessThan(100);
     await page.getByRole('columnheader', { name: 'Ephemerals' }).getByRole('button').click();
     await page.getByRole('searchbox', { name: 'Search by ID, address or identity' }).fill('0x10000270f');
     await page.getByRole('row', { name: /0x10000270f/ }).waitFor();

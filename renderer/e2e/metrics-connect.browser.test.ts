@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
@@ -15,11 +15,11 @@ describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
   });
   afterAll(async () => {
     await live?.close();
-    expect(live?.complaints).toEqual([]);
+    expect(live?.pageErrors).toEqual([]);
   });
 
   /** Reads a member's latest value from a chart legend. */
-  const shownOf = (title: string, member: string) =>
+  const legendValue = (title: string, member: string) =>
     page
       .locator('figure', { has: page.getByRole('img', { name: new RegExp(`^${title} over time`) }) })
       .locator('figcaption span', { hasText: new RegExp(`^${member}`) })
@@ -28,36 +28,37 @@ describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
 
   it('shows no value for a killed leader, zooms to the event and exports CSV and PNG', async () => {
     const { leader } = JSON.parse(await live.muster('status', '--json')).ensemble;
-    await expect.poll(() => shownOf('Memory', `Member ${leader}`)).toMatch(/MiB/);
+    await expect.poll(() => legendValue('Memory', `Member ${leader}`)).toMatch(/MiB/);
     await live.muster('kill', String(leader));
-    await expect.poll(() => shownOf('Memory', `Member ${leader}`)).toBe(`Member ${leader}–`);
-    expect(await obstacles(page)).toEqual([]);
+    await expect.poll(() => legendValue('Memory', `Member ${leader}`)).toBe(`Member ${leader}–`);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.getByRole('button', { name: `Member ${leader} was killed` }).click();
     await page.getByRole('button', { name: 'Back' }).waitFor();
-    const savedRows = async (): Promise<readonly string[]> => {
+    const exportCsvRows = async (): Promise<readonly string[]> => {
       await page.getByRole('button', { name: 'Export' }).click();
-      const [saved] = await Promise.all([
+      const [download] = await Promise.all([
         page.waitForEvent('download'),
         page.getByRole('menuitem', { name: 'Data (CSV)' }).click(),
       ]);
-      return readFileSync(await saved.path(), 'utf8')
+      return readFileSync(await download.path(), 'utf8')
         .trimEnd()
         .split('\r\n');
     };
     // The export gains one row per second as samples arrive.
-    await expect.poll(async () => (await savedRows()).length).toBeGreaterThan(5);
-    const rows = await savedRows();
-    const column = rows[0]?.split('","').findIndex((head) => head.includes(`Memory, Member ${leader}`)) ?? -1;
+    await expect.poll(async () => (await exportCsvRows()).length).toBeGreaterThan(5);
+    const rows = await exportCsvRows();
+    const column =
+      rows[0]?.split('","').findIndex((header) => header.includes(`Memory, Member ${leader}`)) ?? -1;
     expect(column).toBeGreaterThan(0);
 
     await page.getByRole('button', { name: 'Export' }).click();
-    const [picture] = await Promise.all([
+    const [image] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('menuitem', { name: 'Image (PNG)' }).click(),
     ]);
     expect(
-      readFileSync(await picture.path())
+      readFileSync(await image.path())
         .subarray(1, 4)
         .toString(),
     ).toBe('PNG');
@@ -66,18 +67,18 @@ describe.skipIf(!hasChromium)('the Metrics and Connect screens', () => {
 
   it('runs shell commands and four-letter words', async () => {
     await goTo(page, '#/connect/shell');
-    const line = page.getByRole('textbox', { name: 'Command' });
+    const input = page.getByRole('textbox', { name: 'Command' });
     for (const command of ['create /from-shell "a value"', 'get /from-shell']) {
-      await line.fill(command);
-      await line.press('Enter');
+      await input.fill(command);
+      await input.press('Enter');
     }
     await page.getByText('a value', { exact: true }).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await goTo(page, '#/connect/words');
     await page.getByRole('cell', { name: 'leader', exact: true }).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await goTo(page, '#/connect');
     await page.getByRole('region', { name: 'Terminal' }).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 // Tests rebuilding from a backup through the UI after all data directories are lost.
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
@@ -21,19 +21,19 @@ describe.skipIf(!hasChromium)('rebuild from a backup', () => {
     for (const { dataFolder } of ensemble.members) rmSync(dataFolder, { recursive: true });
     await page.getByRole('link', { name: 'Recovery' }).click();
 
-    const confirm = page.getByRole('textbox', { name: /Type "rebuild"/ });
-    const go = page.getByRole('button', { name: 'Rebuild from this backup' });
+    const confirmationInput = page.getByRole('textbox', { name: /Type "rebuild"/ });
+    const rebuildButton = page.getByRole('button', { name: 'Rebuild from this backup' });
     for (const { id } of ensemble.members) {
-      const word = new RegExp(`directory of member ${id} exists`);
-      await page.getByRole('checkbox', { name: word }).click();
-      await page.getByRole('checkbox', { name: word, checked: true }).waitFor();
+      const label = new RegExp(`directory of member ${id} exists`);
+      await page.getByRole('checkbox', { name: label }).click();
+      await page.getByRole('checkbox', { name: label, checked: true }).waitFor();
     }
-    await confirm.fill('rebuild');
-    expect(await obstacles(page)).toEqual([]);
-    await go.click();
+    await confirmationInput.fill('rebuild');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await rebuildButton.click();
     await page.getByRole('button', { name: /Healthy: 3 of 3/ }).waitFor();
     await page.getByRole('checkbox', { name: 'I have checked the critical clients' }).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     expect(await live.muster('get', '/config')).toContain('backed-up value');
   });
 });

@@ -1,20 +1,20 @@
 // Tests the replay of a leader election and of a finished drill.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
 let page: Page;
 
-const member = (words: string) => page.getByRole('img', { name: new RegExp(`^Member ${words}$`) });
-const past = () => page.getByRole('region', { name: 'Replay', exact: true });
-const step = (words: RegExp) =>
-  page.getByRole('region', { name: 'Events' }).getByRole('button', { name: words });
+const member = (text: string) => page.getByRole('img', { name: new RegExp(`^Member ${text}$`) });
+const replayBanner = () => page.getByRole('region', { name: 'Replay', exact: true });
+const eventButton = (text: RegExp) =>
+  page.getByRole('region', { name: 'Events' }).getByRole('button', { name: text });
 
 /** Opens the replay at the timeline event with this text. */
-async function goToLine(words: string): Promise<void> {
-  const line = page.getByRole('log').getByText(words, { exact: true }).locator('..');
+async function replayFromEvent(text: string): Promise<void> {
+  const line = page.getByRole('log').getByText(text, { exact: true }).locator('..');
   await line.getByRole('link').first().click();
 }
 
@@ -27,27 +27,27 @@ describe.skipIf(!hasChromium)('replay', () => {
   afterAll(() => live.close());
 
   it('shows the leader crash, the votes and the new leader', async () => {
-    const disc = page.getByRole('button', { name: /^Member \d: Leader$/ });
-    const killed = /\d/.exec((await disc.getAttribute('aria-label')) ?? '')?.[0] ?? '';
+    const leader = page.getByRole('button', { name: /^Member \d: Leader$/ });
+    const killed = /\d/.exec((await leader.getAttribute('aria-label')) ?? '')?.[0] ?? '';
     await live.muster('kill', killed);
     await page.getByRole('button', { name: `Member ${killed}: Crashed` }).waitFor();
-    await disc.waitFor();
+    await leader.waitFor();
 
-    await goToLine(`Member ${killed} was killed`);
-    await past()
+    await replayFromEvent(`Member ${killed} was killed`);
+    await replayBanner()
       .getByText(/No (leader|quorum)|Degraded/)
       .waitFor();
     await member(`${killed}: Crashed`).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.getByLabel('Speed').selectOption('0.1');
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await member('\\d: Leader').waitFor();
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
-    await step(/votes for/)
+    await eventButton(/votes for/)
       .first()
       .waitFor();
-    await step(/^[\d:.]+ ?Leader \d elected/)
+    await eventButton(/^[\d:.]+ ?Leader \d elected/)
       .first()
       .waitFor();
   }, 300_000);
@@ -76,14 +76,14 @@ describe.skipIf(!hasChromium)('replay', () => {
     await page.getByRole('radio', { name: 'Replay' }).click();
     await page.getByRole('region', { name: 'Drill recording' }).waitFor();
     await member('\\d: Leader').waitFor();
-    await step(/is killed/)
+    await eventButton(/is killed/)
       .first()
       .click();
-    await step(/Incident declared/)
+    await eventButton(/Incident declared/)
       .first()
       .click();
     await member('\\d: Crashed').waitFor();
-    expect(await obstacles(page)).toEqual([]);
-    expect(live.complaints).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect(live.pageErrors).toEqual([]);
   }, 300_000);
 });

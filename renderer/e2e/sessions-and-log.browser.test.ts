@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 import { connectWorker } from '../testing/worker-client.js';
 
@@ -24,7 +24,7 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     return Number((await row.textContent())?.replaceAll(',', ''));
   }
 
-  it('shows a session\'s ephemeral znode and watch, and the effects of expiring it', async () => {
+  it("shows a session's ephemeral znode and watch, and the effects of expiring it", async () => {
     const worker = await connectWorker(await connectString(), { owns: '/worker', awaits: '/leader' });
     const id = worker.session;
     const page = await live.page('#/sessions');
@@ -32,7 +32,7 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     const panel = page.getByRole('complementary', { name: `Session ${id}` });
     await panel.getByRole('link', { name: '/worker', exact: true }).waitFor();
     await panel.getByText('exists').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.getByRole('tab', { name: 'Watches by path' }).click();
     await page.getByRole('row', { name: new RegExp(`/leader.*${id} exists`) }).waitFor();
@@ -48,7 +48,7 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     await goTo(page, `#/log?session=${id}`);
     await page.getByRole('row', { name: /Expire session/ }).click();
     await page.getByRole('complementary').getByText('Applied successfully.').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await goTo(page, '#/znodes/worker');
     await page.getByText('Znode does not exist').waitFor();
   });
@@ -56,7 +56,7 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
   it('keeps following the log through a leader change', async () => {
     const page = await live.page('#/log', { colorScheme: 'dark' });
     await page.getByRole('grid').getByRole('row').nth(2).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     const before = await newestIndex(page);
     await live.muster('transfer');
     await page.waitForFunction((index) => {
@@ -71,6 +71,6 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
       .getByRole('complementary')
       .getByText(/^Committed\./)
       .waitFor();
-    expect(live.complaints).toEqual([]);
+    expect(live.pageErrors).toEqual([]);
   });
 });

@@ -10,11 +10,11 @@ import type { Snippet } from '../views/connect/snippet.ts';
 import { snippetsFor } from '../views/connect/snippets.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
-const works = (command: string) => spawnSync('/bin/sh', ['-c', command]).status === 0;
-const hasShell = existsSync('/usr/share/zookeeper/bin/zkCli.sh') && works('java -version');
-const hasJava = existsSync('/usr/share/java/zookeeper.jar') && works('javac -version');
-const hasKazoo = works('/usr/bin/python3 -c "import kazoo"');
-const hasC = existsSync('/usr/include/zookeeper/zookeeper.h') && works('cc --version');
+const succeeds = (command: string) => spawnSync('/bin/sh', ['-c', command]).status === 0;
+const hasShell = existsSync('/usr/share/zookeeper/bin/zkCli.sh') && succeeds('java -version');
+const hasJava = existsSync('/usr/share/java/zookeeper.jar') && succeeds('javac -version');
+const hasKazoo = succeeds('/usr/bin/python3 -c "import kazoo"');
+const hasC = existsSync('/usr/include/zookeeper/zookeeper.h') && succeeds('cc --version');
 
 describe('client examples', () => {
   let snippets: readonly Snippet[];
@@ -37,14 +37,14 @@ describe('client examples', () => {
   /** Runs a shell command and returns its stdout. */
   function run(command: string, input = ''): Promise<string> {
     const child = spawn('/bin/sh', ['-c', command], { cwd: folder, stdio: ['pipe', 'pipe', 'inherit'] });
-    let printed = '';
+    let stdout = '';
     child.stdout.setEncoding('utf8').on('data', (text) => {
-      printed += text;
+      stdout += text;
     });
     // Ignore EPIPE from programs that exit without reading stdin.
     child.stdin.on('error', () => undefined);
     child.stdin.end(input);
-    return new Promise((resolve) => child.once('close', () => resolve(printed.trim())));
+    return new Promise((resolve) => child.once('close', () => resolve(stdout.trim())));
   }
 
   it.skipIf(!hasShell)('zkCli.sh connects and lists the root', async () => {

@@ -3,14 +3,14 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { noon, sampleEntry, sampleEvent, samplePage } from '../store/testing/samples.ts';
 import { launchChromium } from '../testing/chromium.ts';
-import { heapBytes, type PageWork, workOf } from '../testing/page-work.ts';
+import { heapBytes, measurePage, type PagePerformance } from '../testing/page-work.ts';
 import { openScriptedSite, type ScriptedSite } from '../testing/scripted-site.ts';
 import { sessionList } from '../testing/session-list.ts';
 
 /** Duration of the memory growth test. */
 const minutes = Number(process.env['MUSTER_BENCH_MINUTES'] ?? 1);
 
-const rows: { readonly what: string; readonly result: string; readonly budget: string }[] = [];
+const rows: { readonly metric: string; readonly result: string; readonly budget: string }[] = [];
 
 describe('console performance', () => {
   let site: ScriptedSite;
@@ -42,21 +42,28 @@ describe('console performance', () => {
     }, hash);
   }
 
-  function judge(what: string, result: number, { budget, unit }: { budget: number; unit: string }): void {
-    rows.push({ what, result: `${result.toFixed(1)} ${unit}`, budget: `${budget} ${unit}` });
-    expect.soft(result, what).toBeLessThan(budget);
+  function checkBudget(
+    metric: string,
+    result: number,
+    { budget, unit }: { budget: number; unit: string },
+  ): void {
+    rows.push({ metric, result: `${result.toFixed(1)} ${unit}`, budget: `${budget} ${unit}` });
+    expect.soft(result, metric).toBeLessThan(budget);
   }
 
   /** Checks CPU time against a 60 fps budget. The frame rate depends on machine load, so it is only reported. */
-  function judgeScrolling(what: string, { perFrameMs, longestMs, framesPerSecond }: PageWork): void {
-    judge(`${what}: CPU time per frame`, perFrameMs, { budget: 16.7, unit: 'ms' });
-    judge(`${what}: longest task`, longestMs, { budget: 50, unit: 'ms' });
-    rows.push({ what: `${what}: frame rate`, result: `${framesPerSecond.toFixed(0)}/s`, budget: '60/s' });
+  function checkScrollBudgets(
+    metric: string,
+    { perFrameMs, longestMs, framesPerSecond }: PagePerformance,
+  ): void {
+    checkBudget(`${metric}: CPU time per frame`, perFrameMs, { budget: 16.7, unit: 'ms' });
+    checkBudget(`${metric}: longest task`, longestMs, { budget: 50, unit: 'ms' });
+    rows.push({ metric: `${metric}: frame rate`, result: `${framesPerSecond.toFixed(0)}/s`, budget: '60/s' });
   }
 
   function scroll(role: 'tree' | 'grid'): Promise<void> {
-    return page.getByRole(role).evaluate(async (element, untilMs) => {
-      for (const startedMs = performance.now(); performance.now() - startedMs < untilMs; ) {
+    return page.getByRole(role).evaluate(async (element, durationMs) => {
+      for (const startedMs = performance.now(); performance.now() - startedMs < durationMs; ) {
         element.scrollTop += 500;
         await new Promise(requestAnimationFrame);
       }
@@ -68,40 +75,44 @@ describe('console performance', () => {
     site.server.znodes.fill('/services', 100_000);
     await open('#/znodes/services/n0000000');
     await page.getByRole('treeitem', { name: 'n0000000' }).waitFor();
-    judgeScrolling('100,000 children', await workOf({ browser, page }, () => scroll('tree')));
+    checkScrollBudgets('100,000 children', await measurePage({ browser, page }, () => scroll('tree')));
   });
 
   it('scrolls through a million log entries', async () => {
     const last = 1_000_000;
-    const marks = { first: 1, last, commit: last, applied: last };
+    const indexes = { first: 1, last, commit: last, applied: last };
     site.server.logs = [1, 2, 3].map((member) => ({
       ...samplePage(member, { first: last - 199, last }),
-      ...marks,
+      ...indexes,
     }));
     site.server.readLog = ({ member, from, count }) => {
       const start = from ?? last - count + 1;
       const length = Math.max(0, Math.min(count, last - start + 1));
-      return { member, ...marks, entries: Array.from({ length }, (_, at) => sampleEntry(start + at)) };
+      return {
+        member,
+        ...indexes,
+        entries: Array.from({ length }, (_, index) => sampleEntry(start + index)),
+      };
     };
     await open('#/log?index=500000');
     await page.getByText('/orders/item-500000').first().waitFor();
-    judgeScrolling('1,000,000 log entries', await workOf({ browser, page }, () => scroll('grid')));
+    checkScrollBudgets('1,000,000 log entries', await measurePage({ browser, page }, () => scroll('grid')));
   });
 
   it('scrolls through ten thousand sessions', async () => {
     site.server.answers.set('session.list', sessionList(10_000));
     await open('#/sessions');
     await page.getByText('10,000 sessions').waitFor();
-    const { perFrameMs } = await workOf({ browser, page }, () => scroll('grid'));
-    judge('10,000 sessions: CPU time per frame', perFrameMs, { budget: 200, unit: 'ms' });
+    const { perFrameMs } = await measurePage({ browser, page }, () => scroll('grid'));
+    checkBudget('10,000 sessions: CPU time per frame', perFrameMs, { budget: 200, unit: 'ms' });
   });
 
   /** Publishes one batch of events every 100 ms. */
-  async function happen(perTenth: number, tenths: number): Promise<void> {
-    for (let tenth = 0; tenth < tenths; tenth += 1) {
+  async function publishEvents(batchSize: number, batches: number): Promise<void> {
+    for (let batch = 0; batch < batches; batch += 1) {
       const last = site.server.events.at(-1)?.sequence ?? 0;
-      site.server.events = Array.from({ length: perTenth }, (_, at) =>
-        sampleEvent(last + 1 + at, { atMs: noon + last + at }),
+      site.server.events = Array.from({ length: batchSize }, (_, index) =>
+        sampleEvent(last + 1 + index, { atMs: noon + last + index }),
       );
       site.server.publish();
       await page.waitForTimeout(100);
@@ -110,9 +121,9 @@ describe('console performance', () => {
 
   it('shows 5,000 events a second', async () => {
     await open('#/overview');
-    const { perSecondMs, longestMs } = await workOf({ browser, page }, () => happen(500, 30));
-    judge('5,000 events/s: CPU time per second', perSecondMs, { budget: 500, unit: 'ms' });
-    judge('5,000 events/s: longest task', longestMs, { budget: 50, unit: 'ms' });
+    const { perSecondMs, longestMs } = await measurePage({ browser, page }, () => publishEvents(500, 30));
+    checkBudget('5,000 events/s: CPU time per second', perSecondMs, { budget: 500, unit: 'ms' });
+    checkBudget('5,000 events/s: longest task', longestMs, { budget: 50, unit: 'ms' });
   });
 
   it(
@@ -120,12 +131,12 @@ describe('console performance', () => {
     async () => {
       await open('#/overview');
       const devTools = await page.context().newCDPSession(page);
-      await happen(500, 30);
+      await publishEvents(500, 30);
       const before = await heapBytes(devTools);
-      await happen(500, minutes * 600);
-      const grownMiB = ((await heapBytes(devTools)) - before) / 1024 / 1024;
-      rows.push({ what: 'heap growth', result: `${grownMiB.toFixed(1)} MiB`, budget: '5 MiB' });
-      expect(grownMiB).toBeLessThan(5);
+      await publishEvents(500, minutes * 600);
+      const growthMiB = ((await heapBytes(devTools)) - before) / 1024 / 1024;
+      rows.push({ metric: 'heap growth', result: `${growthMiB.toFixed(1)} MiB`, budget: '5 MiB' });
+      expect(growthMiB).toBeLessThan(5);
     },
     180_000 + minutes * 120_000,
   );
@@ -134,13 +145,13 @@ describe('console performance', () => {
     const startedMs = performance.now();
     await page.goto(site.address);
     await page.getByRole('button', { name: /Healthy/ }).waitFor();
-    const tookMs = performance.now() - startedMs;
+    const elapsedMs = performance.now() - startedMs;
     const bytes = await page.evaluate(() =>
       performance
         .getEntriesByType('resource')
         .reduce((sum, entry) => sum + (entry as PerformanceResourceTiming).encodedBodySize, 0),
     );
-    judge('initial download', bytes / 1024, { budget: 1_000, unit: 'KiB' });
-    judge('first page load', tookMs, { budget: 1_000, unit: 'ms' });
+    checkBudget('initial download', bytes / 1024, { budget: 1_000, unit: 'KiB' });
+    checkBudget('first page load', elapsedMs, { budget: 1_000, unit: 'ms' });
   });
 });

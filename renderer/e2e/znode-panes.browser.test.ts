@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
@@ -34,7 +34,7 @@ describe.skipIf(!hasChromium)('znode panes', () => {
     await live.muster('set', '/app/green', 'concurrent write');
     await green.getByText('Another client wrote version 1 while you were editing.').waitFor();
     expect(await blue.getByText('Another client wrote').count()).toBe(0);
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.reload();
     await blue.getByText('{"port":79}').waitFor();
@@ -45,7 +45,7 @@ describe.skipIf(!hasChromium)('znode panes', () => {
     await green.getByRole('tab', { name: 'Diff' }).click();
     const difference = green.getByRole('region', { name: 'Diff from /app/green to /app/blue' });
     await difference.getByText('concurrent write').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await green.getByRole('button', { name: 'Use the other value…' }).click();
     await green.getByRole('button', { name: 'Write if still version 1' }).click();
     await expect.poll(() => live.muster('get', '/app/green')).toContain('"port":80');
@@ -67,7 +67,7 @@ describe.skipIf(!hasChromium)('znode panes', () => {
     await page.keyboard.press('Control+Enter');
     await page.getByRole('region', { name: 'Pane 2: /app/green' }).waitFor();
     expect(await page.getByRole('region', { name: /^Pane/ }).count()).toBe(1);
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Go to parent' }).focus();
     await page.keyboard.press('n');
     await page.getByRole('region', { name: 'Pane 1: /app/blue' }).waitFor();

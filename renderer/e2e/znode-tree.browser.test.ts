@@ -3,29 +3,29 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
 let folder: string;
 
 /** Imports lines in the zkui export format: parent=name=value. */
-async function fill(name: string, lines: readonly string[]): Promise<void> {
+async function importZnodes(name: string, lines: readonly string[]): Promise<void> {
   const file = join(folder, name);
   writeFileSync(file, `${lines.join('\n')}\n`);
   await live.muster('import', file, '/', '--json');
 }
 
-const services = Array.from({ length: 400 }, (_, at) => {
-  const currency = at % 100 === 7 ? 'CHF' : 'EUR';
-  return `/services=svc${at}={"port":${8_000 + at},"currency":"${currency}"}`;
+const services = Array.from({ length: 400 }, (_, index) => {
+  const currency = index % 100 === 7 ? 'CHF' : 'EUR';
+  return `/services=svc${index}={"port":${8_000 + index},"currency":"${currency}"}`;
 });
 
 describe.skipIf(!hasChromium)('the znode tree', () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'muster-tree-'));
     live = await LiveConsole.open();
-    await fill('services.txt', services);
+    await importZnodes('services.txt', services);
   });
   afterAll(async () => {
     await live?.close();
@@ -42,14 +42,14 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     await search();
     const results = page.getByRole('listbox', { name: 'Search results' });
     await page.getByText(/^4 found, 40\d of 40\d scanned$/).waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await results.focus();
     for (const key of [' ', 'ArrowDown', ' ']) await page.keyboard.press(key);
     await page.getByRole('button', { name: 'Delete…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Delete 2 subtrees?' });
     await dialog.getByRole('checkbox', { name: 'Take a backup first' }).click();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await dialog.getByRole('textbox').fill('2');
     await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
     await page.getByText('2 znodes deleted').waitFor();
@@ -57,9 +57,9 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     await search();
     await page.getByText(/^2 found/).waitFor();
     await page.getByText('More options').click();
-    const moments = page.getByRole('combobox', { name: 'Source' });
-    await expect.poll(() => moments.locator('option').count()).toBeGreaterThan(1);
-    await moments.selectOption({ index: 1 });
+    const sources = page.getByRole('combobox', { name: 'Source' });
+    await expect.poll(() => sources.locator('option').count()).toBeGreaterThan(1);
+    await sources.selectOption({ index: 1 });
     await search();
     await page.getByText(/^4 found/).waitFor();
     await page.getByText('Results from the backup').waitFor();
@@ -82,7 +82,7 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     await dialog.getByText('Changed 1').waitFor();
     await dialog.getByRole('row', { name: /svc1/ }).click();
     await dialog.getByRole('region', { name: 'Diff of /services/svc1' }).getByText('mine').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Write 2 znodes' }).click();
     await page.getByText('Verified: the target matches the source.').waitFor();
     expect(await live.muster('get', '/services/svc1')).toContain('mine');
@@ -107,7 +107,7 @@ describe.skipIf(!hasChromium)('the znode tree', () => {
     await page.getByRole('tree').focus();
     await page.keyboard.press('Shift+F10');
     await page.getByRole('menu').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await page.getByRole('menu').waitFor({ state: 'detached' });
     expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree');

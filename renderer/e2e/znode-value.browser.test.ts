@@ -1,7 +1,7 @@
 // Tests editing znode data and ACLs, including concurrent writes, on a real ensemble.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium, obstacles } from '../testing/chromium.ts';
+import { accessibilityViolations, hasChromium } from '../testing/chromium.ts';
 import { goTo, LiveConsole } from '../testing/live-console.ts';
 
 let live: LiveConsole;
@@ -69,7 +69,7 @@ describe.skipIf(!hasChromium)('the znode editor', () => {
     await button(/Write if still ACL version/).click();
     await page.getByText('Missing "Read" permission on /deploy.').waitFor();
     await page.getByText('digest:ann').waitFor();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await button('Act as owner').click();
     await page.getByRole('cell', { name: /digest:ann/ }).waitFor();
     await button('Log out').click();
@@ -83,15 +83,15 @@ describe.skipIf(!hasChromium)('the znode editor', () => {
       await page.waitForTimeout(300);
       for (const colorScheme of ['dark', 'light'] as const) {
         await page.emulateMedia({ colorScheme });
-        expect([name, colorScheme, await obstacles(page)]).toEqual([name, colorScheme, []]);
+        expect([name, colorScheme, await accessibilityViolations(page)]).toEqual([name, colorScheme, []]);
       }
     }
     await tab('Data').click();
     await button('Edit').click();
-    expect(await obstacles(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await button('Discard').click();
     await button('Create child').click();
-    expect(await obstacles(page)).toEqual([]);
-    expect(live.complaints).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect(live.pageErrors).toEqual([]);
   });
 });

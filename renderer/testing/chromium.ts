@@ -33,15 +33,15 @@ export function skipTour(context: BrowserContext): Promise<unknown> {
  * Returns the WCAG 2.2 AA and best-practice violations that axe finds. The `region` rule is off while a menu
  * is open: menus render outside all landmarks by design, and they hold the focus.
  */
-export async function obstacles(page: Page): Promise<readonly string[]> {
+export async function accessibilityViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe);
-  const found = await page.evaluate(() =>
+  const results = await page.evaluate(() =>
     Reflect.get(globalThis, 'axe').run({
       runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa', 'best-practice'],
       rules: { region: { enabled: document.querySelector('[role=menu]') === null } },
     }),
   );
-  const { violations } = found as {
+  const { violations } = results as {
     violations: { id: string; nodes: { target: string[]; failureSummary: string }[] }[];
   };
   return violations.flatMap(({ id, nodes }) =>

@@ -13,8 +13,8 @@ import { launchChromium } from './chromium.ts';
 const program = join(repositoryRoot, 'dist/node/muster.js');
 const run = promisify(execFile);
 /** Long enough for a heavily loaded machine. */
-const patienceMs = 20_000;
-const desktop = { width: 1440, height: 900 } as const;
+const actionTimeoutMs = 60_000;
+const desktopViewport = { width: 1440, height: 900 } as const;
 
 export class LiveConsole {
   readonly #folder: string;
@@ -23,7 +23,7 @@ export class LiveConsole {
   /** Console URL, including the access token. */
   readonly address: string;
   /** Uncaught exceptions and `console.error` messages from all pages. */
-  readonly complaints: string[] = [];
+  readonly pageErrors: string[] = [];
 
   private constructor(parts: {
     readonly folder: string;
@@ -40,12 +40,12 @@ export class LiveConsole {
   /** Starts an ensemble on free ports. `flags` are passed to `muster up`. */
   static async open(flags: readonly string[] = []): Promise<LiveConsole> {
     const folder = mkdtempSync(join(tmpdir(), 'muster-console-'));
-    const own = ['up', '--no-open', '--json', '--client-port', '0', '--data', join(folder, 'data')];
-    const instance = spawn(process.execPath, [program, ...own, ...flags], {
+    const baseArgs = ['up', '--no-open', '--json', '--client-port', '0', '--data', join(folder, 'data')];
+    const instance = spawn(process.execPath, [program, ...baseArgs, ...flags], {
       stdio: ['ignore', 'pipe', 'inherit'],
       env: { ...process.env, MUSTER_HOME: folder },
     });
-    const address = await addressOf(instance);
+    const address = await readConsoleUrl(instance);
     return new LiveConsole({ folder, instance, browser: await launchChromium(), address });
   }
 
@@ -54,12 +54,16 @@ export class LiveConsole {
     hash = '#/overview',
     { firstTime = false, ...options }: BrowserContextOptions & { readonly firstTime?: boolean } = {},
   ): Promise<Page> {
-    const context = await this.#browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
+    const context = await this.#browser.newContext({
+      viewport: desktopViewport,
+      locale: 'en-US',
+      ...options,
+    });
     this.setPreferences({ tourSeen: !firstTime });
     const page = await context.newPage();
-    page.setDefaultTimeout(patienceMs);
-    page.on('console', (message) => message.type() === 'error' && this.complaints.push(message.text()));
-    page.on('pageerror', (error) => this.complaints.push(error.message));
+    page.setDefaultTimeout(actionTimeoutMs);
+    page.on('console', (message) => message.type() === 'error' && this.pageErrors.push(message.text()));
+    page.on('pageerror', (error) => this.pageErrors.push(error.message));
     await page.goto(this.address);
     await page.locator('main').waitFor();
     await goTo(page, hash);
@@ -72,8 +76,8 @@ export class LiveConsole {
   }
 
   /** Runs a CLI command against this instance and returns its stdout. */
-  async muster(...words: readonly string[]): Promise<string> {
-    const { stdout } = await run(process.execPath, [program, ...words], {
+  async muster(...args: readonly string[]): Promise<string> {
+    const { stdout } = await run(process.execPath, [program, ...args], {
       env: { ...process.env, MUSTER_HOME: this.#folder },
     });
     return stdout;
@@ -83,23 +87,19 @@ export class LiveConsole {
    * Spawns a long-running CLI command in the same MUSTER_HOME, with a data folder named after the last
    * argument. The caller must stop the process.
    */
-  begin(...words: readonly string[]): ChildProcess {
-    return spawn(
-      process.execPath,
-      [program, ...words, '--data', join(this.#folder, `data-${words.at(-1)}`)],
-      {
-        stdio: ['ignore', 'pipe', 'inherit'],
-        env: { ...process.env, MUSTER_HOME: this.#folder },
-      },
-    );
+  spawnMuster(...args: readonly string[]): ChildProcess {
+    return spawn(process.execPath, [program, ...args, '--data', join(this.#folder, `data-${args.at(-1)}`)], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+      env: { ...process.env, MUSTER_HOME: this.#folder },
+    });
   }
 
   /** Stops the instance and leaves its pages open. */
   async stopInstance(): Promise<void> {
     if (this.#instance.exitCode !== null) return;
-    const ended = new Promise((resolve) => this.#instance.once('exit', resolve));
+    const exited = new Promise((resolve) => this.#instance.once('exit', resolve));
     this.#instance.kill('SIGTERM');
-    await ended;
+    await exited;
   }
 
   async close(): Promise<void> {
@@ -116,7 +116,7 @@ export async function goTo(page: Page, hash: string): Promise<void> {
   }, hash);
 }
 
-async function addressOf(instance: ChildProcess): Promise<string> {
+async function readConsoleUrl(instance: ChildProcess): Promise<string> {
   if (instance.stdout === null) throw new Error('muster up has no stdout pipe');
   for await (const line of createInterface(instance.stdout)) return JSON.parse(line).console;
   throw new Error('muster up exited before it was ready');

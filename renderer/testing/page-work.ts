@@ -1,7 +1,7 @@
 /** Measures a page's main-thread CPU time and frame rate. Only the frame rate depends on machine load. */
 import type { Browser, CDPSession, Page } from 'playwright-core';
 
-export interface PageWork {
+export interface PagePerformance {
   /** CPU time of the longest task. */
   readonly longestMs: number;
   /** Mean CPU time per frame. */
@@ -21,10 +21,10 @@ interface TraceEvent {
   readonly args?: { readonly name?: string };
 }
 
-export async function workOf(
+export async function measurePage(
   { browser, page }: { readonly browser: Browser; readonly page: Page },
   run: () => Promise<void>,
-): Promise<PageWork> {
+): Promise<PagePerformance> {
   await page.evaluate(() => {
     const counter = { frames: 0 };
     Object.assign(globalThis, { counter });
@@ -34,25 +34,25 @@ export async function workOf(
     };
     requestAnimationFrame(count);
   });
-  const framesNow = () => page.evaluate((): number => Reflect.get(globalThis, 'counter').frames);
+  const frameCount = () => page.evaluate((): number => Reflect.get(globalThis, 'counter').frames);
   await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline', 'toplevel'] });
-  const [startedMs, before] = [performance.now(), await framesNow()];
+  const [startedMs, before] = [performance.now(), await frameCount()];
   let trace: Buffer;
   try {
     await run();
   } finally {
     trace = await browser.stopTracing();
   }
-  const frames = (await framesNow()) - before;
-  const spanMs = performance.now() - startedMs;
+  const frames = (await frameCount()) - before;
+  const elapsedMs = performance.now() - startedMs;
   const { traceEvents } = JSON.parse(String(trace)) as { traceEvents: TraceEvent[] };
   const tasksMs = mainThreadTasks(traceEvents);
-  const workMs = tasksMs.reduce((sum, ms) => sum + ms, 0);
+  const cpuMs = tasksMs.reduce((sum, ms) => sum + ms, 0);
   return {
     longestMs: Math.max(0, ...tasksMs),
-    perFrameMs: workMs / Math.max(1, frames),
-    perSecondMs: (workMs * 1_000) / spanMs,
-    framesPerSecond: (frames * 1_000) / spanMs,
+    perFrameMs: cpuMs / Math.max(1, frames),
+    perSecondMs: (cpuMs * 1_000) / elapsedMs,
+    framesPerSecond: (frames * 1_000) / elapsedMs,
   };
 }
 
@@ -69,8 +69,8 @@ function mainThreadTasks(events: readonly TraceEvent[]): readonly number[] {
       .filter((event) => event.pid === pid && event.tid === tid && event.name === 'RunTask')
       .map(({ tdur = 0 }) => tdur / 1_000),
   );
-  const sum = (tasks: readonly number[]) => tasks.reduce((all, ms) => all + ms, 0);
-  return byThread.sort((one, other) => sum(other) - sum(one))[0] ?? [];
+  const sum = (tasks: readonly number[]) => tasks.reduce((total, ms) => total + ms, 0);
+  return byThread.sort((a, b) => sum(b) - sum(a))[0] ?? [];
 }
 
 /** Returns the JavaScript heap size after garbage collection. */
