@@ -14,6 +14,7 @@ import { Verified } from './backups-table.tsx';
 import { CompareSection } from './compare-part.tsx';
 import { CopySection } from './copying-part.tsx';
 import { DeleteSection } from './delete-part.tsx';
+import { triggerLabels } from './trigger-labels.ts';
 import type { CoverageOptions } from './use-reach.ts';
 
 type Section = 'compare' | 'copy' | 'delete';
