@@ -1,4 +1,4 @@
-/** Backups of a running ensemble, and the way back to any moment between them. */
+/** Backups of a running ensemble, and point-in-time restore between them. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
@@ -18,7 +18,6 @@ afterEach(async () => {
   await ensembles.cleanUp();
 });
 
-/** Members forget their logs soon. */
 async function forgetful(): Promise<{ readonly supervisor: Supervisor; readonly client: ZkClient }> {
   const supervisor = await ensembles.startHealthy({
     settings: { snapshots: { everyEntries: 100, kept: 1, logEntriesKept: 0 } },
@@ -45,7 +44,7 @@ const restore = (more: Partial<RestoreRequest>): RestoreRequest => ({
   ...more,
 });
 
-it('what was deleted between two backups comes back as it was, when no log knows of it any more', async () => {
+it('restores znodes deleted between two backups after the log is compacted', async () => {
   const { supervisor, client } = await forgetful();
   const { backups } = supervisor;
   await done(client.create({ path: '/config', data: encodeUtf8('one') }));
@@ -66,7 +65,7 @@ it('what was deleted between two backups comes back as it was, when no log knows
     await Promise.all(
       Array.from({ length: 50 }, () => done(client.setData({ path: '/other', data: new Uint8Array(round) }))),
     );
-  await eventually('all members forgot', () =>
+  await eventually('all members have compacted their logs', () =>
     supervisor.view().members.every(({ report }) => (report?.first ?? 0) > 100),
   );
   const request = restore({ upTo: String(mzxid), path: '/config' });
@@ -83,7 +82,7 @@ it('what was deleted between two backups comes back as it was, when no log knows
   expect((await done(client.getData('/other'))).stat.version).toBe(400);
 });
 
-it('ACLs that were set, and values as large as a packet, come back with their versions', async () => {
+it('restores ACLs and packet-sized values with their versions', async () => {
   const { supervisor, client } = await forgetful();
   const readable = [{ permissions: 1, scheme: 'world', id: 'anyone' }];
   const large = new Uint8Array(1_048_500).fill(7);
@@ -92,9 +91,9 @@ it('ACLs that were set, and values as large as a packet, come back with their ve
   for (let version = 0; version < 20; version += 1)
     await done(client.setData({ path: '/models/current', data: new Uint8Array(version) }));
   await done(client.setData({ path: '/models/current', data: large }));
-  // With the longer ACL that it gets, nobody could create it.
+  // With the longer ACL set below, a single create request would exceed the packet limit.
   await done(client.create({ path: '/models/first', data: large }));
-  // Nobody may see it empty while its version is counted up.
+  // Clients must not see this znode empty while the restore increments its version.
   await done(client.create({ path: '/models/next' }));
   for (let version = 0; version < 5; version += 1)
     await done(client.setData({ path: '/models/next', data: large.subarray(0, 400_000) }));
@@ -118,23 +117,23 @@ it('ACLs that were set, and values as large as a packet, come back with their ve
   expect(await done(client.getAcl('/models/secret'))).toMatchObject({ acl: readable, stat: { aversion: 1 } });
 });
 
-it('a znode that was deleted and made anew since the plan is not overwritten', async () => {
+it('does not overwrite a znode that was recreated after planning', async () => {
   const { supervisor, client } = await forgetful();
   const path = '/job';
-  await done(client.create({ path, data: encodeUtf8('planned for') }));
+  await done(client.create({ path, data: encodeUtf8('original') }));
   const before = (await done(client.exists(path))) ?? undefined;
   await done(client.delete({ path }));
-  await done(client.create({ path, data: encodeUtf8('another one') }));
+  await done(client.create({ path, data: encodeUtf8('recreated') }));
   const writes = [{ kind: 'setData', path, data: encodeUtf8('restored'), version: 0 }] as const;
   const owner = { servers: supervisor.view().connect, credential: 'somebody:else' };
   expect(await write([{ path, writes, before }], owner, async () => true)).toMatchObject({
     ok: false,
     error: { facts: { path, reason: 'changedMeanwhile' } },
   });
-  expect((await done(client.getData(path))).data).toEqual(encodeUtf8('another one'));
+  expect((await done(client.getData(path))).data).toEqual(encodeUtf8('recreated'));
 });
 
-it('a whole tree comes back once its plan was confirmed, and the way back is a backup', async () => {
+it('restores the full tree after confirmation and backs up the previous state', async () => {
   const { supervisor, client } = await forgetful();
   const { backups } = supervisor;
   await done(client.create({ path: '/kept', data: encodeUtf8('old') }));
@@ -151,7 +150,7 @@ it('a whole tree comes back once its plan was confirmed, and the way back is a b
   const { before, beforeZxid, zxid } = await value(backups.restorer.restore({ ...request, confirm: id }));
   await clientGoesOn;
   expect(writes).toBeGreaterThan(10);
-  expect(Number(beforeZxid), 'with every write that was acknowledged').toBe(Number(zxid) - 1);
+  expect(Number(beforeZxid), 'the safety backup includes every acknowledged write').toBe(Number(zxid) - 1);
   const reader = createZkClient({ servers: supervisor.view().connect, sessionTimeoutMs: 40_000 });
   clients.push(reader);
   expect((await done(reader.getData('/kept'))).data).toEqual(encodeUtf8('old'));
@@ -159,7 +158,7 @@ it('a whole tree comes back once its plan was confirmed, and the way back is a b
     backups.compare({ from: { backup: before, upTo: null }, to: { backup: null, upTo: null }, path: '/' }),
   );
   expect(changes).toMatchObject({ changed: 1, added: 0, removed: 0, listed: [{ path: '/kept' }] });
-  // Without any member, and with one directory lost, there is still something to save.
+  // A backup must still work with all members down and one data directory lost.
   for (const member of [1, 2, 3]) await supervisor.operate(member, 'kill');
   rmSync(join(supervisor.dataFolder, 'members/2/data'), { recursive: true });
   expect(await value(backups.take({ why: 'beforeRecovery' }))).toMatchObject({ znodes: 5 });

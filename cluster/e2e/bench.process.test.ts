@@ -1,4 +1,4 @@
-/** The bench as a program, with a sliver of its work: every load ends, and every member survives it. */
+/** Runs the benchmark at a small scale to check that every workload finishes and no member crashes. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,19 +18,19 @@ interface Row {
   readonly muster: { readonly median: number };
 }
 
-/** The rows of one run without ZooKeeper. Whether budgets are met says nothing on a machine that runs tests. */
+/** Runs once without ZooKeeper. Exit code 1 (budget missed) is accepted because test machines are busy. */
 function bench(...args: readonly string[]): readonly Row[] {
   const all = [program, '--no-apache', '--runs', '1', '--json', ...args];
   const { status, stdout, stderr } = spawnSync(process.execPath, all, {
     encoding: 'utf8',
     timeout: timeoutMs,
   });
-  if (status !== 0 && status !== 1) throw new Error(`the bench ended with ${status}: ${stderr}`);
+  if (status !== 0 && status !== 1) throw new Error(`the benchmark exited with code ${status}: ${stderr}`);
   return JSON.parse(stdout).rows;
 }
 
-describe('the bench', () => {
-  it('measures every load, and writes a report', { timeout: timeoutMs }, () => {
+describe('benchmark', () => {
+  it('measures every workload and writes a report', { timeout: timeoutMs }, () => {
     const report = join(folder, 'report.md');
     const rows = bench('--only', 'load,sessions,watches', '--share', '0.002', '--report', report);
     const rates = rows.filter(({ metric }) => metric === 'throughput');
@@ -40,7 +40,7 @@ describe('the bench', () => {
     expect(rows.filter(({ subject }) => !text.includes(`| ${subject} |`))).toEqual([]);
   });
 
-  it('loses no member to crowds, large values, large directories or deaf clients', {
+  it('survives many clients, large values, many children and clients that do not read', {
     timeout: timeoutMs,
   }, () => {
     const rows = bench('--only', 'scale', '--share', '0.003');

@@ -1,4 +1,4 @@
-/** Changes of members from the command line: what is printed, and what becomes of one that is cut off. */
+/** Membership changes through the CLI, including resuming an interrupted change. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -16,7 +16,7 @@ const record = (): string => readFileSync(join(home.folder, 'data/ensemble.json'
 
 async function textOf(...args: readonly string[]): Promise<string> {
   const { code, stdout, stderr } = await home.run(args);
-  if (code !== 0) throw new Error(`muster ${args.join(' ')} ended with ${code}: ${stderr}`);
+  if (code !== 0) throw new Error(`muster ${args.join(' ')} exited with code ${code}: ${stderr}`);
   return String(stdout);
 }
 
@@ -30,7 +30,7 @@ const changeOf = async (): Promise<{ readonly state: string; readonly step: stri
 };
 
 describe('muster member', () => {
-  it('plans without a trace, tells every step, and answers scripts', async () => {
+  it('changes nothing in a dry run, prints each step and supports --json', async () => {
     await home.up();
     const before = record();
     expect(await home.json('member', 'add', '--promote', '--dry-run')).toMatchObject({
@@ -56,9 +56,9 @@ describe('muster member', () => {
     const added = await textOf('member', 'add');
     expect(added.split('\n').map((line) => line.trim())).toEqual([
       'Adding member 4:',
-      'making a new data directory and starting it',
-      'telling the others its address',
-      'taking it in as a learner',
+      'starting it with a new data directory',
+      'sending its address to the other members',
+      'adding it as a learner',
       expect.stringContaining('muster member promote 4'),
       '',
     ]);
@@ -74,7 +74,7 @@ describe('muster member', () => {
     });
   });
 
-  it('says why something is refused, with its own exit codes', async () => {
+  it('reports a reason and an exit code for each rejected change', async () => {
     await home.up('--members', '1');
     const removal = await home.run(['member', 'remove', '1', '--dry-run', '--json']);
     expect(removal.code).toBe(1);
@@ -90,12 +90,12 @@ describe('muster member', () => {
     });
     expect((await home.run(['member', 'continue'])).code).toBe(1);
     expect((await home.run(['member', 'replace', 'two'])).code).toBe(2);
-    expect((await home.run(['transfer', '1'])).stderr).toContain('Member 1 leads already');
+    expect((await home.run(['transfer', '1'])).stderr).toContain('Member 1 is already the leader');
     await home.json('kill', '1');
     expect((await home.run(['member', 'add'])).code).toBe(4);
   });
 
-  it('goes on with a replacement during which everything was killed', async () => {
+  it('resumes a replacement after the supervisor is killed', async () => {
     const first = await home.up();
     await home.json('create', '/kept', 'yes');
     const replacing = home.run(['member', 'replace', '2']);
@@ -127,7 +127,7 @@ describe('muster member', () => {
 });
 
 describe('muster up', () => {
-  it('keeps what it is told about elections, and says how to elect by hand', async () => {
+  it('persists election and snapshot settings and supports manual elections', async () => {
     const { child, ended, ready } = await home.up('--elections', 'manual', '--snapshot-every', '500');
     expect(ready.members.map(({ role }) => role)).toEqual(['follower', 'follower', 'follower']);
     expect((await home.run(['set', '/', 'x'])).code).toBe(4);

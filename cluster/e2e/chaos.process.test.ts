@@ -1,4 +1,4 @@
-/** Real members under faults and load: what was acknowledged stays, once, on every member. */
+/** Under faults and load, every member must apply each acknowledged write exactly once. */
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,7 +12,7 @@ import { expectNothingLost, workAt } from './testing/close-work.ts';
 import { followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
 
 const chaosMs = { min: 20_000, max: 90_000 };
-/** On a slow machine a member takes longer to come back, and is struck less often. */
+/** The run is extended until this many kills, because restarts take longer on a slow machine. */
 const killsMin = 11;
 const chaosTimeoutMs = 180_000;
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
@@ -21,8 +21,8 @@ const ensembles = new TestEnsembles({ memberModule });
 afterEach(() => ensembles.cleanUp());
 
 /**
- * A run of `npm run chaos`, short and of few faults, but of so many kills: its seed is printed, and what it says
- * when it fails.
+ * A short `npm run chaos` run that lasts until `kills` members were killed. Prints the seed and log on
+ * failure.
  */
 async function chaosOf(kinds: readonly FaultKind[], everyMs: number, kills = 0) {
   const lines: string[] = [];
@@ -45,9 +45,9 @@ async function chaosOf(kinds: readonly FaultKind[], everyMs: number, kills = 0) 
   return { ...report, broken };
 }
 
-describe('an ensemble of three real members', () => {
+describe('three-member ensemble', () => {
   it(
-    'keeps every promise through kills at random moments, of all at once too',
+    'preserves all invariants when one or all members are killed at random',
     async () => {
       const report = await chaosOf(['kill', 'blackout'], 250, killsMin);
       expect(report.broken).toEqual([]);
@@ -58,7 +58,7 @@ describe('an ensemble of three real members', () => {
   );
 
   it(
-    'keeps every promise through faults of every kind',
+    'preserves all invariants under every fault type',
     async () => {
       const report = await chaosOf(faultKinds, 400);
       expect(report.broken).toEqual([]);
@@ -67,26 +67,26 @@ describe('an ensemble of three real members', () => {
     chaosTimeoutMs,
   );
 
-  it('acknowledges on the side of the majority alone while the leader is cut off', async () => {
+  it('acknowledges writes only in the majority partition while the leader is isolated', async () => {
     const supervisor = await ensembles.startHealthy();
     const leader = leaderOf(supervisor.view());
     const others = followersOf(supervisor.view());
     const atLeader = await workAt(supervisor, [leader]);
     const atOthers = await workAt(supervisor, others);
-    await eventually('all write', () => atLeader.acknowledged() > 50 && atOthers.acknowledged() > 50);
+    await eventually('both workloads are writing', () => atLeader.acknowledged() > 50 && atOthers.acknowledged() > 50);
 
     expect(await supervisor.faults.partition([[leader], others])).toEqual({ ok: true, value: null });
     const before = atOthers.acknowledged();
     await eventually('the leader steps down', () => reportOf(supervisor.view(), leader).role !== 'leader');
     const cutOff = atLeader.acknowledged();
-    await eventually('the others elect and acknowledge', () => {
+    await eventually('the majority elects a leader and acknowledges writes', () => {
       const elected = others.some((id) => reportOf(supervisor.view(), id).role === 'leader');
       return elected && atOthers.acknowledged() > before + 100;
     });
     expect(atLeader.acknowledged()).toBe(cutOff);
 
     await supervisor.faults.healAll();
-    await eventually('the old leader acknowledges again', () => atLeader.acknowledged() > cutOff + 50);
+    await eventually('the former leader acknowledges writes again', () => atLeader.acknowledged() > cutOff + 50);
     await expectNothingLost(supervisor, [atLeader, atOthers]);
   });
 });

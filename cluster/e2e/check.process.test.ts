@@ -30,12 +30,12 @@ const fresh = `${written}{"process":1,"type":"ok","f":"read","value":1}\n`;
 const stale = `${written}{"process":1,"type":"ok","f":"read","value":null}\n`;
 
 describe('muster check', () => {
-  it('says OK and ends with 0 for a history that is linearizable', async () => {
+  it('prints OK and exits 0 for a linearizable history', async () => {
     const { code, stdout } = await check(saved('h.jsonl', fresh), '--model', 'register');
     expect([code, stdout.split('\n')[0]]).toEqual([0, 'OK: 2 operations on 1 object are linearizable.']);
   });
 
-  it('says ILLEGAL, ends with 1 and draws a self-contained picture', async () => {
+  it('prints ILLEGAL, exits 1 and writes a self-contained HTML diagram', async () => {
     const html = join(home.folder, 'failure.html');
     const { code, stdout } = await check(saved('h.jsonl', stale), '--model', 'register', '--html', html);
     expect([code, stdout.split('\n')[0]]).toEqual([
@@ -46,13 +46,13 @@ describe('muster check', () => {
     expect(readFileSync(html, 'utf8')).not.toMatch(/https?:|<script|src=/);
   });
 
-  it('draws nothing when nothing is wrong', async () => {
+  it('writes no diagram for a linearizable history', async () => {
     const html = join(home.folder, 'failure.html');
     await check(saved('h.jsonl', fresh), '--model', 'register', '--html', html);
     expect(existsSync(html)).toBe(false);
   });
 
-  it('says UNKNOWN and why, and ends with 2, when the time is up', async () => {
+  it('prints UNKNOWN and exits 2 when the time budget is exceeded', async () => {
     const events = simulateHistory({
       model: 'register',
       processes: 30,
@@ -70,7 +70,7 @@ describe('muster check', () => {
     ]);
   });
 
-  it('answers in JSON', async () => {
+  it('supports --json', async () => {
     const { stdout } = await check(saved('h.jsonl', stale), '--model', 'register', '--json');
     expect(JSON.parse(stdout)).toMatchObject({
       ok: false,
@@ -90,7 +90,7 @@ describe('muster check', () => {
     });
   });
 
-  it('reads EDN, and a history from standard input', async () => {
+  it('reads EDN files and standard input', async () => {
     const edn =
       '[{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :ok, :f :read, :value nil}]';
     expect((await check(saved('h.edn', edn), '--model', 'register')).code).toBe(0);
@@ -102,12 +102,12 @@ describe('muster check', () => {
     [['h', '--model', 'queue'], /Allowed choices are register, kv, znode/],
     [['h'], /--model/],
     [['h', '--model', 'kv', '--budget', 'soon'], /Expected a duration/],
-  ])('ends with 3 for a wrong command line (%s)', async (args, message) => {
+  ])('exits 3 for invalid arguments (%s)', async (args, message) => {
     const { code, stderr } = await check(...args);
     expect([code, stderr]).toEqual([3, expect.stringMatching(message)]);
   });
 
-  it('ends with 3 for a file that is no history, and says which line', async () => {
+  it('exits 3 and reports the line number for a malformed history', async () => {
     const file = saved('h.jsonl', `${fresh}{"process":1,"type":"ok","f":"read","value":1}\n`);
     const { code, stdout, stderr } = await check(file, '--model', 'register', '--json');
     expect([code, JSON.parse(stdout)]).toMatchObject([3, { ok: false, error: { code: 'malformedHistory' } }]);

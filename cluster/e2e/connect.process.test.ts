@@ -9,7 +9,7 @@ beforeEach(() => {
 });
 afterEach(() => home.cleanUp());
 
-it('opens a console for another ensemble, which no command takes for one that runs here', async () => {
+it('opens a console for a remote ensemble without registering it as a local instance', async () => {
   const { ready } = await home.up('--members', '1', '--name', 'ours');
   const options = ['--name', 'theirs', '--environment', 'development', '--no-open', '--json'];
   const { child, ended, line } = await home.begin('connect', ready.connect, ...options);
@@ -23,7 +23,7 @@ it('opens a console for another ensemble, which no command takes for one that ru
   await expect(fetch(new URL('/', opened.console))).rejects.toThrow();
 });
 
-it('says what is wrong with a connection string', async () => {
+it('explains an invalid connection string', async () => {
   const { code, stderr } = await home.run(['connect', 'zk1:none', '--no-open']);
   expect([code, stderr.split('\n')[0]]).toEqual([
     1,

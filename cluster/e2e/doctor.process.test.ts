@@ -1,4 +1,4 @@
-/** `muster doctor`, its runbook, and the autopilot, as a person uses them. */
+/** `muster doctor` and the autopilot, through the CLI. */
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -8,7 +8,7 @@ const program = join(repositoryRoot, 'dist/node/muster.js');
 const home = new MusterHome({ program });
 afterAll(() => home.cleanUp());
 
-it('names a dead member with what to do, until the autopilot has brought it back', async () => {
+it('reports a crashed member and a recommended action until the autopilot restarts it', async () => {
   await home.up();
   const examine = async () => {
     const { code, stdout } = await home.run(['doctor', '--json']);
@@ -30,7 +30,7 @@ it('names a dead member with what to do, until the autopilot has brought it back
   });
   expect(await home.json('autopilot', 'on', 'restartCrashed')).toMatchObject({ ok: true });
   await expect.poll(examine).toMatchObject({ code: 0, healthy: true });
-  const last = { what: 'start member 2', why: 'it ended without a word' };
+  const last = { what: 'start member 2', why: 'it exited without an error message' };
   expect(await home.json('autopilot', 'status')).toMatchObject({
     autopilot: {
       policies: expect.arrayContaining([

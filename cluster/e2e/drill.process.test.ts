@@ -11,7 +11,7 @@ import { descendantsOf } from '../supervisor/testing/process-tree.ts';
 import { isAlive, MusterHome } from './testing/muster-process.ts';
 
 const program = join(repositoryRoot, 'dist/node/muster.js');
-/** As somebody writes one for a start: what must be there, and nothing else. */
+/** A minimal drill with only the required fields. */
 const drill = `
 id: T01
 title: One member less
@@ -47,7 +47,6 @@ afterEach(() => home.cleanUp());
 const runsFolder = () => join(home.folder, 'drills', 'runs');
 const runsLeft = () => (existsSync(runsFolder()) ? readdirSync(runsFolder()) : []);
 
-/** Every process that works on the files of a drill. */
 async function processesOf(dataFolder: string): Promise<readonly number[]> {
   const { ensemble } = (await home.json('status', '--data', dataFolder)) as {
     readonly ensemble: { readonly members: readonly { readonly process: { readonly pid?: number } }[] };
@@ -56,7 +55,7 @@ async function processesOf(dataFolder: string): Promise<readonly number[]> {
 }
 
 describe('muster drill run', () => {
-  it('lets the reference pass, writes the report, and leaves nothing else', async () => {
+  it('passes with the reference operator, writes the report and cleans up', async () => {
     const run = await home.run(['drill', 'run', file, '--operator', 'reference', '--hold', '1s', '--json']);
     const { runs } = JSON.parse(String(run.stdout)) as { runs: readonly { run: string; result: string }[] };
     expect([run.code, runs, run.stderr]).toEqual([0, [expect.objectContaining({ result: 'passed' })], '']);
@@ -94,18 +93,18 @@ describe('muster drill run', () => {
     expect(report.seconds.at(-1)?.atMs).toBeLessThan(report.startedAtMs + awakeMs);
   });
 
-  it('takes commands over a pipe, and is gone when it is called off', async () => {
+  it('reads commands from a pipe and cleans up after an abort', async () => {
     const typed = ['', 'status', 'declare', 'nonsense', 'briefing', 'abort', ''].join('\n');
     const { code, stdout, stderr } = await home.run(['drill', 'run', file], Buffer.from(typed));
     const text = String(stdout);
-    expect([code, text]).toEqual([1, expect.stringContaining('voters work')]);
-    expect(text).toContain('Declared.');
+    expect([code, text]).toEqual([1, expect.stringContaining('voters available')]);
+    expect(text).toContain('Incident declared.');
     expect(text).toContain('The operator called it off.');
     expect(stderr).toContain("Unknown command 'nonsense'");
     expect(runsLeft()).toEqual([]);
   });
 
-  it('that was killed ends by itself, and the next command removes its files and says so', async () => {
+  it('stops its members when killed, and the next command removes its files', async () => {
     const child = startDrill();
     const instances = () => readInstances(join(home.folder, 'instances'));
     await expect.poll(() => instances().length).toBe(1);

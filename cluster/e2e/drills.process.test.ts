@@ -1,11 +1,11 @@
-/** Some of the catalogue, as `npm run drills` runs all of it. */
+/** Runs a subset of `npm run drills`. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { MusterHome } from './testing/muster-process.ts';
 
-/** The first one, one where nothing may be done to the membership, and one that needs a member replaced. */
+/** The introductory drill, one that forbids membership changes, and one that requires a replacement. */
 const drills = ['D01', 'D05', 'D13'];
 const sweepTimeoutMs = 10 * 60_000;
 const home = new MusterHome({
@@ -15,7 +15,7 @@ const home = new MusterHome({
 afterAll(() => home.cleanUp());
 
 it(
-  'lets every scripted operator of three drills come out as the drills say, and leaves nothing',
+  'gets the expected result for every scripted operator of three drills and cleans up',
   async () => {
     const args = ['--only', drills.join(), '--hold', '3', '--at-once', '3'];
     const { code, stdout, stderr } = await home.run(args);

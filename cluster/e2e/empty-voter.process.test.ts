@@ -1,4 +1,4 @@
-/** What the guard against empty voters is for: where a drill takes it away, acknowledged writes are lost (D17). */
+/** Disabling the empty-voter safeguard loses acknowledged writes (drill D17). */
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -13,7 +13,7 @@ afterEach(async () => {
   await ensembles.cleanUp();
 });
 
-/** Member 1 has everything, 2 lacks a write that was acknowledged, and the directory of 3 is gone. */
+/** Member 1 has all writes, member 2 lacks an acknowledged write, and member 3 has no data directory. */
 async function struckEnsemble(guards: Partial<Safeguards>) {
   const supervisor = await ensembles.startHealthy({ drill: { safeguards: safeguards.parse(guards) } });
   const connect = (servers: string): ZkClient => {
@@ -28,25 +28,25 @@ async function struckEnsemble(guards: Partial<Safeguards>) {
   await client.create({ path: '/late' });
   await Promise.all([supervisor.operate(1, 'stop'), supervisor.operate(3, 'stop')]);
   const deleted = await supervisor.recovery.actOnDirectory({ member: 3, act: 'delete', from: null });
-  expect(deleted).toMatchObject({ ok: true, value: { what: expect.stringContaining('was deleted') } });
+  expect(deleted).toMatchObject({ ok: true, value: { what: expect.stringContaining('Deleted the data directory') } });
   return { supervisor, client, third };
 }
 
-it('without it, an empty voter helps to elect a leader that lacks what was acknowledged', async () => {
+it('without the safeguard, an empty voter helps elect a leader that lacks an acknowledged write', async () => {
   const { supervisor, client, third } = await struckEnsemble({ emptyVoters: 'off' });
   await Promise.all([supervisor.operate(2, 'start'), supervisor.operate(3, 'start')]);
-  await eventually('member 2 leads', () => supervisor.view().leader === 2);
+  await eventually('member 2 is the leader', () => supervisor.view().leader === 2);
   await expect.poll(() => client.exists('/late')).toMatchObject({ ok: true, value: null });
   expect(await client.exists('/early')).toMatchObject({ value: expect.anything() });
   await supervisor.operate(1, 'start');
-  // Nothing looks wrong any more, and clients of the one that forgot everything write on.
+  // The loss goes undetected: the ensemble is healthy and clients of the wiped member can write.
   await supervisor.untilHealthy(30_000);
   await expect.poll(() => third.create({ path: '/after' })).toMatchObject({ ok: true });
   expect(await client.exists('/late')).toMatchObject({ ok: true, value: null });
   expect(supervisor.view().health).toMatchObject({ level: 'healthy', working: 3 });
 });
 
-it('with it, the empty voter is not started, and nothing is lost', async () => {
+it('with the safeguard, the empty voter does not start and no write is lost', async () => {
   const { supervisor, client } = await struckEnsemble({});
   expect(await supervisor.operate(3, 'start')).toMatchObject({ ok: false });
   await Promise.all([supervisor.operate(2, 'start'), supervisor.operate(1, 'start')]);

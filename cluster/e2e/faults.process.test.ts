@@ -1,4 +1,4 @@
-/** Faults on real members: struck, felt, healed, and proven to be gone; also after everything was killed. */
+/** Injects and heals faults on member processes, including after a supervisor crash. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ async function inject(supervisor: Supervisor, fault: Wanted, target: string): Pr
   if (!injected.ok) throw new Error(`${injected.error.what} ${injected.error.meaning}`);
 }
 
-/** Every byte below a folder; of a folder that is not there, nothing. */
+/** Hashes all file names and contents. A missing folder is treated as empty. */
 function fingerprint(folder: string): string {
   const hash = createHash('sha256');
   const files = existsSync(folder) ? readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
@@ -37,7 +37,7 @@ function fingerprint(folder: string): string {
   return hash.digest('hex');
 }
 
-it('are felt while they last, and no more when they are healed', async () => {
+it('keeps faults in effect until they are healed', async () => {
   const supervisor = await ensembles.startHealthy();
   const [first = 0, second = 0] = followersOf(supervisor.view());
   await inject(supervisor, { kind: 'writeErrors', how: 'failing' }, String(first));
@@ -48,15 +48,15 @@ it('are felt while they last, and no more when they are healed', async () => {
   const stat = await done(client.exists('/late'));
   expect(stat?.ctimeMs).toBeGreaterThan(Date.now() + 1_800_000);
   const findings = () => supervisor.view().health.reasons;
-  await eventually('the link is found', () => findings().find(({ kind }) => kind.startsWith('link')));
-  await eventually('the disk is found', () => findings().find(({ kind }) => kind === 'diskTrouble'));
+  await eventually('the link fault is detected', () => findings().find(({ kind }) => kind.startsWith('link')));
+  await eventually('the disk fault is detected', () => findings().find(({ kind }) => kind === 'diskTrouble'));
   const healed = await supervisor.faults.heal(null);
   expect(healed).toMatchObject({ ok: true, value: { healed: ['f1', 'f2', 'f3'], stuck: [] } });
   expect(healed.ok && healed.value.probes.filter(({ ok }) => !ok)).toEqual([]);
   await client.close();
 });
 
-it('of clients leave no znode behind, though their member was killed before that was healed', async () => {
+it('removes the znodes of a load fault even if its member was killed', async () => {
   const supervisor = await ensembles.startHealthy();
   const client = createZkClient({ servers: supervisor.view().connect });
   const id = String(followersOf(supervisor.view())[0]);
@@ -69,7 +69,7 @@ it('of clients leave no znode behind, though their member was killed before that
   await client.close();
 });
 
-it('of files change bytes, and healing puts every one back', async () => {
+it('restores damaged files byte for byte when healing', async () => {
   const supervisor = await ensembles.startHealthy();
   const client = createZkClient({ servers: supervisor.view().connect });
   for (const name of ['a', 'b', 'c', 'd']) await done(client.create({ path: `/${name}` }));
@@ -93,7 +93,7 @@ it('of files change bytes, and healing puts every one back', async () => {
   expect(await supervisor.operate(id, 'start')).toEqual({ ok: true, value: null });
 });
 
-it('that a killed instance left are undone by the next one', async () => {
+it('heals faults left by a killed instance on the next start', async () => {
   const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
   homes.push(home);
   const first = await home.up();
@@ -104,7 +104,7 @@ it('that a killed instance left are undone by the next one', async () => {
   await first.ended;
   const { ready } = await home.up();
   expect(ready.members.map(({ id }) => id)).toEqual([1, 2, 3]);
-  // Whoever took it over may bury it a moment later.
+  // The orphaned process may not have been reaped yet.
   await expect.poll(() => isAlive(paused)).toBe(false);
   expect(readdirSync(join(home.folder, 'data'))).not.toContain('faults');
 });

@@ -1,4 +1,4 @@
-/** Every decoder against noise and bent input; `npm run fuzz -- --inputs 1000000` asks for more of it. */
+/** Fuzzes every decoder. For a longer run, use `npm run fuzz -- --inputs 1000000`. */
 import { afterAll, describe, expect, it } from 'vitest';
 import { clientDecoders } from './testing/fuzz/client-decoders.ts';
 import { consoleDecoders } from './testing/fuzz/console-decoders.ts';
@@ -7,15 +7,14 @@ import { type FuzzReport, fuzz } from './testing/fuzz/fuzz.ts';
 import { memberDecoders } from './testing/fuzz/member-decoders.ts';
 
 const decoders = [...clientDecoders, ...memberDecoders, ...foreignDecoders, ...consoleDecoders];
-/** Shared out among the decoders. */
 const inputsInAll = Number(process.env['FUZZ_INPUTS'] ?? 40_000);
 const inputs = Math.ceil(inputsInAll / decoders.length);
 const seed = Number(process.env['FUZZ_SEED'] ?? Math.floor(Math.random() * 2 ** 31));
-/** What may stay behind when a decoder had all its inputs: the collector's slack, and no more with more inputs. */
+/** Allows for uncollected garbage. The limit does not depend on the number of inputs. */
 const heldBytesMax = 200 * 1024 * 1024;
 const timeoutMs = 60_000 + inputs;
 
-describe(`every decoder survives ${inputs} inputs, from seed ${seed}`, () => {
+describe(`decoders with ${inputs} inputs each (seed ${seed})`, () => {
   const reports: FuzzReport[] = [];
 
   it.each(decoders)('$name', { timeout: timeoutMs }, (decoder) => {
@@ -28,7 +27,7 @@ describe(`every decoder survives ${inputs} inputs, from seed ${seed}`, () => {
     if (process.env['FUZZ_INPUTS'] === undefined) return;
     for (const { name, perSecond, slowestMs, heldBytes } of reports) {
       const facts = [`${perSecond} inputs/s`, `slowest ${slowestMs.toFixed(1)} ms`];
-      console.log(`${name.padEnd(28)}${facts.join(', ')}, ${Math.round(heldBytes / 2 ** 20)} MiB more`);
+      console.log(`${name.padEnd(28)}${facts.join(', ')}, RSS +${Math.round(heldBytes / 2 ** 20)} MiB`);
     }
   });
 });

@@ -1,4 +1,4 @@
-/** Garbage and malice on the admin port, and on the port for clients with TLS. */
+/** Malformed and abusive input on the admin port and the TLS client port. */
 import { request as httpRequest } from 'node:http';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { adminConnectionsMax, adminHeaderBytesMax } from '../base/limits.ts';
@@ -16,20 +16,20 @@ interface Question {
   readonly body?: Uint8Array;
 }
 
-describe('the ports beside the clients’ own', () => {
+describe('admin and TLS ports', () => {
   let target: HostileTarget;
 
   beforeAll(async () => {
     target = await startHostileTarget({ clients: { tlsPortBase: 0 } });
   });
   afterEach(async () => {
-    // The connections of the attack may be on their way out still.
+    // The test's connections may still be closing.
     await expect.poll(() => status({ path: '/commands/ruok' })).toBe(200);
     await target.expectUnharmed();
   });
   afterAll(() => target.close());
 
-  /** The status of the answer; null when the connection ended without one. */
+  /** Returns the HTTP status, or null if the connection closed without a response. */
   function status({ path, method = 'GET', headers = {}, body }: Question): Promise<number | null> {
     return new Promise((resolve) => {
       const asked = httpRequest(
@@ -39,13 +39,13 @@ describe('the ports beside the clients’ own', () => {
           response.on('close', () => resolve(response.statusCode ?? null));
         },
       );
-      // A server that has heard enough closes while it is still being written to.
+      // The server may close the connection before the body is fully sent.
       asked.on('error', () => resolve(null));
       asked.end(body);
     });
   }
 
-  it('close on random bytes', async () => {
+  it('close the connection on random bytes', async () => {
     for (const port of [target.adminPort(1), target.tlsPort(1)]) {
       const sockets = Array.from({ length: 40 }, () => new RawSocket(port));
       for (const socket of sockets) socket.socket.end(random.bytes(1 + random.below(4_000)));
@@ -53,38 +53,38 @@ describe('the ports beside the clients’ own', () => {
     }
   });
 
-  it('take no plain client for one with TLS, and wait for nobody who begins and stops', async () => {
+  it('close plaintext connections and stalled TLS handshakes', async () => {
     await new RawSocket(target.tlsPort(1)).send(connectRequest()).closed();
     const hello = Buffer.from([0x16, 3, 1, 0x40, 0, 1, 0, 0x3f, 0xfc, 3, 3]);
     const slow = Array.from({ length: 50 }, () => new RawSocket(target.tlsPort(1)).send(hello));
     await Promise.all(slow.map((socket) => socket.closed()));
   });
 
-  it('refuse heads that are too long, and paths and methods that bend the rules', async () => {
+  it('reject oversized headers and invalid paths, methods and hosts', async () => {
     const long = 'x'.repeat(2 * adminHeaderBytesMax);
     expect(await status({ path: '/commands', headers: { long } })).toBe(431);
     expect(await status({ path: `/${long}` })).toBe(431);
     const bent = ['/commands/../../etc/passwd', '/commands/%00', '/%', '//', '/metrics/..'];
-    // A command that is not known is told as the answer to one, as in ZooKeeper.
+    // As in ZooKeeper, an unknown command returns 200 with an error in the body.
     for (const path of bent) expect([200, 404]).toContain(await status({ path }));
     expect(await status({ path: '/commands', method: 'DELETE' })).toBe(405);
     expect(await status({ path: '/commands', headers: { Host: 'example.org' } })).toBe(403);
   });
 
-  it('give the tree to nobody without a name, and take none from them', async () => {
+  it('require authentication for snapshot and restore', async () => {
     const body = random.bytes(4 * 1024 * 1024);
     expect(await status({ path: '/commands/snapshot' })).toBe(401);
     expect([401, null]).toContain(await status({ path: '/commands/restore', method: 'POST', body }));
   });
 
-  it('refuse a tree that is none', async () => {
+  it('reject a restore from an invalid snapshot', async () => {
     const headers = { Authorization: 'ip' };
     const body = random.bytes(200_000);
     const refused = await status({ path: '/commands/restore', method: 'POST', headers, body });
     expect(refused === null || refused >= 400).toBe(true);
   });
 
-  it('let nobody keep the others out by saying nothing, and keep no memory of it', async () => {
+  it('stay available and leak no memory during a flood of stalled requests', async () => {
     const before = await target.memoryBytes(1);
     for (let round = 0; round < 3; round += 1) {
       const flood = Array.from({ length: 3 * adminConnectionsMax }, () => new RawSocket(target.adminPort(1)));

@@ -1,4 +1,4 @@
-/** Garbage and malice on the console's port, over HTTP and WebSocket: refused, and the console goes on. */
+/** Malformed and abusive HTTP and WebSocket input on the console port. */
 import { connect, type Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { closeCodes, messageBytesMax, protocolVersion, socketPath } from '../api/messages.ts';
@@ -11,7 +11,7 @@ const random = createSeededRandom('hostile console');
 const closeTimeoutMs = 15_000;
 const tooBig = 1009;
 
-describe("the console's port", () => {
+describe("console port", () => {
   let target: HostileTarget;
   let port: number;
   let token: string;
@@ -43,7 +43,7 @@ describe("the console's port", () => {
     return client;
   }
 
-  /** Sends these bytes, and gives what came back before the server closed. */
+  /** Returns everything the server sends before it closes the connection. */
   function answerTo(bytes: string | Uint8Array): Promise<string> {
     return new Promise((resolve, reject) => {
       const socket: Socket = connect({ host: '127.0.0.1', port }, () => socket.write(bytes));
@@ -52,7 +52,7 @@ describe("the console's port", () => {
       socket.on('data', (more) => {
         answer += more.toString('latin1');
       });
-      // A reset is one way of refusing; `close` follows.
+      // The server may reject with a reset. A `close` event follows.
       socket.on('error', () => undefined);
       socket.on('close', () => {
         socket.destroy();
@@ -61,7 +61,7 @@ describe("the console's port", () => {
     });
   }
 
-  it('refuses what is no HTTP, and requests that bend it', async () => {
+  it('rejects non-HTTP data and invalid requests', async () => {
     const host = `Host: 127.0.0.1:${port}\r\n`;
     const end = `${host}Connection: close\r\n\r\n`;
     const expected: readonly (readonly [string, RegExp])[] = [
@@ -88,21 +88,21 @@ describe("the console's port", () => {
     expect((await Promise.all(noise)).filter((answer) => /^HTTP\/1.1 [23]/.test(answer))).toEqual([]);
   });
 
-  it('lets no page of another origin, and no other path, open a socket', async () => {
+  it('rejects WebSocket upgrades from other origins or on other paths', async () => {
     const upgrade = (path: string, origin: string): string =>
       `GET ${path} HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nOrigin: ${origin}\r\nUpgrade: websocket\r\n` +
       'Connection: Upgrade\r\nSec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==\r\nSec-WebSocket-Version: 13\r\n\r\n';
     expect(await answerTo(upgrade(socketPath, 'http://evil.example'))).toMatch(/^HTTP\/1.1 403 /);
     expect(await answerTo(upgrade(socketPath, 'null'))).toMatch(/^HTTP\/1.1 403 /);
     expect(await answerTo(upgrade('/other', `http://127.0.0.1:${port}`))).toMatch(/^HTTP\/1.1 404 /);
-    // Unmasked, reserved bits, an impossible length: no frames of a client.
+    // Invalid client frames: unmasked, reserved bits set, and an impossible length.
     for (const frame of ['\x81\x05hello', '\xf1\x80abcd', `\x82\xff${'\xff'.repeat(8)}abcd`]) {
       const own = upgrade(socketPath, `http://127.0.0.1:${port}`);
       expect(await answerTo(Buffer.from(own + frame, 'latin1'))).toMatch(/^HTTP\/1.1 101 /);
     }
   });
 
-  it('closes on whoever lacks the token', async () => {
+  it('closes connections without a valid token', async () => {
     for (const first of [
       'garbage',
       '{}',
@@ -122,7 +122,7 @@ describe("the console's port", () => {
     expect(new Set(codes)).toEqual(new Set([closeCodes.late, closeCodes.tooMany]));
   });
 
-  it('closes on messages outside the protocol, at some point, and on one that is too large', async () => {
+  it('closes the connection after repeated invalid messages or one oversized message', async () => {
     const client = await welcomed();
     for (let at = 0; at < consoleInvalidMessagesMax; at += 1) client.socket.send('{"kind":"song"}');
     expect(await client.closed).toBe(closeCodes.invalidMessage);
@@ -131,10 +131,10 @@ describe("the console's port", () => {
     expect(await other.closed).toBe(tooBig);
   });
 
-  it('answers commands that make no sense with a failure', async () => {
+  it('returns a failure for unknown commands and invalid input', async () => {
     const client = await welcomed();
     const commands = [
-      { name: 'nothing of the kind', input: {} },
+      { name: 'unknown command', input: {} },
       { name: 'constructor', input: null },
       { name: '__proto__', input: {} },
       { name: 'znode.get', input: { path: '/a\0b' } },

@@ -1,4 +1,4 @@
-/** Garbage and malice on the client ports: an error or a closed connection, and the member lives on. */
+/** Malformed and abusive input on the client port must not crash a member. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { defaultSettings } from '../api/settings.ts';
@@ -21,7 +21,7 @@ import {
 const random = createSeededRandom('hostile input');
 const badLengths = [-1, -(2 ** 31), 2 ** 31 - 1, clientFrameBytesMax + 1];
 
-describe('the client port', () => {
+describe('client port', () => {
   let target: HostileTarget;
 
   beforeAll(async () => {
@@ -30,13 +30,13 @@ describe('the client port', () => {
   afterEach(() => target.expectUnharmed());
   afterAll(() => target.close());
 
-  it('closes on random bytes', async () => {
+  it('closes the connection on random bytes', async () => {
     const sockets = Array.from({ length: 300 }, () => new RawSocket(target.clientPort(1)));
     for (const socket of sockets) socket.socket.end(random.bytes(1 + random.below(4_000)));
     await Promise.all(sockets.map((socket) => socket.closed()));
   });
 
-  it('closes on impossible lengths, before the session and in it', async () => {
+  it('closes the connection on invalid frame lengths, before and after the handshake', async () => {
     for (const length of badLengths) {
       await new RawSocket(target.clientPort(1)).send(int32(length)).closed();
       const { socket } = await openSession(target.clientPort(1));
@@ -48,7 +48,7 @@ describe('the client port', () => {
   });
 
   it.each([0, 12_345])(
-    'answers with the readOnly field only if the client sent it (session %d)',
+    'returns the readOnly field only if the client sent it (session %d)',
     async (session) => {
       for (const [sent, answered] of [
         [44, 36],
@@ -65,7 +65,7 @@ describe('the client port', () => {
     },
   );
 
-  it('lets go of frames that are never finished', async () => {
+  it('discards incomplete frames', async () => {
     for (let round = 0; round < 50; round += 1) {
       const { socket } = await openSession(target.clientPort(2));
       socket.send(int32(clientFrameBytesMax)).send(Buffer.alloc(200_000));
@@ -74,7 +74,7 @@ describe('the client port', () => {
     }
   });
 
-  it('answers a client that sends one byte at a time', async () => {
+  it('serves a client that sends one byte at a time', async () => {
     const socket = await new RawSocket(target.clientPort(1)).connected();
     socket.socket.setNoDelay(true);
     const bytes = Buffer.concat([connectRequest(), request(1, opcodes.exists, text('/'), Buffer.alloc(1))]);
@@ -87,7 +87,7 @@ describe('the client port', () => {
     socket.socket.destroy();
   });
 
-  it('ends handshakes that never come, and outlives resets', async () => {
+  it('times out stalled handshakes and survives connection resets', async () => {
     const silent = Array.from({ length: 100 }, () => new RawSocket(target.clientPort(1)));
     const slow = Array.from({ length: 100 }, () => new RawSocket(target.clientPort(1)).send(Buffer.alloc(3)));
     for (let round = 0; round < 100; round += 1) {
@@ -97,7 +97,7 @@ describe('the client port', () => {
     await Promise.all([...silent, ...slow].map((socket) => socket.closed()));
   });
 
-  it('takes no more connections than its limit, and none from those it has', async () => {
+  it('enforces the connection limit without dropping existing connections', async () => {
     const surplus = 200;
     const { socket: early } = await openSession(target.clientPort(3));
     const flood = Array.from(
@@ -105,7 +105,7 @@ describe('the client port', () => {
       () => new RawSocket(target.clientPort(3)),
     );
     await expect.poll(() => flood.filter(({ isClosed }) => isClosed).length).toBeGreaterThan(surplus);
-    // The console and the early client hold the others.
+    // The console and the first client also count towards the limit.
     expect(flood.filter(({ isClosed }) => isClosed).length).toBeLessThan(surplus + 5);
     expect(await replyHead(early.send(request(1, opcodes.exists, text('/'), Buffer.alloc(1))))).toEqual({
       xid: 1,
@@ -114,7 +114,7 @@ describe('the client port', () => {
     for (const { socket } of [...flood, early]) socket.destroy();
   });
 
-  it('gives no session away for a forged id or password', async () => {
+  it('rejects a forged session ID or password', async () => {
     const { socket: owner, session } = await openSession(target.clientPort(1));
     const ids = [-1n, -(2n ** 63n), 1n, 2n ** 53n, 2n ** 53n + 1n, 2n ** 63n - 1n, session.sessionId + 1n];
     const passwords = [
@@ -145,7 +145,7 @@ describe('the client port', () => {
     owner.socket.destroy();
   });
 
-  it('bounds timeouts, and refuses clients from the future', async () => {
+  it('clamps session timeouts and rejects clients that have seen a newer zxid', async () => {
     for (const [timeoutMs, granted] of [
       [-(2 ** 31), 4_000],
       [0, 4_000],

@@ -1,4 +1,4 @@
-/** Every operation code with its body cut short, drawn out and bent: an answer or an end, and writes go on. */
+/** Sends truncated, padded and mutated bodies for every opcode. The ensemble must keep accepting writes. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { createSeededRandom } from '../base/seeded-random.ts';
 import { opcodes } from '../zk/wire/opcodes.ts';
@@ -9,10 +9,9 @@ import { type RequestBody, requestBodies } from './testing/request-bodies.ts';
 const random = createSeededRandom('hostile opcodes');
 const members = [1, 2, 3];
 const bentPerOperation = 60;
-/** What the collector may leave lying about. */
+/** Allows for uncollected garbage. */
 const growthBytesMax = 64 * 1024 * 1024;
 
-/** A client that comes back whenever it is sent away. */
 class Pest {
   readonly #port: number;
   #socket: RawSocket | null = null;
@@ -22,7 +21,7 @@ class Pest {
     this.#port = port;
   }
 
-  /** True when it was answered, false when the connection was closed instead. */
+  /** Returns false if the server closed the connection instead of responding. */
   async ask(opcode: number, body: Uint8Array): Promise<boolean> {
     this.#socket ??= (await openSession(this.#port)).socket;
     this.#xid += 1;
@@ -44,7 +43,7 @@ function bent(body: Buffer): Buffer {
   return copy;
 }
 
-describe('an operation', () => {
+describe('opcode handling', () => {
   let target: HostileTarget;
 
   beforeAll(async () => {
@@ -60,11 +59,11 @@ describe('an operation', () => {
     pest.leave();
   }
 
-  it.each(requestBodies)('$operation harms nobody, cut short or bent', async (asked) => {
+  it.each(requestBodies)('survives truncated and mutated $operation requests', async (asked) => {
     await Promise.all(members.map((member) => torment(member, asked)));
   });
 
-  it('reconfig with an empty body does not stop the writes', async () => {
+  it('keeps accepting writes after a reconfig with an empty body', async () => {
     for (const member of members) {
       const pest = new Pest(target.clientPort(member));
       for (let round = 0; round < 20; round += 1) await pest.ask(opcodes.reconfig, Buffer.alloc(0));
@@ -72,7 +71,7 @@ describe('an operation', () => {
     }
   });
 
-  it('leaves no memory behind, however often it comes', async () => {
+  it('leaks no memory on repeated malformed requests', async () => {
     const round = async (): Promise<number> => {
       for (const asked of requestBodies) await torment(1, asked);
       return target.memoryBytes(1);

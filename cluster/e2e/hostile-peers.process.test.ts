@@ -1,4 +1,4 @@
-/** Strangers on the peer ports: none gets in, and the leader keeps its term. */
+/** Unauthenticated or malformed peer connections must be rejected without causing an election. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
@@ -19,7 +19,7 @@ import { int32, RawSocket } from './testing/raw-socket.ts';
 
 const random = createSeededRandom('hostile peers');
 
-describe('the peer port', () => {
+describe('peer port', () => {
   let target: HostileTarget;
   let identity: Identity;
   let term: number;
@@ -44,13 +44,12 @@ describe('the peer port', () => {
   });
   afterAll(() => target.close());
 
-  /** What a member's data directory is known by. */
   function incarnationOf(member: number): Incarnation {
     const view = target.instance.supervisor.view().members.find(({ id }) => id === member);
     return incarnation(Number.parseInt(view?.report?.incarnation ?? '', 16));
   }
 
-  /** The challenge that follows a hello, or null when there is none. */
+  /** Waits for the challenge. Rejects if the member closes the connection instead. */
   async function greet(
     hello: Uint8Array,
   ): Promise<{ readonly socket: RawSocket; readonly challenge: Buffer }> {
@@ -67,7 +66,7 @@ describe('the peer port', () => {
     return { socket, challenge: await challenge };
   }
 
-  it('closes on random bytes, of any length', async () => {
+  it('closes the connection on random bytes', async () => {
     for (let round = 0; round < 10; round += 1) {
       const sockets = Array.from({ length: 20 }, () => new RawSocket(target.peerPort(1)));
       for (const { socket } of sockets) socket.end(random.bytes(1 + random.below(4_000)));
@@ -75,7 +74,7 @@ describe('the peer port', () => {
     }
   });
 
-  it('does not answer a hello of another cluster, from itself, or to somebody else', async () => {
+  it('rejects a hello with the wrong cluster, sender or recipient', async () => {
     const self = memberId(1);
     const hellos = [
       makeHello({ ...identity, cluster: clusterId((identity.cluster + 1) % 2 ** 48) }, self),
@@ -85,11 +84,11 @@ describe('the peer port', () => {
     for (const hello of hellos) await expect(greet(hello)).rejects.toThrow('closed without a challenge');
   });
 
-  it('closes on a wrong proof, and on one replayed', async () => {
+  it('closes the connection on an invalid or replayed proof', async () => {
     const hello = makeHello(identity, memberId(1));
     const first = await greet(hello);
     const answer = answerChallenge(hello, first.challenge, identity.secret);
-    if (answer === null) throw new Error('the member did not prove itself');
+    if (answer === null) throw new Error('the member sent an invalid challenge');
     const replayed = await greet(hello);
     await replayed.socket.send(answer.proof).closed();
     const guessed = await greet(hello);
@@ -99,7 +98,7 @@ describe('the peer port', () => {
     expect(answerChallenge(hello, first.challenge, wrong.secret)).toBeNull();
   });
 
-  it('lets nobody wait without a proof, however many come', async () => {
+  it('times out a flood of unauthenticated connections', async () => {
     const hello = makeHello(identity, memberId(1));
     const silent = Array.from({ length: 4 * peerHandshakesMax }, () => new RawSocket(target.peerPort(1)));
     await sleep(50);
@@ -107,16 +106,16 @@ describe('the peer port', () => {
     await Promise.all(silent.map((socket) => socket.closed()));
     const { socket } = await greet(hello);
     await socket.closed();
-    // Twice the second that a handshake may take, on a busy machine.
+    // Two one-second handshake timeouts, plus a margin for a busy machine.
     expect(performance.now() - startedMs).toBeLessThan(15_000);
   });
 
-  it('survives even a member that lost its mind: frames that are no messages, and lengths that are none', async () => {
+  it('survives invalid messages and frame lengths from an authenticated peer', async () => {
     for (let round = 0; round < 100; round += 1) {
       const hello = makeHello(identity, memberId(1));
       const { socket, challenge } = await greet(hello);
       const answer = answerChallenge(hello, challenge, identity.secret);
-      if (answer === null) throw new Error('the member did not prove itself');
+      if (answer === null) throw new Error('the member sent an invalid challenge');
       const bytes = random.bytes(random.below(200));
       socket
         .send(answer.proof)

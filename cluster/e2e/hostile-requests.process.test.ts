@@ -1,4 +1,4 @@
-/** Malicious requests in open sessions: an error, and the member lives on. */
+/** Malformed and abusive requests in an established session must not crash a member. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { ByteWriter } from '../base/bytes.ts';
@@ -16,13 +16,13 @@ import { frame, int32, int64, openSession, replyHead, request, text } from './te
 
 const random = createSeededRandom('hostile input');
 const headerBytes = 8;
-/** What the collector may leave lying about; what 15 attacks hold is several times as much. */
+/** Allows for uncollected garbage. Leaking 15 rounds would use several times this amount. */
 const growthBytesMax = 48 * 1024 * 1024;
 const data = new Uint8Array([1, 2, 3]);
 const acl = openAcl;
 const version = -1;
 
-/** One whole request of every kind that has a body, but for logins: malformed ones end the connection. */
+/** A valid request of each type with a body, except auth: a malformed auth request closes the connection. */
 const requests: readonly ClientRequest[] = [
   createPart({ path: '/cut', data }),
   { kind: 'create', wantsStat: true, path: '/cut', data, acl, mode: 'ephemeralSequential' },
@@ -54,14 +54,14 @@ const requests: readonly ClientRequest[] = [
   },
 ];
 
-/** The bytes behind a request's length. */
+/** Encodes a request without its length prefix. */
 function bodyOf(asked: ClientRequest, xid: number): Uint8Array {
   const writer = new ByteWriter();
   appendRequest(writer, { xid, request: asked });
   return writer.finish().slice(4);
 }
 
-describe('an open session', () => {
+describe('established session', () => {
   let target: HostileTarget;
 
   beforeAll(async () => {
@@ -70,7 +70,7 @@ describe('an open session', () => {
   afterEach(() => target.expectUnharmed());
   afterAll(() => target.close());
 
-  it('answers a body cut short anywhere, and keeps the connection', async () => {
+  it('returns an error for a body truncated at any offset and stays connected', async () => {
     const { socket } = await openSession(target.clientPort(1));
     let xid = 0;
     for (const asked of requests) {
@@ -88,7 +88,7 @@ describe('an open session', () => {
     socket.socket.destroy();
   });
 
-  it('answers bodies with changed bytes, and keeps the connection', async () => {
+  it('responds to mutated bodies and stays connected', async () => {
     const { socket } = await openSession(target.clientPort(1));
     for (let round = 0; round < 600; round += 1) {
       const bytes = bodyOf(random.pick(requests), round);
@@ -100,7 +100,7 @@ describe('an open session', () => {
     socket.socket.destroy();
   });
 
-  it('answers "unimplemented" to operations there are not, and closes the connection, as ZooKeeper', async () => {
+  it('returns "unimplemented" for unknown opcodes and disconnects, as ZooKeeper does', async () => {
     const known = new Set<number>(Object.values(opcodes));
     const numbers = [10, 23, 99, 108, 5_000, -9, -12, 2 ** 31 - 1, -(2 ** 31), opcodes.notification];
     for (const code of numbers.filter((number) => number === 0 || !known.has(number))) {
@@ -111,11 +111,11 @@ describe('an open session', () => {
     }
   });
 
-  it('judges paths of any shape and depth', async () => {
+  it('validates malformed, deep and long paths', async () => {
     const { socket } = await openSession(target.clientPort(2));
     const deep = '/a'.repeat(200_000);
     const invalid = ['', 'relative', '/..', '/a\0b', '/a\u0001', '/a\ud800'];
-    // The parent is looked for first, as in ZooKeeper.
+    // As in ZooKeeper, the parent is looked up before the path is validated.
     const absent = [deep, `/${'x'.repeat(400_000)}/y`, '/a//b', '/a/', '/./a'];
     const anyone = Buffer.concat([int32(1), int32(31), text('world'), text('anyone')]);
     const create = (path: string): Buffer =>
@@ -139,7 +139,7 @@ describe('an open session', () => {
     socket.socket.destroy();
   });
 
-  it('takes vectors and multis as long as a packet, and none that only claims to be', async () => {
+  it('accepts packet-sized vectors and multis, and rejects false lengths and nested multis', async () => {
     const { socket } = await openSession(target.clientPort(2));
     const paths = Buffer.concat([
       int32(50_000),
@@ -166,7 +166,7 @@ describe('an open session', () => {
     socket.socket.destroy();
   });
 
-  it('waits for a client that asks and does not read, and answers all when it does', async () => {
+  it('applies backpressure to a client that stops reading, then delivers every response', async () => {
     const client = createZkClient({ servers: `127.0.0.1:${target.clientPort(1)}` });
     const big = new Uint8Array(1_000_000);
     await done(client.create({ path: '/big', data: big }));
@@ -183,7 +183,7 @@ describe('an open session', () => {
     socket.socket.destroy();
   });
 
-  it('takes a flood of requests without an answer being read in between', async () => {
+  it('responds in order to a flood of pipelined requests', async () => {
     const { socket } = await openSession(target.clientPort(3));
     const many = 50_000;
     const malformed = Buffer.concat(
@@ -196,7 +196,7 @@ describe('an open session', () => {
     socket.socket.destroy();
   });
 
-  it('keeps none of the memory that attacks take, however often they come', async () => {
+  it('leaks no memory on repeated abusive sessions', async () => {
     const port = target.clientPort(1);
     const paths = Array.from({ length: 40_000 }, (_, at) => text(`/watched-${at}`));
     const watches = request(
@@ -222,7 +222,7 @@ describe('an open session', () => {
       for (let round = 0; round < rounds; round += 1) await attack();
       return target.memoryBytes(1);
     };
-    // The collector's slack comes and goes: the lower of two looks is what is really held.
+    // Uncollected garbage varies, so use the lower of two samples.
     const once = await memoryAfter(20);
     await memoryAfter(40);
     const again = Math.min(await memoryAfter(10), await memoryAfter(10));

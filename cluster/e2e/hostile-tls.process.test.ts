@@ -1,4 +1,4 @@
-/** What comes to the port with TLS and is no TLS: it costs nothing that lasts. */
+/** Failed TLS handshakes must not leak connection slots. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import { RawSocket } from './testing/raw-socket.ts';
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 const connectionsMax = 20;
 
-describe('the port with TLS', () => {
+describe('TLS client port', () => {
   let supervisor: Supervisor;
   let port: number;
   let options: ConnectionOptions;
@@ -30,7 +30,7 @@ describe('the port with TLS', () => {
 
   afterAll(() => ensembles.cleanUp());
 
-  /** The answer to `ruok`, or what went wrong. */
+  /** Returns the response, the socket error message, or `closed`. */
   function ask(shown: ConnectionOptions = {}): Promise<string> {
     return new Promise((settle) => {
       const socket = connect({ ...options, ...shown, host: '127.0.0.1' }, () => socket.write('ruok'));
@@ -40,7 +40,7 @@ describe('the port with TLS', () => {
     });
   }
 
-  it('closes on garbage, and forgets connections that were reset or left', async () => {
+  it('releases connections that send garbage or are reset', async () => {
     for (let round = 0; round < 3 * connectionsMax; round += 1) {
       const garbage = new RawSocket(port).send(Buffer.alloc(5_000, round));
       await garbage.closed();
@@ -52,7 +52,7 @@ describe('the port with TLS', () => {
     expect(pidOf(supervisor.view(), 1)).toBe(pid);
   });
 
-  it('lets nobody in with a foreign certificate or none, and forgets them', async () => {
+  it('rejects and releases connections with an untrusted or missing certificate', async () => {
     const foreign = readFileSync(await createClientCertificate(ensembles.folder(), 'ann'));
     for (let round = 0; round < 2 * connectionsMax; round += 1) {
       expect(await ask({ key: foreign, cert: foreign })).not.toBe('imok');
@@ -61,10 +61,10 @@ describe('the port with TLS', () => {
     expect(await ask()).toBe('imok');
   });
 
-  it('counts who says nothing among the connections of its address, and lets them go in time', async () => {
+  it('counts idle connections towards the per-address limit and times them out', async () => {
     const silent: RawSocket[] = [];
     const knock = (): Promise<string> => {
-      // More than fit: a connection of before that ends only now leaves a place for one of the next.
+      // Open more on each attempt, because an earlier connection that closes late frees a slot.
       silent.push(...Array.from({ length: connectionsMax }, () => new RawSocket(port)));
       return ask();
     };

@@ -1,4 +1,4 @@
-/** Files and arguments as users bring them, through the built command line. */
+/** Unusual and invalid files and arguments, passed to the built CLI. */
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -45,7 +45,7 @@ it('keeps the ensemble running after uncaught errors in the supervisor', async (
 });
 
 describe('import', () => {
-  it('keeps the counter of a drained queue through an export', async () => {
+  it('preserves the sequence counter of an empty queue through an export', async () => {
     await home.json('import', file('queue.jsonl', exportOf({ sequence: 5 })), '/q');
     const exported = join(home.folder, 'exported.jsonl');
     await home.json('export', '/q', exported);
@@ -53,7 +53,7 @@ describe('import', () => {
     expect(await home.json('create', '-s', '/q2/job-')).toMatchObject({ path: '/q2/job-0000000005' });
   });
 
-  it('names a counter that it cannot keep, in the plan and the result', async () => {
+  it('reports a counter that cannot be restored in both the plan and the result', async () => {
     const args = ['import', file('busy.jsonl', exportOf({ sequence: 2_000_000 })), '/busy'];
     expect(await output(...args, '--dry-run')).toContain('sequence counters too high to restore: 1 (/busy)');
     expect(await home.json(...args)).toMatchObject({ difference: { lostCounters: { paths: ['/busy'] } } });
@@ -72,8 +72,8 @@ describe('import', () => {
     ['it cannot be unpacked', gzipSync('/a=b=c').subarray(0, 14)],
     ['line 1: the path has more than 1000 levels', `${'/a'.repeat(50_000)}=b=c`],
     ['line 2 is not UTF-8 text', Buffer.from('/a=b=c\n/a=c=é\n', 'latin1')],
-    ['not a path: "/a/\\u009b31m"', '/a=\u009b31m=c'],
-  ])('refuses a file with "%s"', async (reason, content) => {
+    ['invalid path: "/a/\\u009b31m"', '/a=\u009b31m=c'],
+  ])('rejects a file with "%s"', async (reason, content) => {
     expect(await output('import', '--dry-run', file('wrong', content))).toContain(reason);
   });
 });
@@ -84,13 +84,13 @@ it('asks whether a zxid without 0x is hexadecimal', async () => {
   );
 });
 
-it('refuses a drill with too many fields', async () => {
+it('rejects a drill with too many fields', async () => {
   const keys = Array.from({ length: 20_000 }, (_, at) => `k${at}: 1\n`).join('');
   expect(await output('drill', 'show', file('wide.yaml', keys))).toContain('more than 2000 fields');
 });
 
 describe('check', () => {
-  it('answers UNKNOWN for a history past the size or time limit', async () => {
+  it('returns UNKNOWN for a history over the size or time limit', async () => {
     const write = jsonLines(...['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 1 })));
     const history = file('long.jsonl', `${write}\n`.repeat(5_000));
     expect(await output('check', history, '--model', 'register', '--budget', '1ms')).toMatch(
@@ -100,7 +100,7 @@ describe('check', () => {
     expect(await output('check', history, '--model', 'register')).toMatch(/^exit 2.*--max-size/s);
   });
 
-  it.each(['', 'x'])('names no impossible state for a read of "%s" after six appends', async (value) => {
+  it.each(['', 'x'])('reports no impossible state for a read of "%s" after six appends', async (value) => {
     const appends = ['invoke', 'ok'].flatMap((type) =>
       [...'abcdef'].map((text, process) => ({ process, type, f: 'append', value: text })),
     );

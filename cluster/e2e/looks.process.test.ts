@@ -1,4 +1,4 @@
-/** The commands of `muster` that look into the log and at sessions, on a running instance. */
+/** Log and session inspection through the CLI. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -18,7 +18,7 @@ async function textOf(...args: readonly string[]): Promise<string> {
 }
 
 describe('muster', () => {
-  it('searches the whole log', async () => {
+  it('filters log entries', async () => {
     await home.up('--members', '1');
     for (const path of ['/config', '/config/a', '/other']) await home.json('create', path, 'x');
     expect((await home.run(['create', '/other', 'again'])).code).toBe(1);
@@ -33,7 +33,7 @@ describe('muster', () => {
     expect((await home.run(['log', '1', '--session', 'mine'])).code).toBe(2);
   });
 
-  it('lists sessions, shows what ends with one, and expires it', async () => {
+  it('lists, shows and expires sessions', async () => {
     await home.up('--members', '1');
     await home.json('create', '-e', '/mine');
     const { sessions } = (await home.json('session', 'list')) as {
@@ -43,9 +43,9 @@ describe('muster', () => {
     const id = `0x${BigInt(sessions[0]?.id ?? 0).toString(16)}`;
     expect(await textOf('session', 'list')).toContain(id);
     expect(await textOf('session', 'show', id)).toContain('It ends with:\n  /mine');
-    expect(await textOf('watches', '/nothing')).toContain('Nobody waits for anything there.');
-    expect(await textOf('session', 'expire', id)).toContain('is over, and with it 1 ephemeral znode.');
+    expect(await textOf('watches', '/nothing')).toContain('No watches found.');
+    expect(await textOf('session', 'expire', id)).toContain('and deleted 1 ephemeral znode.');
     expect((await home.run(['stat', '/mine'])).code).toBe(1);
-    expect(await textOf('session', 'show', id)).toContain('There is no session');
+    expect(await textOf('session', 'show', id)).toContain('does not exist or has expired');
   });
 });

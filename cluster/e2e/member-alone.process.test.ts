@@ -25,25 +25,25 @@ afterEach(() => {
   for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
 });
 
-describe('a member on its own', () => {
+describe('member process', () => {
   it('does not run without a supervisor', () => {
     const ended = spawnSync(process.execPath, [memberModule], { encoding: 'utf8' });
     expect(ended.status).toBe(memberExitCodes.misused);
     expect(ended.stderr).toContain('muster up');
   });
 
-  it('ends cleanly and soon when its supervisor is gone', async () => {
+  it('exits cleanly and promptly when the supervisor disconnects', async () => {
     const member = await startAlone();
     const ended = once(member.child, 'exit');
     const leftMs = performance.now();
     member.child.disconnect();
     expect(await ended).toEqual([memberExitCodes.stopped, null]);
-    // Without anything else to do, the machine lets it end within a second.
+    // This takes less than a second on an idle machine.
     expect(performance.now() - leftMs).toBeLessThan(10_000);
-    expect(readFileSync(member.configuration.logFile, 'utf8')).toContain('the supervisor is gone');
+    expect(readFileSync(member.configuration.logFile, 'utf8')).toContain('the supervisor disconnected');
   });
 
-  it('refuses what it does not understand', async () => {
+  it('rejects an invalid configuration', async () => {
     const { child, messages } = launch();
     const ended = once(child, 'exit');
     child.send({ kind: 'configure', configuration: { member: 'one' } });
@@ -51,7 +51,7 @@ describe('a member on its own', () => {
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'misused' } }]);
   });
 
-  it('never takes an absent directory for a new one', async () => {
+  it('does not initialize a missing data directory', async () => {
     const configuration = await configure({ kind: 'open', incarnation: 7, livesSeen: 0 });
     const { child, messages } = launch();
     const ended = once(child, 'exit');
@@ -61,7 +61,7 @@ describe('a member on its own', () => {
     expect(existsSync(configuration.dataFolder)).toBe(false);
   });
 
-  it('refuses by name a directory that was given up', async () => {
+  it('rejects the data directory of a removed member', async () => {
     const first = await startAlone();
     await stop(first.child);
     const { child, messages } = launch();
@@ -73,7 +73,7 @@ describe('a member on its own', () => {
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'removedSeat' } }]);
   });
 
-  it('refuses a directory of another incarnation', async () => {
+  it('rejects the data directory of another incarnation', async () => {
     const first = await startAlone();
     await stop(first.child);
     const { child, messages } = launch();
@@ -84,7 +84,7 @@ describe('a member on its own', () => {
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'foreign' } }]);
   });
 
-  it('says so and logs where when it finds itself in an impossible state', async () => {
+  it('reports an internal error and logs its stack trace', async () => {
     const first = await startAlone();
     await stop(first.child);
     await appendNonsense(first.configuration);
@@ -133,7 +133,7 @@ async function configure(directory: MemberConfiguration['directory']): Promise<M
   };
 }
 
-/** An ensemble of one, running, without a supervisor but this test. */
+/** Starts a single-member ensemble, with the test acting as supervisor. */
 async function startAlone(): Promise<{
   readonly child: ChildProcess;
   readonly configuration: MemberConfiguration;
@@ -155,7 +155,7 @@ async function stop(child: ChildProcess): Promise<void> {
   expect(await ended).toEqual([memberExitCodes.stopped, null]);
 }
 
-/** Writes a hard state that is whole on disk and means nothing to the engine. */
+/** Writes a hard state that has a valid checksum but cannot be decoded. */
 async function appendNonsense({
   dataFolder,
   clusterId: cluster,

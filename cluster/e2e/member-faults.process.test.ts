@@ -1,4 +1,4 @@
-/** What is broken inside a real member: felt, found, and over when it should be. */
+/** Faults injected inside a member process. */
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -11,7 +11,7 @@ import { followersOf, leaderOf } from './testing/ensemble-facts.ts';
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 afterEach(() => ensembles.cleanUp());
 
-it('a member stalls, is starved, and ends in the middle of a write; nobody else minds', async () => {
+it('keeps accepting writes through a stalled apply loop, resource starvation and a crash during a write', async () => {
   const supervisor = await ensembles.startHealthy();
   const leader = leaderOf(supervisor.view());
   const [first = 0, second = 0] = followersOf(supervisor.view());
@@ -29,20 +29,20 @@ it('a member stalls, is starved, and ends in the middle of a write; nobody else 
   await inject({ kind: 'spoilApply', how: 'stall' }, first);
   await inject({ kind: 'starve', cpuShare: 0.7, memoryBytes: 100_000_000 }, first);
   await done(client.create({ path: '/while-it-stalls' }));
-  await eventually('it knows of entries that it does not apply', () => {
+  await eventually('the applied index lags behind the commit index', () => {
     const report = reportOf(first);
     return report != null && report.commit > report.applied && report.loopLagMs > 50;
   });
-  await eventually('the memory is held', () => (reportOf(first)?.memoryBytes ?? 0) > 150_000_000);
+  await eventually('the memory is allocated', () => (reportOf(first)?.memoryBytes ?? 0) > 150_000_000);
 
   await inject({ kind: 'crashAt', point: 'afterSave' }, second);
   const written = client.create({ path: '/while-it-crashes' });
-  await eventually('it has crashed', () => processOf(supervisor.view(), second).kind === 'crashed');
+  await eventually('the member has crashed', () => processOf(supervisor.view(), second).kind === 'crashed');
   expect(processOf(supervisor.view(), second)).toMatchObject({ signal: 'SIGKILL' });
   await done(written);
 
   await supervisor.faults.healAll();
-  await eventually('all have applied the same', () => {
+  await eventually('all members have the same applied index', () => {
     const applied = supervisor.view().members.map(({ report }) => report?.applied ?? 0);
     return supervisor.view().health.level === 'healthy' && new Set(applied).size === 1;
   });

@@ -19,7 +19,7 @@ import {
 } from '../supervisor/testing/test-ensemble.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
-/** How fast it is on a machine that has time, the bench tells. */
+/** Generous, to allow for busy machines. The benchmark measures actual latency. */
 const soonMs = 10_000;
 const ensembles = new TestEnsembles({ memberModule });
 const clients: ZkClient[] = [];
@@ -66,8 +66,8 @@ async function settledDigests(supervisor: Supervisor): Promise<readonly string[]
   });
 }
 
-describe('an ensemble of three real members', () => {
-  it('serves its first write soon after there was nothing', async () => {
+describe('three-member ensemble', () => {
+  it('accepts a write shortly after bootstrap', async () => {
     const startedMs = performance.now();
     const started = await ensembles.start();
     if (!started.ok) throw new Error(String(started.error.what));
@@ -87,7 +87,7 @@ describe('an ensemble of three real members', () => {
     });
   });
 
-  it('goes on when the leader is killed, and takes it back with the same tree', async () => {
+  it('fails over when the leader is killed and converges after it restarts', async () => {
     const supervisor = await ensembles.startHealthy();
     const leader = leaderOf(supervisor.view());
     const survivors = [1, 2, 3].filter((id) => id !== leader);
@@ -98,23 +98,23 @@ describe('an ensemble of three real members', () => {
     await write(client, '/after');
     expect(performance.now() - killedMs).toBeLessThan(soonMs);
     await eventually('the leader crashed', () => processOf(supervisor.view(), leader).kind === 'crashed');
-    await eventually('a survivor leads', () => survivors.includes(supervisor.view().leader ?? 0));
+    await eventually('a surviving member is the leader', () => survivors.includes(supervisor.view().leader ?? 0));
     expect(await supervisor.operate(leader, 'start')).toEqual({ ok: true, value: null });
     const digests = await settledDigests(supervisor);
     expect(new Set(digests).size).toBe(1);
     expect(eventsOf(supervisor, 'memberBecameLeader').length).toBeGreaterThanOrEqual(2);
   });
 
-  it('replaces a paused leader, which follows when it wakes up', async () => {
+  it('replaces a paused leader, which resumes as a follower', async () => {
     const supervisor = await ensembles.startHealthy();
     const leader = leaderOf(supervisor.view());
     await supervisor.operate(leader, 'pause');
-    await eventually('another leads', () => {
+    await eventually('another member is the leader', () => {
       const now = supervisor.view().leader;
       return now !== null && now !== leader;
     });
     await supervisor.operate(leader, 'resume');
-    await eventually('it follows', () => supervisor.view().health.level === 'healthy');
+    await eventually('the ensemble is healthy', () => supervisor.view().health.level === 'healthy');
     expect(reportOf(supervisor.view(), leader).role).toBe('follower');
     // A member sends the event after the report that shows its new role.
     await expect
@@ -122,25 +122,25 @@ describe('an ensemble of three real members', () => {
       .toContain(leader);
   });
 
-  it('deposes a leader that is cut off, until the partition heals', async () => {
+  it('replaces an isolated leader and converges after the partition heals', async () => {
     const supervisor = await ensembles.startHealthy();
     const leader = leaderOf(supervisor.view());
     const others = [1, 2, 3].filter((id) => id !== leader);
     expect(await supervisor.faults.partition([[leader], others])).toEqual({ ok: true, value: null });
-    const view = await eventually('the majority works without it', () => {
+    const view = await eventually('the majority has a new leader', () => {
       const now = supervisor.view();
       const deposed = reportOf(now, leader).role !== 'leader';
       return deposed && now.leader !== null && now.health.working === 2 && now;
     });
     expect(others).toContain(leaderOf(view));
-    await eventually('it is named', () =>
+    await eventually('the partition is detected', () =>
       supervisor.view().health.reasons.find(({ kind }) => kind === 'partitioned'),
     );
     await supervisor.faults.healAll();
     expect(new Set(await settledDigests(supervisor)).size).toBe(1);
   });
 
-  it('forgets nothing when all of it stops and starts', async () => {
+  it('preserves data and incarnations across a full restart', async () => {
     const supervisor = await ensembles.startHealthy();
     await write(clientOf(supervisor.view().connect), '/kept');
     const incarnations = supervisor.view().members.map(({ report }) => report?.incarnation);
@@ -153,7 +153,7 @@ describe('an ensemble of three real members', () => {
     expect(reports.map((report) => report?.life)).toEqual([2, 2, 2]);
   });
 
-  it('lets no member go for a Ctrl-C in the terminal', async () => {
+  it('keeps members running when they receive SIGINT', async () => {
     const supervisor = await ensembles.startHealthy();
     const pids = [1, 2, 3].map((id) => pidOf(supervisor.view(), id));
     for (const pid of pids) process.kill(pid, 'SIGINT');
@@ -169,7 +169,7 @@ describe('an ensemble of three real members', () => {
     ]);
   });
 
-  it('repairs a damaged log from the others, and says so', async () => {
+  it('repairs a corrupt log from its peers and emits repair events', async () => {
     const supervisor = await ensembles.startHealthy();
     await write(clientOf(supervisor.view().connect), '/one');
     await settledDigests(supervisor);
@@ -182,12 +182,12 @@ describe('an ensemble of three real members', () => {
     expect(await supervisor.operate(2, 'start')).toEqual({ ok: true, value: null });
     const digests = await settledDigests(supervisor);
     expect(new Set(digests).size).toBe(1);
-    await eventually('it is whole again', () => !reportOf(supervisor.view(), 2).repairing);
+    await eventually('the repair has finished', () => !reportOf(supervisor.view(), 2).repairing);
     expect(eventsOf(supervisor, 'repairStarted')).toMatchObject([{ member: 2 }]);
     expect(eventsOf(supervisor, 'repaired')).toMatchObject([{ member: 2 }]);
   });
 
-  it('says which port a member misses', async () => {
+  it('reports which port is in use when a member cannot start', async () => {
     const supervisor = await ensembles.startHealthy();
     await supervisor.operate(3, 'stop');
     const port = supervisor.view().members[2]?.clientPort ?? 0;

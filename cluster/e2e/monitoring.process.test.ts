@@ -1,4 +1,4 @@
-/** The admin port of running members: where it is, and that it stays there. */
+/** The admin port of running members. */
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -8,7 +8,7 @@ import { MusterHome } from './testing/muster-process.ts';
 const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
 afterAll(() => home.cleanUp());
 
-it('every member serves commands and metrics at the port that the ready line names, after a restart too', async () => {
+it('serves commands and metrics on the admin ports in the ready line, which persist across restarts', async () => {
   const first = await home.up();
   const portsOf = ({ ready }: typeof first): readonly number[] =>
     ready.members.map(({ adminPort }) => adminPort);
@@ -21,7 +21,7 @@ it('every member serves commands and metrics at the port that the ready line nam
       const metrics = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
       const families = readExposition(metrics);
       expect(families.get('quorum_size')?.samples.get('')).toBe(3);
-      // Neither the supervisor nor the console is among the clients before it has to be.
+      // The supervisor and the console open client connections only on demand.
       expect(families.get('num_alive_connections')?.samples.get('')).toBe(0);
       expect(families.get('global_sessions')?.samples.get('')).toBe(0);
       return stats.server_state;

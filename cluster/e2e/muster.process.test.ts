@@ -40,7 +40,7 @@ async function openConsole({ ready }: Up): Promise<RawClient> {
 }
 
 describe('muster up', () => {
-  it('says that it is ready on one line, and leaves nothing behind on SIGTERM', async () => {
+  it('prints one ready line and cleans up on SIGTERM', async () => {
     const { child, ended, ready } = await home.up();
     expect(ready.members.map(({ id, role }) => [id, role === 'leader' || role === 'follower'])).toEqual([
       [1, true],
@@ -59,7 +59,7 @@ describe('muster up', () => {
     expect(readdirSync(join(home.folder, 'data')).sort()).toEqual(['ensemble.json', 'members']);
   });
 
-  it('serves the console to whoever knows the token', async () => {
+  it('serves the console to a client with the token', async () => {
     const up = await home.up('--members', '1');
     const client = await openConsole(up);
     client.send({ kind: 'subscribe', id: 1, view: { kind: 'ensemble' } });
@@ -70,7 +70,7 @@ describe('muster up', () => {
     client.socket.close();
   });
 
-  it('says that one is running when it is started again', async () => {
+  it('reports an instance that is already running', async () => {
     const { ready } = await home.up('--members', '1');
     const second = await home.run(['up', '--no-open', '--json']);
     expect(second.code).toBe(5);
@@ -81,7 +81,7 @@ describe('muster up', () => {
     expect(second.stderr).toContain(ready.console);
   });
 
-  it('takes free ports instead of those in use', async () => {
+  it('replaces a busy client port but rejects a busy console port', async () => {
     const blocker = createServer();
     const port = await new Promise<number>((settle) => {
       blocker.listen({ host: '127.0.0.1', port: 0 }, () => {
@@ -104,19 +104,19 @@ describe('muster up', () => {
     blocker.close();
   });
 
-  it('takes two signals of one Ctrl-C under npm as one', async () => {
+  it('treats the two SIGINTs of one Ctrl-C under npm as one signal', async () => {
     const { child, ended } = await home.up();
     child.kill('SIGINT');
     child.kill('SIGINT');
     expect((await ended).code).toBe(0);
   });
 
-  it('ends at once on a later signal, and takes its members with it', async () => {
+  it('exits immediately and kills its members on a second signal', async () => {
     const { child, ended, ready } = await home.up();
-    // Frozen behind the supervisor's back, a member would hold up an orderly end.
+    // A member suspended without the supervisor's knowledge blocks a graceful shutdown.
     process.kill(ready.members[0]?.pid ?? 0, 'SIGSTOP');
     child.kill('SIGTERM');
-    // Later than a signal that npm passes on, sooner than the member is ended for its silence.
+    // Long enough not to count as npm's duplicate signal, but shorter than the member's stop timeout.
     await new Promise((settle) => setTimeout(settle, 1_500));
     child.kill('SIGTERM');
     expect((await ended).code).toBe(130);
@@ -125,7 +125,7 @@ describe('muster up', () => {
     expect(readdirSync(join(home.folder, 'instances'))).toEqual([]);
   });
 
-  it('that was killed leaves no members, and its data serves the next one', async () => {
+  it('leaves no members running when killed, and restarts with its data', async () => {
     const first = await home.up();
     await home.json('create', '/kept', 'yes');
     first.child.kill('SIGKILL');
@@ -138,8 +138,8 @@ describe('muster up', () => {
   });
 });
 
-describe('breaking and mending', () => {
-  it('survives the kill of its leader, and shows it', async () => {
+describe('failure and recovery', () => {
+  it('accepts writes and reports degraded health after the leader is killed', async () => {
     const up = await home.up();
     const leader = leaderOf(up.ready);
     await home.json('create', '/a', 'before');
@@ -152,13 +152,13 @@ describe('breaking and mending', () => {
     expect(String((await home.run(['get', '/a'])).stdout)).toBe('after');
   });
 
-  it('refuses "leader" as a target when there is none', async () => {
+  it('rejects "leader" as a target when there is no leader', async () => {
     await home.up('--members', '1');
     await home.json('kill', 'leader');
     await expect.poll(() => codeOf('kill', 'leader')).toBe(4);
   });
 
-  it('outlasts an election when its leader freezes, whoever served the console', async () => {
+  it('serves commands while each member is paused in turn', async () => {
     const { ready } = await home.up();
     await home.json('create', '/a', '0');
     for (const { id } of ready.members) {
@@ -170,7 +170,7 @@ describe('breaking and mending', () => {
     }
   });
 
-  it('elects another leader when the old one is cut off, and heals', async () => {
+  it('elects a new leader during a partition and recovers after healing', async () => {
     const { ready } = await home.up();
     const leader = leaderOf(ready);
     const others = ready.members.map(({ id }) => id).filter((id) => id !== leader);
@@ -182,7 +182,7 @@ describe('breaking and mending', () => {
     expect(String((await home.run(['get', '/cut'])).stdout)).toBe('x');
   });
 
-  it('answers without a majority, with its own exit code, and goes on when it is back', async () => {
+  it('exits 4 without quorum and accepts writes once quorum is restored', async () => {
     const { ready } = await home.up();
     await home.json('create', '/a', 'x');
     const leader = leaderOf(ready);
@@ -199,7 +199,7 @@ describe('breaking and mending', () => {
     await expect.poll(() => codeOf('set', '/a', 'z'), { timeout: 20_000 }).toBe(0);
   });
 
-  it('keeps live views of znodes through the death of every member in turn', async () => {
+  it('keeps znode subscriptions updated while each member is killed in turn', async () => {
     const up = await home.up();
     const client = await openConsole(up);
     await home.json('create', '/live', '0');
@@ -227,8 +227,8 @@ describe('breaking and mending', () => {
   });
 });
 
-describe('finding the instance', () => {
-  it('asks which one, when several run', async () => {
+describe('instance discovery and usage', () => {
+  it('requires --data when several instances are running', async () => {
     await home.up('--members', '1');
     await home.up('--members', '1', '--data', join(home.folder, 'second'));
     const ambiguous = await home.run(['status']);
@@ -237,7 +237,7 @@ describe('finding the instance', () => {
     expect(await codeOf('status', '--data', join(home.folder, 'third'))).toBe(3);
   });
 
-  it('says how to start one, when none runs', async () => {
+  it('suggests `muster up` when no instance is running', async () => {
     const none = await home.run(['ls', '/', '--json']);
     expect([none.code, JSON.parse(String(none.stdout))]).toMatchObject([
       3,
@@ -256,12 +256,12 @@ describe('finding the instance', () => {
     [['up', '--client-port', '70000']],
     [['nonsense']],
     [[]],
-  ])('refuses the command line %j', async (args) => {
+  ])('rejects the arguments %j', async (args) => {
     expect(await codeOf(...args)).toBe(2);
   });
 
   it.each(['up', 'status', 'kill', 'partition', 'create', 'get', 'log', 'transfer', 'recover'])(
-    'explains %s with an example',
+    'includes an example in the help for %s',
     async (name) => {
       const { code, stdout } = await home.run([name, '--help']);
       expect([code, String(stdout).includes(`$ muster ${name}`)]).toEqual([0, true]);

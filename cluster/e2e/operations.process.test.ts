@@ -1,4 +1,4 @@
-/** Real members that come, go and come back anew, while clients write. */
+/** Membership changes and leadership transfer under client load. */
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -21,10 +21,10 @@ async function carryOut(supervisor: Supervisor, request: ChangeRequest): Promise
 const votersOf = (supervisor: Supervisor): readonly number[] =>
   reportOf(supervisor.view(), leaderOf(supervisor.view())).membership.voters.map(({ id }) => id);
 
-/** Clients work all the time; `judge` compares what every member holds with what was answered. */
+/** Starts a workload. `verify` stops it and checks that no write failed or was lost. */
 async function underLoad(supervisor: Supervisor, ids: readonly number[]) {
   const work = await workAt(supervisor, ids);
-  await eventually('the load runs', () => work.acknowledged() > 50);
+  await eventually('the workload is writing', () => work.acknowledged() > 50);
   return {
     async judge() {
       await expectNothingLost(supervisor, [work]);
@@ -33,7 +33,7 @@ async function underLoad(supervisor: Supervisor, ids: readonly number[]) {
   };
 }
 
-describe('members of a working ensemble', () => {
+describe('members', () => {
   it('are added as learners, promoted and removed while clients write', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const load = await underLoad(supervisor, [1, 2, 3]);
@@ -72,7 +72,7 @@ describe('members of a working ensemble', () => {
     await load.judge();
   });
 
-  it('are replaced while they lead', async () => {
+  it('are replaced while they are the leader', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const leader = leaderOf(supervisor.view());
     const load = await underLoad(supervisor, followersOf(supervisor.view()));
@@ -81,7 +81,7 @@ describe('members of a working ensemble', () => {
     await load.judge();
   });
 
-  it('do not come back under an old directory', async () => {
+  it('do not start from the data directory of a replaced incarnation', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const [id = 0] = followersOf(supervisor.view());
     const data = join(supervisor.dataFolder, `members/${id}/data`);
@@ -101,7 +101,7 @@ describe('members of a working ensemble', () => {
     await eventually('healthy', () => supervisor.view().health.level === 'healthy');
   });
 
-  it('do not come back under an older copy of their own directory', async () => {
+  it('do not start from an outdated copy of their data directory', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const [id = 0] = followersOf(supervisor.view());
     const data = join(supervisor.dataFolder, `members/${id}/data`);
@@ -125,7 +125,7 @@ describe('members of a working ensemble', () => {
     await eventually('healthy', () => supervisor.view().health.level === 'healthy');
   });
 
-  it('take snapshots when they are told to', async () => {
+  it('take snapshots on request', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const outcome = await supervisor.act({ kind: 'snapshot', member: null });
     expect(outcome).toMatchObject({ ok: true, value: { kind: 'snapshots' } });
@@ -136,7 +136,7 @@ describe('members of a working ensemble', () => {
 });
 
 describe('leadership', () => {
-  it('goes to the member that is named, and nobody notices', async () => {
+  it('is transferred without failing client writes', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const [to = 0] = followersOf(supervisor.view());
     const load = await underLoad(supervisor, [1, 2, 3]);
@@ -150,12 +150,12 @@ describe('leadership', () => {
     await load.judge();
   });
 
-  it('is refused to whom it cannot go, in words', async () => {
+  it('is not transferred to the leader, a lagging member or an unknown member', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const leader = leaderOf(supervisor.view());
     const [stopped = 0, other = 0] = followersOf(supervisor.view());
     await supervisor.operate(stopped, 'stop');
-    await eventually('it is missed', () => supervisor.view().health.working === 2);
+    await eventually('the stopped member is reported unavailable', () => supervisor.view().health.working === 2);
     const reasons = [leader, stopped, 9].map((to) => {
       const [refusal] = supervisor.planAction({ kind: 'transfer', to }).refusals;
       return refusal?.facts['reason'] ?? refusal?.code;
@@ -170,14 +170,14 @@ describe('leadership', () => {
     const started = await ensembles.start({ settings: { elections: 'manual' } });
     if (!started.ok) throw new Error(String(started.error.what));
     const supervisor = started.value;
-    await eventually('all report', () => supervisor.view().members.every(({ report }) => report !== null));
+    await eventually('all members have reported', () => supervisor.view().members.every(({ report }) => report !== null));
     await new Promise((settle) => setTimeout(settle, 2_000));
     expect(supervisor.view().leader).toBeNull();
     expect(await supervisor.act({ kind: 'campaign', member: 2 })).toMatchObject({
       ok: true,
       value: { kind: 'leads', member: 2 },
     });
-    // Who lacks an entry that another has cannot be elected.
+    // Wait for equal logs, because a member that is behind cannot win an election.
     await settledDigests(supervisor);
     await supervisor.operate(2, 'kill');
     await new Promise((settle) => setTimeout(settle, 2_000));

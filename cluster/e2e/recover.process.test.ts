@@ -1,4 +1,4 @@
-/** Forced recovery as an operator does it: from the command line, by what it prints alone. */
+/** Forced quorum recovery through the CLI, using only the commands that it prints. */
 import { createHash } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ afterEach(() => home.cleanUp());
 
 const dataOf = (member: number): string => join(home.folder, 'data/members', String(member), 'data');
 
-/** A hash over every name and every byte below a folder. */
+/** Hashes all file names and contents. */
 function hashOf(folder: string): string {
   const hash = createHash('sha256');
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -31,13 +31,13 @@ async function stop({ child, ended }: Up): Promise<void> {
   await ended;
 }
 
-/** The command lines that were printed to be run, without the program's name. */
+/** Extracts the arguments of each `muster` command suggested in the output. */
 const printed = (text: string): string[][] =>
   [...text.matchAll(/^ {2}muster (.+)$/gm)].map(([, line = '']) => line.split(' '));
 
 async function run(...args: readonly string[]): Promise<string> {
   const { code, stdout, stderr } = await home.run(args);
-  if (code !== 0) throw new Error(`muster ${args.join(' ')} ended with ${code}: ${stderr}`);
+  if (code !== 0) throw new Error(`muster ${args.join(' ')} exited with code ${code}: ${stderr}`);
   return String(stdout);
 }
 
@@ -72,7 +72,7 @@ const survey = z.object({
   refusals: z.array(z.object({ code: z.string(), what: z.string(), meaning: z.string(), todo: z.string() })),
 });
 
-/** Three members that know some znodes, stopped in good order. */
+/** Creates a three-member ensemble with a few znodes and shuts it down cleanly. */
 async function stoppedEnsemble(): Promise<void> {
   const up = await home.up();
   for (const name of ['a', 'b', 'c']) await home.json('create', `/${name}`, name);
@@ -80,7 +80,7 @@ async function stoppedEnsemble(): Promise<void> {
 }
 
 describe('with two of three data directories lost', () => {
-  it('the printed steps alone bring back three voters, and old incarnations stay out', async () => {
+  it('the printed commands restore three voters and fence the old incarnations', async () => {
     await stoppedEnsemble();
     const zombies = join(home.folder, 'zombies');
     cpSync(dataOf(2), join(zombies, '2'), { recursive: true });
@@ -129,7 +129,7 @@ describe('with two of three data directories lost', () => {
     await home.json('start', '2');
   });
 
-  it('a plan holds for one situation only, and looking changes nothing', async () => {
+  it('planning changes no files, and an outdated plan is rejected', async () => {
     await stoppedEnsemble();
     for (const lost of [2, 3]) renameSync(dataOf(lost), join(home.folder, `lost-${lost}`));
     const before = hashOf(join(home.folder, 'data'));
@@ -151,7 +151,7 @@ describe('with two of three data directories lost', () => {
     await run('wal', 'verify', '1');
     expect(hashOf(join(home.folder, 'data'))).toBe(before);
 
-    // One directory turns up again: now a majority can be started.
+    // With a second data directory back, a majority can start.
     renameSync(join(home.folder, 'lost-2'), dataOf(2));
     const refused = await home.run(['recover', '--survivor', '1', '--confirm', id, '--json']);
     expect(refused.code).toBe(1);
@@ -166,7 +166,7 @@ describe('with two of three data directories lost', () => {
     expect(hashOf(join(home.folder, 'data'))).toBe(before);
   });
 
-  it('the survivor is chosen by term and index, and what only others hold is listed', async () => {
+  it('the plan recommends a survivor and lists the unreadable and fenced members', async () => {
     const up = await home.up();
     await home.json('create', '/shared', 'x');
     await home.json('kill', '3');
@@ -174,7 +174,7 @@ describe('with two of three data directories lost', () => {
     await stop(up);
     rmSync(dataOf(1), { recursive: true });
     rmSync(join(dataOf(2), 'log'), { recursive: true });
-    // Member 2 held the later write as well, and has lost it: its vote could not be had for member 3.
+    // Member 2 has lost a log that included the later write, so it would not vote for member 3.
     const shown = await home.run(['recover', '--survivor', '3', '--json']);
     const parsed = survey.parse(JSON.parse(String(shown.stdout)));
     expect(parsed.recommended).toBe(3);
@@ -184,8 +184,8 @@ describe('with two of three data directories lost', () => {
   });
 });
 
-describe('an instance that runs', () => {
-  it('counts committed entries that only the lost members held, also after it has stopped', async () => {
+describe('recovery with a running instance', () => {
+  it('counts committed entries held only by lost members, even after shutdown', async () => {
     const up = await home.up();
     await home.json('stop', '1');
     for (const path of ['/a', '/b', '/c']) await home.json('create', path);
@@ -200,7 +200,7 @@ describe('an instance that runs', () => {
     expect(await run('recover', '--survivor', '1')).toMatch(/lose +at least [3-9] committed entries/);
   });
 
-  it('recovers itself from the survivor, and its clients come back', async () => {
+  it('recovers from the survivor and serves clients again', async () => {
     await home.up();
     await home.json('create', '/kept', 'x');
     for (const lost of [2, 3]) {
@@ -227,8 +227,8 @@ describe('an instance that runs', () => {
   });
 });
 
-describe('the files of members', () => {
-  it('can be looked into and exported, running or not', async () => {
+describe('muster wal', () => {
+  it('inspects and exports the logs of running and stopped members', async () => {
     const up = await home.up();
     await home.json('create', '/seen', 'x');
     expect(await home.json('wal', 'inspect', '1')).toMatchObject({

@@ -1,4 +1,4 @@
-/** All directories are lost, and a backup is left (drill D23): what clients see of either way back. */
+/** Rebuilding from a backup after all data directories are lost (drill D23), with and without a new epoch. */
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -17,7 +17,7 @@ afterEach(async () => {
   await ensembles.cleanUp();
 });
 
-/** A client that has seen later epochs than the backup, and then nothing is left of any member. */
+/** Takes a backup, lets a client see later epochs, then deletes every data directory. */
 async function lostEnsemble() {
   const drill = { safeguards: safeguards.parse({ epochBump: 'off' }) };
   const supervisor = await ensembles.startHealthy({ drill, timing: patientTiming });
@@ -36,8 +36,8 @@ async function lostEnsemble() {
   return { supervisor, client, backup: backup.value.name };
 }
 
-describe('with every directory lost', () => {
-  it('a backup founds the ensemble anew, and clients that saw more come back', async () => {
+describe('rebuild from a backup', () => {
+  it('accepts clients that saw later zxids when a new epoch is used', async () => {
     const { supervisor, client, backup } = await lostEnsemble();
     const { term } = supervisor.view();
     const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'new' });
@@ -54,16 +54,16 @@ describe('with every directory lost', () => {
     expect(await client.exists('/after')).toMatchObject({ ok: true, value: null });
     expect(await client.create({ path: '/again' })).toMatchObject({ ok: true });
     expect((await supervisor.untilHealthy(30_000)).health.level).toBe('healthy');
-    // Nothing is lost any more: the same again would destroy something.
+    // Rebuilding a working ensemble would destroy data.
     const again = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
     expect(again).toMatchObject({ ok: false, error: { facts: { reason: 'majorityStarts' } } });
   });
 
-  it('a founding that was decided on is completed by the next supervisor', async () => {
+  it('is completed by the next supervisor after an interruption', async () => {
     const { supervisor, client, backup } = await lostEnsemble();
     const { dataFolder } = supervisor;
     await supervisor.close();
-    // What is on disk when the supervisor is killed between the decision and the first directory in place.
+    // Simulate a supervisor crash after the rebuild is committed but before any directory is installed.
     const offline = new OfflineWork({ spawn: childProcessSpawn, memberModule, dataFolder });
     const file = join(dataFolder, 'backups', backup);
     const prepare = (plan: string | null) => {
@@ -72,7 +72,7 @@ describe('with every directory lost', () => {
     };
     const planned = await prepare(null);
     if (!planned.ok) throw new Error(String(planned.error.what));
-    // An earlier attempt that was killed left this.
+    // Simulate a draft left by an earlier interrupted attempt.
     cpSync(join(dataFolder, 'members'), join(dataFolder, 'refounding.draft'), { recursive: true });
     expect(await prepare(planned.value.plan)).toMatchObject({ ok: true });
     const next = await ensembles.startHealthy({ dataFolder });
@@ -82,7 +82,7 @@ describe('with every directory lost', () => {
       .toMatchObject({ ok: true, value: { dataLength: 1 } });
   });
 
-  it('in the old epoch it works too, and refuses the clients that saw more', async () => {
+  it('rejects clients that saw later zxids when the old epoch is kept', async () => {
     const { supervisor, client, backup } = await lostEnsemble();
     const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'kept' });
     if (!planned.ok) throw new Error(String(planned.error.what));

@@ -1,4 +1,4 @@
-/** Settings that are changed while real members run. */
+/** Changing the settings of a running ensemble. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ import { clientPortOf, connectTo } from './testing/ensemble-facts.ts';
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 afterAll(() => ensembles.cleanUp());
 
-it('hold at once where they can, after a restart where they cannot, and for the next start', async () => {
+it('applies dynamic settings immediately and TLS settings after a restart, and persists both', async () => {
   const supervisor = await ensembles.startHealthy();
   const port = clientPortOf(supervisor.view(), 1);
   const client = createZkClient({ servers: connectTo(supervisor.view(), [1]) });
@@ -24,7 +24,7 @@ it('hold at once where they can, after a restart where they cannot, and for the 
 
   const tls = { tlsPortBase: 0, tlsClientAuth: 'none' } as const;
   const wish = { clients: { connectionsPerAddressMax: 77, fourLetterWords: ['conf'], ...tls } };
-  // The second comes while certificates are made for the first; neither may be lost.
+  // The second change arrives while the first is generating certificates. Both must apply.
   const changes = [wish, { snapshots: { kept: 5 } }].map((one) => supervisor.settings.change(one));
   expect(await Promise.all(changes)).toEqual([
     { ok: true, value: null },
@@ -49,7 +49,7 @@ it('hold at once where they can, after a restart where they cannot, and for the 
   const reported = () => supervisor.view().members[0]?.report?.tlsPort;
   expect(reported()).toBeNull();
   await supervisor.operate(1, 'restart');
-  await eventually('it listens for TLS', () => typeof reported() === 'number');
+  await eventually('the TLS port is open', () => typeof reported() === 'number');
   const ca = readFileSync(tlsFiles(supervisor.dataFolder).authority);
   const socket = connect({ port: reported() ?? 0, ca }, () => socket.write('ruok'));
   expect(String(await once(socket, 'data'))).toContain('not in the whitelist');

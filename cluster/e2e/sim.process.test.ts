@@ -1,4 +1,4 @@
-/** The simulator as a program: what it prints, how it ends, and that workers change nothing. */
+/** Output, exit codes and determinism of the simulator CLI. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,7 +21,6 @@ function sim(...args: readonly string[]) {
   return { status, stdout, stderr };
 }
 
-/** The trace hash of each seed. */
 function hashes(...args: readonly string[]): ReadonlyMap<string, string> {
   const { status, stdout } = sim(...args, '--json');
   expect(status).toBe(0);
@@ -32,15 +31,15 @@ function hashes(...args: readonly string[]): ReadonlyMap<string, string> {
   return new Map(reports.map(({ seed, traceHash }) => [seed, traceHash]));
 }
 
-describe('the simulator', () => {
-  it('runs seeds the same in one thread and in several', { timeout: timeoutMs }, () => {
+describe('simulator', () => {
+  it('produces the same traces with one worker or several', { timeout: timeoutMs }, () => {
     const alone = hashes('--seeds', '4', '--ticks', '300', '--jobs', '1');
     const together = hashes('--seeds', '4', '--ticks', '300', '--jobs', '2');
     expect([...together].sort()).toEqual([...alone].sort());
     expect(alone.size).toBe(4);
   });
 
-  it('writes the same trace of a seed, byte for byte', { timeout: timeoutMs }, () => {
+  it('writes byte-identical traces for the same seed', { timeout: timeoutMs }, () => {
     const traces = ['a', 'b'].map((name) => {
       const file = join(folder, name);
       expect(sim('--seed', '3', '--ticks', '500', '--trace', file).status).toBe(0);
@@ -50,7 +49,7 @@ describe('the simulator', () => {
     expect(traces[1]).toEqual(traces[0]);
   });
 
-  it('says how fast it was and what broke', { timeout: timeoutMs }, () => {
+  it('prints its speed and fault counts', { timeout: timeoutMs }, () => {
     const { status, stdout } = sim('--seeds', '2', '--ticks', '300');
     expect(status).toBe(0);
     expect(stdout).toMatch(/^2 seeds passed, 0 failed$/m);
@@ -58,14 +57,14 @@ describe('the simulator', () => {
     expect(stdout).toMatch(/^faults: crash \d+, /m);
   });
 
-  it('fails when many runs went by without a kind of fault, and names it', { timeout: timeoutMs }, () => {
+  it('fails and lists the fault types that a long run never injected', { timeout: timeoutMs }, () => {
     const without = faultKinds.join(',');
     const { status, stdout } = sim('--seeds', '200', '--ticks', '1', '--without', without, '--clients', '1');
     expect(status).toBe(1);
     expect(stdout).toMatch(/^FAILED: never happened: crash, crashLoop, /m);
   });
 
-  it('refuses what it does not know', () => {
+  it('rejects invalid arguments', () => {
     expect(sim('--without', 'flood').status).not.toBe(0);
     expect(sim('--seeds', 'many').stderr).toMatch(/must be a whole number/);
   });

@@ -1,4 +1,4 @@
-/** Searches of the whole tree, and work on many znodes at once, on a running ensemble. */
+/** Tree search and bulk znode operations on a running ensemble. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
@@ -45,7 +45,7 @@ function value<Value>(answer: Result<Value, ApiError>): Value {
 async function over({ backups }: Supervisor, begun: Result<{ id: number }, ApiError>): Promise<WorkView> {
   const { id } = value(begun);
   const view = () => value(backups.tree.works.read({ id, after: 0 }));
-  await eventually('the work is over', () => view().state !== 'running');
+  await eventually('the job has finished', () => view().state !== 'running');
   return view();
 }
 
@@ -58,7 +58,7 @@ async function search(supervisor: Supervisor, wish: Partial<SearchRequest>): Pro
 const carryOut = (supervisor: Supervisor, work: TreeWork) =>
   over(supervisor, supervisor.backups.tree.begin(work));
 
-it('finds znodes by path, value, kind and owner, and says what moment it looked at', async () => {
+it('searches by path, value, type and owner, and reports the zxid of the searched tree', async () => {
   const { supervisor, client } = await start();
   await done(client.create({ path: '/orders', data: encodeUtf8('{"Currency":"EUR"}') }));
   await done(client.create({ path: '/orders/lock', mode: 'ephemeral' }));
@@ -84,7 +84,7 @@ it('finds znodes by path, value, kind and owner, and says what moment it looked 
   ]);
 });
 
-it('deletes what was looked at, and leaves alone what came later; it is found again in the backup', async () => {
+it('backs up and deletes previewed znodes, skipping those changed since the preview', async () => {
   const { supervisor, client } = await start();
   for (const path of ['/a', '/a/one', '/a/two', '/b', '/b/deep', '/b/deep/er'])
     await done(client.create({ path, data: encodeUtf8('precious') }));
@@ -108,7 +108,7 @@ it('deletes what was looked at, and leaves alone what came later; it is found ag
   expect(found).toEqual(['/a', '/a/one', '/a/two', '/b', '/b/deep/er']);
 });
 
-it('copies and moves subtrees; what belongs to a session stays where it is', async () => {
+it('copies and moves subtrees, skipping ephemeral znodes', async () => {
   const { supervisor, client } = await start();
   for (const path of ['/from', '/from/a', '/from/b'])
     await done(client.create({ path, data: encodeUtf8(path) }));
@@ -133,7 +133,7 @@ it('copies and moves subtrees; what belongs to a session stays where it is', asy
   expect(await search(supervisor, { path: '/from' })).toEqual(['/from', '/from/b', '/from/b/lock']);
 });
 
-it('takes a tree in parts from a browser, and gives one away', async () => {
+it('imports a chunked upload and serves an export for download', async () => {
   const { supervisor, client } = await start();
   const { files } = supervisor.backups.tree;
   await done(client.create({ path: '/app', data: encodeUtf8('old') }));

@@ -1,4 +1,4 @@
-/** The workload of a real ensemble: what it measures, what it finds, and that it leaves nothing behind. */
+/** Workload metrics, verification and cleanup on a running ensemble. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -20,8 +20,8 @@ afterEach(async () => {
   await ensembles.cleanUp();
 });
 
-describe('a workload', () => {
-  it('tells each second what clients get, and finds every promise kept', async () => {
+describe('workload', () => {
+  it('reports per-second metrics, finds no violations and cleans up', async () => {
     const { workload, supervisor, names } = await begin();
     await expect.poll(() => workload.view().seconds.length).toBeGreaterThan(2);
     expect(workload.view()).toMatchObject({ state: 'running', request: { profile: 'mixed' } });
@@ -35,14 +35,14 @@ describe('a workload', () => {
     });
     expect(workload.view().state).toBe('off');
     expect(await names()).toEqual(['zookeeper']);
-    // Nobody is told that these znodes are gone.
+    // Removing the workload's znodes must not raise a health finding.
     await expect.poll(() => supervisor.view().members[0]?.report?.znodes).toBeLessThan(10);
     expect(supervisor.view().health.reasons).toEqual([]);
   });
 
-  it('removes what a workload left that was killed, and nothing that somebody is to look at', async () => {
+  it('removes the znodes of a killed workload but keeps those of a failed verification', async () => {
     const { client, workload, names } = await begin();
-    const gone = Buffer.from(JSON.stringify({ pid: process.pid, start: 'another one' }));
+    const gone = Buffer.from(JSON.stringify({ pid: process.pid, start: 'earlier process' }));
     for (const path of ['/bank', '/bank/journal', '/bank/run-by'])
       await done(client.create({ path, data: path === '/bank/run-by' ? gone : new Uint8Array(0) }));
     await workload.stop();
@@ -56,7 +56,7 @@ describe('a workload', () => {
     expect(await names()).toContain('bank-2');
   });
 
-  it('notices a write that is gone and one that nobody made', async () => {
+  it('detects lost and phantom writes', async () => {
     const { workload, client } = await begin();
     await expect.poll(async () => (await done(client.getChildren('/shop/orders'))).length).toBeGreaterThan(3);
     const [order = ''] = await done(client.getChildren('/shop/orders'));
@@ -68,7 +68,7 @@ describe('a workload', () => {
     });
   });
 
-  it('says that nobody knows what is lost when no member runs', async () => {
+  it('reports writes as unverified when no member is running', async () => {
     const { workload, supervisor } = await begin();
     await expect.poll(() => workload.view().totals.acknowledged).toBeGreaterThan(10);
     for (const id of [1, 2, 3]) await supervisor.operate(id, 'kill');
@@ -81,12 +81,12 @@ describe('a workload', () => {
   });
 });
 
-describe('a workload that lives through a forced recovery', () => {
-  it('counts what was given up, and finds the rest in order', async () => {
+describe('workload during forced quorum recovery', () => {
+  it('attributes all lost writes to the recovery and verifies the rest', async () => {
     const { workload, supervisor } = await begin();
     const acknowledged = () => workload.view().totals.acknowledged;
     await expect.poll(acknowledged).toBeGreaterThan(50);
-    // The survivor misses what the others write from now on.
+    // The future survivor misses all subsequent writes.
     await supervisor.operate(1, 'stop');
     const known = acknowledged();
     await expect.poll(acknowledged).toBeGreaterThan(known + 50);
@@ -110,8 +110,8 @@ describe('a workload that lives through a forced recovery', () => {
   });
 });
 
-describe('a harmful load', () => {
-  it('goes on while its flag is on, until it is stopped', async () => {
+describe('load fault', () => {
+  it('runs while its flag znode is on, until stopped', async () => {
     const { supervisor, client, load } = await ensemble();
     await done(client.create({ path: '/flag', data: text('off') }));
     const stop = await load({ how: 'retryStorm', path: '/storm', flag: '/flag', clients: 3, perSecond: 100 });
@@ -130,7 +130,7 @@ describe('a harmful load', () => {
     expect(supervisor.view().health.level).toBe('healthy');
   });
 
-  it('deletes a tree as a client can', async () => {
+  it('deletes a subtree through the client API', async () => {
     const { client, load } = await ensemble();
     for (const path of ['/config', '/config/a', '/config/a/b', '/kept']) await done(client.create({ path }));
     const stop = await load({ how: 'deleteTree', path: '/config' });

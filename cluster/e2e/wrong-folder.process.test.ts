@@ -1,4 +1,4 @@
-/** A member that is sent to a wrong data folder, taken in anew there and then, and healed afterwards. */
+/** Replacing a member while a fault points it at the wrong data directory. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
@@ -10,7 +10,7 @@ import { followersOf } from './testing/ensemble-facts.ts';
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 afterEach(() => ensembles.cleanUp());
 
-it('a voter that was replaced while it was misled keeps its directory when that is healed', async () => {
+it('keeps the new data directory of a replaced voter when the misconfiguration is healed', async () => {
   const supervisor = await ensembles.startHealthy();
   const [id = 0] = followersOf(supervisor.view());
   const request = faultRequest.parse({

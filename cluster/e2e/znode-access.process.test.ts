@@ -1,4 +1,4 @@
-/** ACLs, identities, kinds, the past and changes of znodes, over the console's own protocol. */
+/** Znode ACLs, authentication, history and change watches over the console protocol. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
@@ -40,7 +40,7 @@ const data = (text: string) => ({ base64: btoa(text), length: text.length });
 const create = (path: string, text = '') =>
   client.command('znode.create', { path, data: data(text), mode: 'persistent', acl: null });
 
-it('logs in and out where an ACL asks for it, and may do everything as the owner', async () => {
+it('enforces ACLs as identities are added and removed, and exempts the owner', async () => {
   await create('/locked', 'secret');
   const { id } = digestIdentity(new TextEncoder().encode('ann:pw'));
   const acl = [{ permissions: 31, scheme: 'digest', id }];
@@ -64,7 +64,7 @@ it('logs in and out where an ACL asks for it, and may do everything as the owner
   await client.command('identity.forget', {});
 });
 
-it('tells the past of a znode, and what it held', async () => {
+it('returns the history of a znode and its earlier data', async () => {
   await create('/told', 'one');
   await client.command('znode.set', { path: '/told', data: data('two'), version: 0 });
   const history = await client.command('znode.history', { path: '/told', count: 10 });
@@ -76,7 +76,7 @@ it('tells the past of a znode, and what it held', async () => {
   expect(past).toMatchObject({ value: { version: 0, data: data('one') } });
 });
 
-it('tells changes below a znode with the values before and after', async () => {
+it('reports subtree changes with old and new values', async () => {
   await create('/seen', 'a');
   const reader = createZkClient({ servers });
   const watches = new ChangeWatches(

@@ -1,4 +1,4 @@
-/** The commands of `muster` that read and change znodes, on a running instance. */
+/** Reading and writing znodes through the CLI. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,8 +16,8 @@ async function codeOf(...args: readonly string[]): Promise<number | null> {
   return (await home.run(args)).code;
 }
 
-describe('commands on znodes', () => {
-  it('create, read, change and delete, by version', async () => {
+describe('znode commands', () => {
+  it('create, read, update and delete with version checks', async () => {
     await home.up('--members', '1');
     expect(await home.json('create', '/a', 'one')).toMatchObject({ ok: true, path: '/a' });
     expect(await home.json('create', '-s', '/a/job-')).toMatchObject({ path: '/a/job-0000000000' });
@@ -38,15 +38,15 @@ describe('commands on znodes', () => {
     });
   });
 
-  it('make ephemeral znodes that last while the instance runs', async () => {
+  it('create ephemeral znodes that last while the instance runs', async () => {
     await home.up('--members', '1');
     expect(await codeOf('create', '-e', '/mine')).toBe(0);
-    // The session that was opened for the command would have ended by then.
+    // An on-demand session would have closed by now.
     await sleep(2_000);
     expect(await codeOf('stat', '/mine')).toBe(0);
   });
 
-  it('carry any bytes without loss', async () => {
+  it('preserve binary data', async () => {
     await home.up('--members', '1');
     const bytes = Uint8Array.from({ length: 1_000 }, (_, at) => (at * 7) % 256);
     writeFileSync(join(home.folder, 'value'), bytes);

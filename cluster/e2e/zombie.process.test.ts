@@ -1,4 +1,4 @@
-/** A directory that was given up, started behind the supervisor's back beside the ensemble it once belonged to. */
+/** Starts a removed member from a copy of its data directory, bypassing the supervisor. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
@@ -27,10 +27,10 @@ afterEach(async () => {
   for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
 });
 
-it('is told by its former peers that it was removed, and ends with those words', async () => {
+it('exits without causing an election when its former peers report that it was removed', async () => {
   const supervisor = await ensembles.startHealthy({ timing: patientTiming });
   const old = supervisor.view().members.find(({ id }) => id !== leaderOf(supervisor.view()));
-  if (old === undefined) throw new Error('there are three members');
+  if (old === undefined) throw new Error('expected a follower');
   const record = readEnsembleFile(join(old.dataFolder, '../../../ensemble.json'));
   if (!record.ok) throw new Error(String(record.error.problem));
   const folder = mkdtempSync(join(tmpdir(), 'muster-zombie-'));

@@ -1,4 +1,4 @@
-/** Who clients may be, as Apache's Java client and kazoo log in: SASL DIGEST-MD5, the super user, passwords. */
+/** SASL DIGEST-MD5, superuser and digest authentication with the Apache Java client and kazoo. */
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,12 +16,12 @@ const kazoo = findKazoo();
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 
 const identities: Partial<IdentitySettings> = {
-  // Of super:test.
+  // Digest of `super:test`.
   superDigest: 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=',
   saslUsers: [{ name: 'bob', key: createHash('md5').update('bob:zk-sasl-md5:secret').digest('hex') }],
 };
 
-describe('identities of clients', () => {
+describe('client authentication', () => {
   let supervisor: Supervisor;
 
   beforeAll(async () => {
@@ -42,7 +42,7 @@ describe('identities of clients', () => {
     return ended.lines;
   }
 
-  it.skipIf(!java.ok)('are proved by the Java client with a JAAS login', async () => {
+  it.skipIf(!java.ok)('authenticates the Java client with a JAAS login', async () => {
     expect(await runJava('secret')).toEqual([
       "acl 'sasl,'bob",
       'read mine',
@@ -52,11 +52,11 @@ describe('identities of clients', () => {
     ]);
   });
 
-  it.skipIf(!java.ok)('are refused to the Java client with a wrong password', async () => {
+  it.skipIf(!java.ok)('rejects the Java client with a wrong password', async () => {
     expect(await runJava('guessed')).toEqual(['refused']);
   });
 
-  it.skipIf(!kazoo.ok)('are proved by kazoo', async () => {
+  it.skipIf(!kazoo.ok)('authenticates kazoo', async () => {
     const { code, lines, errors } = await runForeign(kazooCommand('identity', supervisor.view().connect));
     expect(code, errors).toBe(0);
     expect(lines).toEqual([

@@ -1,4 +1,4 @@
-/** Apache's Java client, unmodified, against an ensemble of real members. */
+/** Runs the unmodified Apache Java client against Muster. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
@@ -32,7 +32,7 @@ describe.skipIf(!java.ok)(title, () => {
     return ended.lines;
   }
 
-  it('walks through the example every tutorial opens with', async () => {
+  it('runs the standard tutorial example', async () => {
     const port = clientPortOf(supervisor.view(), 1);
     expect(await run('ExampleClient', `localhost:${port}`)).toEqual([
       'created /example',
@@ -46,7 +46,7 @@ describe.skipIf(!java.ok)(title, () => {
     ]);
   });
 
-  it('gets what ZooKeeper would give it, through two members', async () => {
+  it('gets ZooKeeper-compatible responses from two members', async () => {
     const [first, second] = [2, 3].map((id) => `localhost:${clientPortOf(supervisor.view(), id)}`);
     expect(await run('FeatureClient', first ?? '', second ?? '')).toEqual([
       '/features/job-0000000000',
@@ -79,7 +79,7 @@ describe.skipIf(!java.ok)(title, () => {
     ]);
   });
 
-  it('takes its session and its watches to another member when its own is killed', async () => {
+  it('keeps its session and watches when its member is killed', async () => {
     const program = await compileJava('ReconnectClient', classes);
     const { connect } = supervisor.view();
     const client = startForeign({ ...program, args: [...program.args, connect] });
@@ -99,11 +99,11 @@ describe.skipIf(!java.ok)(title, () => {
     await client.untilLine('event NodeChildrenChanged /kept');
     await done(elsewhere.create({ path: '/absent' }));
     await client.untilLine('event NodeCreated /absent');
-    client.say('that is all');
+    client.say('quit');
     await client.untilLine('closed');
     expect(await client.finish()).toMatchObject({ code: 0 });
     await elsewhere.close();
-    await eventually('it crashed', () => processOf(supervisor.view(), member).kind === 'crashed');
+    await eventually('the member has crashed', () => processOf(supervisor.view(), member).kind === 'crashed');
     expect(await supervisor.operate(member, 'start')).toEqual({ ok: true, value: null });
   });
 });

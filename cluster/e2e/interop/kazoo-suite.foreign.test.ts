@@ -1,4 +1,4 @@
-/** kazoo's own test suite, at Apache ZooKeeper and here: what passes there passes here. */
+/** Every test in kazoo's suite that passes against Apache ZooKeeper must pass against Muster. */
 import { describe, expect, it } from 'vitest';
 import { findApache } from '../../client/testing/apache.ts';
 import { type Answers, compareAnswers } from '../testing/compare.ts';
@@ -9,11 +9,11 @@ import { findKazooSuite, runKazooSuite } from '../testing/kazoo-suite.ts';
 const suite = findKazooSuite();
 const apache = findApache();
 const missing = suite.ok ? (apache.ok ? null : apache.error) : suite.error;
-const title = missing === null ? "kazoo's own tests" : `kazoo's own tests: skipped, ${missing}`;
+const title = missing === null ? "kazoo test suite" : `kazoo test suite: skipped, ${missing}`;
 const suiteTimeoutMs = 1_200_000;
 const passedMin = 450;
 
-/** Outcomes by test; behind a failure that nobody expects stands its traceback. */
+/** Returns outcomes by test name and prints the traceback of each unexpected failure. */
 async function judge(ensemble: JudgedEnsemble): Promise<Answers> {
   try {
     const reports = await runKazooSuite(ensemble);
@@ -29,13 +29,13 @@ async function judge(ensemble: JudgedEnsemble): Promise<Answers> {
 }
 
 describe.skipIf(missing !== null)(title, () => {
-  it('pass as they do at ZooKeeper', { timeout: suiteTimeoutMs }, async () => {
+  it('has the same outcomes as with ZooKeeper', { timeout: suiteTimeoutMs }, async () => {
     const muster = await startJudgedMuster();
     const apache = await startJudgedApache();
     const [theirs, ours] = await Promise.all([judge(apache), judge(muster)]);
     const passed = (answers: Answers) =>
       [...answers.values()].filter((outcome) => outcome === 'passed').length;
-    console.log(`${passed(theirs)} of ${theirs.size} tests pass at ZooKeeper, ${passed(ours)} here`);
+    console.log(`${passed(theirs)} of ${theirs.size} tests pass with ZooKeeper, ${passed(ours)} with Muster`);
     expect(passed(theirs)).toBeGreaterThan(passedMin);
     expect(compareAnswers({ theirs, ours }, kazooDifferences)).toEqual({ unexplained: [], stale: [] });
   });

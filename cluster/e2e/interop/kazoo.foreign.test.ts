@@ -1,4 +1,4 @@
-/** kazoo, the Python client, against an ensemble of real members; and a killed leader it must not notice. */
+/** Runs kazoo, the Python client, against Muster, including during leader failover. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
@@ -18,14 +18,13 @@ const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/n
 
 interface WriterReport {
   readonly written: number;
-  /** Changes of its connection. */
+  /** Connection state changes. */
   readonly states: readonly string[];
   readonly failures: readonly string[];
-  /** Longest time between two answers since the report before. */
+  /** Longest gap between two responses since the previous report. */
   readonly pauseMs: number;
 }
 
-/** Of a writer that noticed nothing. */
 const undisturbed: Partial<WriterReport> = { states: [], failures: [] };
 
 async function untilReport(writer: ForeignProgram): Promise<WriterReport> {
@@ -48,7 +47,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
     return lines;
   }
 
-  it('walks through the example every tutorial opens with, and some more', async () => {
+  it('runs the tutorial example, a transaction and ACL checks', async () => {
     expect(await run('example', [1])).toEqual([
       'created /example',
       'event CHANGED /example',
@@ -65,7 +64,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
     ]);
   });
 
-  it('locks, elects and queues with its recipes', async () => {
+  it('runs the lock, election and queue recipes', async () => {
     expect(await run('recipes', [1, 2])).toEqual([
       "lock contenders ['first', 'second']",
       "lock order ['first', 'second']",
@@ -76,7 +75,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
     ]);
   });
 
-  it('loses its ephemeral znodes when it dies and its session expires, and not before', async () => {
+  it('keeps the ephemeral znodes of a killed client until its session expires', async () => {
     const view = supervisor.view();
     const owner = startForeign(kazooCommand('ephemeral', connectTo(view, [1])));
     const session = Number((await owner.untilLine('mine ')).slice('mine '.length));
@@ -91,7 +90,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
     const killedMs = performance.now();
     owner.kill();
     const lastedMs = (await gone) - killedMs;
-    // Its session of 10 s counts from its last ping, and anew when the leader changes.
+    // The 10 s timeout runs from the last ping and restarts when the leader changes.
     expect(lastedMs).toBeGreaterThan(5_000);
     expect(lastedMs).toBeLessThan(60_000);
     await client.close();
@@ -102,7 +101,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
       expect(await fourLetterWord(clientPort, 'ruok')).toBe('imok');
       expect(await fourLetterWord(clientPort, 'srvr')).toMatch(/^Zookeeper version: .*\nMode: \w+\n/s);
       expect(await fourLetterWord(clientPort, 'stat')).toMatch(/^Zookeeper version: .*\n.*Clients:\n/s);
-      // A busy machine may bring an election between two looks.
+      // On a busy machine, an election may occur between the two queries.
       const tellsItsRole = async (): Promise<readonly boolean[]> => {
         const role = id === leaderOf(supervisor.view()) ? 'leader' : 'follower';
         const [srvr, mntr] = [
@@ -116,12 +115,12 @@ describe.skipIf(!kazoo.ok)(title, () => {
     }
   });
 
-  it(`writes on at a survivor while the leader is killed, ${leaderKills} times`, async () => {
+  it(`keeps writing through a follower during ${leaderKills} leader kills`, async () => {
     const pausesMs: number[] = [];
     for (let round = 1; round <= leaderKills; round += 1) pausesMs.push(await killLeaderUnderWriter(round));
     const sorted = [...pausesMs].sort((a, b) => a - b);
     const medianMs = sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
-    console.log(`a kazoo writer at a survivor waited ${pausesMs.join(', ')} ms; median ${medianMs} ms`);
+    console.log(`kazoo write pauses during failover: ${pausesMs.join(', ')} ms; median ${medianMs} ms`);
     expect(sorted.at(-1)).toBeLessThan(3_000);
   });
 
@@ -134,7 +133,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
     await writer.untilLine('writing');
     await untilWritten(writer);
     process.kill(pidOf(supervisor.view(), leader), 'SIGKILL');
-    await eventually('it crashed', () => processOf(supervisor.view(), leader).kind === 'crashed');
+    await eventually('the leader has crashed', () => processOf(supervisor.view(), leader).kind === 'crashed');
     const pauseMs = await untilWritten(writer);
     expect(await supervisor.operate(leader, 'start')).toEqual({ ok: true, value: null });
     await supervisor.untilHealthy(10_000);
@@ -150,7 +149,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
   }
 });
 
-/** Waits until more is written than what was under way, and gives the longest pause since the last report. */
+/** Waits for a write after the one in flight. Returns the longest pause since the previous report. */
 async function untilWritten(writer: ForeignProgram): Promise<number> {
   const pausesMs: number[] = [];
   const count = async (): Promise<number> => {

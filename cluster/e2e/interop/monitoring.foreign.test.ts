@@ -1,6 +1,6 @@
 /**
- * What monitoring tools read, beside a real ZooKeeper: after the same requests, four-letter words and
- * admin commands must be laid out alike, line by line; only numbers, dates and paths differ.
+ * After identical requests, four-letter words and admin commands must match Apache ZooKeeper line by line,
+ * apart from numbers, dates and paths.
  */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -18,10 +18,9 @@ import { planPorts } from '../../supervisor/ports.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
 const apache = findApache();
-const title = apache.ok ? 'monitoring beside ZooKeeper' : `monitoring: skipped, ${apache.error}`;
+const title = apache.ok ? 'monitoring output compared with ZooKeeper' : `monitoring: skipped, ${apache.error}`;
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 
-/** Those that only ask. */
 const words = [
   'ruok',
   'isro',
@@ -37,7 +36,7 @@ const words = [
   'gtmk',
 ];
 
-/** The same requests to either: an ephemeral znode, two others, and watches on what is there and what is not. */
+/** Creates one ephemeral and two persistent znodes, and watches an existing and a missing path. */
 async function prepare(connect: string): Promise<ZkClient> {
   const client = createZkClient({ servers: connect });
   const watcher = (): void => undefined;
@@ -49,7 +48,7 @@ async function prepare(connect: string): Promise<ZkClient> {
   return client;
 }
 
-/** A text without what may differ. */
+/** Masks values that vary between servers. */
 function layoutOf(text: string): string {
   return text
     .replace(/^(Zookeeper version|zookeeper\.version)([:=]).*$/gm, '$1$2')
@@ -61,7 +60,7 @@ function layoutOf(text: string): string {
     .replace(/\d+/g, '0');
 }
 
-/** Names and kinds of values, objects in the order of their names: Java's differs from start to start. */
+/** Replaces values with their types and sorts keys, whose order in Java varies between runs. */
 function shapeOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.slice(0, 1).map(shapeOf);
   if (typeof value !== 'object' || value === null) return value === null ? null : typeof value;
@@ -104,20 +103,20 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(expected).not.toBe('');
     const linesOf = (text: string): readonly string[] => {
       const lines = text.split('\n');
-      // Connections come in no order in Java, and two may expire in the same tick or not.
+      // ZooKeeper lists connections in arbitrary order, and two sessions may or may not share an expiry tick.
       return ['cons', 'stat', 'dump'].includes(word) ? [...new Set(lines)].sort() : lines;
     };
     expect(linesOf(layoutOf(await fourLetterWord(clientPort, word)))).toEqual(linesOf(layoutOf(expected)));
   });
 
-  it('envi names the same things', async () => {
+  it('envi lists the same properties', async () => {
     const namesOf = async (port: number): Promise<readonly string[]> =>
       (await fourLetterWord(port, 'envi')).split('\n').map((line) => line.split('=', 1)[0] ?? '');
     const { clientPort = 0 } = ours.view().members[0] ?? {};
     expect(await namesOf(clientPort)).toEqual(await namesOf(theirs.servers[0]?.clientPort ?? 0));
   });
 
-  it('mntr has no key that ZooKeeper has not', async () => {
+  it('mntr lists only keys that ZooKeeper also has', async () => {
     const keysOf = async (port: number): Promise<readonly string[]> =>
       (await fourLetterWord(port, 'mntr')).split('\n').map((line) => line.split('\t', 1)[0] ?? '');
     const { clientPort = 0 } = ours.view().members[0] ?? {};

@@ -41,7 +41,7 @@ async function byRole(ports: readonly number[]): Promise<Ports> {
   return { leader: find('leader'), follower: find('follower') };
 }
 
-/** The distinct lines, without numbers, dates and paths. Markers for "no value" stay. */
+/** Returns the distinct lines with numbers, dates and paths masked. "No value" markers are preserved. */
 function layoutOf(answer: string): readonly string[] {
   const layout = answer
     .replace(/^(Zookeeper version:|data\w*Dir=|version=).*$/gm, '$1')
@@ -110,7 +110,7 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
   });
 
   it.each(['follower', 'leader'] as const)(
-    'prints four-letter words alike in every connection state: %s',
+    'matches four-letter word output in every connection state: %s',
     async (role) => {
       await compare(async ({ [role]: port }) => {
         const seen: Record<string, readonly string[]> = {};
@@ -159,7 +159,7 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
     'read-only allowed': [1],
     'trailing bytes': [0, 7],
   };
-  it.each(Object.entries(generations))('answers handshakes alike: %s', async (_, tail) => {
+  it.each(Object.entries(generations))('matches handshake responses: %s', async (_, tail) => {
     const variants = [
       { session: 0n, timeoutMs: 10_000, password: text('\0'.repeat(16)) },
       { session: 0n, timeoutMs: 0, password: text('') },
@@ -205,11 +205,11 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
     ['quoted tokens', true, (response) => response.replace('qop=auth', 'qop="auth"')],
     ['a repeated directive', false, (response) => `username="ann",${response}`],
     ['no realm', false, (response) => response.replace('realm="zk-sasl-md5",', '')],
-  ])('judges a SASL login with %s alike', async (_, isValid, edit) => {
+  ])('matches the outcome of a SASL login with %s', async (_, isValid, edit) => {
     expect(await compare(({ follower }) => login(follower, edit))).toBe(isValid);
   });
 
-  it('refuses a SASL nonce count other than 1', async () => {
+  it('rejects a SASL nonce count other than 1', async () => {
     expect(await compare(({ follower }) => login(follower, String, '00000002'))).toBe(false);
   });
 

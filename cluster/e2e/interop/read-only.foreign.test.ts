@@ -1,4 +1,4 @@
-/** Clients that may be read-only, while a majority of real members is gone and when it is back. */
+/** Clients that allow read-only mode, while quorum is lost and restored. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
@@ -15,7 +15,7 @@ const java = findJava();
 const kazoo = findKazoo();
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 
-describe('a client that may be read-only', () => {
+describe('read-only mode', () => {
   let supervisor: Supervisor;
 
   beforeAll(async () => {
@@ -24,10 +24,10 @@ describe('a client that may be read-only', () => {
 
   afterAll(() => ensembles.cleanUp());
 
-  /** Two of three members go once the client is connected, and come back once it has read. */
+  /** Kills two of three members after the client connects, and restarts them once a write is rejected. */
   async function loseQuorum(client: ForeignProgram): Promise<readonly string[]> {
     await client.untilLine('connected');
-    // The one that stays must know what the client wrote.
+    // The surviving member must have applied the client's write.
     const survivor = createZkClient({ servers: `127.0.0.1:${clientPortOf(supervisor.view(), 3)}` });
     await done(survivor.sync('/'));
     await survivor.close();
@@ -38,7 +38,7 @@ describe('a client that may be read-only', () => {
     return client.lines;
   }
 
-  it.skipIf(!java.ok)('reads on and keeps its session: the Java client', async () => {
+  it.skipIf(!java.ok)('lets the Java client read without quorum and keep its session', async () => {
     const program = await compileJava('ReadOnlyClient', ensembles.folder());
     const args = [...program.args, supervisor.view().connect];
     expect(await loseQuorum(startForeign({ ...program, args }))).toEqual([
@@ -50,7 +50,7 @@ describe('a client that may be read-only', () => {
     ]);
   });
 
-  it.skipIf(!kazoo.ok)('reads on and writes again: kazoo', async () => {
+  it.skipIf(!kazoo.ok)('lets kazoo read without quorum and write once it is restored', async () => {
     await supervisor.untilHealthy(10_000);
     const client = startForeign(kazooCommand('read-only', supervisor.view().connect));
     expect(await loseQuorum(client)).toEqual(['connected', 'reading kept', 'refused', 'writing 1']);

@@ -1,4 +1,4 @@
-/** Clients written by others walk through all they can do, at Apache ZooKeeper and here: the answers are the same. */
+/** Differential tests: third-party clients must get the same responses from Muster and Apache ZooKeeper. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,17 +19,17 @@ import { shellCommands } from '../testing/shell-commands.ts';
 const java = findJava();
 const shell = findShell();
 const cClient = findCClient();
-/** Each of its many steps waits for every member: it takes ten times as long on a busy machine. */
+/** Every step waits for all members, which takes ten times as long on a busy machine. */
 const walkTimeoutMs = 600_000;
 const because = (found: Result<unknown, string>): string => (found.ok ? '' : `: skipped, ${found.error}`);
 
-describe.skipIf(!java.ok)(`the same answers as ZooKeeper's${because(java)}`, () => {
+describe.skipIf(!java.ok)(`responses match ZooKeeper${because(java)}`, () => {
   const folder = mkdtempSync(join(tmpdir(), 'muster-same-answers-'));
   let apache: JudgedEnsemble;
   let muster: JudgedEnsemble;
 
   beforeAll(async () => {
-    // One after the other: a Java machine that starts leaves little for anybody else.
+    // Start sequentially, because JVM startup uses most of the CPU.
     muster = await startJudgedMuster();
     apache = await startJudgedApache();
   });
@@ -48,7 +48,7 @@ describe.skipIf(!java.ok)(`the same answers as ZooKeeper's${because(java)}`, () 
     expect(compareAnswers({ theirs, ours }, known)).toEqual({ unexplained: [], stale: [] });
   }
 
-  /** Runs a program that is given the address of each server and prints `question => answer`. */
+  /** Runs a program that takes the server addresses and prints `label => response` lines. */
   const running =
     (program: { readonly command: string; readonly args: readonly string[] }) =>
     async (ensemble: JudgedEnsemble): Promise<Answers> => {
@@ -58,38 +58,38 @@ describe.skipIf(!java.ok)(`the same answers as ZooKeeper's${because(java)}`, () 
       return answersOf(ended.lines);
     };
 
-  it('to random requests at every member, with the same watch events in the same order', {
+  it('for random requests to all members, including watch event order', {
     timeout: walkTimeoutMs,
   }, async () => {
     const ask = ({ ports }: JudgedEnsemble) => walkAtRandom(ports, { steps: 2_500, seed: 'same answers' });
     await expectSame(ask, { known: [], questionsMin: 2_500 });
   });
 
-  it("to every call of Apache's Java client", async () => {
+  it("for every call of the Apache Java client", async () => {
     const program = await compileJava('api/Walk', join(folder, 'api'));
     await expectSame(running(program), { known: javaDifferences, questionsMin: 500 });
   });
 
-  it("to ZooKeeper's own recipes: lock, queue, election", async () => {
+  it("for the Apache lock, queue and election recipes", async () => {
     const program = await compileJava('Recipes', join(folder, 'recipes'));
     await expectSame(running(program), { known: [], questionsMin: 7 });
   });
 
-  it.skipIf(!cClient.ok)(`to Apache's C client${because(cClient)}`, async () => {
+  it.skipIf(!cClient.ok)(`for the Apache C client${because(cClient)}`, async () => {
     await expectSame(running(await compileCClient(folder)), { known: cDifferences, questionsMin: 75 });
   });
 
-  it('to node-zookeeper-client', async () => {
+  it('for node-zookeeper-client', async () => {
     const ask = async ({ ports }: JudgedEnsemble) => answersOf(await walkNodeClient(`127.0.0.1:${ports[0]}`));
     await expectSame(ask, { known: [], questionsMin: 24 });
   });
 
-  it.skipIf(!shell.ok)(`to every command of ZooKeeper's shell${because(shell)}`, async () => {
+  it.skipIf(!shell.ok)(`for every zkCli.sh command${because(shell)}`, async () => {
     const ask = (ensemble: JudgedEnsemble) => askShell(`127.0.0.1:${ensemble.ports[0]}`, shellCommands);
     await expectSame(ask, { known: shellDifferences, questionsMin: shellCommands.length });
   });
 
-  it('to requests that no client sends', async () => {
+  it('for malformed requests', async () => {
     const ask = ({ ports }: JudgedEnsemble) => askRaw(ports[0] ?? 0);
     await expectSame(ask, { known: rawDifferences, questionsMin: 1_000 });
   });

@@ -1,4 +1,4 @@
-/** The whole tree through `/commands/snapshot`: a real ZooKeeper starts on the file and serves the same. */
+/** Exchanges snapshots with Apache ZooKeeper through `/commands/snapshot` and `/commands/restore`. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -11,11 +11,11 @@ import { done } from '../../client/testing/outcomes.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
 const apache = findApache();
-const title = apache.ok ? 'a snapshot beside ZooKeeper' : `a snapshot: skipped, ${apache.error}`;
+const title = apache.ok ? 'snapshot interoperability' : `snapshot interoperability: skipped, ${apache.error}`;
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 const authorization = { Authorization: 'digest operator:secret' };
 
-/** Everything that clients see of a tree, but for what only its own ensemble knows. */
+/** Reads every znode except `/zookeeper/config`, which is specific to the ensemble. */
 async function contentOf(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
   const { stat, data } = await done(client.getData(path));
   const { acl } = await done(client.getAcl(path));
@@ -29,7 +29,7 @@ async function contentOf(client: ZkClient, path = '/'): Promise<Readonly<Record<
   return below;
 }
 
-/** Znodes of every kind that changed in every way. */
+/** Covers several create modes and every type of write. */
 async function fill(client: ZkClient): Promise<void> {
   const data = encodeUtf8('größer als ASCII');
   await done(client.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
@@ -59,9 +59,9 @@ describe.skipIf(!apache.ok)(title, () => {
     await ensembles.cleanUp();
   });
 
-  it('is served by a real server that starts on it, znode for znode', async () => {
+  it('ZooKeeper starts from a Muster snapshot and serves the same znodes', async () => {
     const member = ours.view().members[1];
-    // A member gives what it has applied: surely all that its own clients were answered.
+    // Write through the member that takes the snapshot, so that it has applied every acknowledged write.
     const client = createZkClient({ servers: `127.0.0.1:${member?.clientPort}`, sessionTimeoutMs: 40_000 });
     clients.push(client);
     await fill(client);
@@ -75,7 +75,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(file.length).toBe(Number(response.headers.get('snapshot_size')));
     const zxid = (response.headers.get('last_zxid') ?? '').replace('0x', '');
     const [server] = theirs.servers;
-    if (server === undefined) throw new Error('there is a server');
+    if (server === undefined) throw new Error('expected a ZooKeeper server');
     mkdirSync(server.dataFolder, { recursive: true });
     writeFileSync(join(server.dataFolder, `snapshot.${zxid}`), file);
     await server.start();
@@ -85,15 +85,15 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(await contentOf(reader)).toEqual(await contentOf(client));
   });
 
-  it('of a real server becomes the tree of every member', async () => {
+  it('Muster restores a ZooKeeper snapshot on every member', async () => {
     const [server] = theirs.servers;
     const writer = clients.at(-1);
-    if (server === undefined || writer === undefined) throw new Error('the server runs');
+    if (server === undefined || writer === undefined) throw new Error('expected the server and client of the previous test');
     await done(writer.create({ path: '/from-zookeeper', data: new Uint8Array(5) }));
     await done(writer.delete({ path: '/app/a' }));
-    // Its session is of another ensemble: it would not come along.
+    // This ephemeral znode would not be restored, because sessions are not imported.
     await done(writer.delete({ path: '/alive' }));
-    // It writes a snapshot of everything when it starts.
+    // ZooKeeper writes a full snapshot on startup.
     await server.stop();
     await server.start();
     const newest = readdirSync(server.dataFolder)
@@ -125,7 +125,7 @@ function zxidOf(snapshot: string): number {
   return Number.parseInt(snapshot.replace('snapshot.', ''), 16);
 }
 
-/** Moments of another ensemble's future are not taken over. */
+/** A restore does not preserve zxids that are ahead of the target ensemble. */
 function withoutZxids(content: Readonly<Record<string, unknown>>): unknown {
   return JSON.parse(JSON.stringify(content, (name, value) => (/^[cmp]zxid$/.test(name) ? 0 : value)));
 }

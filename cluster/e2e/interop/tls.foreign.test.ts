@@ -1,4 +1,4 @@
-/** Clients over TLS, with certificates made here: Apache's Java client on Netty, kazoo, and OpenSSL. */
+/** Tests Muster-generated TLS certificates with the Apache Java client (Netty), kazoo and OpenSSL. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,12 +23,12 @@ function readJars(): readonly string[] {
   try {
     return readdirSync(jars);
   } catch {
-    // No Java here, and nothing to test with it.
+    // Java is not installed, so its test is skipped.
     return [];
   }
 }
 
-describe('the port with TLS', () => {
+describe('TLS client port', () => {
   let supervisor: Supervisor;
   let own: string;
   let port: number;
@@ -42,7 +42,7 @@ describe('the port with TLS', () => {
 
   afterAll(() => ensembles.cleanUp());
 
-  it.skipIf(!java.ok || netty.length === 0)('serves the Java client, known by its certificate', async () => {
+  it.skipIf(!java.ok || netty.length === 0)('authenticates the Java client by its certificate', async () => {
     const program = await compileJava('TlsClient', ensembles.folder());
     const { authority } = tlsFiles(supervisor.dataFolder);
     const settings = {
@@ -60,7 +60,7 @@ describe('the port with TLS', () => {
     expect(ended.lines).toEqual(["acl 'x509,'CN=ann", 'read secret', 'closed']);
   });
 
-  it.skipIf(!kazoo.ok)('serves kazoo, known by its certificate', async () => {
+  it.skipIf(!kazoo.ok)('authenticates kazoo by its certificate', async () => {
     const { authority } = tlsFiles(supervisor.dataFolder);
     const { connect: plain } = supervisor.view();
     const root = await createClientCertificate(supervisor.dataFolder, 'root');
@@ -69,7 +69,7 @@ describe('the port with TLS', () => {
     expect(ended.lines).toEqual(['acl x509 CN=ann', 'stranger refused', 'super read secret']);
   });
 
-  it.skipIf(!kazoo.ok)('serves kazoo without a certificate where none is needed', async () => {
+  it.skipIf(!kazoo.ok)('serves kazoo without a certificate when client authentication is optional', async () => {
     const clients = { tlsPortBase: 0, tlsClientAuth: 'want' } as const;
     const lenient = await ensembles.startHealthy({ members: 1, settings: { clients } });
     const servers = `localhost:${lenient.view().members[0]?.report?.tlsPort}`;
@@ -79,7 +79,7 @@ describe('the port with TLS', () => {
     expect(ended.lines).toEqual(['read open', 'nobody']);
   });
 
-  it.skipIf(!openssl)('is found in order by OpenSSL, at its strictest', () => {
+  it.skipIf(!openssl)('uses certificates that pass strict OpenSSL verification', () => {
     const { authority, server } = tlsFiles(supervisor.dataFolder);
     const verified = [server, own].map((file) =>
       spawnSync('openssl', ['verify', '-x509_strict', '-CAfile', authority, file], { encoding: 'utf8' }),
@@ -87,7 +87,7 @@ describe('the port with TLS', () => {
     expect(verified.map(({ stdout }) => stdout.trim())).toEqual([`${server}: OK`, `${own}: OK`]);
   });
 
-  it('lets nobody in without a certificate of the ensemble', async () => {
+  it('rejects a client without a certificate', async () => {
     const socket = connect({ port, rejectUnauthorized: false });
     const heard = await new Promise<string>((settle) => {
       socket.once('secureConnect', () => socket.write('ruok'));

@@ -1,4 +1,4 @@
-/** Watches as Apache's Java client sees them: the same steps must tell the same, here and with ZooKeeper. */
+/** The Apache Java client must receive the same watch events from Muster and ZooKeeper. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../../build/make.js';
@@ -29,7 +29,7 @@ describe.skipIf(!java.ok)(title, () => {
     await ensembles.cleanUp();
   });
 
-  /** What the program prints of one part, with the server that it watches behind a cable that can be cut. */
+  /** Returns the output of one scenario. The watching client uses a proxy so that it can be disconnected. */
   async function run(part: string, server: number): Promise<readonly string[]> {
     const cable = await startProxy(server);
     const client = startForeign({
@@ -44,7 +44,7 @@ describe.skipIf(!java.ok)(title, () => {
   }
 
   it.each(['once', 'lasting', 'removed', 'away', 'hidden'])(
-    'tell the same as ZooKeeper: %s',
+    'deliver the same events as ZooKeeper: %s',
     async (part) => {
       const theirs = await run(part, apache.servers[0]?.clientPort ?? 0);
       expect(theirs.length).toBeGreaterThan(4);
@@ -52,8 +52,8 @@ describe.skipIf(!java.ok)(title, () => {
     },
   );
 
-  // ZooKeeper 3.8 lets one kind of watch replace another. This is what 3.9.5 tells.
-  it('of several kinds on one path stand side by side, as from 3.9 on', async () => {
+  // In ZooKeeper 3.8 one watch mode replaces another, so the expected output is from 3.9.5.
+  it('of different modes coexist on one path, as in ZooKeeper 3.9', async () => {
     expect(await run('together', port)).toEqual([
       'changed: NodeDataChanged /w/t [data, persistent, recursive]',
       'changed again: NodeDataChanged /w/t [persistent, recursive]',

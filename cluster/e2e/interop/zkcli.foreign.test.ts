@@ -1,4 +1,4 @@
-/** ZooKeeper's own shell, as Debian ships it, against an ensemble of real members. */
+/** Runs Debian's `zkCli.sh` against Muster. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -15,9 +15,9 @@ const missing = !apache.ok ? apache.error : existsSync(shell) ? null : `Debian's
 const title = missing === null ? "ZooKeeper's shell" : `ZooKeeper's shell: skipped, ${missing}`;
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 
-/** Its greeting and the state of its connection, which it prints whenever it likes. */
+/** The banner and asynchronous connection messages. */
 const chatter = /^(Connecting to |Welcome to ZooKeeper|JLine support|WATCHER::|WatchedEvent state:|SLF4J:|$)/;
-/** What differs from run to run in a Stat. */
+/** Stat fields that vary between runs. */
 const moment = /^([cmp]Zxid|[cm]time) = .+$/;
 
 describe.skipIf(missing !== null)(title, () => {
@@ -29,7 +29,6 @@ describe.skipIf(missing !== null)(title, () => {
 
   afterAll(() => ensembles.cleanUp());
 
-  /** What the shell prints for these commands, and what it complains of. */
   async function type(
     ...commands: readonly string[]
   ): Promise<{ readonly said: readonly string[]; readonly complaints: readonly string[] }> {
@@ -81,7 +80,7 @@ describe.skipIf(missing !== null)(title, () => {
     expect(await type('ls /cli')).toEqual({ said: ['[]'], complaints: [] });
   });
 
-  it('is told why a command fails, and goes on', async () => {
+  it('prints the error of a failed command and continues', async () => {
     const commands = [
       'create /errors fine',
       'create /errors/child',
@@ -145,7 +144,7 @@ describe.skipIf(missing !== null)(title, () => {
     });
   });
 
-  it('creates containers and znodes with a time to live', async () => {
+  it('creates container and TTL znodes', async () => {
     const commands = ['create -c /container', 'create -t 50000 /short', 'create -s -t 50000 /short/n-'];
     expect(await type(...commands)).toEqual({
       said: [],
@@ -153,7 +152,7 @@ describe.skipIf(missing !== null)(title, () => {
     });
   });
 
-  it('guards a znode with a password', async () => {
+  it('protects a znode with a digest ACL', async () => {
     const mine = ['addauth digest bob:secret', 'create /guarded secret', 'setAcl /guarded auth::cdrwa'];
     expect(await type(...mine, 'getAcl /guarded', 'get /guarded')).toEqual({
       said: ["'digest,'bob:fyVmFCwVbTJYrznoSu1koqYEYF0=", ': cdrwa', 'secret'],

@@ -1,4 +1,4 @@
-/** A real server's snapshots and transaction logs: read as that server itself reads them. */
+/** Reading Apache ZooKeeper's snapshots and transaction logs must yield the tree that it serves. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,9 +18,8 @@ import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { statOf } from '../../zk/znode.ts';
 
 const apache = findApache();
-const title = apache.ok ? "a real server's files" : `a real server's files: skipped, ${apache.error}`;
+const title = apache.ok ? "ZooKeeper data files" : `ZooKeeper data files: skipped, ${apache.error}`;
 
-/** Everything that a client sees, from a path down. */
 async function seenBy(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
   const { stat, data } = await done(client.getData(path));
   const { foreignOwner, ...rest } = stat;
@@ -34,13 +33,13 @@ async function seenBy(client: ZkClient, path = '/'): Promise<Readonly<Record<str
   return found;
 }
 
-/** The same of a tree that was read from files. */
+/** Converts a tree loaded from files to the format of `readTree`. */
 function inFiles({ foreign: { tree, nameOf } }: ServerTree): Readonly<Record<string, unknown>> {
   const found: Record<string, unknown> = {};
   const paths = ['/'];
   for (const path of paths) {
     const znode = tree.get(path);
-    if (znode === undefined) throw new Error(`no ${path}`);
+    if (znode === undefined) throw new Error(`znode ${path} not found`);
     const stat = statOf(znode);
     const ephemeralOwner = String(stat.ephemeralOwner === 0 ? 0 : nameOf(stat.ephemeralOwner));
     const data = Buffer.from(znode.data ?? []).toString('base64');
@@ -50,7 +49,7 @@ function inFiles({ foreign: { tree, nameOf } }: ServerTree): Readonly<Record<str
   return found;
 }
 
-/** Where the members are is a fact of each ensemble. */
+/** The member list differs between ensembles. */
 function withoutConfiguration({
   '/zookeeper/config': _,
   ...rest
@@ -80,7 +79,7 @@ describe.skipIf(!apache.ok)(title, () => {
     theirs = await startApacheEnsemble({
       members: 1,
       tickMs: 2_000,
-      // Snapshots come every few dozen transactions, while clients write.
+      // A low snapCount makes the server take snapshots while clients write.
       systemProperties: [
         'zookeeper.snapCount=40',
         'zookeeper.extendedTypesEnabled=true',
@@ -96,16 +95,15 @@ describe.skipIf(!apache.ok)(title, () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  /** The server's folder as it is at this moment. */
   const take = (name: string): string => {
     const [server] = theirs.servers;
-    if (server === undefined) throw new Error('there is a server');
+    if (server === undefined) throw new Error('expected a ZooKeeper server');
     const taken = join(folder, name);
     cpSync(server.dataFolder, taken, { recursive: true });
     return taken;
   };
 
-  it('give every znode, ACL and Stat that its clients see', async () => {
+  it('yield the znodes, ACLs and Stats that clients see', async () => {
     const writer = client();
     await done(writer.addAuth(operator));
     await fill(writer);
@@ -118,7 +116,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(inFiles(tree)).toEqual(await seenBy(writer));
   });
 
-  it('give the tree as it was at an earlier transaction', async () => {
+  it('yield the tree at an earlier zxid', async () => {
     const writer = clients[0] ?? client();
     await done(writer.create({ path: '/config', data: encodeUtf8('on') }));
     await done(writer.create({ path: '/config/deep', data: encodeUtf8('down') }));
@@ -132,8 +130,8 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(inFiles(await readServerTree({ place, logs: null, upTo: null }))).toEqual(await seenBy(writer));
   });
 
-  it('become the tree of our ensemble, every zxid included', async () => {
-    // What belongs to sessions does not come along: they end first.
+  it('are restored into Muster with all zxids preserved', async () => {
+    // Ephemeral znodes are not imported, so close their sessions first.
     for (const one of clients.splice(0)) await one.close();
     const theirReader = client();
     await done(theirReader.addAuth(operator));
@@ -145,7 +143,7 @@ describe.skipIf(!apache.ok)(title, () => {
     expect(imported.value).toMatchObject({ digest: 'matches', passedOver: [] });
     const { name } = imported.value.backup;
     const request = { backup: name, upTo: null, path: '/', existing: 'replace', confirm: null } as const;
-    // A new ensemble still writes things of its own, and a plan holds only as long as nothing changes.
+    // Retry, because internal writes in a new ensemble can invalidate the plan.
     const restore = async (): Promise<boolean> => {
       const planned = await backups.restorer.plan(request);
       const confirm = planned.ok ? planned.value.id : null;
@@ -161,7 +159,7 @@ describe.skipIf(!apache.ok)(title, () => {
     }
   });
 
-  it('can be a backup of ours: a real server starts on it', async () => {
+  it('can be replaced by a Muster backup', async () => {
     const ours = await ensembles.startHealthy();
     const writer = createZkClient({ servers: ours.view().connect, sessionTimeoutMs: 40_000 });
     clients.push(writer);
@@ -172,12 +170,12 @@ describe.skipIf(!apache.ok)(title, () => {
     const another = await prepareApacheEnsemble({
       members: 1,
       tickMs: 2_000,
-      // Without it a server takes a time to live for a session that is gone.
+      // Otherwise ZooKeeper interprets a TTL as the ID of an expired session.
       systemProperties: ['zookeeper.extendedTypesEnabled=true'],
     });
     try {
       const [server] = another.servers;
-      if (server === undefined) throw new Error('there is a server');
+      if (server === undefined) throw new Error('expected a ZooKeeper server');
       mkdirSync(server.dataFolder, { recursive: true });
       const name = `snapshot.${BigInt(taken.value.zxid).toString(16)}.gz`;
       cpSync(join(ours.dataFolder, 'backups', taken.value.name), join(server.dataFolder, name));
@@ -192,7 +190,7 @@ describe.skipIf(!apache.ok)(title, () => {
     }
   });
 
-  it('are refused by name and place when they are damaged', async () => {
+  it('are rejected with the file name and offset when corrupt', async () => {
     const place = take('damaged');
     const logs = readdirSync(place).filter((name) => name.startsWith('log.'));
     const log = join(place, logs.sort((one, other) => zxidOf(one) - zxidOf(other)).at(-1) ?? '');
@@ -211,7 +209,7 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 });
 
-/** Znodes of every kind, changed in every way. */
+/** Covers several create modes and every type of write. */
 async function fill(client: ZkClient): Promise<void> {
   const data = encodeUtf8('größer als ASCII');
   for (const path of ['/app', '/app/a', '/app/b', '/app/b/deep', '/empty'])
@@ -226,7 +224,7 @@ async function fill(client: ZkClient): Promise<void> {
   await done(client.setAcl({ path: '/app/b', acl: [{ permissions: 31, scheme: 'auth', id: '' }] }));
 }
 
-/** Some hundred transactions, of which the server writes snapshots meanwhile. */
+/** Runs a few hundred concurrent transactions so that the server writes fuzzy snapshots. */
 async function churn(client: ZkClient): Promise<void> {
   const rounds = Array.from({ length: 60 }, async (_, round) => {
     const path = `/app/b/r${round}`;

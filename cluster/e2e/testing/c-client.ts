@@ -1,4 +1,4 @@
-/** Apache's C client for tests: our program in `foreign/`, compiled against Debian's library. */
+/** Compiles `interop/c_client.c` against Debian's build of the Apache C client. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,13 +9,13 @@ import { runForeign } from './foreign-program.ts';
 const compiler = 'gcc';
 const header = '/usr/include/zookeeper/zookeeper.h';
 
-/** Whether a C program can be made here, or what is missing. */
+/** Fails with the missing prerequisite, if any. */
 export function findCClient(): Result<null, string> {
   if (spawnSync(compiler, ['--version']).status !== 0) return fail('no C compiler is installed (no `gcc`)');
   return existsSync(header) ? ok(null) : fail(`Debian's libzookeeper-mt-dev is not installed (${header})`);
 }
 
-/** The command that runs `foreign/c_client.c`, compiled into `folder`. */
+/** Compiles into `folder` and returns the command to run. */
 export async function compileCClient(
   folder: string,
 ): Promise<{ readonly command: string; readonly args: readonly string[] }> {

@@ -1,4 +1,4 @@
-/** A workload in the test's own process: its clients connect where the test says. */
+/** Runs a workload in the test process, connected to selected members. */
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { workloadRequest } from '../../api/workload.ts';
@@ -6,10 +6,10 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { beginWorkload } from '../../ops/workload/worker/workload.ts';
 import { connectTo, settledDigests } from './ensemble-facts.ts';
 
-/** Past an election and a restart: an operation that takes longer has failed. */
+/** Longer than an election plus a restart. Slower operations count as failed. */
 const deadlineMs = 15_000;
 
-/** Clients of these members, in a part of the tree of their own. */
+/** Each workload writes to its own subtree. */
 export async function workAt(supervisor: Supervisor, ids: readonly number[]) {
   const name = ids.join('-');
   let denied = 0;
@@ -23,7 +23,6 @@ export async function workAt(supervisor: Supervisor, ids: readonly number[]) {
   });
   return {
     acknowledged: () => workload.totals.acknowledged,
-    /** Writes that nobody took. */
     denied: () => denied,
     judge: workload.judge.bind(workload),
   };
@@ -31,7 +30,7 @@ export async function workAt(supervisor: Supervisor, ids: readonly number[]) {
 
 type Work = Awaited<ReturnType<typeof workAt>>;
 
-/** Ends all of these; every member must hold what was answered, and all the same once nobody writes any more. */
+/** Stops the workloads, then checks that every member has all acknowledged writes and the same digest. */
 export async function expectNothingLost(supervisor: Supervisor, works: readonly Work[]): Promise<void> {
   const members = supervisor.view().members.map(({ id }) => id);
   const readable = members.map((id) => ({ name: `${id}`, server: connectTo(supervisor.view(), [id]) }));

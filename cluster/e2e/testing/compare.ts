@@ -1,20 +1,20 @@
-/** The same questions put to ZooKeeper and to us: which answers differ, and which of the differences are known. */
+/** Compares the responses of Muster and Apache ZooKeeper, allowing for known differences. */
 
-/** Answers by the name of their question. */
+/** Responses by request label. */
 export type Answers = ReadonlyMap<string, string>;
 
 export interface KnownDifference {
-  /** Matches the names of the questions it explains. */
+  /** Matches the labels of the affected requests. */
   readonly where: RegExp;
   readonly why: string;
-  /** It comes and goes, so that answers which agree for once do not make the entry stale. */
+  /** The entry is not reported as stale when the responses happen to match. */
   readonly isUnsteady?: true;
 }
 
 export interface Comparison {
-  /** `question: theirs, here ours`, for every difference that no entry explains. */
+  /** Differences that match no known entry. */
   readonly unexplained: readonly string[];
-  /** Entries that explain nothing: the difference is gone, and its entry must go too. */
+  /** Entries that match no difference and should be removed. */
   readonly stale: readonly string[];
 }
 
@@ -27,14 +27,14 @@ export function compareAnswers(
   return {
     unexplained: different
       .filter((question) => !known.some(({ where }) => where.test(question)))
-      .map((question) => `${question}: ${theirs.get(question)}, here ${ours.get(question)}`),
+      .map((question) => `${question}: ZooKeeper ${theirs.get(question)}, Muster ${ours.get(question)}`),
     stale: known
       .filter(({ where, isUnsteady }) => !isUnsteady && !different.some((question) => where.test(question)))
       .map(({ where, why }) => `${where} ${why}`),
   };
 }
 
-/** Lines `question => answer` as answers; a question that comes twice is numbered. */
+/** Parses `label => response` lines. Repeated labels get a numeric suffix. */
 export function answersOf(lines: readonly string[]): Answers {
   const answers = new Map<string, string>();
   for (const line of lines) {

@@ -1,4 +1,4 @@
-/** What tests of whole ensembles ask about one. */
+/** Ensemble view queries for end-to-end tests. */
 import type { EnsembleView, MemberReport } from '../../api/ensemble.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { eventually } from '../../supervisor/testing/test-ensemble.ts';
@@ -9,14 +9,12 @@ export function clientPortOf(view: EnsembleView, member: number): number {
   return port;
 }
 
-/** The member behind a client port. */
 export function memberAt(view: EnsembleView, clientPort: number): number {
   const member = view.members.find((one) => one.clientPort === clientPort);
   if (member === undefined) throw new Error(`no member at port ${clientPort}`);
   return member.id;
 }
 
-/** `127.0.0.1:port,…` of these members. */
 export function connectTo(view: EnsembleView, members: readonly number[]): string {
   return members.map((id) => `127.0.0.1:${clientPortOf(view, id)}`).join(',');
 }
@@ -36,9 +34,9 @@ export function reportOf(view: EnsembleView, member: number): MemberReport {
   return report;
 }
 
-/** Waits until all members work and have applied the same, and gives their digests. */
+/** Waits until the ensemble is healthy and all applied indexes match, then returns the digests. */
 export async function settledDigests(supervisor: Supervisor): Promise<readonly string[]> {
-  return eventually('all members have applied the same', () => {
+  return eventually('all members have the same applied index', () => {
     const view = supervisor.view();
     if (view.health.level !== 'healthy') return null;
     const reports = view.members.map(({ id }) => reportOf(view, id));

@@ -1,4 +1,4 @@
-/** Clients written by others, run as processes of their own: a conversation in lines. */
+/** Runs third-party clients as child processes with line-based input and output. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
@@ -6,18 +6,17 @@ const lineTimeoutMs = 60_000;
 
 export interface ForeignProgram {
   readonly pid: number;
-  /** What it printed so far, without its error output. */
+  /** Standard output so far. */
   readonly lines: readonly string[];
-  /** The first line, from now on or not looked at yet, that begins so. Fails when none comes in time. */
+  /** Consumes output up to the next line with this prefix. Rejects on timeout or exit. */
   untilLine(beginning: string): Promise<string>;
-  /** Writes a line to its input. */
   say(line: string): void;
-  /** Ends its input, and waits for its exit code. */
+  /** Closes standard input and waits for the process to exit. */
   finish(): Promise<{ readonly code: number | null; readonly errors: string }>;
   kill(): void;
 }
 
-/** Starts a program; it is killed with this process at the latest. */
+/** The child is killed when this process exits. */
 export function startForeign(options: {
   readonly command: string;
   readonly args: readonly string[];
@@ -37,7 +36,7 @@ export function startForeign(options: {
   child.stderr.setEncoding('utf8').on('data', (text) => {
     errors += text;
   });
-  // A program that ended takes no more input; its exit code tells why.
+  // Ignore EPIPE after the child exits. Its exit code reports the failure.
   child.stdin.on('error', () => undefined);
   const ended = untilClosed(child).then((code) => {
     process.off('exit', killWithUs);
@@ -56,7 +55,7 @@ export function startForeign(options: {
       const gone = child.exitCode !== null || child.signalCode !== null;
       if (gone || performance.now() > deadlineMs) {
         throw new Error(
-          `no line "${beginning}…", but:\n${[...lines.slice(-20), errors.slice(-4_000)].join('\n')}`,
+          `expected a line starting with "${beginning}", received:\n${[...lines.slice(-20), errors.slice(-4_000)].join('\n')}`,
         );
       }
       await new Promise<void>((resolve) => {
@@ -79,7 +78,6 @@ export function startForeign(options: {
   };
 }
 
-/** Runs a program to its end with this input. */
 export async function runForeign(options: {
   readonly command: string;
   readonly args: readonly string[];

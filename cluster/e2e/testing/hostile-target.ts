@@ -1,4 +1,4 @@
-/** An instance to be attacked, and the proof that it took no harm. */
+/** A local instance for hostile-input tests, with a check that it still works afterwards. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ import { connectTo, reportOf } from './ensemble-facts.ts';
 
 const members = [1, 2, 3];
 const healthyTimeoutMs = 30_000;
-/** What an attack held is given back by then. */
+/** Time for a member to release memory before it is sampled. */
 const settleMs = 500;
 
 export interface HostileTarget {
@@ -25,11 +25,11 @@ export interface HostileTarget {
   clientPort(member: number): number;
   peerPort(member: number): number;
   adminPort(member: number): number;
-  /** 0 when it has none. */
+  /** 0 if TLS is disabled. */
   tlsPort(member: number): number;
-  /** Every member is the process it was, and takes an ordinary write. */
+  /** Asserts that no member has restarted and that each accepts a write. */
   expectUnharmed(): Promise<void>;
-  /** Resident memory, as the member reports it a moment from now. */
+  /** Resident memory from the first member report after `settleMs`. */
   memoryBytes(member: number): Promise<number>;
   close(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** Apache's Java client for tests: our programs in `foreign/`, compiled against Debian's jars. */
+/** Compiles the Java programs in `interop/` against Debian's ZooKeeper jars. */
 import { accessSync, constants, mkdirSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { repositoryRoot } from '../../../build/make.js';
@@ -8,7 +8,7 @@ import { runForeign } from './foreign-program.ts';
 
 const zookeeperJar = '/usr/share/java/zookeeper.jar';
 
-/** Where `java` and `javac` are, or why no Java program can be run here. */
+/** Returns the paths of `java` and `javac`, or the missing prerequisite. */
 export function findJava(): Result<{ readonly java: string; readonly javac: string }, string> {
   const apache = findApache();
   if (!apache.ok) return apache;
@@ -20,11 +20,13 @@ export function findJava(): Result<{ readonly java: string; readonly javac: stri
   return ok({ java: apache.value.java, javac });
 }
 
-/** Debian's jars of ZooKeeper's own recipes. */
 const recipes = ['lock', 'queue', 'election'].map((name) => `/usr/share/java/zookeeper-recipes-${name}.jar`);
 const classPath = [zookeeperJar, ...recipes].join(':');
 
-/** The command that runs `foreign/NAME.java`, or `foreign/FOLDER/NAME.java` with all beside it, compiled into `folder`. */
+/**
+ * Compiles `interop/NAME.java` into `folder` and returns the command to run. If `name` includes a subfolder,
+ * all files in that subfolder are compiled.
+ */
 export async function compileJava(
   name: string,
   folder: string,
@@ -67,7 +69,6 @@ function isExecutable(file: string): boolean {
     accessSync(file, constants.X_OK);
     return true;
   } catch {
-    // Not there, or not ours to run: looked for elsewhere.
     return false;
   }
 }

@@ -1,4 +1,4 @@
-/** The same ensemble twice, Apache ZooKeeper's and ours, behind one interface: what one suite is run against. */
+/** Equivalent Muster and Apache ZooKeeper ensembles behind one interface, for differential tests. */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,11 +9,11 @@ import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { clientPortOf } from './ensemble-facts.ts';
 
 const members = [1, 2, 3];
-/** Password of the super user on both, `super:test`. */
+/** Digest of `super:test`. */
 const superDigest = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
-/** Who may log in by SASL, as kazoo's tests expect it. */
+/** The SASL account that kazoo's tests expect. */
 const saslUser = { name: 'jaasuser', password: 'jaas_password' };
-/** Neither tidies up while they are compared: when it does so, and what it finds then, is chance. */
+/** Effectively disables container cleanup, whose timing would make comparisons nondeterministic. */
 const containerCheckMs = 24 * 3_600_000;
 const saslProvider = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
 const loginModule = 'org.apache.zookeeper.server.auth.DigestLoginModule';
@@ -27,7 +27,7 @@ export interface JudgedEnsemble {
   close(): Promise<void>;
 }
 
-/** Three servers of Apache ZooKeeper with everything on that a suite may ask for. */
+/** Starts three ZooKeeper servers with all optional features that the suites use. */
 export async function startJudgedApache(): Promise<JudgedEnsemble> {
   const folder = mkdtempSync(join(tmpdir(), 'muster-judged-'));
   const logins = join(folder, 'jaas.conf');
@@ -35,7 +35,7 @@ export async function startJudgedApache(): Promise<JudgedEnsemble> {
   const ensemble = await startApacheEnsemble({
     members: 3,
     tickMs: 2_000,
-    // Its servers must not lose each other where many tests share a disk and two cores.
+    // A high syncLimit prevents quorum loss on a busy test machine.
     configuration: ['syncLimit=30', 'reconfigEnabled=true', `authProvider.1=${saslProvider}`],
     systemProperties: [
       'file.encoding=UTF-8',
@@ -56,7 +56,7 @@ export async function startJudgedApache(): Promise<JudgedEnsemble> {
     ports: ensemble.servers.map(({ clientPort }) => clientPort),
     connect: ensemble.connect,
     stop: (member) => server(member).stop(),
-    // Alone it serves nobody yet: done when the process listens is all a suite may expect.
+    // The server may be listening but not yet serving: that requires a quorum.
     start: (member) => server(member).start(),
     close: async () => {
       await ensemble.close();
@@ -65,7 +65,6 @@ export async function startJudgedApache(): Promise<JudgedEnsemble> {
   };
 }
 
-/** Three members of ours, set up alike. */
 export async function startJudgedMuster(): Promise<JudgedEnsemble> {
   const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
   const { name, password } = saslUser;

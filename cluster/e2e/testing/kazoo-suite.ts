@@ -1,4 +1,4 @@
-/** Runs kazoo's own test suite, as Debian installs it, against an ensemble that is already there. */
+/** Runs kazoo's test suite, as installed by Debian, against a running ensemble. */
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
@@ -23,7 +23,7 @@ const modules = [
 ];
 const suiteFolder = '/usr/lib/python3/dist-packages/kazoo/tests';
 const slowFiles = ['test_eventlet_handler.py', 'test_gevent_handler.py', 'test_client.py'];
-/** Tests that stop servers under everybody's feet. */
+/** These tests stop servers, so they cannot run concurrently with others. */
 const stopsServers = 'update_host_list or request_queuing or read_only';
 const testTimeoutS = 60;
 
@@ -31,7 +31,7 @@ export type Outcome = 'passed' | 'failed' | 'skipped';
 export interface TestReport {
   readonly outcome: Outcome;
   readonly seconds: number;
-  /** The traceback, or the reason for skipping it. */
+  /** The traceback or skip reason. */
   readonly why: string;
 }
 
@@ -39,20 +39,20 @@ type Told =
   | { readonly kind: 'stop' | 'start'; readonly member: number }
   | ({ readonly kind: 'outcome'; readonly test: string } & TestReport);
 
-/** Whether everything the suite imports is installed, or what is not. */
+/** Fails with the missing Python modules, if any. */
 export function findKazooSuite(): Result<{ readonly python: string }, string> {
   const kazoo = findKazoo();
   if (!kazoo.ok) return kazoo;
   const { python } = kazoo.value;
   const missing = modules.filter((name) => spawnSync(python, ['-c', `import ${name}`]).status !== 0);
   if (missing.length === 0) return kazoo;
-  return fail(`Python lacks ${missing.join(', ')}`);
+  return fail(`missing Python modules: ${missing.join(', ')}`);
 }
 
 /**
- * The outcome of each test, by its name as `test_client.py::TestClient::test_create`. Most of the suite's time goes in
- * waiting, so several parts run at once; tests that stop servers come after them. A test that failed is tried once
- * more by itself: some of kazoo's own expectations are too short for a busy machine.
+ * Returns reports by test ID, such as `test_client.py::TestClient::test_create`. The suite mostly waits, so
+ * shards run concurrently, followed by the tests that stop servers. Failed tests are retried once because
+ * some of kazoo's timeouts are too short for a busy machine.
  */
 export async function runKazooSuite(ensemble: JudgedEnsemble): Promise<ReadonlyMap<string, TestReport>> {
   const together = await Promise.all(
@@ -69,7 +69,7 @@ export async function runKazooSuite(ensemble: JudgedEnsemble): Promise<ReadonlyM
   return reports;
 }
 
-/** Files in parts of about the same length: the slow ones apart, the others dealt out. */
+/** Puts one slow file in each shard and distributes the rest round-robin. */
 function partsOf(files: readonly string[]): readonly (readonly string[])[] {
   const others = files.filter((file) => !slowFiles.includes(file));
   return slowFiles.map((slow, part) => [slow, ...others.filter((_, at) => at % slowFiles.length === part)]);
@@ -104,10 +104,10 @@ async function runPytest(
     ],
   });
   control.close();
-  // 0: all passed, 1: some failed. Everything else means that the suite did not run.
+  // pytest exits 0 if all tests pass and 1 if some fail. Other codes mean that the suite did not run.
   if (ended.code !== 0 && ended.code !== 1) {
     const said = [...ended.lines.slice(-40), ended.errors].join('\n');
-    throw new Error(`kazoo's suite ended with ${ended.code}:\n${said}`);
+    throw new Error(`the kazoo suite exited with code ${ended.code}:\n${said}`);
   }
   return reports;
 }

@@ -1,11 +1,11 @@
-/** Runs the built `muster` as an operator would: in processes, with a home of its own. */
+/** Runs the built `muster` CLI in child processes with a temporary MUSTER_HOME. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-/** Unless its test knows better: on a busy machine a replacement takes a while. */
+/** Long enough for a member replacement on a busy machine. */
 const usualTimeoutMs = 60_000;
 const readyTimeoutMs = 60_000;
 
@@ -13,7 +13,7 @@ export const readyLine = z.object({
   ready: z.literal(true),
   connect: z.string(),
   console: z.string(),
-  /** Those that run. */
+  /** Running members only. */
   members: z
     .array(
       z.object({
@@ -34,7 +34,7 @@ export interface Ended {
   readonly stderr: string;
 }
 
-/** One operator's home: its own folder of state, instances started in it. */
+/** A temporary home folder and the processes started in it. */
 export class MusterHome {
   readonly folder = mkdtempSync(join(tmpdir(), 'muster-home-'));
   readonly #program: string;
@@ -46,7 +46,6 @@ export class MusterHome {
     this.#commandTimeoutMs = options.commandTimeoutMs ?? usualTimeoutMs;
   }
 
-  /** Runs one command to its end. */
   run(args: readonly string[], input: Uint8Array = new Uint8Array()): Promise<Ended> {
     const child = this.#spawn(args);
     child.stdin?.end(input);
@@ -54,10 +53,10 @@ export class MusterHome {
     return endOf(child).finally(() => clearTimeout(timer));
   }
 
-  /** Runs a command that must succeed; its JSON answer. */
+  /** Runs a command with `--json` and parses its output. Throws on a non-zero exit code. */
   async json(...args: readonly string[]): Promise<Record<string, unknown>> {
     const { code, stdout, stderr } = await this.run([...args, '--json']);
-    if (code !== 0) throw new Error(`muster ${args.join(' ')} ended with ${code}: ${stderr}`);
+    if (code !== 0) throw new Error(`muster ${args.join(' ')} exited with code ${code}: ${stderr}`);
     return z.record(z.string(), z.unknown()).parse(JSON.parse(String(stdout)));
   }
 
@@ -67,7 +66,7 @@ export class MusterHome {
     return { ...begun, ready: readyLine.parse(JSON.parse(begun.line)) };
   }
 
-  /** Starts a command that goes on, and waits for its first line. */
+  /** Starts a long-running command and waits for its first line of output. */
   async begin(...args: readonly string[]): Promise<Begun> {
     const child = this.#spawn(args);
     const ended = endOf(child);
@@ -117,7 +116,7 @@ function endOf(child: ChildProcess): Promise<Ended> {
 
 function firstLine(child: ChildProcess, ended: Promise<Ended>): Promise<string> {
   return new Promise((settle, reject) => {
-    const timer = setTimeout(() => reject(new Error('not ready in time')), readyTimeoutMs);
+    const timer = setTimeout(() => reject(new Error('timed out waiting for the ready line')), readyTimeoutMs);
     let text = '';
     child.stdout?.on('data', (bytes: Buffer) => {
       text += String(bytes);
@@ -127,7 +126,7 @@ function firstLine(child: ChildProcess, ended: Promise<Ended>): Promise<string> 
     });
     void ended.then(({ code, stderr }) => {
       clearTimeout(timer);
-      reject(new Error(`ended with ${code} before it was ready: ${stderr}`));
+      reject(new Error(`exited with code ${code} before the ready line: ${stderr}`));
     });
   });
 }

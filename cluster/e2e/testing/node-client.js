@@ -1,4 +1,4 @@
-// node-zookeeper-client, the npm package, through everything it offers.
+// Exercises the full API of the node-zookeeper-client package.
 import { promisify } from 'node:util';
 // @ts-expect-error: it has no types
 import zookeeper from 'node-zookeeper-client';
@@ -23,7 +23,7 @@ const methods = /** @type {const} */ ([
 /** @typedef {(question: string, ask: () => Promise<any>) => Promise<void>} Check */
 
 /**
- * What it is answered, as lines `question => answer`.
+ * Returns `label => response` lines.
  * @param {string} servers @returns {Promise<readonly string[]>}
  */
 export async function walkNodeClient(servers) {
@@ -43,7 +43,7 @@ export async function walkNodeClient(servers) {
   await transactions(client, check);
   await access({ zk, client, servers }, check);
   await check('removeRecursive', () => zk.removeRecursive('/node'));
-  await check('it is gone', async () => (await zk.exists('/node')) === null);
+  await check('exists after removal', async () => (await zk.exists('/node')) === null);
   client.close();
   return lines;
 }
@@ -122,7 +122,7 @@ async function access({ zk, client, servers }, check) {
     ),
   );
   const stranger = await connect(servers);
-  await check('a stranger writes', () =>
+  await check('unauthenticated write', () =>
     promisify(stranger.setData).bind(stranger)('/node/a', Buffer.alloc(0)),
   );
   stranger.close();

@@ -1,6 +1,6 @@
 /**
- * Random requests of several clients over the wire, and every watch event they are sent, in its order. Same seed,
- * same questions: what two servers answer can be compared line by line.
+ * Sends random requests from several clients and records responses and watch events in order. The seed
+ * determines the requests, so the transcripts of two ensembles can be compared.
  */
 import { ByteReader, ByteWriter } from '../../base/bytes.ts';
 import { configPath } from '../../base/path.ts';
@@ -16,10 +16,10 @@ import type { Answers } from './compare.ts';
 import { openSession, type RawSocket } from './raw-socket.ts';
 
 const credentials = ['super:test', 'super:test', 'super:test', 'ann:secret', 'bob:secret'];
-/** Each of the first clients sets one kind of watch: ZooKeeper 3.8 mixes them up when one client sets several. */
+/** Each of the first three clients uses one watch mode, because modes replace each other in ZooKeeper 3.8. */
 const watchersOf = ['once', 'persistent', 'persistentRecursive'] as const;
 const reopenEvery = 40;
-/** The longest that ZooKeeper grants by default: nobody is lost to a busy machine. */
+/** ZooKeeper's default maximum, so that sessions do not expire on a busy machine. */
 const timeoutMs = 40_000;
 
 export async function walkAtRandom(
@@ -45,7 +45,7 @@ export async function walkAtRandom(
     const answer = await asking.ask(asked);
     const events = [];
     for (const client of clients) if (!isLeaving || client !== asking) events.push(await client.events());
-    // The ephemerals of a session go in any order.
+    // The ephemeral znodes of a session are deleted in arbitrary order.
     const seen = isLeaving ? events.map((some) => [...some].sort()) : events;
     answers.set(`${step}. client ${at} ${told.text(asked)}`, `${answer} ${JSON.stringify(seen)}`);
     if (isLeaving) clients[at] = await Client.open(portOf(at), { credential: credentials[at] ?? '', told });
@@ -54,7 +54,7 @@ export async function walkAtRandom(
   return answers;
 }
 
-/** Nothing about the ensemble itself, which is another one. */
+/** Avoids the configuration znode, which differs between ensembles. */
 function drawElsewhere(pick: Pick, watches: Parameters<typeof draw>[1]): ClientRequest {
   for (;;) {
     const request = draw(pick, watches);
@@ -62,7 +62,7 @@ function drawElsewhere(pick: Pick, watches: Parameters<typeof draw>[1]): ClientR
   }
 }
 
-/** Who is no super user never asks for `exists`, which takes READ here and not in 3.8. */
+/** Only superusers call `exists`, which requires READ permission in Muster but not in ZooKeeper 3.8. */
 function draw(pick: Pick, watches: (typeof watchersOf)[number] | null): ClientRequest {
   const path = pick(paths);
   if (watches === null) {
@@ -73,7 +73,7 @@ function draw(pick: Pick, watches: (typeof watchersOf)[number] | null): ClientRe
     { kind: 'getData', path, watch: false },
     { kind: 'getChildren', path: pick(paths), watch: false, withStat: false },
   ] as const;
-  // Of watches that last 3.8 takes away halves, with the kind `data` or `children`.
+  // ZooKeeper 3.8 partially removes a persistent watch when the type is `data` or `children`.
   const watcherKind = watches === 'once' ? pick(['children', 'data', 'any'] as const) : 'any';
   const setsWatch: ClientRequest =
     watches === 'once'
@@ -92,9 +92,9 @@ function draw(pick: Pick, watches: (typeof watchersOf)[number] | null): ClientRe
   return pick([setsWatch, setsWatch, pick(others), pickWrite(pick), pickWrite(pick), pickRead(pick)]);
 }
 
-/** Values as text, without what differs from server to server. */
+/** Formats values with server-specific fields normalized. */
 class Transcript {
-  /** The highest that any server has told. */
+  /** The highest zxid in any response. */
   newestZxid = 0;
   readonly #zxids = new Map<number, number>();
 
@@ -108,7 +108,7 @@ class Transcript {
     });
   }
 
-  /** Transactions are numbered as they are first seen. */
+  /** Numbers zxids in order of first appearance. */
   #ordinal(zxid: number): number {
     const known = this.#zxids.get(zxid) ?? this.#zxids.size;
     this.#zxids.set(zxid, known);
@@ -120,7 +120,7 @@ class Client {
   readonly #socket: RawSocket;
   readonly #told: Transcript;
   #xid = 0;
-  /** Where its server was at the last answer. */
+  /** The zxid of the latest response. */
   #zxid = 0;
   #events: string[] = [];
 
@@ -160,7 +160,7 @@ class Client {
     }
   }
 
-  /** What came since the last look, once its server knows every write: an answer comes behind what they set off. */
+  /** Waits for the server to apply every write, then drains the watch events, which precede that response. */
   async events(): Promise<readonly string[]> {
     const { newestZxid } = this.#told;
     do await this.ask({ kind: 'exists', path: '/', watch: false });

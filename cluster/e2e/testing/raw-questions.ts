@@ -1,25 +1,25 @@
-/** Requests that no client library sends, one by one: cut short, and with nothing where something must be. */
+/** Sends malformed requests: truncated at each offset, or with -1 written at each offset. */
 import { zkErrorCodes } from '../../zk/errors.ts';
 import type { Answers } from './compare.ts';
 import { int32, openSession, type RawSocket, replyHead, request } from './raw-socket.ts';
 import { type RequestBody, requestBodies } from './request-bodies.ts';
 
-/** What ends the thread of ZooKeeper 3.8.0 that all writes go through: then it cannot be asked anything any more. */
+/** Malformed requests of these types kill the write-processing thread of ZooKeeper 3.8.0. */
 const fatalWhenCut: readonly string[] = ['reconfig'];
 const fatalWhenBent: readonly string[] = ['reconfig', 'multi'];
-/** Codes that servers use among themselves; what becomes of a client that sends one is an accident. */
+/** Server-internal opcodes, whose handling is unspecified when a client sends them. */
 const notForClients: readonly string[] = ['notification', 'createSession', 'closeSession', 'error'];
-/** Behind these errors the connection ends. */
+/** The server closes the connection after these errors. */
 const endings: readonly number[] = [zkErrorCodes.unimplemented, zkErrorCodes.authFailed];
 const silenceMs = 10_000;
 
-/** The error code of each answer, or `closed` where the connection ended instead. */
+/** Returns the error code of each response, or `closed` or `timeout` if there was none. */
 export async function askRaw(port: number): Promise<Answers> {
   const answers = new Map<string, string>();
   let socket: RawSocket | null = null;
   let before = 0;
   for (const { question, opcode, body } of requestBodies.flatMap(questionsOf)) {
-    // Each operation has a session of its own: what another one left in it, such as a watch, changes no answer.
+    // Use one session per opcode so that leftover state, such as a watch, cannot affect responses.
     if (opcode !== before) {
       socket?.socket.destroy();
       socket = null;

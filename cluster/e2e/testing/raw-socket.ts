@@ -1,4 +1,4 @@
-/** A socket that sends any bytes, and the few forms of ZooKeeper's protocol that hostile input bends. */
+/** A raw TCP client and minimal ZooKeeper protocol encoders, for sending malformed input. */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { createFrameSplitter } from '../../base/frames.ts';
@@ -23,7 +23,7 @@ export class RawSocket {
       if (split.ok) this.#frames.push(...split.value.filter((frame) => !this.#isPong(frame)));
       this.#wake();
     });
-    // A reset is one way of refusing; `close` follows.
+    // The server may reject with a reset. A `close` event follows.
     this.socket.on('error', () => undefined);
     this.socket.on('close', () => {
       this.#isClosed = true;
@@ -41,8 +41,8 @@ export class RawSocket {
   }
 
   /**
-   * Pings from now on, as every client does, and keeps the answers to itself. A server of ZooKeeper 3.8.0 may sleep
-   * on a request until the next one wakes it (ZOOKEEPER-4537).
+   * Sends periodic pings and discards their replies. ZooKeeper 3.8.0 may stall a request until the next one
+   * arrives (ZOOKEEPER-4537).
    */
   pinging(): this {
     this.#isPinging = true;
@@ -51,18 +51,18 @@ export class RawSocket {
     return this;
   }
 
-  /** The next frame that came in, or null when the connection was closed instead. */
+  /** Returns the next frame, or null if the connection closed. */
   async frame(): Promise<Buffer | null> {
     const deadlineMs = performance.now() + waitMs;
     while (this.#frames.length === 0 && !this.#isClosed) {
-      if (performance.now() > deadlineMs) throw new Error(`neither an answer nor an end within ${waitMs} ms`);
+      if (performance.now() > deadlineMs) throw new Error(`no response or disconnect within ${waitMs} ms`);
       await this.#more();
     }
     const frame = this.#frames.shift();
     return frame === undefined ? null : Buffer.from(frame);
   }
 
-  /** Waits until the other side has closed. */
+  /** Waits for the server to close the connection. */
   async closed(): Promise<void> {
     this.socket.resume();
     const deadlineMs = performance.now() + waitMs;
@@ -109,13 +109,12 @@ export function text(value: string): Buffer {
   return Buffer.concat([int32(bytes.length), bytes]);
 }
 
-/** These parts behind their length. */
+/** Concatenates the parts and adds a length prefix. */
 export function frame(...parts: readonly Uint8Array[]): Buffer {
   const body = Buffer.concat(parts);
   return Buffer.concat([int32(body.length), body]);
 }
 
-/** A request: number, operation code, body. */
 export function request(xid: number, opcode: number, ...body: readonly Uint8Array[]): Buffer {
   return frame(int32(xid), int32(opcode), ...body);
 }
@@ -125,7 +124,7 @@ export function connectRequest(
     readonly lastZxidSeen?: bigint;
     readonly timeoutMs?: number;
     readonly sessionId?: bigint;
-    /** With its length in front. */
+    /** Includes the length prefix. */
     readonly password?: Uint8Array;
   } = {},
 ): Buffer {
@@ -137,11 +136,11 @@ export function connectRequest(
 export interface ConnectAnswer {
   readonly timeoutMs: number;
   readonly sessionId: bigint;
-  /** With its length in front. */
+  /** Includes the length prefix. */
   readonly password: Buffer;
 }
 
-/** The answer to a connect request, or null when the connection was closed instead. */
+/** Returns null if the connection closed. */
 export async function connectAnswer(socket: RawSocket): Promise<ConnectAnswer | null> {
   const answer = await socket.frame();
   if (answer === null) return null;
@@ -159,7 +158,7 @@ export async function openSession(
   return { socket, session };
 }
 
-/** Number and error code of the next answer, watch events left out; null when the connection was closed instead. */
+/** Reads the next reply header, skipping watch events. Returns null if the connection closed. */
 export async function replyHead(
   socket: RawSocket,
 ): Promise<{ readonly xid: number; readonly error: number } | null> {

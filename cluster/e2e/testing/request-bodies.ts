@@ -1,4 +1,4 @@
-/** A whole body for every operation code, byte by byte as ZooKeeper's records have it: what hostile input bends. */
+/** A valid Jute-encoded body for every opcode, as input for truncation and mutation. */
 import { opcodes } from '../../zk/wire/opcodes.ts';
 import { int32, int64, text } from './raw-socket.ts';
 
@@ -13,7 +13,6 @@ const paths = Buffer.concat([int32(2), text('/a'), text('/b')]);
 const created = Buffer.concat([path, text('data'), anyone, int32(0)]);
 const end = Buffer.concat([int32(-1), flag, int32(-1)]);
 
-/** What stands before each part of a multi. */
 function part(opcode: number): Buffer {
   return Buffer.concat([int32(opcode), Buffer.alloc(1), int32(-1)]);
 }

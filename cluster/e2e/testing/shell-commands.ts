@@ -1,8 +1,8 @@
-/** Every command that `help` lists in ZooKeeper's shell, with its options and its common mistakes. */
+/** Every command listed by `help` in zkCli.sh, with its options and common usage errors. */
 export const shellCommands: readonly string[] = [
   'version',
   'whoami',
-  // Before there are any: they are printed by a thread of their own, whenever it gets to them.
+  // Toggle before any watch is set, because a separate thread prints events asynchronously.
   'printwatches',
   'printwatches off',
   'printwatches on',

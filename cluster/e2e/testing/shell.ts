@@ -1,4 +1,4 @@
-/** ZooKeeper's own shell, `zkCli.sh`, asked command by command. */
+/** Runs commands in `zkCli.sh` and captures the output of each. */
 import { existsSync } from 'node:fs';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { findApache } from '../../client/testing/apache.ts';
@@ -7,17 +7,17 @@ import { runForeign } from './foreign-program.ts';
 
 const shell = '/usr/share/zookeeper/bin/zkCli.sh';
 
-/** Where the shell is, or why it cannot be run here. */
+/** Returns the path of `zkCli.sh`, or the missing prerequisite. */
 export function findShell(): Result<{ readonly shell: string }, string> {
   const apache = findApache();
   if (!apache.ok) return apache;
   return existsSync(shell) ? ok({ shell }) : fail(`Debian's zookeeper is not installed (${shell})`);
 }
 
-/** Its greeting, and the state of its connection, which it prints whenever it likes. */
+/** The banner and asynchronous connection messages. */
 const chatter = /^(Connecting to |Welcome to ZooKeeper|JLine support|WATCHER::|WatchedEvent state:|SLF4J:|$)/;
 const watchEvent = /^WatchedEvent .* type:(?!None)/;
-/** What differs from run to run: zxids, times, sessions and ports. */
+/** Masks values that vary between runs: zxids, times, session IDs and ports. */
 const moments: readonly (readonly [RegExp, string])[] = [
   [/^([cmp]Zxid|[cm]time) = .+$/, '$1 = …'],
   [/^ephemeralOwner = 0x[1-9a-f]\w*$/, 'ephemeralOwner = …'],
@@ -27,9 +27,8 @@ const moments: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * What each command prints, on its output and after `!` on its error output. Behind each comes a command that prints a
- * mark on either, since the shell itself says nothing between two commands. Watch events come from another thread, so
- * they are one answer of their own.
+ * Returns the output of each command, with stderr lines prefixed by `!`. The shell prints no separators, so
+ * extra commands write a marker to both streams. Watch events are asynchronous and get a separate entry.
  */
 export async function askShell(server: string, commands: readonly string[]): Promise<Answers> {
   const input = ['create /mark', ...commands.flatMap((command, at) => [command, ...mark(at)]), 'quit'];
@@ -38,8 +37,8 @@ export async function askShell(server: string, commands: readonly string[]): Pro
   const complained = betweenMarks(errors.split('\n'), /^Node does not exist: \/(@\d+)$/);
   const answers = new Map<string, string>();
   commands.forEach((command, at) => {
-    const complaints = (complained.get(at) ?? ['nothing more']).map((line) => `! ${line}`);
-    answers.set(`${at + 1}. ${command}`, [...(said.get(at) ?? ['nothing more']), ...complaints].join(' | '));
+    const complaints = (complained.get(at) ?? ['missing marker']).map((line) => `! ${line}`);
+    answers.set(`${at + 1}. ${command}`, [...(said.get(at) ?? ['missing marker']), ...complaints].join(' | '));
   });
   answers.set('watch events', lines.filter((line) => watchEvent.test(line)).join(' | '));
   return answers;
@@ -49,7 +48,7 @@ function mark(at: number): readonly string[] {
   return [`set /mark @${at}`, 'get /mark', `ls /@${at}`];
 }
 
-/** The lines that end with each mark, by its number. */
+/** Groups lines by the number of the marker that follows them. */
 function betweenMarks(lines: readonly string[], end: RegExp): ReadonlyMap<number, readonly string[]> {
   const found = new Map<number, readonly string[]>();
   let open: string[] = [];

@@ -1,4 +1,4 @@
-/** What comes from clients, and from servers to our own client. */
+/** Fuzz targets for both directions of the ZooKeeper client protocol. */
 import { ByteReader } from '../../../base/bytes.ts';
 import { createFrameSplitter } from '../../../base/frames.ts';
 import { encodeUtf8 } from '../../../base/utf8.ts';
@@ -25,7 +25,7 @@ const frames = requestBodies.map(({ opcode, body }) => request(7, opcode, body))
 const stat = Buffer.alloc(68, 1);
 const data = new Uint8Array(3);
 
-/** Questions with a whole answer to each. The first number of a reply says which question it answers. */
+/** Requests with valid reply bodies. The xid of a reply is its index in this list. */
 const exchanges: readonly (readonly [ClientRequest, readonly Buffer[]])[] = [
   [
     { kind: 'create', wantsStat: true, path: '/a', data, acl: openAcl, mode: 'persistent' },
@@ -47,7 +47,7 @@ const exchanges: readonly (readonly [ClientRequest, readonly Buffer[]])[] = [
 ];
 const answers = exchanges.map(([, parts], at) => Buffer.concat([int32(at), int64(9n), int32(0), ...parts]));
 
-/** Buffers of Node are slices of a pool; the decoders get arrays of their own, as they would from `mutate`. */
+/** Copies pooled Node buffers so that samples, like mutated inputs, own their memory. */
 const plain = (buffers: readonly Buffer[]): readonly Uint8Array[] =>
   buffers.map((one) => Uint8Array.from(one));
 
@@ -67,9 +67,9 @@ export const clientDecoders: readonly FuzzedDecoder[] = [
     },
   },
   {
-    name: 'chunks of a restore',
+    name: 'restore chunks',
     samples: [restored.take() ?? new Uint8Array(0)],
-    // In the log already: whatever they are, every member has an answer.
+    // Chunks are already committed when they are decoded, so members must handle any content.
     read: (input) => {
       const restore = new TestRestore(log);
       restore.send(input);
@@ -87,12 +87,12 @@ export const clientDecoders: readonly FuzzedDecoder[] = [
     },
   },
   {
-    name: 'handshakes of clients',
+    name: 'connect requests',
     samples: plain([connectRequest().subarray(lengthBytes)]),
     read: (input) => void decodeConnectRequest(input),
   },
   {
-    name: 'frames of a stream',
+    name: 'stream framing',
     samples: plain([Buffer.concat(frames), frame(Buffer.alloc(100))]),
     read: (input) => {
       const splitter = createFrameSplitter({ frameBytesMax: 1_000 });
@@ -106,12 +106,12 @@ export const clientDecoders: readonly FuzzedDecoder[] = [
     read: (input) => void readOpening(input),
   },
   {
-    name: 'handshakes of servers',
+    name: 'connect responses',
     samples: plain([Buffer.concat([int32(0), int32(4_000), int64(5n), text('x'.repeat(16)), Buffer.of(0)])]),
     read: (input) => void decodeConnectResponse(input),
   },
   {
-    name: 'replies of servers',
+    name: 'server replies',
     samples: plain(answers),
     read: (input) => {
       const reader = new ByteReader(input);

@@ -1,4 +1,4 @@
-/** What a browser or the command line may send to the console, and get from it. */
+/** Fuzz targets for both directions of the console protocol. */
 import { commands, isCommandName, parseInput } from '../../../api/commands.ts';
 import { parseClientMessage, parseServerMessage } from '../../../api/messages.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../base/utf8.ts';
@@ -25,7 +25,7 @@ const asBytes = (messages: readonly object[]): readonly Uint8Array[] =>
 
 export const consoleDecoders: readonly FuzzedDecoder[] = [
   {
-    name: 'requests to the console',
+    name: 'console requests',
     samples: asBytes(requests),
     read: (input) => {
       const message = parseClientMessage(decodeUtf8(input));
@@ -35,7 +35,7 @@ export const consoleDecoders: readonly FuzzedDecoder[] = [
     },
   },
   {
-    name: 'messages of the console',
+    name: 'console responses',
     samples: asBytes(answers),
     read: (input) => void parseServerMessage(decodeUtf8(input)),
   },

@@ -1,4 +1,4 @@
-/** Formats of others that are read here: certificates, logins by SASL, lines of a configuration, transaction logs. */
+/** Fuzz targets for third-party formats: certificates, SASL, server configuration lines and transaction logs. */
 import { readDer } from '../../../base/der.ts';
 import { zxid } from '../../../base/ids.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../base/utf8.ts';
@@ -48,7 +48,7 @@ const transactions = txnLog(
   txn(3, opcodes.closeSession, sessionClosed(['/a'])),
 );
 
-/** Takes whatever comes, one after the other. */
+/** Shared by all inputs, so transactions accumulate. */
 const foreign = new ForeignTree();
 foreign.znode({
   ...{ path: '/', data: null, acl: openAcl },
@@ -57,9 +57,9 @@ foreign.znode({
 
 export const foreignDecoders: readonly FuzzedDecoder[] = [
   {
-    name: "a real server's transactions",
+    name: "ZooKeeper transactions",
     samples: [transactions, txn(4, opcodes.setData, dataSet('/a', { data: '', version: 2 }))],
-    // A log is guarded by checksums, so what is in one is tried by itself as well.
+    // Checksums reject most mutated logs (magic `ZKLG`), so bare transactions are fuzzed as well.
     read: (input) => {
       if (input[0] === 0x5a) for (const { txn: logged } of readTxnLog(input)) replayTxn(foreign, logged);
       else replayTxn(foreign, readTxn(input));
@@ -74,7 +74,7 @@ export const foreignDecoders: readonly FuzzedDecoder[] = [
     },
   },
   {
-    name: 'logins by SASL',
+    name: 'SASL responses',
     samples: [encodeUtf8(login)],
     read: (input) => {
       const handshake = new SaslHandshake({ randomBytes: (count) => new Uint8Array(count) });
@@ -83,7 +83,7 @@ export const foreignDecoders: readonly FuzzedDecoder[] = [
     },
   },
   {
-    name: 'members to be',
+    name: 'reconfig server lines',
     samples: lines.map(encodeUtf8),
     read: (input) => {
       const text = decodeUtf8(input);

@@ -1,12 +1,12 @@
-/** Feeds a decoder with noise and with bent copies of what it should take: it must refuse, fast, and never break. */
+/** Feeds a decoder random bytes and mutated samples. It must accept or reject each input quickly. */
 import fc from 'fast-check';
 import { MalformedInput } from '../../../base/bytes.ts';
 
 export interface FuzzedDecoder {
   readonly name: string;
-  /** Whole inputs, to be bent. */
+  /** Valid inputs to mutate. */
   readonly samples: readonly Uint8Array[];
-  /** Takes the input or refuses it, as a value or by a `MalformedInput`. Everything else it throws is a defect. */
+  /** May reject input by returning or by throwing `MalformedInput`. Any other exception is a bug. */
   read(input: Uint8Array): void;
 }
 
@@ -18,11 +18,11 @@ export interface FuzzReport {
   readonly heldBytes: number;
 }
 
-/** No input of a few kilobytes may take longer, even when the collector runs in between. */
+/** Time limit for one input of a few kilobytes, including garbage collection pauses. */
 const inputMsMax = 1_000;
 const noiseBytesMax = 300;
 const changesMax = 4;
-/** Values of 32 bits that lengths and counts go wrong with. */
+/** Values likely to break length and count fields. */
 const wildInt32s = [-1, -2, 0, 1, 2 ** 31 - 1, -(2 ** 31), 0xfffff, 0x100000, 0x7fff_fff0, 65_536, 4];
 
 type Change = readonly [kind: number, at: number, value: number];
@@ -30,7 +30,7 @@ type Change = readonly [kind: number, at: number, value: number];
 const changes = fc.array(fc.tuple(fc.nat(5), fc.nat(), fc.nat()), { minLength: 1, maxLength: changesMax });
 const noise = fc.uint8Array({ maxLength: noiseBytesMax });
 
-/** Throws fast-check's report, with the smallest input that fails and the seed that finds it again. */
+/** On failure, throws fast-check's report with the minimal input and the seed. */
 export function fuzz(decoder: FuzzedDecoder, options: { inputs: number; seed: number }): FuzzReport {
   const bent = fc
     .tuple(fc.constantFrom(...decoder.samples), changes)
@@ -68,18 +68,18 @@ export function fuzz(decoder: FuzzedDecoder, options: { inputs: number; seed: nu
 function change(bytes: Uint8Array, [kind, at, value]: Change): Uint8Array {
   const place = at % (bytes.length + 1);
   switch (kind) {
-    case 0: // Another byte.
+    case 0: // Replace a byte.
       return bytes.map((byte, index) => (index === place ? value & 0xff : byte));
-    case 1: // One bit.
+    case 1: // Flip a bit.
       return bytes.map((byte, index) => (index === place ? byte ^ (1 << (value % 8)) : byte));
-    case 2: // Cut short.
+    case 2: // Truncate.
       return bytes.slice(0, place);
-    case 3: // A piece twice.
+    case 3: // Duplicate a range.
       return joined(bytes.subarray(0, place), bytes.subarray(value % (place + 1)));
-    case 4: // A piece left out.
+    case 4: // Delete a range.
       return joined(bytes.subarray(0, place), bytes.subarray(place + (value % 16)));
     default: {
-      // A length or a count that cannot be.
+      // Overwrite four bytes with a boundary value.
       const wild = bytes.slice();
       const written = wildInt32s[value % wildInt32s.length] ?? 0;
       if (place + 4 <= wild.length) new DataView(wild.buffer).setInt32(place, written);

@@ -1,4 +1,7 @@
-/** What comes from other members, and from the disk: with its checksums made right again, so that it gets far. */
+/**
+ * Fuzz targets for peer messages and on-disk formats. Checksums are recomputed so that input reaches the
+ * parsers.
+ */
 import { ByteReader, ByteWriter } from '../../../base/bytes.ts';
 import { crc32c } from '../../../base/checksum.ts';
 import { clusterId, incarnation, logIndex, memberId, term, zxid } from '../../../base/ids.ts';
@@ -51,7 +54,7 @@ const entry = (index: number, kind: 'command' | 'noop' | 'membership', payload: 
   ({ index: logIndex(index), term: term(2), kind, payload }) as const;
 const entries = [entry(3, 'command', secret), entry(4, 'membership', record), entry(5, 'noop', secret)];
 const append = { term: term(2), previousIndex: logIndex(2), previousTerm: term(1), commit: logIndex(2) };
-/** Every kind of message is a kind and numbers; appends hold entries besides. */
+/** Apart from appends, every message consists of a type byte followed by numbers. */
 const shortMessages = Array.from({ length: 18 }, (_, kind) =>
   Uint8Array.of(kind, 0, 0, 0, 2, ...new Uint8Array(40)),
 );
@@ -68,7 +71,7 @@ const wal = { cluster, member: memberId(1), incarnation: incarnation(5) };
 const start = { life: 1, previous: { segment: 0, bytes: 0 }, last, hardState: { version: 0, bytes: null } };
 const title = { ...last, zxid: zxid(5), digest: '0'.repeat(16), membership };
 
-/** These bytes with the checksum of what stands before its place. */
+/** Returns a copy with the CRC of the preceding bytes written at `at`. */
 function sealed(bytes: Uint8Array, { at = bytes.length - 4, seed = 0 } = {}): Uint8Array {
   const copy = bytes.slice();
   if (at >= 0 && at + 4 <= copy.length) {
@@ -77,7 +80,7 @@ function sealed(bytes: Uint8Array, { at = bytes.length - 4, seed = 0 } = {}): Ui
   return copy;
 }
 
-/** A frame whose header and payload check out, whatever they say. */
+/** Returns a copy with valid header and payload checksums. */
 function sealedFrame(bytes: Uint8Array): Uint8Array {
   const copy = bytes.slice();
   if (copy.length < 32) return copy;
@@ -92,7 +95,7 @@ const peers: readonly FuzzedDecoder[] = [
     read: (input) => void decodeMessage(input),
   },
   {
-    name: 'frames between members',
+    name: 'peer messages',
     samples: [
       encodePeerMessage({ kind: 'forward', term: term(2), commands: encodedCommands }),
       encodePeerMessage({ kind: 'hello', term: term(2), origin }),
@@ -103,9 +106,9 @@ const peers: readonly FuzzedDecoder[] = [
     read: (input) => void decodePeerMessage(input),
   },
   {
-    name: 'greetings of members',
+    name: 'peer hellos',
     samples: [makeHello(other, memberId(1))],
-    // The socket waits for exactly so many bytes.
+    // The transport always reads exactly `helloBytes` bytes.
     read: (input) => void (input.length === helloBytes && readHello(input, self)),
   },
   {
@@ -115,7 +118,7 @@ const peers: readonly FuzzedDecoder[] = [
   },
   { name: 'forwarded commands', samples: encodedCommands, read: checkCommand },
   {
-    name: 'commands in the log',
+    name: 'logged commands',
     samples: encodedCommands.map((encoded) => stampCommand(1_000, encoded)),
     read: (input) => void decodeCommand(input),
   },
@@ -123,37 +126,37 @@ const peers: readonly FuzzedDecoder[] = [
 
 const disk: readonly FuzzedDecoder[] = [
   {
-    name: 'terms and votes',
+    name: 'hard state',
     samples: [encodeHardState({ term: term(2), votedFor: seat })],
     read: (input) => void decodeHardState(input),
   },
   {
-    name: 'items of the log',
+    name: 'WAL items',
     samples: [payload.finish()],
     read: (input) => void readItems(new ByteReader(input)),
   },
   {
-    name: 'frames of the log',
+    name: 'WAL frames',
     samples: [encodeFrame(items, place, last)],
     read: (input) => void (input.length > 0 && readFrame(sealedFrame(input), place)),
   },
   {
-    name: 'starts of segments',
+    name: 'WAL segment headers',
     samples: [encodeSegmentStart(wal, 1, start)],
     read: (input) => void readSegmentStart(input, place.seed),
   },
   {
-    name: 'headers of snapshots',
+    name: 'snapshot headers',
     samples: [encodeSnapshotHeader(title, cluster)],
     read: (input) => void decodeSnapshotHeader(sealed(input), cluster),
   },
   {
-    name: 'ends of snapshots',
+    name: 'snapshot footers',
     samples: [encodeSnapshotFooter({ chunks: 2, bytes: 100, checksum: 5 })],
     read: (input) => void decodeSnapshotFooter(sealed(input)),
   },
   {
-    name: 'images of the store',
+    name: 'store images',
     samples: [
       bytesOf(
         logWith(create('/a', { data: 'x' }), create('/a/b', { mode: 'ephemeral' })).log.store.beginImage(),
