@@ -18,7 +18,10 @@ afterEach(async () => {
   await ensembles.cleanUp();
 });
 
-async function forgetful(): Promise<{ readonly supervisor: Supervisor; readonly client: ZkClient }> {
+async function startWithFrequentCompaction(): Promise<{
+  readonly supervisor: Supervisor;
+  readonly client: ZkClient;
+}> {
   const supervisor = await ensembles.startHealthy({
     settings: { snapshots: { everyEntries: 100, kept: 1, logEntriesKept: 0 } },
   });
@@ -31,24 +34,24 @@ async function forgetful(): Promise<{ readonly supervisor: Supervisor; readonly 
   return { supervisor, client };
 }
 
-async function value<Value>(
-  answer: Promise<{ ok: true; value: Value } | { ok: false; error: unknown }>,
+async function unwrap<Value>(
+  pending: Promise<{ ok: true; value: Value } | { ok: false; error: unknown }>,
 ): Promise<Value> {
-  const settled = await answer;
-  if (!settled.ok) throw new Error(JSON.stringify(settled.error));
-  return settled.value;
+  const result = await pending;
+  if (!result.ok) throw new Error(JSON.stringify(result.error));
+  return result.value;
 }
 
-const restore = (more: Partial<RestoreRequest>): RestoreRequest => ({
+const restoreRequest = (overrides: Partial<RestoreRequest>): RestoreRequest => ({
   ...{ backup: null, upTo: null, path: '/', existing: 'replace', confirm: null },
-  ...more,
+  ...overrides,
 });
 
 it('restores znodes deleted between two backups after the log is compacted', async () => {
-  const { supervisor, client } = await forgetful();
+  const { supervisor, client } = await startWithFrequentCompaction();
   const { backups } = supervisor;
   await done(client.create({ path: '/config', data: encodeUtf8('one') }));
-  await value(backups.take({ why: 'asked' }));
+  await unwrap(backups.take({ why: 'asked' }));
   await done(
     client.create({
       path: '/config/late',
@@ -59,7 +62,7 @@ it('restores znodes deleted between two backups after the log is compacted', asy
   const { mzxid } = await done(client.setData({ path: '/config', data: encodeUtf8('two') }));
   await done(client.delete({ path: '/config/late' }));
   await done(client.delete({ path: '/config' }));
-  await value(backups.take({ why: 'asked' }));
+  await unwrap(backups.take({ why: 'asked' }));
   await done(client.create({ path: '/other' }));
   for (let round = 0; round < 8; round += 1)
     await Promise.all(
@@ -68,12 +71,12 @@ it('restores znodes deleted between two backups after the log is compacted', asy
   await eventually('all members have compacted their logs', () =>
     supervisor.view().members.every(({ report }) => (report?.first ?? 0) > 100),
   );
-  const request = restore({ upTo: String(mzxid), path: '/config' });
-  expect(await value(backups.restorer.plan(request))).toMatchObject({
+  const request = restoreRequest({ upTo: String(mzxid), path: '/config' });
+  expect(await unwrap(backups.restorer.plan(request))).toMatchObject({
     destroys: false,
     difference: { added: 2 },
   });
-  await value(backups.restorer.restore(request));
+  await unwrap(backups.restorer.restore(request));
   expect(await done(client.getData('/config'))).toMatchObject({
     data: encodeUtf8('two'),
     stat: { version: 1 },
@@ -83,7 +86,7 @@ it('restores znodes deleted between two backups after the log is compacted', asy
 });
 
 it('restores ACLs and packet-sized values with their versions', async () => {
-  const { supervisor, client } = await forgetful();
+  const { supervisor, client } = await startWithFrequentCompaction();
   const readable = [{ permissions: 1, scheme: 'world', id: 'anyone' }];
   const large = new Uint8Array(1_048_500).fill(7);
   await done(client.create({ path: '/models' }));
@@ -97,17 +100,17 @@ it('restores ACLs and packet-sized values with their versions', async () => {
   await done(client.create({ path: '/models/next' }));
   for (let version = 0; version < 5; version += 1)
     await done(client.setData({ path: '/models/next', data: large.subarray(0, 400_000) }));
-  const long = Array.from({ length: 9 }, (_, at) => ({
+  const longAcl = Array.from({ length: 9 }, (_, index) => ({
     permissions: 1,
     scheme: 'ip',
-    id: `127.0.0.${at + 1}`,
+    id: `127.0.0.${index + 1}`,
   }));
-  await done(client.setAcl({ path: '/models/first', acl: long }));
+  await done(client.setAcl({ path: '/models/first', acl: longAcl }));
   await done(client.create({ path: '/models/secret', data: encodeUtf8('for ann') }));
   const { zxid } = await client.setAcl({ path: '/models/secret', acl: readable });
   for (const path of ['/models/next', '/models/secret', '/models/first', '/models/current', '/models'])
     await done(client.delete({ path }));
-  await value(supervisor.backups.restorer.restore(restore({ upTo: String(zxid), path: '/models' })));
+  await unwrap(supervisor.backups.restorer.restore(restoreRequest({ upTo: String(zxid), path: '/models' })));
   const current = await done(client.getData('/models/current'));
   expect(current.stat.version).toBe(21);
   expect(Buffer.compare(current.data, large)).toBe(0);
@@ -118,7 +121,7 @@ it('restores ACLs and packet-sized values with their versions', async () => {
 });
 
 it('does not overwrite a znode that was recreated after planning', async () => {
-  const { supervisor, client } = await forgetful();
+  const { supervisor, client } = await startWithFrequentCompaction();
   const path = '/job';
   await done(client.create({ path, data: encodeUtf8('original') }));
   const before = (await done(client.exists(path))) ?? undefined;
@@ -134,32 +137,32 @@ it('does not overwrite a znode that was recreated after planning', async () => {
 });
 
 it('restores the full tree after confirmation and backs up the previous state', async () => {
-  const { supervisor, client } = await forgetful();
+  const { supervisor, client } = await startWithFrequentCompaction();
   const { backups } = supervisor;
   await done(client.create({ path: '/kept', data: encodeUtf8('old') }));
-  const { name } = await value(backups.take({ why: 'asked' }));
+  const { name } = await unwrap(backups.take({ why: 'asked' }));
   await done(client.setData({ path: '/kept', data: encodeUtf8('new') }));
-  const request = restore({ backup: name });
+  const request = restoreRequest({ backup: name });
   const refused = await backups.restorer.restore(request);
   expect(refused).toMatchObject({ ok: false, error: { facts: { reason: 'notConfirmed' } } });
-  const { id } = await value(backups.restorer.plan(request));
+  const { id } = await unwrap(backups.restorer.plan(request));
   let writes = 0;
-  const clientGoesOn = (async () => {
+  const backgroundWrites = (async () => {
     while ((await client.setData({ path: '/kept', data: encodeUtf8(`new ${writes}`) })).ok) writes += 1;
   })();
-  const { before, beforeZxid, zxid } = await value(backups.restorer.restore({ ...request, confirm: id }));
-  await clientGoesOn;
+  const { before, beforeZxid, zxid } = await unwrap(backups.restorer.restore({ ...request, confirm: id }));
+  await backgroundWrites;
   expect(writes).toBeGreaterThan(10);
   expect(Number(beforeZxid), 'the safety backup includes every acknowledged write').toBe(Number(zxid) - 1);
   const reader = createZkClient({ servers: supervisor.view().connect, sessionTimeoutMs: 40_000 });
   clients.push(reader);
   expect((await done(reader.getData('/kept'))).data).toEqual(encodeUtf8('old'));
-  const changes = await value(
+  const changes = await unwrap(
     backups.compare({ from: { backup: before, upTo: null }, to: { backup: null, upTo: null }, path: '/' }),
   );
   expect(changes).toMatchObject({ changed: 1, added: 0, removed: 0, listed: [{ path: '/kept' }] });
   // A backup must still work with all members down and one data directory lost.
   for (const member of [1, 2, 3]) await supervisor.operate(member, 'kill');
   rmSync(join(supervisor.dataFolder, 'members/2/data'), { recursive: true });
-  expect(await value(backups.take({ why: 'beforeRecovery' }))).toMatchObject({ znodes: 5 });
+  expect(await unwrap(backups.take({ why: 'beforeRecovery' }))).toMatchObject({ znodes: 5 });
 });

@@ -19,9 +19,9 @@ interface Row {
 }
 
 /** Runs once without ZooKeeper. Exit code 1 (budget missed) is accepted because test machines are busy. */
-function bench(...args: readonly string[]): readonly Row[] {
-  const all = [program, '--no-apache', '--runs', '1', '--json', ...args];
-  const { status, stdout, stderr } = spawnSync(process.execPath, all, {
+function runBenchmark(...args: readonly string[]): readonly Row[] {
+  const commandLine = [program, '--no-apache', '--runs', '1', '--json', ...args];
+  const { status, stdout, stderr } = spawnSync(process.execPath, commandLine, {
     encoding: 'utf8',
     timeout: timeoutMs,
   });
@@ -32,7 +32,7 @@ function bench(...args: readonly string[]): readonly Row[] {
 describe('benchmark', () => {
   it('measures every workload and writes a report', { timeout: timeoutMs }, () => {
     const report = join(folder, 'report.md');
-    const rows = bench('--only', 'load,sessions,watches', '--share', '0.002', '--report', report);
+    const rows = runBenchmark('--only', 'load,sessions,watches', '--share', '0.002', '--report', report);
     const rates = rows.filter(({ metric }) => metric === 'throughput');
     expect(rates).toHaveLength(9);
     expect(rates.filter(({ muster }) => !(muster.median > 0))).toEqual([]);
@@ -43,7 +43,7 @@ describe('benchmark', () => {
   it('survives many clients, large values, many children and clients that do not read', {
     timeout: timeoutMs,
   }, () => {
-    const rows = bench('--only', 'scale', '--share', '0.003');
+    const rows = runBenchmark('--only', 'scale', '--share', '0.003');
     const lost = rows.filter(({ metric }) => metric === 'lost');
     expect(lost.map(({ muster }) => muster.median)).toEqual([0, 0, 0, 0, 0, 0]);
   });

@@ -12,15 +12,15 @@ beforeEach(() => {
 });
 afterEach(() => home.cleanUp());
 
-const record = (): string => readFileSync(join(home.folder, 'data/ensemble.json'), 'utf8');
+const readEnsembleJson = (): string => readFileSync(join(home.folder, 'data/ensemble.json'), 'utf8');
 
-async function textOf(...args: readonly string[]): Promise<string> {
+async function stdoutOf(...args: readonly string[]): Promise<string> {
   const { code, stdout, stderr } = await home.run(args);
   if (code !== 0) throw new Error(`muster ${args.join(' ')} exited with code ${code}: ${stderr}`);
   return String(stdout);
 }
 
-const changeOf = async (): Promise<{ readonly state: string; readonly step: string } | null> => {
+const currentChange = async (): Promise<{ readonly state: string; readonly step: string } | null> => {
   const { ensemble } = z
     .object({
       ensemble: z.object({ change: z.object({ state: z.string(), step: z.string() }).nullable() }),
@@ -32,7 +32,7 @@ const changeOf = async (): Promise<{ readonly state: string; readonly step: stri
 describe('muster member', () => {
   it('changes nothing in a dry run, prints each step and supports --json', async () => {
     await home.up();
-    const before = record();
+    const before = readEnsembleJson();
     expect(await home.json('member', 'add', '--promote', '--dry-run')).toMatchObject({
       ok: true,
       dryRun: true,
@@ -50,10 +50,10 @@ describe('muster member', () => {
       },
     });
     for (const args of [['member', 'replace', '2'], ['member', 'remove', '3'], ['transfer'], ['snapshot']])
-      await textOf(...args, '--dry-run');
-    expect(record()).toBe(before);
+      await stdoutOf(...args, '--dry-run');
+    expect(readEnsembleJson()).toBe(before);
 
-    const added = await textOf('member', 'add');
+    const added = await stdoutOf('member', 'add');
     expect(added.split('\n').map((line) => line.trim())).toEqual([
       'Adding member 4:',
       'starting it with a new data directory',
@@ -100,7 +100,7 @@ describe('muster member', () => {
     await home.json('create', '/kept', 'yes');
     const replacing = home.run(['member', 'replace', '2']);
     await expect
-      .poll(() => JSON.parse(record()).change?.step ?? null, { timeout: 20_000, interval: 5 })
+      .poll(() => JSON.parse(readEnsembleJson()).change?.step ?? null, { timeout: 20_000, interval: 5 })
       .toBeOneOf(['stopProcess', 'archive', 'makeDirectory', 'introduce', 'addLearner']);
     first.child.kill('SIGKILL');
     expect((await replacing).code).not.toBe(0);
@@ -108,10 +108,10 @@ describe('muster member', () => {
     await expect.poll(() => first.ready.members.some(({ pid }) => isAlive(pid))).toBe(false);
 
     await home.up();
-    expect(await changeOf()).toMatchObject({ state: 'interrupted' });
-    expect(await textOf('status')).toContain('muster member continue');
-    const another = await home.run(['member', 'add', '--json']);
-    expect(JSON.parse(String(another.stdout))).toMatchObject({
+    expect(await currentChange()).toMatchObject({ state: 'interrupted' });
+    expect(await stdoutOf('status')).toContain('muster member continue');
+    const secondChange = await home.run(['member', 'add', '--json']);
+    expect(JSON.parse(String(secondChange.stdout))).toMatchObject({
       error: { facts: { reason: 'changeUnfinished' } },
     });
     expect(await home.json('member', 'continue', '--dry-run')).toMatchObject({
@@ -121,8 +121,8 @@ describe('muster member', () => {
       change: { state: 'done' },
       standing: 'voter',
     });
-    expect(await textOf('get', '/kept')).toBe('yes');
-    await expect.poll(async () => (await textOf('status')).split(':')[0]).toBe('Healthy');
+    expect(await stdoutOf('get', '/kept')).toBe('yes');
+    await expect.poll(async () => (await stdoutOf('status')).split(':')[0]).toBe('Healthy');
   });
 });
 
@@ -138,7 +138,7 @@ describe('muster up', () => {
     });
     child.kill('SIGTERM');
     await ended;
-    expect(JSON.parse(record()).settings).toMatchObject({
+    expect(JSON.parse(readEnsembleJson()).settings).toMatchObject({
       elections: 'manual',
       snapshots: { everyEntries: 500, kept: 3 },
     });

@@ -8,7 +8,7 @@ import { deferred } from '../supervisor/deferred.ts';
 import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 import { type FaultKind, faultKinds } from '../tools/chaos/faults.ts';
 import { runChaos } from '../tools/chaos/run.ts';
-import { expectNothingLost, workAt } from './testing/close-work.ts';
+import { expectNothingLost, startWorkloadOn } from './testing/close-work.ts';
 import { followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
 
 const chaosMs = { min: 20_000, max: 90_000 };
@@ -24,20 +24,20 @@ afterEach(() => ensembles.cleanUp());
  * A short `npm run chaos` run that lasts until `kills` members were killed. Prints the seed and log on
  * failure.
  */
-async function chaosOf(kinds: readonly FaultKind[], everyMs: number, kills = 0) {
+async function runShortChaos(kinds: readonly FaultKind[], everyMs: number, kills = 0) {
   const lines: string[] = [];
-  const struck = () => lines.filter((line) => /: kill .* for /.test(line)).length;
-  const enough = deferred();
+  const killCount = () => lines.filter((line) => /: kill .* for /.test(line)).length;
+  const killsReached = deferred();
   const seed = String(randomInt(2 ** 32));
   const report = await runChaos({
     ...{ seed, kinds, everyMs, memberModule },
     members: 3,
     durationMs: chaosMs.max,
-    calledOff: Promise.all([sleep(chaosMs.min), enough.promise]).then(() => undefined),
+    calledOff: Promise.all([sleep(chaosMs.min), killsReached.promise]).then(() => undefined),
     dataFolder: join(ensembles.folder(), 'ensemble'),
     tell: (line) => {
       lines.push(line);
-      if (struck() >= kills) enough.settle();
+      if (killCount() >= kills) killsReached.settle();
     },
   });
   const broken = report.findings.filter(({ wrong }) => wrong !== null);
@@ -49,7 +49,7 @@ describe('three-member ensemble', () => {
   it(
     'preserves all invariants when one or all members are killed at random',
     async () => {
-      const report = await chaosOf(['kill', 'blackout'], 250, killsMin);
+      const report = await runShortChaos(['kill', 'blackout'], 250, killsMin);
       expect(report.broken).toEqual([]);
       expect(report.faults.kill).toBeGreaterThanOrEqual(killsMin);
       expect(report.writes.acknowledged).toBeGreaterThan(100);
@@ -60,7 +60,7 @@ describe('three-member ensemble', () => {
   it(
     'preserves all invariants under every fault type',
     async () => {
-      const report = await chaosOf(faultKinds, 400);
+      const report = await runShortChaos(faultKinds, 400);
       expect(report.broken).toEqual([]);
       expect(report.writes.acknowledged).toBeGreaterThan(100);
     },
@@ -71,22 +71,28 @@ describe('three-member ensemble', () => {
     const supervisor = await ensembles.startHealthy();
     const leader = leaderOf(supervisor.view());
     const others = followersOf(supervisor.view());
-    const atLeader = await workAt(supervisor, [leader]);
-    const atOthers = await workAt(supervisor, others);
-    await eventually('both workloads are writing', () => atLeader.acknowledged() > 50 && atOthers.acknowledged() > 50);
+    const leaderWorkload = await startWorkloadOn(supervisor, [leader]);
+    const majorityWorkload = await startWorkloadOn(supervisor, others);
+    await eventually(
+      'both workloads are writing',
+      () => leaderWorkload.acknowledged() > 50 && majorityWorkload.acknowledged() > 50,
+    );
 
     expect(await supervisor.faults.partition([[leader], others])).toEqual({ ok: true, value: null });
-    const before = atOthers.acknowledged();
+    const before = majorityWorkload.acknowledged();
     await eventually('the leader steps down', () => reportOf(supervisor.view(), leader).role !== 'leader');
-    const cutOff = atLeader.acknowledged();
+    const acknowledgedAtStepDown = leaderWorkload.acknowledged();
     await eventually('the majority elects a leader and acknowledges writes', () => {
       const elected = others.some((id) => reportOf(supervisor.view(), id).role === 'leader');
-      return elected && atOthers.acknowledged() > before + 100;
+      return elected && majorityWorkload.acknowledged() > before + 100;
     });
-    expect(atLeader.acknowledged()).toBe(cutOff);
+    expect(leaderWorkload.acknowledged()).toBe(acknowledgedAtStepDown);
 
     await supervisor.faults.healAll();
-    await eventually('the former leader acknowledges writes again', () => atLeader.acknowledged() > cutOff + 50);
-    await expectNothingLost(supervisor, [atLeader, atOthers]);
+    await eventually(
+      'the former leader acknowledges writes again',
+      () => leaderWorkload.acknowledged() > acknowledgedAtStepDown + 50,
+    );
+    await expectNothingLost(supervisor, [leaderWorkload, majorityWorkload]);
   });
 });

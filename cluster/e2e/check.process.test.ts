@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => home.cleanUp());
 
-function saved(name: string, text: string): string {
+function writeHistory(name: string, text: string): string {
   const file = join(home.folder, name);
   writeFileSync(file, text);
   return file;
@@ -22,22 +22,28 @@ async function check(...args: readonly string[]) {
   return { code, stdout: String(stdout), stderr };
 }
 
-const written = `{"process":0,"type":"invoke","f":"write","value":1}
+const historyPrefix = `{"process":0,"type":"invoke","f":"write","value":1}
 {"process":0,"type":"ok","f":"write","value":1}
 {"process":1,"type":"invoke","f":"read","value":null}
 `;
-const fresh = `${written}{"process":1,"type":"ok","f":"read","value":1}\n`;
-const stale = `${written}{"process":1,"type":"ok","f":"read","value":null}\n`;
+const fresh = `${historyPrefix}{"process":1,"type":"ok","f":"read","value":1}\n`;
+const stale = `${historyPrefix}{"process":1,"type":"ok","f":"read","value":null}\n`;
 
 describe('muster check', () => {
   it('prints OK and exits 0 for a linearizable history', async () => {
-    const { code, stdout } = await check(saved('h.jsonl', fresh), '--model', 'register');
+    const { code, stdout } = await check(writeHistory('h.jsonl', fresh), '--model', 'register');
     expect([code, stdout.split('\n')[0]]).toEqual([0, 'OK: 2 operations on 1 object are linearizable.']);
   });
 
   it('prints ILLEGAL, exits 1 and writes a self-contained HTML diagram', async () => {
     const html = join(home.folder, 'failure.html');
-    const { code, stdout } = await check(saved('h.jsonl', stale), '--model', 'register', '--html', html);
+    const { code, stdout } = await check(
+      writeHistory('h.jsonl', stale),
+      '--model',
+      'register',
+      '--html',
+      html,
+    );
     expect([code, stdout.split('\n')[0]]).toEqual([
       1,
       expect.stringMatching(/^ILLEGAL: no order explains read nothing by process 1 \(.*h\.jsonl:3\): /),
@@ -48,7 +54,7 @@ describe('muster check', () => {
 
   it('writes no diagram for a linearizable history', async () => {
     const html = join(home.folder, 'failure.html');
-    await check(saved('h.jsonl', fresh), '--model', 'register', '--html', html);
+    await check(writeHistory('h.jsonl', fresh), '--model', 'register', '--html', html);
     expect(existsSync(html)).toBe(false);
   });
 
@@ -62,7 +68,7 @@ describe('muster check', () => {
       unknown: 0.05,
       random: randomOf(1),
     });
-    const file = saved('h.json', JSON.stringify(events));
+    const file = writeHistory('h.json', JSON.stringify(events));
     const { code, stdout } = await check(file, '--model', 'register', '--budget', '0.001');
     expect([code, stdout]).toEqual([
       2,
@@ -71,7 +77,7 @@ describe('muster check', () => {
   });
 
   it('supports --json', async () => {
-    const { stdout } = await check(saved('h.jsonl', stale), '--model', 'register', '--json');
+    const { stdout } = await check(writeHistory('h.jsonl', stale), '--model', 'register', '--json');
     expect(JSON.parse(stdout)).toMatchObject({
       ok: false,
       verdict: 'ILLEGAL',
@@ -93,7 +99,7 @@ describe('muster check', () => {
   it('reads EDN files and standard input', async () => {
     const edn =
       '[{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :ok, :f :read, :value nil}]';
-    expect((await check(saved('h.edn', edn), '--model', 'register')).code).toBe(0);
+    expect((await check(writeHistory('h.edn', edn), '--model', 'register')).code).toBe(0);
     expect((await home.run(['check', '-', '--model', 'register'], Buffer.from(stale))).code).toBe(1);
   });
 
@@ -108,7 +114,7 @@ describe('muster check', () => {
   });
 
   it('exits 3 and reports the line number for a malformed history', async () => {
-    const file = saved('h.jsonl', `${fresh}{"process":1,"type":"ok","f":"read","value":1}\n`);
+    const file = writeHistory('h.jsonl', `${fresh}{"process":1,"type":"ok","f":"read","value":1}\n`);
     const { code, stdout, stderr } = await check(file, '--model', 'register', '--json');
     expect([code, JSON.parse(stdout)]).toMatchObject([3, { ok: false, error: { code: 'malformedHistory' } }]);
     expect(stderr).toContain(`${file}:5: ok of read 1 by process 1, which has no operation open`);

@@ -8,14 +8,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { connectConsole } from '../server/console-client.ts';
-import { MusterHome, type Up } from './testing/muster-process.ts';
+import { MusterHome, type StartedInstance } from './testing/muster-process.ts';
 import { publicSurface } from './testing/public-surface.ts';
 
 const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
 const stored = (name: string) => join(home.folder, name);
 const linesOf = (name: string) => readFileSync(stored(name), 'utf8').split('\n');
 const get = async (path: string) => String((await home.run(['get', path])).stdout);
-let up: Up;
+let up: StartedInstance;
 
 beforeAll(async () => {
   execFileSync('tar', ['-xzf', join(import.meta.dirname, 'testing/home-09c37a4.tar.gz'), '-C', home.folder]);

@@ -14,17 +14,17 @@ const program = join(repositoryRoot, 'dist/node/muster.js');
 /** A minimal drill with only the required fields. */
 const drill = `
 id: T01
-title: One member less
+title: One member crashes
 level: 1
 mode: active
 grounding: [This test]
-briefing: Three members work. In a moment there are two.
+briefing: One of three members is about to crash.
 cast: { lost: any }
 steadyState: [{ probe: health, tolerance: healthy }]
 method: [{ fault: { kind: kill }, target: $lost }]
-symptoms: Nothing is felt.
-diagnosis: { question: Who is missing?, answer: { members: [$lost], cause: processEnded } }
-hints: [Look., One of them is down., Start it.]
+symptoms: Clients are unaffected.
+diagnosis: { question: Which member is down?, answer: { members: [$lost], cause: processEnded } }
+hints: [Check the status., One member is down., Start it.]
 accepted: [Start it again.]
 success: [{ probe: health, tolerance: healthy }]
 par: { detect: 20s, locate: 20s, recover: 60s }
@@ -33,7 +33,7 @@ operators:
     - wait: { probe: process, with: { member: $lost }, tolerance: crashed }
     - { command: member.start, with: { member: $lost } }
   wrong:
-    - { name: idle, why: Nothing comes back by itself., steps: [], finds: [notRecovered] }
+    - { name: idle, why: The member does not restart automatically., steps: [], finds: [notRecovered] }
 `;
 let home: MusterHome;
 let file: string;
@@ -45,9 +45,9 @@ beforeEach(() => {
 afterEach(() => home.cleanUp());
 
 const runsFolder = () => join(home.folder, 'drills', 'runs');
-const runsLeft = () => (existsSync(runsFolder()) ? readdirSync(runsFolder()) : []);
+const remainingRuns = () => (existsSync(runsFolder()) ? readdirSync(runsFolder()) : []);
 
-async function processesOf(dataFolder: string): Promise<readonly number[]> {
+async function memberPids(dataFolder: string): Promise<readonly number[]> {
   const { ensemble } = (await home.json('status', '--data', dataFolder)) as {
     readonly ensemble: { readonly members: readonly { readonly process: { readonly pid?: number } }[] };
   };
@@ -60,7 +60,7 @@ describe('muster drill run', () => {
     const { runs } = JSON.parse(String(run.stdout)) as { runs: readonly { run: string; result: string }[] };
     expect([run.code, runs, run.stderr]).toEqual([0, [expect.objectContaining({ result: 'passed' })], '']);
     expect(readdirSync(join(home.folder, 'drills', 'history', runs[0]?.run ?? ''))).toContain('report.html');
-    expect([runsLeft(), readInstances(join(home.folder, 'instances'))]).toEqual([[], []]);
+    expect([remainingRuns(), readInstances(join(home.folder, 'instances'))]).toEqual([[], []]);
   });
 
   it('does not count time in which all processes were suspended', async () => {
@@ -73,9 +73,9 @@ describe('muster drill run', () => {
       .toContain('crashed');
     const pid = readInstances(join(home.folder, 'instances'))[0]?.pid ?? Number.NaN;
     const pids = [pid, ...descendantsOf(pid)];
-    for (const one of pids) process.kill(one, 'SIGSTOP');
+    for (const target of pids) process.kill(target, 'SIGSTOP');
     await sleep(12_000);
-    for (const one of pids) process.kill(one, 'SIGCONT');
+    for (const target of pids) process.kill(target, 'SIGCONT');
     const { ensemble } = (await home.json('status')) as { ensemble: EnsembleView };
     await home.json(
       'start',
@@ -94,14 +94,14 @@ describe('muster drill run', () => {
   });
 
   it('reads commands from a pipe and cleans up after an abort', async () => {
-    const typed = ['', 'status', 'declare', 'nonsense', 'briefing', 'abort', ''].join('\n');
-    const { code, stdout, stderr } = await home.run(['drill', 'run', file], Buffer.from(typed));
+    const input = ['', 'status', 'declare', 'nonsense', 'briefing', 'abort', ''].join('\n');
+    const { code, stdout, stderr } = await home.run(['drill', 'run', file], Buffer.from(input));
     const text = String(stdout);
     expect([code, text]).toEqual([1, expect.stringContaining('voters available')]);
     expect(text).toContain('Incident declared.');
-    expect(text).toContain('The operator called it off.');
+    expect(text).toContain('The operator aborted the drill.');
     expect(stderr).toContain("Unknown command 'nonsense'");
-    expect(runsLeft()).toEqual([]);
+    expect(remainingRuns()).toEqual([]);
   });
 
   it('stops its members when killed, and the next command removes its files', async () => {
@@ -110,14 +110,17 @@ describe('muster drill run', () => {
     await expect.poll(() => instances().length).toBe(1);
     const [instance] = instances();
     const dataFolder = instance?.dataFolder ?? '';
-    await expect.poll(async () => (await processesOf(dataFolder)).length).toBe(3);
-    const pids = await processesOf(dataFolder);
+    await expect.poll(async () => (await memberPids(dataFolder)).length).toBe(3);
+    const pids = await memberPids(dataFolder);
     child.kill('SIGKILL');
     await expect.poll(() => pids.some(isAlive)).toBe(false);
-    expect(runsLeft()).toHaveLength(1);
+    expect(remainingRuns()).toHaveLength(1);
     const { code, stderr } = await home.run(['drill', 'list']);
-    expect([code, stderr]).toEqual([0, expect.stringMatching(/^Removed what was left of .*: T01-\w+\.\n$/)]);
-    expect(runsLeft()).toEqual([]);
+    expect([code, stderr]).toEqual([
+      0,
+      expect.stringMatching(/^Cleaned up an interrupted drill: T01-\w+\.\n$/),
+    ]);
+    expect(remainingRuns()).toEqual([]);
   });
 });
 

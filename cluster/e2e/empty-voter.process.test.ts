@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import { type Safeguards, safeguards } from '../api/faults.ts';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { createZkClient, type ZkClient } from '../client/client.ts';
 import { eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
 
@@ -14,7 +15,7 @@ afterEach(async () => {
 });
 
 /** Member 1 has all writes, member 2 lacks an acknowledged write, and member 3 has no data directory. */
-async function struckEnsemble(guards: Partial<Safeguards>) {
+async function prepareWipedVoter(guards: Partial<Safeguards>) {
   const supervisor = await ensembles.startHealthy({ drill: { safeguards: safeguards.parse(guards) } });
   const connect = (servers: string): ZkClient => {
     const client = createZkClient({ servers, onExpiry: 'renew' });
@@ -28,12 +29,15 @@ async function struckEnsemble(guards: Partial<Safeguards>) {
   await client.create({ path: '/late' });
   await Promise.all([supervisor.operate(1, 'stop'), supervisor.operate(3, 'stop')]);
   const deleted = await supervisor.recovery.actOnDirectory({ member: 3, act: 'delete', from: null });
-  expect(deleted).toMatchObject({ ok: true, value: { what: expect.stringContaining('Deleted the data directory') } });
+  expect(inEnglish(deleted)).toMatchObject({
+    ok: true,
+    value: { what: expect.stringContaining('Deleted the data directory') },
+  });
   return { supervisor, client, third };
 }
 
 it('without the safeguard, an empty voter helps elect a leader that lacks an acknowledged write', async () => {
-  const { supervisor, client, third } = await struckEnsemble({ emptyVoters: 'off' });
+  const { supervisor, client, third } = await prepareWipedVoter({ emptyVoters: 'off' });
   await Promise.all([supervisor.operate(2, 'start'), supervisor.operate(3, 'start')]);
   await eventually('member 2 is the leader', () => supervisor.view().leader === 2);
   await expect.poll(() => client.exists('/late')).toMatchObject({ ok: true, value: null });
@@ -47,7 +51,7 @@ it('without the safeguard, an empty voter helps elect a leader that lacks an ack
 });
 
 it('with the safeguard, the empty voter does not start and no write is lost', async () => {
-  const { supervisor, client } = await struckEnsemble({});
+  const { supervisor, client } = await prepareWipedVoter({});
   expect(await supervisor.operate(3, 'start')).toMatchObject({ ok: false });
   await Promise.all([supervisor.operate(2, 'start'), supervisor.operate(1, 'start')]);
   await expect.poll(() => client.exists('/late')).toMatchObject({ ok: true, value: expect.anything() });

@@ -19,9 +19,9 @@ afterEach(async () => {
   for (const home of homes.splice(0)) await home.cleanUp();
 });
 
-type Wanted = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
+type FaultInput = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
 
-async function inject(supervisor: Supervisor, fault: Wanted, target: string): Promise<void> {
+async function inject(supervisor: Supervisor, fault: FaultInput, target: string): Promise<void> {
   const injected = await supervisor.faults.inject(faultRequest.parse({ fault, target }));
   if (!injected.ok) throw new Error(`${injected.error.what} ${injected.error.meaning}`);
 }
@@ -48,7 +48,9 @@ it('keeps faults in effect until they are healed', async () => {
   const stat = await done(client.exists('/late'));
   expect(stat?.ctimeMs).toBeGreaterThan(Date.now() + 1_800_000);
   const findings = () => supervisor.view().health.reasons;
-  await eventually('the link fault is detected', () => findings().find(({ kind }) => kind.startsWith('link')));
+  await eventually('the link fault is detected', () =>
+    findings().find(({ kind }) => kind.startsWith('link')),
+  );
   await eventually('the disk fault is detected', () => findings().find(({ kind }) => kind === 'diskTrouble'));
   const healed = await supervisor.faults.heal(null);
   expect(healed).toMatchObject({ ok: true, value: { healed: ['f1', 'f2', 'f3'], stuck: [] } });
@@ -78,17 +80,17 @@ it('restores damaged files byte for byte when healing', async () => {
   const [id = 0] = followersOf(supervisor.view());
   await supervisor.operate(id, 'stop');
   const data = join(supervisor.dataFolder, 'members', String(id), 'data');
-  const whole = fingerprint(data);
-  const damages: readonly Wanted[] = [
+  const intactHash = fingerprint(data);
+  const fileFaults: readonly FaultInput[] = [
     { kind: 'tearTail' },
     { kind: 'flipBits', part: 'newestSnapshot', bytes: 5 },
     { kind: 'deleteFiles' },
   ];
-  for (const damage of damages) {
-    await inject(supervisor, damage, String(id));
-    expect(fingerprint(data), damage.kind).not.toBe(whole);
-    expect(await supervisor.faults.heal(`f${damages.indexOf(damage) + 1}`)).toMatchObject({ ok: true });
-    expect(fingerprint(data), damage.kind).toBe(whole);
+  for (const fault of fileFaults) {
+    await inject(supervisor, fault, String(id));
+    expect(fingerprint(data), fault.kind).not.toBe(intactHash);
+    expect(await supervisor.faults.heal(`f${fileFaults.indexOf(fault) + 1}`)).toMatchObject({ ok: true });
+    expect(fingerprint(data), fault.kind).toBe(intactHash);
   }
   expect(await supervisor.operate(id, 'start')).toEqual({ ok: true, value: null });
 });

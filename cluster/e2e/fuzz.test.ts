@@ -2,16 +2,16 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { clientDecoders } from './testing/fuzz/client-decoders.ts';
 import { consoleDecoders } from './testing/fuzz/console-decoders.ts';
-import { foreignDecoders } from './testing/fuzz/foreign-decoders.ts';
+import { interopDecoders } from './testing/fuzz/foreign-decoders.ts';
 import { type FuzzReport, fuzz } from './testing/fuzz/fuzz.ts';
 import { memberDecoders } from './testing/fuzz/member-decoders.ts';
 
-const decoders = [...clientDecoders, ...memberDecoders, ...foreignDecoders, ...consoleDecoders];
-const inputsInAll = Number(process.env['FUZZ_INPUTS'] ?? 40_000);
-const inputs = Math.ceil(inputsInAll / decoders.length);
+const decoders = [...clientDecoders, ...memberDecoders, ...interopDecoders, ...consoleDecoders];
+const totalInputs = Number(process.env['FUZZ_INPUTS'] ?? 40_000);
+const inputs = Math.ceil(totalInputs / decoders.length);
 const seed = Number(process.env['FUZZ_SEED'] ?? Math.floor(Math.random() * 2 ** 31));
 /** Allows for uncollected garbage. The limit does not depend on the number of inputs. */
-const heldBytesMax = 200 * 1024 * 1024;
+const growthBytesMax = 200 * 1024 * 1024;
 const timeoutMs = 60_000 + inputs;
 
 describe(`decoders with ${inputs} inputs each (seed ${seed})`, () => {
@@ -20,14 +20,14 @@ describe(`decoders with ${inputs} inputs each (seed ${seed})`, () => {
   it.each(decoders)('$name', { timeout: timeoutMs }, (decoder) => {
     const report = fuzz(decoder, { inputs, seed });
     reports.push(report);
-    expect(report.heldBytes).toBeLessThan(heldBytesMax);
+    expect(report.growthBytes).toBeLessThan(growthBytesMax);
   });
 
   afterAll(() => {
     if (process.env['FUZZ_INPUTS'] === undefined) return;
-    for (const { name, perSecond, slowestMs, heldBytes } of reports) {
-      const facts = [`${perSecond} inputs/s`, `slowest ${slowestMs.toFixed(1)} ms`];
-      console.log(`${name.padEnd(28)}${facts.join(', ')}, RSS +${Math.round(heldBytes / 2 ** 20)} MiB`);
+    for (const { name, perSecond, slowestMs, growthBytes: heldBytes } of reports) {
+      const stats = [`${perSecond} inputs/s`, `slowest ${slowestMs.toFixed(1)} ms`];
+      console.log(`${name.padEnd(28)}${stats.join(', ')}, RSS +${Math.round(heldBytes / 2 ** 20)} MiB`);
     }
   });
 });

@@ -9,7 +9,7 @@ import { connectRequest, RawSocket } from './testing/raw-socket.ts';
 const random = createSeededRandom('hostile admin');
 const growthBytesMax = 64 * 1024 * 1024;
 
-interface Question {
+interface AdminRequest {
   readonly path: string;
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -24,15 +24,15 @@ describe('admin and TLS ports', () => {
   });
   afterEach(async () => {
     // The test's connections may still be closing.
-    await expect.poll(() => status({ path: '/commands/ruok' })).toBe(200);
+    await expect.poll(() => fetchStatus({ path: '/commands/ruok' })).toBe(200);
     await target.expectUnharmed();
   });
   afterAll(() => target.close());
 
   /** Returns the HTTP status, or null if the connection closed without a response. */
-  function status({ path, method = 'GET', headers = {}, body }: Question): Promise<number | null> {
+  function fetchStatus({ path, method = 'GET', headers = {}, body }: AdminRequest): Promise<number | null> {
     return new Promise((resolve) => {
-      const asked = httpRequest(
+      const request = httpRequest(
         { host: '127.0.0.1', port: target.adminPort(1), path, method, headers, agent: false },
         (response) => {
           response.resume();
@@ -40,8 +40,8 @@ describe('admin and TLS ports', () => {
         },
       );
       // The server may close the connection before the body is fully sent.
-      asked.on('error', () => resolve(null));
-      asked.end(body);
+      request.on('error', () => resolve(null));
+      request.end(body);
     });
   }
 
@@ -62,26 +62,26 @@ describe('admin and TLS ports', () => {
 
   it('reject oversized headers and invalid paths, methods and hosts', async () => {
     const long = 'x'.repeat(2 * adminHeaderBytesMax);
-    expect(await status({ path: '/commands', headers: { long } })).toBe(431);
-    expect(await status({ path: `/${long}` })).toBe(431);
-    const bent = ['/commands/../../etc/passwd', '/commands/%00', '/%', '//', '/metrics/..'];
+    expect(await fetchStatus({ path: '/commands', headers: { long } })).toBe(431);
+    expect(await fetchStatus({ path: `/${long}` })).toBe(431);
+    const invalidPaths = ['/commands/../../etc/passwd', '/commands/%00', '/%', '//', '/metrics/..'];
     // As in ZooKeeper, an unknown command returns 200 with an error in the body.
-    for (const path of bent) expect([200, 404]).toContain(await status({ path }));
-    expect(await status({ path: '/commands', method: 'DELETE' })).toBe(405);
-    expect(await status({ path: '/commands', headers: { Host: 'example.org' } })).toBe(403);
+    for (const path of invalidPaths) expect([200, 404]).toContain(await fetchStatus({ path }));
+    expect(await fetchStatus({ path: '/commands', method: 'DELETE' })).toBe(405);
+    expect(await fetchStatus({ path: '/commands', headers: { Host: 'example.org' } })).toBe(403);
   });
 
   it('require authentication for snapshot and restore', async () => {
     const body = random.bytes(4 * 1024 * 1024);
-    expect(await status({ path: '/commands/snapshot' })).toBe(401);
-    expect([401, null]).toContain(await status({ path: '/commands/restore', method: 'POST', body }));
+    expect(await fetchStatus({ path: '/commands/snapshot' })).toBe(401);
+    expect([401, null]).toContain(await fetchStatus({ path: '/commands/restore', method: 'POST', body }));
   });
 
   it('reject a restore from an invalid snapshot', async () => {
     const headers = { Authorization: 'ip' };
     const body = random.bytes(200_000);
-    const refused = await status({ path: '/commands/restore', method: 'POST', headers, body });
-    expect(refused === null || refused >= 400).toBe(true);
+    const statusCode = await fetchStatus({ path: '/commands/restore', method: 'POST', headers, body });
+    expect(statusCode === null || statusCode >= 400).toBe(true);
   });
 
   it('stay available and leak no memory during a flood of stalled requests', async () => {
@@ -89,9 +89,9 @@ describe('admin and TLS ports', () => {
     for (let round = 0; round < 3; round += 1) {
       const flood = Array.from({ length: 3 * adminConnectionsMax }, () => new RawSocket(target.adminPort(1)));
       for (const socket of flood) socket.send(Buffer.from('POST /commands/restore HTTP/1.1\r\nContent-Len'));
-      const turnedAway = () => flood.filter(({ isClosed }) => isClosed).length;
-      await expect.poll(turnedAway).toBeGreaterThanOrEqual(2 * adminConnectionsMax);
-      await expect.poll(() => status({ path: '/commands/ruok' }), { timeout: 15_000 }).toBe(200);
+      const closedCount = () => flood.filter(({ isClosed }) => isClosed).length;
+      await expect.poll(closedCount).toBeGreaterThanOrEqual(2 * adminConnectionsMax);
+      await expect.poll(() => fetchStatus({ path: '/commands/ruok' }), { timeout: 15_000 }).toBe(200);
       for (const { socket } of flood) socket.destroy();
     }
     expect((await target.memoryBytes(1)) - before).toBeLessThan(growthBytesMax);

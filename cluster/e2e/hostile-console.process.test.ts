@@ -11,7 +11,7 @@ const random = createSeededRandom('hostile console');
 const closeTimeoutMs = 15_000;
 const tooBig = 1009;
 
-describe("console port", () => {
+describe('console port', () => {
   let target: HostileTarget;
   let port: number;
   let token: string;
@@ -25,7 +25,7 @@ describe("console port", () => {
   afterEach(async () => {
     const page = await fetch(target.instance.console.url);
     expect(await page.text()).toContain('<title>console</title>');
-    const client = await welcomed();
+    const client = await openAuthenticated();
     client.socket.terminate();
     await target.expectUnharmed();
   });
@@ -35,7 +35,7 @@ describe("console port", () => {
     return new RawClient(`http://127.0.0.1:${port}${socketPath}`);
   }
 
-  async function welcomed(): Promise<RawClient> {
+  async function openAuthenticated(): Promise<RawClient> {
     const client = open();
     await client.opened();
     client.send({ kind: 'authenticate', token, protocol: protocolVersion });
@@ -44,19 +44,19 @@ describe("console port", () => {
   }
 
   /** Returns everything the server sends before it closes the connection. */
-  function answerTo(bytes: string | Uint8Array): Promise<string> {
+  function sendRaw(bytes: string | Uint8Array): Promise<string> {
     return new Promise((resolve, reject) => {
       const socket: Socket = connect({ host: '127.0.0.1', port }, () => socket.write(bytes));
-      let answer = '';
-      socket.setTimeout(closeTimeoutMs, () => reject(new Error(`not closed: ${answer.slice(0, 200)}`)));
-      socket.on('data', (more) => {
-        answer += more.toString('latin1');
+      let response = '';
+      socket.setTimeout(closeTimeoutMs, () => reject(new Error(`not closed: ${response.slice(0, 200)}`)));
+      socket.on('data', (chunk) => {
+        response += chunk.toString('latin1');
       });
       // The server may reject with a reset. A `close` event follows.
       socket.on('error', () => undefined);
       socket.on('close', () => {
         socket.destroy();
-        resolve(answer);
+        resolve(response);
       });
     });
   }
@@ -78,27 +78,27 @@ describe("console port", () => {
       [`POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n${end}zz\r\n`, /^HTTP\/1.1 40[05] /],
       [`CONNECT evil.example:80 HTTP/1.1\r\n${end}`, /^$|^HTTP\/1.1 4/],
     ];
-    for (const [bytes, answer] of expected) {
-      expect({ bytes: bytes.slice(0, 60), answer: await answerTo(bytes) }).toEqual({
+    for (const [bytes, response] of expected) {
+      expect({ bytes: bytes.slice(0, 60), answer: await sendRaw(bytes) }).toEqual({
         bytes: bytes.slice(0, 60),
-        answer: expect.stringMatching(answer),
+        answer: expect.stringMatching(response),
       });
     }
-    const noise = Array.from({ length: 100 }, () => answerTo(random.bytes(1 + random.below(5_000))));
-    expect((await Promise.all(noise)).filter((answer) => /^HTTP\/1.1 [23]/.test(answer))).toEqual([]);
+    const noise = Array.from({ length: 100 }, () => sendRaw(random.bytes(1 + random.below(5_000))));
+    expect((await Promise.all(noise)).filter((response) => /^HTTP\/1.1 [23]/.test(response))).toEqual([]);
   });
 
   it('rejects WebSocket upgrades from other origins or on other paths', async () => {
     const upgrade = (path: string, origin: string): string =>
       `GET ${path} HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nOrigin: ${origin}\r\nUpgrade: websocket\r\n` +
       'Connection: Upgrade\r\nSec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==\r\nSec-WebSocket-Version: 13\r\n\r\n';
-    expect(await answerTo(upgrade(socketPath, 'http://evil.example'))).toMatch(/^HTTP\/1.1 403 /);
-    expect(await answerTo(upgrade(socketPath, 'null'))).toMatch(/^HTTP\/1.1 403 /);
-    expect(await answerTo(upgrade('/other', `http://127.0.0.1:${port}`))).toMatch(/^HTTP\/1.1 404 /);
+    expect(await sendRaw(upgrade(socketPath, 'http://evil.example'))).toMatch(/^HTTP\/1.1 403 /);
+    expect(await sendRaw(upgrade(socketPath, 'null'))).toMatch(/^HTTP\/1.1 403 /);
+    expect(await sendRaw(upgrade('/other', `http://127.0.0.1:${port}`))).toMatch(/^HTTP\/1.1 404 /);
     // Invalid client frames: unmasked, reserved bits set, and an impossible length.
     for (const frame of ['\x81\x05hello', '\xf1\x80abcd', `\x82\xff${'\xff'.repeat(8)}abcd`]) {
-      const own = upgrade(socketPath, `http://127.0.0.1:${port}`);
-      expect(await answerTo(Buffer.from(own + frame, 'latin1'))).toMatch(/^HTTP\/1.1 101 /);
+      const validUpgrade = upgrade(socketPath, `http://127.0.0.1:${port}`);
+      expect(await sendRaw(Buffer.from(validUpgrade + frame, 'latin1'))).toMatch(/^HTTP\/1.1 101 /);
     }
   });
 
@@ -117,22 +117,22 @@ describe("console port", () => {
       expect(await client.closed).toBe(closeCodes.notAuthenticated);
       expect(client.messages).toEqual([]);
     }
-    const silent = Array.from({ length: 3 * consoleSocketsUnauthenticatedMax }, () => open());
-    const codes = await Promise.all(silent.map(({ closed }) => closed));
+    const idle = Array.from({ length: 3 * consoleSocketsUnauthenticatedMax }, () => open());
+    const codes = await Promise.all(idle.map(({ closed }) => closed));
     expect(new Set(codes)).toEqual(new Set([closeCodes.late, closeCodes.tooMany]));
   });
 
   it('closes the connection after repeated invalid messages or one oversized message', async () => {
-    const client = await welcomed();
-    for (let at = 0; at < consoleInvalidMessagesMax; at += 1) client.socket.send('{"kind":"song"}');
+    const client = await openAuthenticated();
+    for (let count = 0; count < consoleInvalidMessagesMax; count += 1) client.socket.send('{"kind":"song"}');
     expect(await client.closed).toBe(closeCodes.invalidMessage);
-    const other = await welcomed();
+    const other = await openAuthenticated();
     other.socket.send('x'.repeat(messageBytesMax + 1));
     expect(await other.closed).toBe(tooBig);
   });
 
   it('returns a failure for unknown commands and invalid input', async () => {
-    const client = await welcomed();
+    const client = await openAuthenticated();
     const commands = [
       { name: 'unknown command', input: {} },
       { name: 'constructor', input: null },

@@ -7,13 +7,13 @@ import { createSeededRandom } from '../base/seeded-random.ts';
 import { opcodes } from '../zk/wire/opcodes.ts';
 import { type HostileTarget, startHostileTarget } from './testing/hostile-target.ts';
 import {
-  connectAnswer,
   connectRequest,
   frame,
   int32,
+  nextReplyHeader,
   openSession,
   RawSocket,
-  replyHead,
+  readConnectResponse,
   request,
   text,
 } from './testing/raw-socket.ts';
@@ -50,16 +50,16 @@ describe('client port', () => {
   it.each([0, 12_345])(
     'returns the readOnly field only if the client sent it (session %d)',
     async (session) => {
-      for (const [sent, answered] of [
+      for (const [requestBytes, responseBytes] of [
         [44, 36],
         [45, 37],
       ] as const) {
-        const hello = Buffer.alloc(sent);
+        const hello = Buffer.alloc(requestBytes);
         hello.writeInt32BE(4_000, 12);
         hello.writeInt32BE(session, 20);
         hello.writeInt32BE(16, 24);
         const client = new RawSocket(target.clientPort(1)).send(frame(hello));
-        expect(await client.frame()).toHaveLength(answered);
+        expect(await client.frame()).toHaveLength(responseBytes);
         client.socket.destroy();
       }
     },
@@ -82,24 +82,24 @@ describe('client port', () => {
       socket.send(Uint8Array.of(byte));
       await sleep(1);
     }
-    expect(await connectAnswer(socket)).toMatchObject({ timeoutMs: 10_000 });
-    expect(await replyHead(socket)).toEqual({ xid: 1, error: 0 });
+    expect(await readConnectResponse(socket)).toMatchObject({ timeoutMs: 10_000 });
+    expect(await nextReplyHeader(socket)).toEqual({ xid: 1, error: 0 });
     socket.socket.destroy();
   });
 
   it('times out stalled handshakes and survives connection resets', async () => {
-    const silent = Array.from({ length: 100 }, () => new RawSocket(target.clientPort(1)));
+    const idle = Array.from({ length: 100 }, () => new RawSocket(target.clientPort(1)));
     const slow = Array.from({ length: 100 }, () => new RawSocket(target.clientPort(1)).send(Buffer.alloc(3)));
     for (let round = 0; round < 100; round += 1) {
       const { socket } = await openSession(target.clientPort(1));
       socket.send(request(1, opcodes.getData, text('/'), Buffer.alloc(1))).socket.resetAndDestroy();
     }
-    await Promise.all([...silent, ...slow].map((socket) => socket.closed()));
+    await Promise.all([...idle, ...slow].map((socket) => socket.closed()));
   });
 
   it('enforces the connection limit without dropping existing connections', async () => {
     const surplus = 200;
-    const { socket: early } = await openSession(target.clientPort(3));
+    const { socket: existing } = await openSession(target.clientPort(3));
     const flood = Array.from(
       { length: defaultSettings.clients.connectionsPerAddressMax + surplus },
       () => new RawSocket(target.clientPort(3)),
@@ -107,11 +107,13 @@ describe('client port', () => {
     await expect.poll(() => flood.filter(({ isClosed }) => isClosed).length).toBeGreaterThan(surplus);
     // The console and the first client also count towards the limit.
     expect(flood.filter(({ isClosed }) => isClosed).length).toBeLessThan(surplus + 5);
-    expect(await replyHead(early.send(request(1, opcodes.exists, text('/'), Buffer.alloc(1))))).toEqual({
+    expect(
+      await nextReplyHeader(existing.send(request(1, opcodes.exists, text('/'), Buffer.alloc(1)))),
+    ).toEqual({
       xid: 1,
       error: 0,
     });
-    for (const { socket } of [...flood, early]) socket.destroy();
+    for (const { socket } of [...flood, existing]) socket.destroy();
   });
 
   it('rejects a forged session ID or password', async () => {
@@ -130,18 +132,20 @@ describe('client port', () => {
       ...passwords.map((password) => ({ sessionId: session.sessionId, password })),
     ];
     for (const claim of forged) {
-      const thief = new RawSocket(target.clientPort(2)).send(connectRequest(claim));
-      expect(await connectAnswer(thief)).toMatchObject({ timeoutMs: 0, sessionId: 0n });
-      await thief.closed();
+      const impostor = new RawSocket(target.clientPort(2)).send(connectRequest(claim));
+      expect(await readConnectResponse(impostor)).toMatchObject({ timeoutMs: 0, sessionId: 0n });
+      await impostor.closed();
     }
     for (const password of [int32(-2), int32(2 ** 31 - 1), int32(17)]) {
       const { sessionId } = session;
       await new RawSocket(target.clientPort(2)).send(connectRequest({ sessionId, password })).closed();
     }
-    expect(await replyHead(owner.send(request(1, opcodes.exists, text('/'), Buffer.alloc(1))))).toEqual({
-      xid: 1,
-      error: 0,
-    });
+    expect(await nextReplyHeader(owner.send(request(1, opcodes.exists, text('/'), Buffer.alloc(1))))).toEqual(
+      {
+        xid: 1,
+        error: 0,
+      },
+    );
     owner.socket.destroy();
   });
 
@@ -154,10 +158,12 @@ describe('client port', () => {
       const socket = new RawSocket(target.clientPort(1)).send(
         connectRequest({ timeoutMs, lastZxidSeen: -1n }),
       );
-      expect((await connectAnswer(socket))?.timeoutMs).toBe(granted);
+      expect((await readConnectResponse(socket))?.timeoutMs).toBe(granted);
       socket.socket.destroy();
     }
-    const future = new RawSocket(target.clientPort(1)).send(connectRequest({ lastZxidSeen: 2n ** 63n - 1n }));
-    expect(await connectAnswer(future)).toBeNull();
+    const aheadOfServer = new RawSocket(target.clientPort(1)).send(
+      connectRequest({ lastZxidSeen: 2n ** 63n - 1n }),
+    );
+    expect(await readConnectResponse(aheadOfServer)).toBeNull();
   });
 });

@@ -29,11 +29,11 @@ describe('peer port', () => {
     const record = readEnsembleFile(join(target.dataFolder, 'ensemble.json'));
     if (!record.ok) throw new Error(String(record.error.problem));
     const { clusterId: cluster, secret } = record.value;
-    const life = incarnationOf(2);
+    const peerIncarnation = incarnationOf(2);
     identity = {
       cluster: clusterId(cluster),
       self: memberId(2),
-      incarnation: life,
+      incarnation: peerIncarnation,
       secret: Buffer.from(secret, 'hex'),
     };
     term = target.instance.supervisor.view().term;
@@ -50,14 +50,14 @@ describe('peer port', () => {
   }
 
   /** Waits for the challenge. Rejects if the member closes the connection instead. */
-  async function greet(
+  async function sendHello(
     hello: Uint8Array,
   ): Promise<{ readonly socket: RawSocket; readonly challenge: Buffer }> {
     const socket = await new RawSocket(target.peerPort(1)).connected();
     const challenge = new Promise<Buffer>((resolve, reject) => {
       let bytes: Buffer = Buffer.alloc(0);
-      socket.socket.on('data', (more) => {
-        bytes = Buffer.concat([bytes, more]);
+      socket.socket.on('data', (chunk) => {
+        bytes = Buffer.concat([bytes, chunk]);
         if (bytes.length >= challengeBytes) resolve(bytes);
       });
       socket.socket.once('close', () => reject(new Error('closed without a challenge')));
@@ -81,17 +81,17 @@ describe('peer port', () => {
       makeHello({ ...identity, self, incarnation: incarnationOf(1) }, self),
       makeHello(identity, memberId(3)),
     ];
-    for (const hello of hellos) await expect(greet(hello)).rejects.toThrow('closed without a challenge');
+    for (const hello of hellos) await expect(sendHello(hello)).rejects.toThrow('closed without a challenge');
   });
 
   it('closes the connection on an invalid or replayed proof', async () => {
     const hello = makeHello(identity, memberId(1));
-    const first = await greet(hello);
-    const answer = answerChallenge(hello, first.challenge, identity.secret);
-    if (answer === null) throw new Error('the member sent an invalid challenge');
-    const replayed = await greet(hello);
-    await replayed.socket.send(answer.proof).closed();
-    const guessed = await greet(hello);
+    const first = await sendHello(hello);
+    const response = answerChallenge(hello, first.challenge, identity.secret);
+    if (response === null) throw new Error('the member sent an invalid challenge');
+    const replayed = await sendHello(hello);
+    await replayed.socket.send(response.proof).closed();
+    const guessed = await sendHello(hello);
     await guessed.socket.send(random.bytes(proofBytes)).closed();
     first.socket.socket.destroy();
     const wrong = { ...identity, secret: random.bytes(32) };
@@ -100,11 +100,11 @@ describe('peer port', () => {
 
   it('times out a flood of unauthenticated connections', async () => {
     const hello = makeHello(identity, memberId(1));
-    const silent = Array.from({ length: 4 * peerHandshakesMax }, () => new RawSocket(target.peerPort(1)));
+    const idle = Array.from({ length: 4 * peerHandshakesMax }, () => new RawSocket(target.peerPort(1)));
     await sleep(50);
     const startedMs = performance.now();
-    await Promise.all(silent.map((socket) => socket.closed()));
-    const { socket } = await greet(hello);
+    await Promise.all(idle.map((socket) => socket.closed()));
+    const { socket } = await sendHello(hello);
     await socket.closed();
     // Two one-second handshake timeouts, plus a margin for a busy machine.
     expect(performance.now() - startedMs).toBeLessThan(15_000);
@@ -113,12 +113,12 @@ describe('peer port', () => {
   it('survives invalid messages and frame lengths from an authenticated peer', async () => {
     for (let round = 0; round < 100; round += 1) {
       const hello = makeHello(identity, memberId(1));
-      const { socket, challenge } = await greet(hello);
-      const answer = answerChallenge(hello, challenge, identity.secret);
-      if (answer === null) throw new Error('the member sent an invalid challenge');
+      const { socket, challenge } = await sendHello(hello);
+      const response = answerChallenge(hello, challenge, identity.secret);
+      if (response === null) throw new Error('the member sent an invalid challenge');
       const bytes = random.bytes(random.below(200));
       socket
-        .send(answer.proof)
+        .send(response.proof)
         .send(int32(bytes.length))
         .send(bytes)
         .send(int32(peerFrameBytesMax + 1));

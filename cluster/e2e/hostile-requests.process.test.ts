@@ -12,7 +12,7 @@ import type { ClientRequest } from '../zk/requests.ts';
 import { opcodes } from '../zk/wire/opcodes.ts';
 import { appendRequest } from '../zk/wire/request-client.ts';
 import { type HostileTarget, startHostileTarget } from './testing/hostile-target.ts';
-import { frame, int32, int64, openSession, replyHead, request, text } from './testing/raw-socket.ts';
+import { frame, int32, int64, nextReplyHeader, openSession, request, text } from './testing/raw-socket.ts';
 
 const random = createSeededRandom('hostile input');
 const headerBytes = 8;
@@ -55,9 +55,9 @@ const requests: readonly ClientRequest[] = [
 ];
 
 /** Encodes a request without its length prefix. */
-function bodyOf(asked: ClientRequest, xid: number): Uint8Array {
+function encodeBody(sample: ClientRequest, xid: number): Uint8Array {
   const writer = new ByteWriter();
-  appendRequest(writer, { xid, request: asked });
+  appendRequest(writer, { xid, request: sample });
   return writer.finish().slice(4);
 }
 
@@ -73,12 +73,12 @@ describe('established session', () => {
   it('returns an error for a body truncated at any offset and stays connected', async () => {
     const { socket } = await openSession(target.clientPort(1));
     let xid = 0;
-    for (const asked of requests) {
-      for (let length = headerBytes; length < bodyOf(asked, xid).length; length += 1) {
+    for (const sample of requests) {
+      for (let length = headerBytes; length < encodeBody(sample, xid).length; length += 1) {
         xid += 1;
-        socket.send(frame(bodyOf(asked, xid).subarray(0, length)));
-        expect({ asked: asked.kind, length, ...(await replyHead(socket)) }).toEqual({
-          asked: asked.kind,
+        socket.send(frame(encodeBody(sample, xid).subarray(0, length)));
+        expect({ asked: sample.kind, length, ...(await nextReplyHeader(socket)) }).toEqual({
+          asked: sample.kind,
           length,
           xid,
           error: zkErrorCodes.marshallingError,
@@ -91,11 +91,11 @@ describe('established session', () => {
   it('responds to mutated bodies and stays connected', async () => {
     const { socket } = await openSession(target.clientPort(1));
     for (let round = 0; round < 600; round += 1) {
-      const bytes = bodyOf(random.pick(requests), round);
+      const bytes = encodeBody(random.pick(requests), round);
       for (let change = 0; change < 3; change += 1) {
         bytes[headerBytes + random.below(bytes.length - headerBytes)] = random.below(256);
       }
-      expect(await replyHead(socket.send(frame(bytes)))).toMatchObject({ xid: round });
+      expect(await nextReplyHeader(socket.send(frame(bytes)))).toMatchObject({ xid: round });
     }
     socket.socket.destroy();
   });
@@ -105,8 +105,8 @@ describe('established session', () => {
     const numbers = [10, 23, 99, 108, 5_000, -9, -12, 2 ** 31 - 1, -(2 ** 31), opcodes.notification];
     for (const code of numbers.filter((number) => number === 0 || !known.has(number))) {
       const { socket } = await openSession(target.clientPort(1));
-      const answer = await replyHead(socket.send(request(3, code, random.bytes(50))));
-      expect({ code, ...answer }).toEqual({ code, xid: 3, error: zkErrorCodes.unimplemented });
+      const response = await nextReplyHeader(socket.send(request(3, code, random.bytes(50))));
+      expect({ code, ...response }).toEqual({ code, xid: 3, error: zkErrorCodes.unimplemented });
       await socket.closed();
     }
   });
@@ -117,22 +117,22 @@ describe('established session', () => {
     const invalid = ['', 'relative', '/..', '/a\0b', '/a\u0001', '/a\ud800'];
     // As in ZooKeeper, the parent is looked up before the path is validated.
     const absent = [deep, `/${'x'.repeat(400_000)}/y`, '/a//b', '/a/', '/./a'];
-    const anyone = Buffer.concat([int32(1), int32(31), text('world'), text('anyone')]);
+    const worldAcl = Buffer.concat([int32(1), int32(31), text('world'), text('anyone')]);
     const create = (path: string): Buffer =>
-      request(1, opcodes.create, text(path), int32(0), anyone, int32(0));
+      request(1, opcodes.create, text(path), int32(0), worldAcl, int32(0));
     const { badArguments, noNode } = zkErrorCodes;
     for (const path of invalid) {
-      const answer = await replyHead(socket.send(create(path)));
-      expect({ path, ...answer }).toEqual({ path, xid: 1, error: badArguments });
+      const response = await nextReplyHeader(socket.send(create(path)));
+      expect({ path, ...response }).toEqual({ path, xid: 1, error: badArguments });
     }
     for (const path of absent) {
-      expect(await replyHead(socket.send(create(path)))).toEqual({ xid: 1, error: noNode });
+      expect(await nextReplyHeader(socket.send(create(path)))).toEqual({ xid: 1, error: noNode });
       const read = request(2, opcodes.getData, text(path), Buffer.alloc(1));
-      expect(await replyHead(socket.send(read))).toEqual({ xid: 2, error: noNode });
+      expect(await nextReplyHeader(socket.send(read))).toEqual({ xid: 2, error: noNode });
     }
     const long = `/long-${'x'.repeat(500_000)}`;
-    expect(await replyHead(socket.send(create(long)))).toEqual({ xid: 1, error: 0 });
-    expect(await replyHead(socket.send(request(3, opcodes.delete, text(long), int32(-1))))).toEqual({
+    expect(await nextReplyHeader(socket.send(create(long)))).toEqual({ xid: 1, error: 0 });
+    expect(await nextReplyHeader(socket.send(request(3, opcodes.delete, text(long), int32(-1))))).toEqual({
       xid: 3,
       error: 0,
     });
@@ -143,26 +143,26 @@ describe('established session', () => {
     const { socket } = await openSession(target.clientPort(2));
     const paths = Buffer.concat([
       int32(50_000),
-      ...Array.from({ length: 50_000 }, (_, at) => text(`/w${at}`)),
+      ...Array.from({ length: 50_000 }, (_, index) => text(`/w${index}`)),
     ]);
     socket.send(request(1, opcodes.setWatches, int64(0n), int32(0), paths, int32(0)));
-    expect(await replyHead(socket)).toEqual({ xid: 1, error: 0 });
+    expect(await nextReplyHeader(socket)).toEqual({ xid: 1, error: 0 });
     const part = Buffer.concat([int32(opcodes.check), Buffer.alloc(1), int32(-1), text('/none'), int32(-1)]);
     const end = Buffer.concat([int32(-1), Buffer.of(1), int32(-1)]);
     socket.send(request(2, opcodes.multi, ...Array.from({ length: 20_000 }, () => part), end));
-    expect(await replyHead(socket)).toMatchObject({ xid: 2 });
+    expect(await nextReplyHeader(socket)).toMatchObject({ xid: 2 });
     socket.send(request(3, opcodes.multi, end));
-    expect(await replyHead(socket)).toEqual({ xid: 3, error: 0 });
+    expect(await nextReplyHeader(socket)).toEqual({ xid: 3, error: 0 });
     const nested = Buffer.concat([int32(opcodes.multi), Buffer.alloc(1), int32(-1)]);
     for (const body of [
       [int64(0n), int32(2 ** 31 - 1)],
       [int64(0n), int32(-2)],
     ]) {
       socket.send(request(4, opcodes.setWatches, ...body));
-      expect(await replyHead(socket)).toEqual({ xid: 4, error: zkErrorCodes.marshallingError });
+      expect(await nextReplyHeader(socket)).toEqual({ xid: 4, error: zkErrorCodes.marshallingError });
     }
     socket.send(request(5, opcodes.multi, ...Array.from({ length: 1_000 }, () => nested), end));
-    expect(await replyHead(socket)).toEqual({ xid: 5, error: zkErrorCodes.marshallingError });
+    expect(await nextReplyHeader(socket)).toEqual({ xid: 5, error: zkErrorCodes.marshallingError });
     socket.socket.destroy();
   });
 
@@ -179,26 +179,27 @@ describe('established session', () => {
     }
     await sleep(1_500);
     socket.socket.resume();
-    for (let xid = 1; xid <= reads; xid += 1) expect(await replyHead(socket)).toEqual({ xid, error: 0 });
+    for (let xid = 1; xid <= reads; xid += 1)
+      expect(await nextReplyHeader(socket)).toEqual({ xid, error: 0 });
     socket.socket.destroy();
   });
 
   it('responds in order to a flood of pipelined requests', async () => {
     const { socket } = await openSession(target.clientPort(3));
-    const many = 50_000;
+    const requestCount = 50_000;
     const malformed = Buffer.concat(
-      Array.from({ length: many }, (_, xid) => request(xid, opcodes.create, int32(-7))),
+      Array.from({ length: requestCount }, (_, xid) => request(xid, opcodes.create, int32(-7))),
     );
     socket.send(malformed);
-    for (let xid = 0; xid < many; xid += 1) {
-      expect(await replyHead(socket)).toEqual({ xid, error: zkErrorCodes.marshallingError });
+    for (let xid = 0; xid < requestCount; xid += 1) {
+      expect(await nextReplyHeader(socket)).toEqual({ xid, error: zkErrorCodes.marshallingError });
     }
     socket.socket.destroy();
   });
 
   it('leaks no memory on repeated abusive sessions', async () => {
     const port = target.clientPort(1);
-    const paths = Array.from({ length: 40_000 }, (_, at) => text(`/watched-${at}`));
+    const paths = Array.from({ length: 40_000 }, (_, index) => text(`/watched-${index}`));
     const watches = request(
       1,
       opcodes.setWatches,
@@ -211,9 +212,9 @@ describe('established session', () => {
     const malformed = Array.from({ length: 3_000 }, (_, xid) => request(xid, opcodes.create, int32(-7)));
     const attack = async (): Promise<void> => {
       const { socket } = await openSession(port);
-      expect(await replyHead(socket.send(watches))).toEqual({ xid: 1, error: 0 });
+      expect(await nextReplyHeader(socket.send(watches))).toEqual({ xid: 1, error: 0 });
       socket.send(Buffer.concat(malformed));
-      for (const _ of malformed) expect(await replyHead(socket)).not.toBeNull();
+      for (const _ of malformed) expect(await nextReplyHeader(socket)).not.toBeNull();
       socket.send(int32(clientFrameBytesMax)).send(Buffer.alloc(clientFrameBytesMax - 1));
       socket.socket.end();
       await socket.closed();
@@ -223,9 +224,9 @@ describe('established session', () => {
       return target.memoryBytes(1);
     };
     // Uncollected garbage varies, so use the lower of two samples.
-    const once = await memoryAfter(20);
+    const baselineBytes = await memoryAfter(20);
     await memoryAfter(40);
-    const again = Math.min(await memoryAfter(10), await memoryAfter(10));
-    expect(again - once).toBeLessThan(growthBytesMax);
+    const finalBytes = Math.min(await memoryAfter(10), await memoryAfter(10));
+    expect(finalBytes - baselineBytes).toBeLessThan(growthBytesMax);
   });
 });

@@ -24,19 +24,24 @@ describe('TLS client port', () => {
     supervisor = await ensembles.startHealthy({ members: 1, settings: { clients } });
     port = supervisor.view().members[0]?.report?.tlsPort ?? 0;
     pid = pidOf(supervisor.view(), 1);
-    const own = readFileSync(await createClientCertificate(supervisor.dataFolder, 'ann'));
-    options = { port, key: own, cert: own, ca: readFileSync(tlsFiles(supervisor.dataFolder).authority) };
+    const clientPem = readFileSync(await createClientCertificate(supervisor.dataFolder, 'ann'));
+    options = {
+      port,
+      key: clientPem,
+      cert: clientPem,
+      ca: readFileSync(tlsFiles(supervisor.dataFolder).authority),
+    };
   });
 
   afterAll(() => ensembles.cleanUp());
 
   /** Returns the response, the socket error message, or `closed`. */
-  function ask(shown: ConnectionOptions = {}): Promise<string> {
-    return new Promise((settle) => {
-      const socket = connect({ ...options, ...shown, host: '127.0.0.1' }, () => socket.write('ruok'));
-      socket.once('data', (bytes) => settle(bytes.toString()));
-      socket.once('error', ({ message }) => settle(message));
-      socket.once('close', () => settle('closed'));
+  function sendRuok(overrides: ConnectionOptions = {}): Promise<string> {
+    return new Promise((resolve) => {
+      const socket = connect({ ...options, ...overrides, host: '127.0.0.1' }, () => socket.write('ruok'));
+      socket.once('data', (bytes) => resolve(bytes.toString()));
+      socket.once('error', ({ message }) => resolve(message));
+      socket.once('close', () => resolve('closed'));
     });
   }
 
@@ -45,31 +50,31 @@ describe('TLS client port', () => {
       const garbage = new RawSocket(port).send(Buffer.alloc(5_000, round));
       await garbage.closed();
       const reset = new RawSocket(port).send(Buffer.from([0x16, 3, 1, 2, 0]));
-      await new Promise((settle) => setTimeout(settle, 5));
+      await new Promise((resolve) => setTimeout(resolve, 5));
       reset.socket.resetAndDestroy();
-      expect(await ask()).toBe('imok');
+      expect(await sendRuok()).toBe('imok');
     }
     expect(pidOf(supervisor.view(), 1)).toBe(pid);
   });
 
   it('rejects and releases connections with an untrusted or missing certificate', async () => {
-    const foreign = readFileSync(await createClientCertificate(ensembles.folder(), 'ann'));
+    const untrustedPem = readFileSync(await createClientCertificate(ensembles.folder(), 'ann'));
     for (let round = 0; round < 2 * connectionsMax; round += 1) {
-      expect(await ask({ key: foreign, cert: foreign })).not.toBe('imok');
-      expect(await ask({ key: undefined, cert: undefined })).not.toBe('imok');
+      expect(await sendRuok({ key: untrustedPem, cert: untrustedPem })).not.toBe('imok');
+      expect(await sendRuok({ key: undefined, cert: undefined })).not.toBe('imok');
     }
-    expect(await ask()).toBe('imok');
+    expect(await sendRuok()).toBe('imok');
   });
 
   it('counts idle connections towards the per-address limit and times them out', async () => {
-    const silent: RawSocket[] = [];
-    const knock = (): Promise<string> => {
+    const idle: RawSocket[] = [];
+    const floodAndProbe = (): Promise<string> => {
       // Open more on each attempt, because an earlier connection that closes late frees a slot.
-      silent.push(...Array.from({ length: connectionsMax }, () => new RawSocket(port)));
-      return ask();
+      idle.push(...Array.from({ length: connectionsMax }, () => new RawSocket(port)));
+      return sendRuok();
     };
-    await expect.poll(knock).not.toBe('imok');
-    await Promise.all(silent.map((socket) => socket.closed()));
-    expect(await ask()).toBe('imok');
+    await expect.poll(floodAndProbe).not.toBe('imok');
+    await Promise.all(idle.map((socket) => socket.closed()));
+    expect(await sendRuok()).toBe('imok');
   });
 });

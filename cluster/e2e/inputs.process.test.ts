@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
-import { MusterHome, type Up } from './testing/muster-process.ts';
+import { MusterHome, type StartedInstance } from './testing/muster-process.ts';
 
 const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
-let up: Up;
+let up: StartedInstance;
 
 function file(name: string, content: string | Uint8Array): string {
   writeFileSync(join(home.folder, name), content);
@@ -28,9 +28,9 @@ const exportOf = (root: object) =>
   );
 
 beforeAll(async () => {
-  const defect =
+  const preloadScript =
     "process.on('SIGUSR2', () => { Promise.reject(new Error('rejected')); throw new Error('thrown'); });";
-  vi.stubEnv('NODE_OPTIONS', `--require ${file('defect.cjs', defect)}`);
+  vi.stubEnv('NODE_OPTIONS', `--require ${file('defect.cjs', preloadScript)}`);
   up = await home.up('--members', '1');
   vi.unstubAllEnvs();
 });
@@ -85,7 +85,7 @@ it('asks whether a zxid without 0x is hexadecimal', async () => {
 });
 
 it('rejects a drill with too many fields', async () => {
-  const keys = Array.from({ length: 20_000 }, (_, at) => `k${at}: 1\n`).join('');
+  const keys = Array.from({ length: 20_000 }, (_, index) => `k${index}: 1\n`).join('');
   expect(await output('drill', 'show', file('wide.yaml', keys))).toContain('more than 2000 fields');
 });
 

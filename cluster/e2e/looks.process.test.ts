@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => home.cleanUp());
 
-async function textOf(...args: readonly string[]): Promise<string> {
+async function stdoutOf(...args: readonly string[]): Promise<string> {
   const { code, stdout, stderr } = await home.run(args);
   expect(stderr).toBe('');
   expect(code).toBe(0);
@@ -41,11 +41,11 @@ describe('muster', () => {
     };
     expect(sessions).toMatchObject([{ ephemerals: 1, isOwn: true }]);
     const id = `0x${BigInt(sessions[0]?.id ?? 0).toString(16)}`;
-    expect(await textOf('session', 'list')).toContain(id);
-    expect(await textOf('session', 'show', id)).toContain('It ends with:\n  /mine');
-    expect(await textOf('watches', '/nothing')).toContain('No watches found.');
-    expect(await textOf('session', 'expire', id)).toContain('and deleted 1 ephemeral znode.');
+    expect(await stdoutOf('session', 'list')).toContain(id);
+    expect(await stdoutOf('session', 'show', id)).toContain('Ephemeral znodes:\n  /mine');
+    expect(await stdoutOf('watches', '/nothing')).toContain('No watches found.');
+    expect(await stdoutOf('session', 'expire', id)).toContain('and deleted 1 ephemeral znode.');
     expect((await home.run(['stat', '/mine'])).code).toBe(1);
-    expect(await textOf('session', 'show', id)).toContain('does not exist or has expired');
+    expect(await stdoutOf('session', 'show', id)).toContain('does not exist or has expired');
   });
 });

@@ -27,72 +27,72 @@ afterEach(() => {
 
 describe('member process', () => {
   it('does not run without a supervisor', () => {
-    const ended = spawnSync(process.execPath, [memberModule], { encoding: 'utf8' });
-    expect(ended.status).toBe(memberExitCodes.misused);
-    expect(ended.stderr).toContain('muster up');
+    const exit = spawnSync(process.execPath, [memberModule], { encoding: 'utf8' });
+    expect(exit.status).toBe(memberExitCodes.misused);
+    expect(exit.stderr).toContain('muster up');
   });
 
   it('exits cleanly and promptly when the supervisor disconnects', async () => {
-    const member = await startAlone();
-    const ended = once(member.child, 'exit');
-    const leftMs = performance.now();
+    const member = await startSingleMember();
+    const exit = once(member.child, 'exit');
+    const disconnectedMs = performance.now();
     member.child.disconnect();
-    expect(await ended).toEqual([memberExitCodes.stopped, null]);
+    expect(await exit).toEqual([memberExitCodes.stopped, null]);
     // This takes less than a second on an idle machine.
-    expect(performance.now() - leftMs).toBeLessThan(10_000);
+    expect(performance.now() - disconnectedMs).toBeLessThan(10_000);
     expect(readFileSync(member.configuration.logFile, 'utf8')).toContain('the supervisor disconnected');
   });
 
   it('rejects an invalid configuration', async () => {
     const { child, messages } = launch();
-    const ended = once(child, 'exit');
+    const exit = once(child, 'exit');
     child.send({ kind: 'configure', configuration: { member: 'one' } });
-    expect(await ended).toEqual([memberExitCodes.misused, null]);
+    expect(await exit).toEqual([memberExitCodes.misused, null]);
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'misused' } }]);
   });
 
   it('does not initialize a missing data directory', async () => {
     const configuration = await configure({ kind: 'open', incarnation: 7, livesSeen: 0 });
     const { child, messages } = launch();
-    const ended = once(child, 'exit');
+    const exit = once(child, 'exit');
     child.send({ kind: 'configure', configuration });
-    expect(await ended).toEqual([memberExitCodes.dataRefused, null]);
+    expect(await exit).toEqual([memberExitCodes.dataRefused, null]);
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'notInitialised' } }]);
     expect(existsSync(configuration.dataFolder)).toBe(false);
   });
 
   it('rejects the data directory of a removed member', async () => {
-    const first = await startAlone();
+    const first = await startSingleMember();
     await stop(first.child);
     const { child, messages } = launch();
-    const ended = once(child, 'exit');
+    const exit = once(child, 'exit');
     const directory = { kind: 'open', incarnation: first.incarnation, livesSeen: 0 } as const;
     const removed = [{ member: 1, incarnation: first.incarnation }];
     child.send({ kind: 'configure', configuration: { ...first.configuration, directory, removed } });
-    expect(await ended).toEqual([memberExitCodes.dataRefused, null]);
+    expect(await exit).toEqual([memberExitCodes.dataRefused, null]);
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'removedSeat' } }]);
   });
 
   it('rejects the data directory of another incarnation', async () => {
-    const first = await startAlone();
+    const first = await startSingleMember();
     await stop(first.child);
     const { child, messages } = launch();
-    const ended = once(child, 'exit');
+    const exit = once(child, 'exit');
     const directory = { kind: 'open', incarnation: first.incarnation + 1, livesSeen: 0 } as const;
     child.send({ kind: 'configure', configuration: { ...first.configuration, directory } });
-    expect(await ended).toEqual([memberExitCodes.dataRefused, null]);
+    expect(await exit).toEqual([memberExitCodes.dataRefused, null]);
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'foreign' } }]);
   });
 
   it('reports an internal error and logs its stack trace', async () => {
-    const first = await startAlone();
+    const first = await startSingleMember();
     await stop(first.child);
-    await appendNonsense(first.configuration);
+    await appendInvalidHardState(first.configuration);
     const { child, messages } = launch();
-    const ended = once(child, 'exit');
+    const exit = once(child, 'exit');
     const directory = { kind: 'open', incarnation: first.incarnation, livesSeen: 0 } as const;
     child.send({ kind: 'configure', configuration: { ...first.configuration, directory } });
-    expect(await ended).toEqual([memberExitCodes.defect, null]);
+    expect(await exit).toEqual([memberExitCodes.defect, null]);
     expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'defect' } }]);
     expect(readFileSync(first.configuration.logFile, 'utf8')).toMatch(/"event":"defect".*hard state.*at /);
   });
@@ -134,7 +134,7 @@ async function configure(directory: MemberConfiguration['directory']): Promise<M
 }
 
 /** Starts a single-member ensemble, with the test acting as supervisor. */
-async function startAlone(): Promise<{
+async function startSingleMember(): Promise<{
   readonly child: ChildProcess;
   readonly configuration: MemberConfiguration;
   readonly incarnation: number;
@@ -150,13 +150,13 @@ async function startAlone(): Promise<{
 }
 
 async function stop(child: ChildProcess): Promise<void> {
-  const ended = once(child, 'exit');
+  const exit = once(child, 'exit');
   child.send({ kind: 'stop' });
-  expect(await ended).toEqual([memberExitCodes.stopped, null]);
+  expect(await exit).toEqual([memberExitCodes.stopped, null]);
 }
 
 /** Writes a hard state that has a valid checksum but cannot be decoded. */
-async function appendNonsense({
+async function appendInvalidHardState({
   dataFolder,
   clusterId: cluster,
   member,
@@ -165,7 +165,7 @@ async function appendNonsense({
   if (!opened.ok) throw new Error(String(opened.error.what));
   const { wal } = opened.value;
   const batch = { hardState: new Uint8Array([1, 2, 3]), entries: [] };
-  const failure = await new Promise((settle) => wal.append([batch], settle));
+  const failure = await new Promise((resolve) => wal.append([batch], resolve));
   expect(failure).toBeNull();
   wal.close();
 }

@@ -6,7 +6,7 @@ import { repositoryRoot } from '../../build/make.js';
 import { type ServerMessage, socketPath } from '../api/messages.ts';
 import { RawClient } from '../app/testing/raw-client.ts';
 import { isFree } from '../supervisor/ports.ts';
-import { isAlive, MusterHome, type ReadyLine, type Up } from './testing/muster-process.ts';
+import { isAlive, MusterHome, type ReadyLine, type StartedInstance } from './testing/muster-process.ts';
 
 let home: MusterHome;
 beforeEach(() => {
@@ -23,14 +23,14 @@ async function statusOf(path: 'leader' | 'level'): Promise<unknown> {
   return path === 'leader' ? ensemble.leader : ensemble.health.level;
 }
 
-async function codeOf(...args: readonly string[]): Promise<number | null> {
+async function exitCodeOf(...args: readonly string[]): Promise<number | null> {
   return (await home.run(args)).code;
 }
 
 const contentOf = (message: ServerMessage) =>
   message.kind === 'snapshot' || message.kind === 'delta' ? message.content : null;
 
-async function openConsole({ ready }: Up): Promise<RawClient> {
+async function openConsole({ ready }: StartedInstance): Promise<RawClient> {
   const address = new URL(ready.console);
   const client = new RawClient(new URL(socketPath, address).href, { origin: address.origin });
   await client.opened();
@@ -83,15 +83,15 @@ describe('muster up', () => {
 
   it('replaces a busy client port but rejects a busy console port', async () => {
     const blocker = createServer();
-    const port = await new Promise<number>((settle) => {
+    const port = await new Promise<number>((resolve) => {
       blocker.listen({ host: '127.0.0.1', port: 0 }, () => {
         const address = blocker.address();
-        settle(typeof address === 'object' && address !== null ? address.port : 0);
+        resolve(typeof address === 'object' && address !== null ? address.port : 0);
       });
     });
     const { ready } = await home.up('--members', '1', '--client-port', String(port));
     expect(ready.members[0]?.clientPort).not.toBe(port);
-    expect(await codeOf('ls', '/')).toBe(0);
+    expect(await exitCodeOf('ls', '/')).toBe(0);
     const taken = await home.run([
       'up',
       '--no-open',
@@ -117,7 +117,7 @@ describe('muster up', () => {
     process.kill(ready.members[0]?.pid ?? 0, 'SIGSTOP');
     child.kill('SIGTERM');
     // Long enough not to count as npm's duplicate signal, but shorter than the member's stop timeout.
-    await new Promise((settle) => setTimeout(settle, 1_500));
+    await new Promise((resolve) => setTimeout(resolve, 1_500));
     child.kill('SIGTERM');
     expect((await ended).code).toBe(130);
     const someAlive = (): boolean => ready.members.some(({ pid }) => isAlive(pid));
@@ -131,7 +131,7 @@ describe('muster up', () => {
     first.child.kill('SIGKILL');
     await first.ended;
     await expect.poll(() => first.ready.members.some(({ pid }) => isAlive(pid))).toBe(false);
-    expect(await codeOf('status')).toBe(3);
+    expect(await exitCodeOf('status')).toBe(3);
     expect(readdirSync(join(home.folder, 'instances'))).toEqual([]);
     await home.up();
     expect(String((await home.run(['get', '/kept'])).stdout)).toBe('yes');
@@ -144,10 +144,10 @@ describe('failure and recovery', () => {
     const leader = leaderOf(up.ready);
     await home.json('create', '/a', 'before');
     expect(await home.json('kill', 'leader')).toMatchObject({ member: leader });
-    await expect.poll(() => codeOf('set', '/a', 'after'), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => exitCodeOf('set', '/a', 'after'), { timeout: 20_000 }).toBe(0);
     await expect.poll(() => statusOf('level')).toBe('degraded');
-    expect(await codeOf('kill', String(leader))).toBe(1);
-    expect(await codeOf('start', String(leader))).toBe(0);
+    expect(await exitCodeOf('kill', String(leader))).toBe(1);
+    expect(await exitCodeOf('start', String(leader))).toBe(0);
     await expect.poll(() => statusOf('level')).toBe('healthy');
     expect(String((await home.run(['get', '/a'])).stdout)).toBe('after');
   });
@@ -155,7 +155,7 @@ describe('failure and recovery', () => {
   it('rejects "leader" as a target when there is no leader', async () => {
     await home.up('--members', '1');
     await home.json('kill', 'leader');
-    await expect.poll(() => codeOf('kill', 'leader')).toBe(4);
+    await expect.poll(() => exitCodeOf('kill', 'leader')).toBe(4);
   });
 
   it('serves commands while each member is paused in turn', async () => {
@@ -163,7 +163,7 @@ describe('failure and recovery', () => {
     await home.json('create', '/a', '0');
     for (const { id } of ready.members) {
       await home.json('pause', String(id));
-      await expect.poll(() => codeOf('set', '/a', String(id)), { timeout: 20_000 }).toBe(0);
+      await expect.poll(() => exitCodeOf('set', '/a', String(id)), { timeout: 20_000 }).toBe(0);
       expect(String((await home.run(['get', '/a'])).stdout)).toBe(String(id));
       await home.json('resume', String(id));
       await expect.poll(() => statusOf('level')).toBe('healthy');
@@ -174,10 +174,10 @@ describe('failure and recovery', () => {
     const { ready } = await home.up();
     const leader = leaderOf(ready);
     const others = ready.members.map(({ id }) => id).filter((id) => id !== leader);
-    expect(await codeOf('partition', `${leader}/${others.join(',')}`)).toBe(0);
+    expect(await exitCodeOf('partition', `${leader}/${others.join(',')}`)).toBe(0);
     await expect.poll(() => statusOf('leader')).toSatisfy((id) => others.includes(Number(id)));
-    await expect.poll(() => codeOf('create', '/cut', 'x'), { timeout: 20_000 }).toBeOneOf([0, 1]);
-    expect(await codeOf('heal')).toBe(0);
+    await expect.poll(() => exitCodeOf('create', '/cut', 'x'), { timeout: 20_000 }).toBeOneOf([0, 1]);
+    expect(await exitCodeOf('heal')).toBe(0);
     await expect.poll(() => statusOf('level')).toBe('healthy');
     expect(String((await home.run(['get', '/cut'])).stdout)).toBe('x');
   });
@@ -190,13 +190,13 @@ describe('failure and recovery', () => {
     await home.json('pause', String(leader));
     await home.json('kill', String(other));
     const before = performance.now();
-    expect(await codeOf('set', '/a', 'y')).toBe(4);
+    expect(await exitCodeOf('set', '/a', 'y')).toBe(4);
     expect(performance.now() - before).toBeLessThan(12_000);
     expect(await statusOf('level')).toBe('noQuorum');
     await home.json('resume', String(leader));
     await home.json('start', String(other));
     await expect.poll(() => statusOf('level')).toBe('healthy');
-    await expect.poll(() => codeOf('set', '/a', 'z'), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => exitCodeOf('set', '/a', 'z'), { timeout: 20_000 }).toBe(0);
   });
 
   it('keeps znode subscriptions updated while each member is killed in turn', async () => {
@@ -205,17 +205,17 @@ describe('failure and recovery', () => {
     await home.json('create', '/live', '0');
     client.send({ kind: 'subscribe', id: 1, view: { kind: 'znode', path: '/live' } });
     client.send({ kind: 'subscribe', id: 2, view: { kind: 'children', path: '/live' } });
-    const seen = (): unknown[] =>
+    const receivedValues = (): unknown[] =>
       client.messages.flatMap((message) => {
         const content = contentOf(message);
         if (content?.view !== 'znode' || content.znode.kind !== 'present') return [];
         return [Buffer.from(content.znode.value.data.base64, 'base64').toString()];
       });
-    await expect.poll(seen).toEqual(['0']);
+    await expect.poll(receivedValues).toEqual(['0']);
     for (const { id } of up.ready.members) {
       await home.json('kill', String(id));
-      await expect.poll(() => codeOf('set', '/live', String(id)), { timeout: 20_000 }).toBe(0);
-      await expect.poll(() => seen().at(-1)).toBe(String(id));
+      await expect.poll(() => exitCodeOf('set', '/live', String(id)), { timeout: 20_000 }).toBe(0);
+      await expect.poll(() => receivedValues().at(-1)).toBe(String(id));
       await home.json('start', String(id));
       await expect.poll(() => statusOf('level')).toBe('healthy');
     }
@@ -233,8 +233,8 @@ describe('instance discovery and usage', () => {
     await home.up('--members', '1', '--data', join(home.folder, 'second'));
     const ambiguous = await home.run(['status']);
     expect([ambiguous.code, ambiguous.stderr.includes('--data')]).toEqual([2, true]);
-    expect(await codeOf('status', '--data', join(home.folder, 'second'))).toBe(0);
-    expect(await codeOf('status', '--data', join(home.folder, 'third'))).toBe(3);
+    expect(await exitCodeOf('status', '--data', join(home.folder, 'second'))).toBe(0);
+    expect(await exitCodeOf('status', '--data', join(home.folder, 'third'))).toBe(3);
   });
 
   it('suggests `muster up` when no instance is running', async () => {
@@ -257,7 +257,7 @@ describe('instance discovery and usage', () => {
     [['nonsense']],
     [[]],
   ])('rejects the arguments %j', async (args) => {
-    expect(await codeOf(...args)).toBe(2);
+    expect(await exitCodeOf(...args)).toBe(2);
   });
 
   it.each(['up', 'status', 'kill', 'partition', 'create', 'get', 'log', 'transfer', 'recover'])(

@@ -5,15 +5,16 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '../../build/make.js';
 import type { ChangeRequest } from '../api/changes.ts';
 import type { Supervisor } from '../app/supervisor.ts';
+import { inEnglish } from '../base/testing/in-english.ts';
 import { eventually, patientTiming, processOf, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
-import { expectNothingLost, workAt } from './testing/close-work.ts';
-import { followersOf, leaderOf, reportOf, settledDigests } from './testing/ensemble-facts.ts';
+import { expectNothingLost, startWorkloadOn } from './testing/close-work.ts';
+import { convergedDigests, followersOf, leaderOf, reportOf } from './testing/ensemble-facts.ts';
 
 const memberModule = join(repositoryRoot, 'dist/node/member.js');
 const ensembles = new TestEnsembles({ memberModule });
 afterEach(() => ensembles.cleanUp());
 
-async function carryOut(supervisor: Supervisor, request: ChangeRequest): Promise<void> {
+async function applyChange(supervisor: Supervisor, request: ChangeRequest): Promise<void> {
   const ended = await supervisor.changes.carryOut(request);
   expect(ended).toMatchObject({ ok: true, value: { state: 'done', error: null } });
 }
@@ -22,13 +23,13 @@ const votersOf = (supervisor: Supervisor): readonly number[] =>
   reportOf(supervisor.view(), leaderOf(supervisor.view())).membership.voters.map(({ id }) => id);
 
 /** Starts a workload. `verify` stops it and checks that no write failed or was lost. */
-async function underLoad(supervisor: Supervisor, ids: readonly number[]) {
-  const work = await workAt(supervisor, ids);
-  await eventually('the workload is writing', () => work.acknowledged() > 50);
+async function startLoad(supervisor: Supervisor, ids: readonly number[]) {
+  const workload = await startWorkloadOn(supervisor, ids);
+  await eventually('the workload is writing', () => workload.acknowledged() > 50);
   return {
-    async judge() {
-      await expectNothingLost(supervisor, [work]);
-      expect(work.denied()).toBe(0);
+    async verify() {
+      await expectNothingLost(supervisor, [workload]);
+      expect(workload.failedWrites()).toBe(0);
     },
   };
 }
@@ -36,18 +37,18 @@ async function underLoad(supervisor: Supervisor, ids: readonly number[]) {
 describe('members', () => {
   it('are added as learners, promoted and removed while clients write', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
-    const load = await underLoad(supervisor, [1, 2, 3]);
-    await carryOut(supervisor, { kind: 'add', promote: false });
+    const load = await startLoad(supervisor, [1, 2, 3]);
+    await applyChange(supervisor, { kind: 'add', promote: false });
     expect(votersOf(supervisor)).toEqual([1, 2, 3]);
-    await carryOut(supervisor, { kind: 'promote', member: 4 });
-    await carryOut(supervisor, { kind: 'add', promote: true });
+    await applyChange(supervisor, { kind: 'promote', member: 4 });
+    await applyChange(supervisor, { kind: 'add', promote: true });
     expect(votersOf(supervisor)).toEqual([1, 2, 3, 4, 5]);
     const leader = leaderOf(supervisor.view());
     const leaving = followersOf(supervisor.view()).find((id) => id > 3) ?? 5;
-    await carryOut(supervisor, { kind: 'remove', member: leaving });
+    await applyChange(supervisor, { kind: 'remove', member: leaving });
     expect(votersOf(supervisor)).toEqual([1, 2, 3, 4, 5].filter((id) => id !== leaving));
     expect(leaderOf(supervisor.view())).toBe(leader);
-    await load.judge();
+    await load.verify();
   });
 
   it('are replaced after their directory was wiped, and no acknowledged write is lost', async () => {
@@ -56,10 +57,10 @@ describe('members', () => {
       settings: { snapshots: { everyEntries: 200, logEntriesKept: 50 } },
     });
     const [wiped = 0, other = 0] = followersOf(supervisor.view());
-    const load = await underLoad(supervisor, [leaderOf(supervisor.view()), other]);
+    const load = await startLoad(supervisor, [leaderOf(supervisor.view()), other]);
     await supervisor.operate(wiped, 'kill');
     rmSync(join(supervisor.dataFolder, `members/${wiped}/data`), { recursive: true });
-    expect(await supervisor.operate(wiped, 'start')).toMatchObject({
+    expect(inEnglish(await supervisor.operate(wiped, 'start'))).toMatchObject({
       ok: false,
       error: { todo: expect.stringContaining(`muster member replace ${wiped}`) },
     });
@@ -67,37 +68,37 @@ describe('members', () => {
       const { first } = reportOf(supervisor.view(), leaderOf(supervisor.view()));
       return first > 1;
     });
-    await carryOut(supervisor, { kind: 'replace', member: wiped });
+    await applyChange(supervisor, { kind: 'replace', member: wiped });
     expect(votersOf(supervisor)).toEqual([1, 2, 3]);
-    await load.judge();
+    await load.verify();
   });
 
   it('are replaced while they are the leader', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const leader = leaderOf(supervisor.view());
-    const load = await underLoad(supervisor, followersOf(supervisor.view()));
-    await carryOut(supervisor, { kind: 'replace', member: leader });
+    const load = await startLoad(supervisor, followersOf(supervisor.view()));
+    await applyChange(supervisor, { kind: 'replace', member: leader });
     expect(leaderOf(supervisor.view())).not.toBe(leader);
-    await load.judge();
+    await load.verify();
   });
 
   it('do not start from the data directory of a replaced incarnation', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const [id = 0] = followersOf(supervisor.view());
     const data = join(supervisor.dataFolder, `members/${id}/data`);
-    const kept = join(ensembles.folder(), 'kept');
+    const copy = join(ensembles.folder(), 'kept');
     await supervisor.operate(id, 'stop');
-    cpSync(data, kept, { recursive: true });
-    await carryOut(supervisor, { kind: 'replace', member: id });
+    cpSync(data, copy, { recursive: true });
+    await applyChange(supervisor, { kind: 'replace', member: id });
     await supervisor.operate(id, 'stop');
     rmSync(data, { recursive: true });
-    cpSync(kept, data, { recursive: true });
-    expect(await supervisor.operate(id, 'start')).toMatchObject({
+    cpSync(copy, data, { recursive: true });
+    expect(inEnglish(await supervisor.operate(id, 'start'))).toMatchObject({
       ok: false,
       error: { code: 'operationFailed', todo: expect.stringContaining(`muster member replace ${id}`) },
     });
     expect(processOf(supervisor.view(), id)).toMatchObject({ kind: 'crashed', exitCode: 65 });
-    await carryOut(supervisor, { kind: 'replace', member: id });
+    await applyChange(supervisor, { kind: 'replace', member: id });
     await eventually('healthy', () => supervisor.view().health.level === 'healthy');
   });
 
@@ -105,23 +106,25 @@ describe('members', () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const [id = 0] = followersOf(supervisor.view());
     const data = join(supervisor.dataFolder, `members/${id}/data`);
-    const kept = join(ensembles.folder(), 'kept');
+    const copy = join(ensembles.folder(), 'kept');
     await supervisor.operate(id, 'stop');
-    cpSync(data, kept, { recursive: true });
+    cpSync(data, copy, { recursive: true });
     await supervisor.operate(id, 'start');
     await supervisor.operate(id, 'stop');
     rmSync(data, { recursive: true });
-    cpSync(kept, data, { recursive: true });
+    cpSync(copy, data, { recursive: true });
     for (let attempt = 0; attempt < 2; attempt += 1) {
-      expect(await supervisor.operate(id, 'start')).toMatchObject({
+      expect(inEnglish(await supervisor.operate(id, 'start'))).toMatchObject({
         ok: false,
         error: {
-          what: expect.stringContaining('is an older copy: it was started 1 times, and this member 2 times'),
+          what: expect.stringContaining(
+            'is an older copy: its boot count is 1, but the member last reported 2',
+          ),
           todo: expect.stringContaining(`muster member replace ${id}`),
         },
       });
     }
-    await carryOut(supervisor, { kind: 'replace', member: id });
+    await applyChange(supervisor, { kind: 'replace', member: id });
     await eventually('healthy', () => supervisor.view().health.level === 'healthy');
   });
 
@@ -129,8 +132,8 @@ describe('members', () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const outcome = await supervisor.act({ kind: 'snapshot', member: null });
     expect(outcome).toMatchObject({ ok: true, value: { kind: 'snapshots' } });
-    const taken = supervisor.view().members.map(({ report }) => report?.snapshots.length);
-    expect(taken).toEqual([1, 1, 1]);
+    const snapshotCounts = supervisor.view().members.map(({ report }) => report?.snapshots.length);
+    expect(snapshotCounts).toEqual([1, 1, 1]);
     expect(existsSync(join(supervisor.dataFolder, 'members/1/data/snapshots'))).toBe(true);
   });
 });
@@ -139,7 +142,7 @@ describe('leadership', () => {
   it('is transferred without failing client writes', async () => {
     const supervisor = await ensembles.startHealthy({ timing: patientTiming });
     const [to = 0] = followersOf(supervisor.view());
-    const load = await underLoad(supervisor, [1, 2, 3]);
+    const load = await startLoad(supervisor, [1, 2, 3]);
     expect(await supervisor.act({ kind: 'transfer', to })).toMatchObject({
       ok: true,
       value: { kind: 'leads', member: to },
@@ -147,7 +150,7 @@ describe('leadership', () => {
     const from = leaderOf(supervisor.view());
     expect(await supervisor.act({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
     expect(leaderOf(supervisor.view())).not.toBe(from);
-    await load.judge();
+    await load.verify();
   });
 
   it('is not transferred to the leader, a lagging member or an unknown member', async () => {
@@ -155,13 +158,16 @@ describe('leadership', () => {
     const leader = leaderOf(supervisor.view());
     const [stopped = 0, other = 0] = followersOf(supervisor.view());
     await supervisor.operate(stopped, 'stop');
-    await eventually('the stopped member is reported unavailable', () => supervisor.view().health.working === 2);
+    await eventually(
+      'the stopped member is reported unavailable',
+      () => supervisor.view().health.working === 2,
+    );
     const reasons = [leader, stopped, 9].map((to) => {
       const [refusal] = supervisor.planAction({ kind: 'transfer', to }).refusals;
       return refusal?.facts['reason'] ?? refusal?.code;
     });
     expect(reasons).toEqual(['alreadyLeader', 'lagging', 'unknownMember']);
-    expect(supervisor.planAction({ kind: 'campaign', member: other }).refusals).toMatchObject([
+    expect(inEnglish(supervisor.planAction({ kind: 'campaign', member: other }).refusals)).toMatchObject([
       { facts: { reason: 'leaderWorks' }, todo: expect.stringContaining(`muster transfer ${other}`) },
     ]);
   });
@@ -170,17 +176,19 @@ describe('leadership', () => {
     const started = await ensembles.start({ settings: { elections: 'manual' } });
     if (!started.ok) throw new Error(String(started.error.what));
     const supervisor = started.value;
-    await eventually('all members have reported', () => supervisor.view().members.every(({ report }) => report !== null));
-    await new Promise((settle) => setTimeout(settle, 2_000));
+    await eventually('all members have reported', () =>
+      supervisor.view().members.every(({ report }) => report !== null),
+    );
+    await new Promise((resolve) => setTimeout(resolve, 2_000));
     expect(supervisor.view().leader).toBeNull();
     expect(await supervisor.act({ kind: 'campaign', member: 2 })).toMatchObject({
       ok: true,
       value: { kind: 'leads', member: 2 },
     });
     // Wait for equal logs, because a member that is behind cannot win an election.
-    await settledDigests(supervisor);
+    await convergedDigests(supervisor);
     await supervisor.operate(2, 'kill');
-    await new Promise((settle) => setTimeout(settle, 2_000));
+    await new Promise((resolve) => setTimeout(resolve, 2_000));
     expect(supervisor.view().leader).toBeNull();
     expect(await supervisor.act({ kind: 'campaign', member: 3 })).toMatchObject({
       value: { kind: 'leads', member: 3 },

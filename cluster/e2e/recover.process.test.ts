@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { repositoryRoot } from '../../build/make.js';
 import { ensembleView } from '../api/ensemble.ts';
-import { MusterHome, type Up } from './testing/muster-process.ts';
+import { MusterHome, type StartedInstance } from './testing/muster-process.ts';
 
 let home: MusterHome;
 beforeEach(() => {
@@ -14,10 +14,10 @@ beforeEach(() => {
 });
 afterEach(() => home.cleanUp());
 
-const dataOf = (member: number): string => join(home.folder, 'data/members', String(member), 'data');
+const dataDirectory = (member: number): string => join(home.folder, 'data/members', String(member), 'data');
 
 /** Hashes all file names and contents. */
-function hashOf(folder: string): string {
+function hashFolder(folder: string): string {
   const hash = createHash('sha256');
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -26,13 +26,13 @@ function hashOf(folder: string): string {
   return hash.digest('hex');
 }
 
-async function stop({ child, ended }: Up): Promise<void> {
+async function stop({ child, ended }: StartedInstance): Promise<void> {
   child.kill('SIGTERM');
   await ended;
 }
 
 /** Extracts the arguments of each `muster` command suggested in the output. */
-const printed = (text: string): string[][] =>
+const suggestedCommands = (text: string): string[][] =>
   [...text.matchAll(/^ {2}muster (.+)$/gm)].map(([, line = '']) => line.split(' '));
 
 async function run(...args: readonly string[]): Promise<string> {
@@ -41,16 +41,16 @@ async function run(...args: readonly string[]): Promise<string> {
   return String(stdout);
 }
 
-const status = z.object({
+const statusSchema = z.object({
   ensemble: z.object({
     term: z.number(),
     health: z.object({ level: z.string(), total: z.number() }),
     members: z.array(z.object({ id: z.number(), standing: z.string() })),
   }),
 });
-const statusOf = async () => status.parse(await home.json('status')).ensemble;
+const readStatus = async () => statusSchema.parse(await home.json('status')).ensemble;
 
-const survey = z.object({
+const previewSchema = z.object({
   dryRun: z.literal(true),
   recommended: z.number().nullable(),
   members: z.array(z.object({ member: z.number(), directory: z.object({ kind: z.string() }) })),
@@ -73,7 +73,7 @@ const survey = z.object({
 });
 
 /** Creates a three-member ensemble with a few znodes and shuts it down cleanly. */
-async function stoppedEnsemble(): Promise<void> {
+async function prepareStoppedEnsemble(): Promise<void> {
   const up = await home.up();
   for (const name of ['a', 'b', 'c']) await home.json('create', `/${name}`, name);
   await stop(up);
@@ -81,60 +81,60 @@ async function stoppedEnsemble(): Promise<void> {
 
 describe('with two of three data directories lost', () => {
   it('the printed commands restore three voters and fence the old incarnations', async () => {
-    await stoppedEnsemble();
-    const zombies = join(home.folder, 'zombies');
-    cpSync(dataOf(2), join(zombies, '2'), { recursive: true });
-    for (const lost of [2, 3]) rmSync(dataOf(lost), { recursive: true });
-    const { term } = survey.parse(await home.json('recover', '--survivor', '1')).plan?.kept.last ?? {
+    await prepareStoppedEnsemble();
+    const copies = join(home.folder, 'zombies');
+    cpSync(dataDirectory(2), join(copies, '2'), { recursive: true });
+    for (const lost of [2, 3]) rmSync(dataDirectory(lost), { recursive: true });
+    const { term } = previewSchema.parse(await home.json('recover', '--survivor', '1')).plan?.kept.last ?? {
       term: 0,
     };
 
-    const [first = []] = printed(await run('recover'));
+    const [first = []] = suggestedCommands(await run('recover'));
     expect(first).toEqual(['recover', '--survivor', '1']);
     const planned = await run(...first);
-    expect(planned).toContain('not know   what member 2, member 3 held');
-    const [confirm = []] = printed(planned);
+    expect(planned).toContain('unknown    data of member 2, member 3');
+    const [confirm = []] = suggestedCommands(planned);
     const recovered = await run(...confirm);
     expect(recovered).toMatch(/archive\/\S+-member-1-before-recovery/);
-    const [start = [], ...replacements] = printed(recovered);
+    const [start = [], ...replacements] = suggestedCommands(recovered);
     expect([start, ...replacements]).toEqual([
       ['up'],
       ['member', 'replace', '2'],
       ['member', 'replace', '3'],
     ]);
     await home.up(...start.slice(1));
-    expect((await statusOf()).members).toMatchObject([
+    expect((await readStatus()).members).toMatchObject([
       { id: 1, standing: 'voter' },
       { id: 2, standing: 'lost' },
       { id: 3, standing: 'lost' },
     ]);
     for (const command of replacements) await run(...command);
-    await expect.poll(async () => (await statusOf()).health.level, { timeout: 20_000 }).toBe('healthy');
-    const after = await statusOf();
+    await expect.poll(async () => (await readStatus()).health.level, { timeout: 20_000 }).toBe('healthy');
+    const after = await readStatus();
     expect(after.health.total).toBe(3);
     expect(after.term).toBeGreaterThan(term + 1_000);
     for (const name of ['a', 'b', 'c']) expect(await run('get', `/${name}`)).toBe(name);
     await home.json('set', '/a', 'again');
 
     await home.json('stop', '2');
-    renameSync(dataOf(2), join(zombies, 'new-2'));
-    cpSync(join(zombies, '2'), dataOf(2), { recursive: true });
-    const zombie = await home.run(['start', '2']);
-    expect([zombie.code, zombie.stderr]).toEqual([
+    renameSync(dataDirectory(2), join(copies, 'new-2'));
+    cpSync(join(copies, '2'), dataDirectory(2), { recursive: true });
+    const fencedStart = await home.run(['start', '2']);
+    expect([fencedStart.code, fencedStart.stderr]).toEqual([
       1,
       expect.stringContaining('was removed from the ensemble'),
     ]);
-    rmSync(dataOf(2), { recursive: true });
-    renameSync(join(zombies, 'new-2'), dataOf(2));
+    rmSync(dataDirectory(2), { recursive: true });
+    renameSync(join(copies, 'new-2'), dataDirectory(2));
     await home.json('start', '2');
   });
 
   it('planning changes no files, and an outdated plan is rejected', async () => {
-    await stoppedEnsemble();
-    for (const lost of [2, 3]) renameSync(dataOf(lost), join(home.folder, `lost-${lost}`));
-    const before = hashOf(join(home.folder, 'data'));
-    const shown = survey.parse(await home.json('recover', '--survivor', '1'));
-    expect(shown).toMatchObject({
+    await prepareStoppedEnsemble();
+    for (const lost of [2, 3]) renameSync(dataDirectory(lost), join(home.folder, `lost-${lost}`));
+    const before = hashFolder(join(home.folder, 'data'));
+    const preview = previewSchema.parse(await home.json('recover', '--survivor', '1'));
+    expect(preview).toMatchObject({
       recommended: 1,
       members: [
         { member: 1, directory: { kind: 'readable' } },
@@ -144,26 +144,26 @@ describe('with two of three data directories lost', () => {
       plan: { survivor: 1, lost: [], unseen: [2, 3], givenUp: [2, 3] },
       refusals: [],
     });
-    const id = shown.plan?.id ?? '';
-    expect(survey.parse(await home.json('recover', '--survivor', '1')).plan?.id).toBe(id);
+    const id = preview.plan?.id ?? '';
+    expect(previewSchema.parse(await home.json('recover', '--survivor', '1')).plan?.id).toBe(id);
     await home.json('recover', '--survivor', '1', '--confirm', id, '--dry-run');
     await home.json('wal', 'inspect', '1');
     await run('wal', 'verify', '1');
-    expect(hashOf(join(home.folder, 'data'))).toBe(before);
+    expect(hashFolder(join(home.folder, 'data'))).toBe(before);
 
     // With a second data directory back, a majority can start.
-    renameSync(join(home.folder, 'lost-2'), dataOf(2));
+    renameSync(join(home.folder, 'lost-2'), dataDirectory(2));
     const refused = await home.run(['recover', '--survivor', '1', '--confirm', id, '--json']);
     expect(refused.code).toBe(1);
     expect(JSON.parse(String(refused.stdout))).toMatchObject({
       ok: false,
       error: { code: 'majorityStarts' },
     });
-    rmSync(dataOf(2), { recursive: true });
+    rmSync(dataDirectory(2), { recursive: true });
     const other = await home.run(['recover', '--survivor', '1', '--confirm', '000000000000', '--json']);
     expect(JSON.parse(String(other.stdout))).toMatchObject({ ok: false, error: { code: 'planChanged' } });
     expect(await home.run(['recover', '--confirm', id])).toMatchObject({ code: 2 });
-    expect(hashOf(join(home.folder, 'data'))).toBe(before);
+    expect(hashFolder(join(home.folder, 'data'))).toBe(before);
   });
 
   it('the plan recommends a survivor and lists the unreadable and fenced members', async () => {
@@ -172,11 +172,11 @@ describe('with two of three data directories lost', () => {
     await home.json('kill', '3');
     await home.json('create', '/later', 'y');
     await stop(up);
-    rmSync(dataOf(1), { recursive: true });
-    rmSync(join(dataOf(2), 'log'), { recursive: true });
+    rmSync(dataDirectory(1), { recursive: true });
+    rmSync(join(dataDirectory(2), 'log'), { recursive: true });
     // Member 2 has lost a log that included the later write, so it would not vote for member 3.
-    const shown = await home.run(['recover', '--survivor', '3', '--json']);
-    const parsed = survey.parse(JSON.parse(String(shown.stdout)));
+    const preview = await home.run(['recover', '--survivor', '3', '--json']);
+    const parsed = previewSchema.parse(JSON.parse(String(preview.stdout)));
     expect(parsed.recommended).toBe(3);
     expect(parsed.members.map(({ directory }) => directory.kind)).toEqual(['absent', 'readable', 'readable']);
     expect(parsed.refusals).toEqual([]);
@@ -196,7 +196,7 @@ describe('recovery with a running instance', () => {
     const lag = async () => commits().then(([own = 0, ...others]) => Math.max(...others) - own);
     await expect.poll(lag, { timeout: 30_000 }).toBeGreaterThanOrEqual(4);
     await stop(up);
-    for (const lost of [2, 3]) rmSync(dataOf(lost), { recursive: true });
+    for (const lost of [2, 3]) rmSync(dataDirectory(lost), { recursive: true });
     expect(await run('recover', '--survivor', '1')).toMatch(/lose +at least [3-9] committed entries/);
   });
 
@@ -205,15 +205,15 @@ describe('recovery with a running instance', () => {
     await home.json('create', '/kept', 'x');
     for (const lost of [2, 3]) {
       await home.json('kill', String(lost));
-      rmSync(dataOf(lost), { recursive: true });
+      rmSync(dataDirectory(lost), { recursive: true });
     }
-    expect(await run('recover')).toContain('whole, running');
+    expect(await run('recover')).toContain('intact, running');
     const planned = await run('recover', '--survivor', '1');
-    expect(planned).toMatch(/members that run are stopped first: 1;/);
-    const [confirm = []] = printed(planned);
+    expect(planned).toMatch(/running members will be stopped first: 1;/);
+    const [confirm = []] = suggestedCommands(planned);
     const wrong = await home.run([...confirm.slice(0, -1), '000000000000', '--json']);
     expect(JSON.parse(String(wrong.stdout))).toMatchObject({ ok: false, error: { code: 'planChanged' } });
-    const replacements = printed(await run(...confirm));
+    const replacements = suggestedCommands(await run(...confirm));
     expect(replacements).toEqual([
       ['member', 'replace', '2'],
       ['member', 'replace', '3'],
@@ -221,7 +221,7 @@ describe('recovery with a running instance', () => {
     expect(await run('get', '/kept')).toBe('x');
     for (const command of replacements) await run(...command);
     await expect
-      .poll(async () => (await statusOf()).health)
+      .poll(async () => (await readStatus()).health)
       .toEqual(expect.objectContaining({ level: 'healthy', total: 3 }));
     expect((await home.run(['recover', '--survivor', '1'])).code).toBe(1);
   });
@@ -247,12 +247,12 @@ describe('muster wal', () => {
     );
     expect(entries[0]).toEqual({ index: 1, operation: 'membership', zxid: String(2 ** 32) });
     expect(entries.some(({ operation }) => operation === 'create')).toBe(true);
-    const { entries: some } = await home.json('wal', 'export', '1', '--from', '2', '--count', '1');
-    expect(some).toMatchObject([{ index: 2, payload: expect.any(String) }]);
+    const { entries: selected } = await home.json('wal', 'export', '1', '--from', '2', '--count', '1');
+    expect(selected).toMatchObject([{ index: 2, payload: expect.any(String) }]);
     expect(await home.json('wal', 'verify')).toMatchObject({
       directories: [{ isWhole: true }, { isWhole: true }, { isWhole: true }],
     });
-    expect(await home.json('wal', 'inspect', '--dir', dataOf(2))).toMatchObject({
+    expect(await home.json('wal', 'inspect', '--dir', dataDirectory(2))).toMatchObject({
       directories: [{ member: null, holds: { identity: { member: 2 } } }],
     });
     expect((await home.run(['wal', 'export'])).code).toBe(2);

@@ -18,7 +18,7 @@ afterEach(async () => {
 });
 
 /** Takes a backup, lets a client see later epochs, then deletes every data directory. */
-async function lostEnsemble() {
+async function prepareTotalLoss() {
   const drill = { safeguards: safeguards.parse({ epochBump: 'off' }) };
   const supervisor = await ensembles.startHealthy({ drill, timing: patientTiming });
   const client = createZkClient({ servers: supervisor.view().connect, onExpiry: 'renew' });
@@ -26,7 +26,7 @@ async function lostEnsemble() {
   await client.create({ path: '/backed-up', data: Buffer.from('x') });
   const backup = await supervisor.backups.take({ why: 'asked' });
   if (!backup.ok) throw new Error(String(backup.error.what));
-  for (let handedOver = 0; handedOver < 3; handedOver += 1)
+  for (let transfers = 0; transfers < 3; transfers += 1)
     expect(await supervisor.act({ kind: 'transfer', to: null })).toMatchObject({ ok: true });
   await client.create({ path: '/after' });
   for (const member of [1, 2, 3]) {
@@ -38,15 +38,15 @@ async function lostEnsemble() {
 
 describe('rebuild from a backup', () => {
   it('accepts clients that saw later zxids when a new epoch is used', async () => {
-    const { supervisor, client, backup } = await lostEnsemble();
+    const { supervisor, client, backup } = await prepareTotalLoss();
     const { term } = supervisor.view();
     const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'new' });
     if (!planned.ok) throw new Error(String(planned.error.what));
     const { plan } = planned.value;
     const unplanned = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
     expect(unplanned).toMatchObject({ ok: false, error: { facts: { reason: 'planChanged' } } });
-    const done = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
-    expect(done).toMatchObject({ ok: true, value: { members: [1, 2, 3], archived: [] } });
+    const rebuilt = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
+    expect(rebuilt).toMatchObject({ ok: true, value: { members: [1, 2, 3], archived: [] } });
     expect(supervisor.view().term).toBeGreaterThan(term + 1_000);
     await expect
       .poll(() => client.exists('/backed-up'))
@@ -55,12 +55,12 @@ describe('rebuild from a backup', () => {
     expect(await client.create({ path: '/again' })).toMatchObject({ ok: true });
     expect((await supervisor.untilHealthy(30_000)).health.level).toBe('healthy');
     // Rebuilding a working ensemble would destroy data.
-    const again = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
-    expect(again).toMatchObject({ ok: false, error: { facts: { reason: 'majorityStarts' } } });
+    const repeated = await supervisor.recovery.refound({ backup, epoch: 'new', plan });
+    expect(repeated).toMatchObject({ ok: false, error: { facts: { reason: 'majorityStarts' } } });
   });
 
   it('is completed by the next supervisor after an interruption', async () => {
-    const { supervisor, client, backup } = await lostEnsemble();
+    const { supervisor, client, backup } = await prepareTotalLoss();
     const { dataFolder } = supervisor;
     await supervisor.close();
     // Simulate a supervisor crash after the rebuild is committed but before any directory is installed.
@@ -83,12 +83,12 @@ describe('rebuild from a backup', () => {
   });
 
   it('rejects clients that saw later zxids when the old epoch is kept', async () => {
-    const { supervisor, client, backup } = await lostEnsemble();
+    const { supervisor, client, backup } = await prepareTotalLoss();
     const planned = await supervisor.recovery.planRefounding({ backup, epoch: 'kept' });
     if (!planned.ok) throw new Error(String(planned.error.what));
     const { plan } = planned.value;
-    const done = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
-    expect(done).toMatchObject({ ok: true });
+    const rebuilt = await supervisor.recovery.refound({ backup, epoch: 'kept', plan });
+    expect(rebuilt).toMatchObject({ ok: true });
     const fresh = createZkClient({ servers: supervisor.view().connect });
     clients.push(fresh);
     await expect.poll(() => fresh.exists('/backed-up')).toMatchObject({ ok: true, value: { dataLength: 1 } });

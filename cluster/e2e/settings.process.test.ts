@@ -11,7 +11,7 @@ import { fourLetterWord } from '../client/testing/apache.ts';
 import { done } from '../client/testing/outcomes.ts';
 import { tlsFiles } from '../supervisor/certificates/tls-folder.ts';
 import { eventsOf, eventually, TestEnsembles } from '../supervisor/testing/test-ensemble.ts';
-import { clientPortOf, connectTo } from './testing/ensemble-facts.ts';
+import { clientPortOf, connectionStringFor } from './testing/ensemble-facts.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 afterAll(() => ensembles.cleanUp());
@@ -19,13 +19,13 @@ afterAll(() => ensembles.cleanUp());
 it('applies dynamic settings immediately and TLS settings after a restart, and persists both', async () => {
   const supervisor = await ensembles.startHealthy();
   const port = clientPortOf(supervisor.view(), 1);
-  const client = createZkClient({ servers: connectTo(supervisor.view(), [1]) });
+  const client = createZkClient({ servers: connectionStringFor(supervisor.view(), [1]) });
   await done(client.exists('/'));
 
   const tls = { tlsPortBase: 0, tlsClientAuth: 'none' } as const;
-  const wish = { clients: { connectionsPerAddressMax: 77, fourLetterWords: ['conf'], ...tls } };
+  const update = { clients: { connectionsPerAddressMax: 77, fourLetterWords: ['conf'], ...tls } };
   // The second change arrives while the first is generating certificates. Both must apply.
-  const changes = [wish, { snapshots: { kept: 5 } }].map((one) => supervisor.settings.change(one));
+  const changes = [update, { snapshots: { kept: 5 } }].map((change) => supervisor.settings.change(change));
   expect(await Promise.all(changes)).toEqual([
     { ok: true, value: null },
     { ok: true, value: null },
@@ -46,17 +46,17 @@ it('applies dynamic settings immediately and TLS settings after a restart, and p
   ]);
   await client.close();
 
-  const reported = () => supervisor.view().members[0]?.report?.tlsPort;
-  expect(reported()).toBeNull();
+  const reportedTlsPort = () => supervisor.view().members[0]?.report?.tlsPort;
+  expect(reportedTlsPort()).toBeNull();
   await supervisor.operate(1, 'restart');
-  await eventually('the TLS port is open', () => typeof reported() === 'number');
+  await eventually('the TLS port is open', () => typeof reportedTlsPort() === 'number');
   const ca = readFileSync(tlsFiles(supervisor.dataFolder).authority);
-  const socket = connect({ port: reported() ?? 0, ca }, () => socket.write('ruok'));
+  const socket = connect({ port: reportedTlsPort() ?? 0, ca }, () => socket.write('ruok'));
   expect(String(await once(socket, 'data'))).toContain('not in the whitelist');
   socket.destroy();
-  const kept = JSON.parse(readFileSync(join(supervisor.dataFolder, 'ensemble.json'), 'utf8'));
-  expect(kept.settings.clients).toEqual({ ...defaultSettings.clients, ...wish.clients });
-  expect(kept.settings.snapshots.kept).toBe(5);
+  const stored = JSON.parse(readFileSync(join(supervisor.dataFolder, 'ensemble.json'), 'utf8'));
+  expect(stored.settings.clients).toEqual({ ...defaultSettings.clients, ...update.clients });
+  expect(stored.settings.snapshots.kept).toBe(5);
 
   const contradiction = await supervisor.settings.change({ clients: { sessionTimeoutMinMs: 50_000 } });
   expect(contradiction).toMatchObject({ ok: false, error: { code: 'invalidInput' } });

@@ -21,7 +21,7 @@ function sim(...args: readonly string[]) {
   return { status, stdout, stderr };
 }
 
-function hashes(...args: readonly string[]): ReadonlyMap<string, string> {
+function traceHashesBySeed(...args: readonly string[]): ReadonlyMap<string, string> {
   const { status, stdout } = sim(...args, '--json');
   expect(status).toBe(0);
   const reports = stdout
@@ -33,10 +33,10 @@ function hashes(...args: readonly string[]): ReadonlyMap<string, string> {
 
 describe('simulator', () => {
   it('produces the same traces with one worker or several', { timeout: timeoutMs }, () => {
-    const alone = hashes('--seeds', '4', '--ticks', '300', '--jobs', '1');
-    const together = hashes('--seeds', '4', '--ticks', '300', '--jobs', '2');
-    expect([...together].sort()).toEqual([...alone].sort());
-    expect(alone.size).toBe(4);
+    const serial = traceHashesBySeed('--seeds', '4', '--ticks', '300', '--jobs', '1');
+    const parallel = traceHashesBySeed('--seeds', '4', '--ticks', '300', '--jobs', '2');
+    expect([...parallel].sort()).toEqual([...serial].sort());
+    expect(serial.size).toBe(4);
   });
 
   it('writes byte-identical traces for the same seed', { timeout: timeoutMs }, () => {

@@ -26,7 +26,7 @@ async function start(): Promise<{ readonly supervisor: Supervisor; readonly clie
   return { supervisor, client };
 }
 
-const everything: SearchRequest = {
+const matchAll: SearchRequest = {
   from: { backup: null, upTo: null },
   path: '/',
   text: '',
@@ -37,26 +37,32 @@ const everything: SearchRequest = {
   owner: null,
 };
 
-function value<Value>(answer: Result<Value, ApiError>): Value {
-  if (!answer.ok) throw new Error(JSON.stringify(answer.error));
-  return answer.value;
+function unwrap<Value>(result: Result<Value, ApiError>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.error));
+  return result.value;
 }
 
-async function over({ backups }: Supervisor, begun: Result<{ id: number }, ApiError>): Promise<WorkView> {
-  const { id } = value(begun);
-  const view = () => value(backups.tree.works.read({ id, after: 0 }));
+async function waitForJob(
+  { backups }: Supervisor,
+  started: Result<{ id: number }, ApiError>,
+): Promise<WorkView> {
+  const { id } = unwrap(started);
+  const view = () => unwrap(backups.tree.works.read({ id, after: 0 }));
   await eventually('the job has finished', () => view().state !== 'running');
   return view();
 }
 
-async function search(supervisor: Supervisor, wish: Partial<SearchRequest>): Promise<readonly string[]> {
-  const view = await over(supervisor, await supervisor.backups.tree.search({ ...everything, ...wish }));
+async function search(supervisor: Supervisor, overrides: Partial<SearchRequest>): Promise<readonly string[]> {
+  const view = await waitForJob(
+    supervisor,
+    await supervisor.backups.tree.search({ ...matchAll, ...overrides }),
+  );
   if (view.error !== null) throw new Error(String(view.error.what));
   return view.hits.map(({ path }) => path);
 }
 
-const carryOut = (supervisor: Supervisor, work: TreeWork) =>
-  over(supervisor, supervisor.backups.tree.begin(work));
+const runJob = (supervisor: Supervisor, work: TreeWork) =>
+  waitForJob(supervisor, supervisor.backups.tree.begin(work));
 
 it('searches by path, value, type and owner, and reports the zxid of the searched tree', async () => {
   const { supervisor, client } = await start();
@@ -70,14 +76,12 @@ it('searches by path, value, type and owner, and reports the zxid of the searche
   expect(await search(supervisor, { text: 'orders', where: 'value' })).toEqual([]);
   expect(await search(supervisor, { kinds: ['ephemeral'], path: '/orders' })).toEqual(['/orders/lock']);
   expect(await search(supervisor, { owner: String(client.sessionId) })).toEqual(['/orders/lock']);
-  const { outcome } = await over(supervisor, await supervisor.backups.tree.search(everything));
+  const { outcome } = await waitForJob(supervisor, await supervisor.backups.tree.search(matchAll));
   expect(Number(outcome?.kind === 'search' ? outcome.zxid : 0)).toBeGreaterThanOrEqual(last.mzxid);
-  expect(await supervisor.backups.tree.search({ ...everything, text: '(', syntax: 'pattern' })).toMatchObject(
-    {
-      error: { code: 'badArguments' },
-    },
-  );
-  expect(value(await supervisor.inspection.describeZnodes(['/bin', '/orders/lock', '/nowhere']))).toEqual([
+  expect(await supervisor.backups.tree.search({ ...matchAll, text: '(', syntax: 'pattern' })).toMatchObject({
+    error: { code: 'badArguments' },
+  });
+  expect(unwrap(await supervisor.inspection.describeZnodes(['/bin', '/orders/lock', '/nowhere']))).toEqual([
     { kind: 'container', ttlMs: null, owner: null },
     { kind: 'ephemeral', ttlMs: null, owner: 'heard' },
     null,
@@ -88,7 +92,7 @@ it('backs up and deletes previewed znodes, skipping those changed since the prev
   const { supervisor, client } = await start();
   for (const path of ['/a', '/a/one', '/a/two', '/b', '/b/deep', '/b/deep/er'])
     await done(client.create({ path, data: encodeUtf8('precious') }));
-  const survey = value(await supervisor.backups.tree.survey(['/a', '/b', '/b/deep', '/zookeeper']));
+  const survey = unwrap(await supervisor.backups.tree.survey(['/a', '/b', '/b/deep', '/zookeeper']));
   expect(survey).toMatchObject({ znodes: 6, ephemerals: 0, guarded: 0, dataBytes: 48 });
   expect(survey.subtrees.map(({ path, znodes }) => [path, znodes])).toEqual([
     ['/a', 3],
@@ -97,7 +101,7 @@ it('backs up and deletes previewed znodes, skipping those changed since the prev
   ]);
   await done(client.setData({ path: '/b/deep', data: encodeUtf8('newer') }));
   const { zxid: seen } = survey;
-  const work = await carryOut(supervisor, { kind: 'delete', paths: ['/a', '/b'], seen, withBackup: true });
+  const work = await runJob(supervisor, { kind: 'delete', paths: ['/a', '/b'], seen, withBackup: true });
   expect(work).toMatchObject({
     state: 'done',
     outcome: { deleted: 4, left: 2, leftListed: [{ path: '/b/deep', why: 'changed' }, { path: '/b' }] },
@@ -115,14 +119,14 @@ it('copies and moves subtrees, skipping ephemeral znodes', async () => {
   await done(client.create({ path: '/from/b/lock', mode: 'ephemeral' }));
   const request = { from: '/from', to: '/to', existing: 'keep' } as const;
   expect(await supervisor.backups.tree.planCopy({ ...request, to: '/from/a' })).toMatchObject({ ok: false });
-  expect(value(await supervisor.backups.tree.planCopy(request)).difference).toMatchObject({
+  expect(unwrap(await supervisor.backups.tree.planCopy(request)).difference).toMatchObject({
     added: 3,
     skipped: 1,
   });
-  const copied = await carryOut(supervisor, { kind: 'copy', ...request, move: false, confirm: null });
+  const copied = await runJob(supervisor, { kind: 'copy', ...request, move: false, confirm: null });
   expect(copied).toMatchObject({ state: 'done', outcome: { differing: 0, source: null } });
   expect((await done(client.getData('/to/b'))).data).toEqual(encodeUtf8('/from/b'));
-  const moved = await carryOut(supervisor, {
+  const moved = await runJob(supervisor, {
     kind: 'copy',
     ...request,
     to: '/moved',
@@ -137,22 +141,22 @@ it('imports a chunked upload and serves an export for download', async () => {
   const { supervisor, client } = await start();
   const { files } = supervisor.backups.tree;
   await done(client.create({ path: '/app', data: encodeUtf8('old') }));
-  const { file } = value(await files.open('tree ../..txt'));
-  value(await files.write(file, { at: 0, data: encodeUtf8('/app=name=or') }));
+  const { file } = unwrap(await files.open('tree ../..txt'));
+  unwrap(await files.write(file, { at: 0, data: encodeUtf8('/app=name=or') }));
   expect(await files.write(file, { at: 0, data: encodeUtf8('again') })).toMatchObject({ ok: false });
-  value(await files.write(file, { at: 12, data: encodeUtf8('ders\n') }));
-  const imported = await carryOut(supervisor, {
+  unwrap(await files.write(file, { at: 12, data: encodeUtf8('ders\n') }));
+  const imported = await runJob(supervisor, {
     ...{ kind: 'import', file, path: null, existing: 'keep', confirm: null },
   });
   expect(imported).toMatchObject({ state: 'done', outcome: { differing: 0 } });
   expect((await done(client.getData('/app/name'))).data).toEqual(encodeUtf8('orders'));
-  const away = value(await files.open('app.jsonl')).file;
+  const exportFile = unwrap(await files.open('app.jsonl')).file;
   const from = { backup: null, upTo: null };
-  await supervisor.backups.export({ from, path: '/app', file: away });
-  const { data, sizeBytes } = value(await files.read(away, 0));
-  expect(Buffer.from(data)).toEqual(readFileSync(away));
+  await supervisor.backups.export({ from, path: '/app', file: exportFile });
+  const { data, sizeBytes } = unwrap(await files.read(exportFile, 0));
+  expect(Buffer.from(data)).toEqual(readFileSync(exportFile));
   expect(sizeBytes).toBe(data.length);
-  const foreign = join(supervisor.dataFolder, 'foreign');
-  writeFileSync(foreign, 'secret');
-  expect(await files.read(foreign, 0)).toMatchObject({ ok: false });
+  const unrelatedFile = join(supervisor.dataFolder, 'foreign');
+  writeFileSync(unrelatedFile, 'secret');
+  expect(await files.read(unrelatedFile, 0)).toMatchObject({ ok: false });
 });

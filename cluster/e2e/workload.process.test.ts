@@ -22,7 +22,7 @@ afterEach(async () => {
 
 describe('workload', () => {
   it('reports per-second metrics, finds no violations and cleans up', async () => {
-    const { workload, supervisor, names } = await begin();
+    const { workload, supervisor, names: rootChildren } = await startWithWorkload();
     await expect.poll(() => workload.view().seconds.length).toBeGreaterThan(2);
     expect(workload.view()).toMatchObject({ state: 'running', request: { profile: 'mixed' } });
     expect(workload.view().totals.acknowledged).toBeGreaterThan(0);
@@ -34,30 +34,30 @@ describe('workload', () => {
       },
     });
     expect(workload.view().state).toBe('off');
-    expect(await names()).toEqual(['zookeeper']);
+    expect(await rootChildren()).toEqual(['zookeeper']);
     // Removing the workload's znodes must not raise a health finding.
     await expect.poll(() => supervisor.view().members[0]?.report?.znodes).toBeLessThan(10);
     expect(supervisor.view().health.reasons).toEqual([]);
   });
 
   it('removes the znodes of a killed workload but keeps those of a failed verification', async () => {
-    const { client, workload, names } = await begin();
-    const gone = Buffer.from(JSON.stringify({ pid: process.pid, start: 'earlier process' }));
+    const { client, workload, names: rootChildren } = await startWithWorkload();
+    const staleOwner = Buffer.from(JSON.stringify({ pid: process.pid, start: 'earlier process' }));
     for (const path of ['/bank', '/bank/journal', '/bank/run-by'])
-      await done(client.create({ path, data: path === '/bank/run-by' ? gone : new Uint8Array(0) }));
+      await done(client.create({ path, data: path === '/bank/run-by' ? staleOwner : new Uint8Array(0) }));
     await workload.stop();
     const request = workloadRequest.parse({ profile: 'finance' });
     expect(await workload.start(request)).toMatchObject({ ok: true });
-    expect((await names()).toSorted()).toEqual(['bank', 'zookeeper']);
+    expect((await rootChildren()).toSorted()).toEqual(['bank', 'zookeeper']);
     expect(await done(client.exists('/bank/accounts'))).not.toBeNull();
     await client.create({ path: '/bank/journal/foreign' });
     await workload.stop();
     await workload.start(request);
-    expect(await names()).toContain('bank-2');
+    expect(await rootChildren()).toContain('bank-2');
   });
 
   it('detects lost and phantom writes', async () => {
-    const { workload, client } = await begin();
+    const { workload, client } = await startWithWorkload();
     await expect.poll(async () => (await done(client.getChildren('/shop/orders'))).length).toBeGreaterThan(3);
     const [order = ''] = await done(client.getChildren('/shop/orders'));
     await done(client.delete({ path: `/shop/orders/${order}` }));
@@ -69,27 +69,27 @@ describe('workload', () => {
   });
 
   it('reports writes as unverified when no member is running', async () => {
-    const { workload, supervisor } = await begin();
+    const { workload, supervisor } = await startWithWorkload();
     await expect.poll(() => workload.view().totals.acknowledged).toBeGreaterThan(10);
     for (const id of [1, 2, 3]) await supervisor.operate(id, 'kill');
     const verdict = await workload.stop();
     const acknowledged = workload.view().totals.acknowledged;
     expect(verdict).toMatchObject({
       ok: true,
-      value: { unjudged: acknowledged, unread: ['no member runs'] },
+      value: { unjudged: acknowledged, unread: ['no member is running'] },
     });
   });
 });
 
 describe('workload during forced quorum recovery', () => {
   it('attributes all lost writes to the recovery and verifies the rest', async () => {
-    const { workload, supervisor } = await begin();
+    const { workload, supervisor } = await startWithWorkload();
     const acknowledged = () => workload.view().totals.acknowledged;
     await expect.poll(acknowledged).toBeGreaterThan(50);
     // The future survivor misses all subsequent writes.
     await supervisor.operate(1, 'stop');
-    const known = acknowledged();
-    await expect.poll(acknowledged).toBeGreaterThan(known + 50);
+    const acknowledgedAtStop = acknowledged();
+    await expect.poll(acknowledged).toBeGreaterThan(acknowledgedAtStop + 50);
     for (const id of [2, 3]) {
       await supervisor.operate(id, 'kill');
       rmSync(join(supervisor.dataFolder, `members/${id}/data`), { recursive: true });
@@ -112,7 +112,7 @@ describe('workload during forced quorum recovery', () => {
 
 describe('load fault', () => {
   it('runs while its flag znode is on, until stopped', async () => {
-    const { supervisor, client, load } = await ensemble();
+    const { supervisor, client, load } = await startEnsemble();
     await done(client.create({ path: '/flag', data: text('off') }));
     const stop = await load({ how: 'retryStorm', path: '/storm', flag: '/flag', clients: 3, perSecond: 100 });
     const versions = async () => (await done(client.exists('/storm/cart-1')))?.version ?? 0;
@@ -131,7 +131,7 @@ describe('load fault', () => {
   });
 
   it('deletes a subtree through the client API', async () => {
-    const { client, load } = await ensemble();
+    const { client, load } = await startEnsemble();
     for (const path of ['/config', '/config/a', '/config/a/b', '/kept']) await done(client.create({ path }));
     const stop = await load({ how: 'deleteTree', path: '/config' });
     await expect.poll(() => done(client.exists('/config'))).toBeNull();
@@ -140,7 +140,7 @@ describe('load fault', () => {
   });
 });
 
-async function ensemble() {
+async function startEnsemble() {
   const supervisor = await ensembles.startHealthy();
   const client = createZkClient({ servers: supervisor.view().connect });
   clients.push(client);
@@ -154,8 +154,8 @@ async function ensemble() {
   return { supervisor, client, load };
 }
 
-async function begin() {
-  const { supervisor, client } = await ensemble();
+async function startWithWorkload() {
+  const { supervisor, client } = await startEnsemble();
   const { workload } = supervisor;
   const request = workloadRequest.parse({ operationsPerSecond: 100, deadlineMs: 30_000 });
   expect(await workload.start(request)).toEqual({ ok: true, value: null });

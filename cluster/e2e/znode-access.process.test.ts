@@ -47,12 +47,12 @@ it('enforces ACLs as identities are added and removed, and exempts the owner', a
   const lock = await client.command('znode.setAcl', { path: '/locked', acl, version: 0 });
   expect(lock).toMatchObject({ ok: true, value: { stat: { aversion: 1 } } });
   expect(await client.command('znode.get', { path: '/locked' })).toMatchObject({ error: { code: 'noAuth' } });
-  const told = await client.command('znode.acls', { paths: ['/locked', '/nowhere'] });
-  expect(told).toMatchObject({ value: [[{ id: 'ann:x' }], null] });
+  const result = await client.command('znode.acls', { paths: ['/locked', '/nowhere'] });
+  expect(result).toMatchObject({ value: [[{ id: 'ann:x' }], null] });
 
   const ann = { kind: 'digest', user: 'ann', password: 'pw' } as const;
-  const known = await client.command('identity.add', { identity: ann });
-  expect(known).toMatchObject({ value: { identities: [{ scheme: 'ip' }, { scheme: 'digest', id: 'ann' }] } });
+  const login = await client.command('identity.add', { identity: ann });
+  expect(login).toMatchObject({ value: { identities: [{ scheme: 'ip' }, { scheme: 'digest', id: 'ann' }] } });
   expect(await client.command('znode.get', { path: '/locked' })).toMatchObject({ ok: true });
 
   expect(await client.command('identity.forget', {})).toMatchObject({
@@ -83,13 +83,13 @@ it('reports subtree changes with old and new values', async () => {
     (_path, operation) => operation(reader) as Promise<Result<never, ApiError>>,
   );
   const changes: SeenChange[] = [];
-  let told: ChangesWatch | null = null;
+  let result: ChangesWatch | null = null;
   const stop = watches.add({ path: '/seen', below: true }, (watch) => {
     if (!watch.ok) return;
-    told = watch.value;
+    result = watch.value;
     changes.push(...watch.value.changes);
   });
-  await expect.poll(() => told).toMatchObject({ known: 1, complete: true });
+  await expect.poll(() => result).toMatchObject({ known: 1, complete: true });
   await client.command('znode.set', { path: '/seen', data: data('b'), version: -1 });
   await expect
     .poll(() => changes)

@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => home.cleanUp());
 
-async function codeOf(...args: readonly string[]): Promise<number | null> {
+async function exitCodeOf(...args: readonly string[]): Promise<number | null> {
   return (await home.run(args)).code;
 }
 
@@ -26,12 +26,12 @@ describe('znode commands', () => {
     expect(await home.json('set', '/a', 'two', '--version', '0')).toMatchObject({
       stat: { version: 1, dataLength: 3 },
     });
-    expect(await codeOf('set', '/a', 'three', '-v', '0')).toBe(1);
+    expect(await exitCodeOf('set', '/a', 'three', '-v', '0')).toBe(1);
     expect(await home.json('ls', '/a')).toMatchObject({ total: 1, children: ['job-0000000000'] });
-    expect(await codeOf('rm', '/a')).toBe(1);
-    expect(await codeOf('rm', '/a/job-0000000000')).toBe(0);
-    expect(await codeOf('rm', '--version', '1', '/a')).toBe(0);
-    expect(await codeOf('stat', '/a')).toBe(1);
+    expect(await exitCodeOf('rm', '/a')).toBe(1);
+    expect(await exitCodeOf('rm', '/a/job-0000000000')).toBe(0);
+    expect(await exitCodeOf('rm', '--version', '1', '/a')).toBe(0);
+    expect(await exitCodeOf('stat', '/a')).toBe(1);
     expect(await home.json('log', '1', '--count', '3')).toMatchObject({
       member: 1,
       commit: expect.any(Number),
@@ -40,17 +40,17 @@ describe('znode commands', () => {
 
   it('create ephemeral znodes that last while the instance runs', async () => {
     await home.up('--members', '1');
-    expect(await codeOf('create', '-e', '/mine')).toBe(0);
+    expect(await exitCodeOf('create', '-e', '/mine')).toBe(0);
     // An on-demand session would have closed by now.
     await sleep(2_000);
-    expect(await codeOf('stat', '/mine')).toBe(0);
+    expect(await exitCodeOf('stat', '/mine')).toBe(0);
   });
 
   it('preserve binary data', async () => {
     await home.up('--members', '1');
     const bytes = Uint8Array.from({ length: 1_000 }, (_, at) => (at * 7) % 256);
     writeFileSync(join(home.folder, 'value'), bytes);
-    expect(await codeOf('create', '/bytes', '--file', join(home.folder, 'value'))).toBe(0);
+    expect(await exitCodeOf('create', '/bytes', '--file', join(home.folder, 'value'))).toBe(0);
     expect(Buffer.compare((await home.run(['get', '/bytes'])).stdout, bytes)).toBe(0);
     const reversed = bytes.toReversed();
     expect((await home.run(['set', '/bytes', '--file', '-'], reversed)).code).toBe(0);

@@ -29,16 +29,16 @@ afterEach(async () => {
 
 it('exits without causing an election when its former peers report that it was removed', async () => {
   const supervisor = await ensembles.startHealthy({ timing: patientTiming });
-  const old = supervisor.view().members.find(({ id }) => id !== leaderOf(supervisor.view()));
-  if (old === undefined) throw new Error('expected a follower');
-  const record = readEnsembleFile(join(old.dataFolder, '../../../ensemble.json'));
+  const follower = supervisor.view().members.find(({ id }) => id !== leaderOf(supervisor.view()));
+  if (follower === undefined) throw new Error('expected a follower');
+  const record = readEnsembleFile(join(follower.dataFolder, '../../../ensemble.json'));
   if (!record.ok) throw new Error(String(record.error.problem));
   const folder = mkdtempSync(join(tmpdir(), 'muster-zombie-'));
   folders.push(folder);
-  await supervisor.operate(old.id, 'stop');
-  cpSync(old.dataFolder, join(folder, 'data'), { recursive: true });
-  await supervisor.operate(old.id, 'start');
-  const removed = await supervisor.changes.carryOut({ kind: 'remove', member: old.id });
+  await supervisor.operate(follower.id, 'stop');
+  cpSync(follower.dataFolder, join(folder, 'data'), { recursive: true });
+  await supervisor.operate(follower.id, 'start');
+  const removed = await supervisor.changes.carryOut({ kind: 'remove', member: follower.id });
   expect(removed).toMatchObject({ ok: true, value: { state: 'done' } });
   const { term } = supervisor.view();
 
@@ -47,7 +47,7 @@ it('exits without causing an election when its former peers report that it was r
   const configuration: MemberConfiguration = {
     clusterId,
     secret,
-    member: old.id,
+    member: follower.id,
     clientPort,
     adminPort: null,
     tls: null,
@@ -63,7 +63,7 @@ it('exits without causing an election when its former peers report that it was r
     logFile: join(folder, 'member.log'),
     directory: {
       kind: 'open',
-      incarnation: members.find(({ id }) => id === old.id)?.incarnation ?? 0,
+      incarnation: members.find(({ id }) => id === follower.id)?.incarnation ?? 0,
       livesSeen: 0,
     },
     faults: noMemberFaults,

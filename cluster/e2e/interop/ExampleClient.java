@@ -1,4 +1,4 @@
-// The example every ZooKeeper tutorial opens with: create, watch, set, delete, close.
+// The standard ZooKeeper tutorial example: create, watch, set, delete, close.
 import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;

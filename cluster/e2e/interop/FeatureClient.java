@@ -1,4 +1,4 @@
-// One run through what a ZooKeeper client can ask for; prints a line per answer.
+// Exercises the main client features and prints one line per response.
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -17,18 +17,18 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 public final class FeatureClient {
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     public static void main(String[] args) throws Exception {
         ZooKeeper zk = connect(args[0]);
         ZooKeeper other = connect(args[1]);
-        zk.create("/features", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        zk.create("/features", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         sequences(zk, other);
         multi(zk);
         sync(zk, other);
         children(zk, other);
         access(zk, other);
-        refusals(zk);
+        errors(zk);
         zk.close();
         catchUp(other);
         System.out.println("ephemeral after close " + (other.exists("/features/mine", false) != null));
@@ -38,14 +38,14 @@ public final class FeatureClient {
 
     private static void sequences(ZooKeeper zk, ZooKeeper other) throws Exception {
         for (int i = 0; i < 2; i++) {
-            System.out.println(zk.create("/features/job-", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
+            System.out.println(zk.create("/features/job-", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
         }
-        System.out.println(zk.create("/features/lock-", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL));
+        System.out.println(zk.create("/features/lock-", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL));
         Stat stat = new Stat();
-        zk.create("/features/mine", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL, stat);
+        zk.create("/features/mine", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL, stat);
         System.out.println("ephemeral owner is the session " + (stat.getEphemeralOwner() == zk.getSessionId()));
         attempt("child of an ephemeral", () ->
-            zk.create("/features/mine/child", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+            zk.create("/features/mine/child", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
     }
 
     private static void multi(ZooKeeper zk) throws Exception {
@@ -56,7 +56,7 @@ public final class FeatureClient {
         for (OpResult result : results) System.out.println("multi " + result.getClass().getSimpleName());
         try {
             zk.multi(Arrays.asList(
-                Op.create("/features/undone", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                Op.create("/features/undone", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
                 Op.delete("/features/multi", 7),
                 Op.delete("/features/job-0000000000", -1)));
         } catch (KeeperException failure) {
@@ -66,7 +66,7 @@ public final class FeatureClient {
             }
             System.out.println(codes);
         }
-        System.out.println("half a multi " + (zk.exists("/features/undone", false) != null));
+        System.out.println("partially applied multi " + (zk.exists("/features/undone", false) != null));
         zk.delete("/features/multi", 1);
     }
 
@@ -86,7 +86,7 @@ public final class FeatureClient {
         Collections.sort(names);
         System.out.println("children " + names);
         other.exists("/features/later", events::add);
-        zk.create("/features/later", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        zk.create("/features/later", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         for (int i = 0; i < 2; i++) print(events.poll(10, TimeUnit.SECONDS));
         other.getData("/features/later", events::add, null);
         zk.delete("/features/later", 0);
@@ -98,19 +98,19 @@ public final class FeatureClient {
         zk.create("/features/private", "hidden".getBytes(), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         System.out.println("acl " + zk.getACL("/features/private", null).get(0).getId().getId());
         catchUp(other);
-        attempt("reading as a stranger", () -> other.getData("/features/private", false, null));
+        attempt("reading anonymously", () -> other.getData("/features/private", false, null));
         other.addAuthInfo("digest", "alice:secret".getBytes());
         System.out.println("reading as alice " + new String(other.getData("/features/private", false, null)));
         zk.setACL("/features/private", Ids.READ_ACL_UNSAFE, 0);
-        attempt("writing what is read-only", () -> zk.setData("/features/private", NOTHING, -1));
+        attempt("writing without permission", () -> zk.setData("/features/private", EMPTY, -1));
     }
 
-    private static void refusals(ZooKeeper zk) throws Exception {
-        attempt("creating it again", () -> zk.create("/features", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+    private static void errors(ZooKeeper zk) throws Exception {
+        attempt("creating it again", () -> zk.create("/features", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
         attempt("an absent znode", () -> zk.getData("/features/absent", false, null));
         attempt("a parent", () -> { zk.delete("/features", -1); return null; });
-        attempt("an empty ACL", () -> zk.create("/features/x", NOTHING, Collections.emptyList(), CreateMode.PERSISTENT));
-        attempt("everything below it", () -> zk.getAllChildrenNumber("/features"));
+        attempt("an empty ACL", () -> zk.create("/features/x", EMPTY, Collections.emptyList(), CreateMode.PERSISTENT));
+        attempt("descendant count", () -> zk.getAllChildrenNumber("/features"));
         System.out.println("still connected " + zk.getState().isConnected());
     }
 
@@ -124,11 +124,11 @@ public final class FeatureClient {
         Object run() throws KeeperException, InterruptedException;
     }
 
-    private static void attempt(String what, Attempt attempt) throws InterruptedException {
+    private static void attempt(String label, Attempt attempt) throws InterruptedException {
         try {
-            System.out.println(what + ": " + attempt.run());
+            System.out.println(label + ": " + attempt.run());
         } catch (KeeperException failure) {
-            System.out.println(what + ": " + failure.code());
+            System.out.println(label + ": " + failure.code());
         }
     }
 

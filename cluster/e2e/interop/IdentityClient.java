@@ -1,4 +1,4 @@
-// Who a client may be: SASL from the JAAS configuration, the super user, and a stranger.
+// Connects as a SASL user (from the JAAS configuration), an anonymous client and the superuser.
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.zookeeper.CreateMode;
@@ -12,42 +12,42 @@ public final class IdentityClient {
     private static final String PATH = "/identity-java";
 
     public static void main(String[] args) throws Exception {
-        if (!until(args[0], true, KeeperState.SaslAuthenticated, KeeperState.AuthFailed)) {
+        if (!connect(args[0], true, KeeperState.SaslAuthenticated, KeeperState.AuthFailed)) {
             System.out.println("refused");
             return;
         }
-        ZooKeeper known = open;
-        known.create(PATH, "mine".getBytes(), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-        System.out.println("acl " + known.getACL(PATH, null).get(0).getId().toString().trim());
-        System.out.println("read " + new String(known.getData(PATH, false, null)));
+        ZooKeeper authenticated = lastClient;
+        authenticated.create(PATH, "mine".getBytes(), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        System.out.println("acl " + authenticated.getACL(PATH, null).get(0).getId().toString().trim());
+        System.out.println("read " + new String(authenticated.getData(PATH, false, null)));
 
-        until(args[0], false, KeeperState.SyncConnected, KeeperState.AuthFailed);
-        ZooKeeper stranger = open;
+        connect(args[0], false, KeeperState.SyncConnected, KeeperState.AuthFailed);
+        ZooKeeper anonymous = lastClient;
         try {
-            stranger.getData(PATH, false, null);
+            anonymous.getData(PATH, false, null);
         } catch (KeeperException.NoAuthException failure) {
-            System.out.println("stranger " + failure.code());
+            System.out.println("anonymous " + failure.code());
         }
-        stranger.addAuthInfo("digest", "super:test".getBytes());
-        System.out.println("super " + new String(stranger.getData(PATH, false, null)));
-        stranger.delete(PATH, -1);
-        stranger.close();
-        known.close();
+        anonymous.addAuthInfo("digest", "super:test".getBytes());
+        System.out.println("super " + new String(anonymous.getData(PATH, false, null)));
+        anonymous.delete(PATH, -1);
+        anonymous.close();
+        authenticated.close();
         System.out.println("closed");
     }
 
-    private static ZooKeeper open;
+    private static ZooKeeper lastClient;
 
-    /** Connects, and waits for one of two states: true for the first. */
-    private static boolean until(String server, boolean sasl, KeeperState wanted, KeeperState feared) throws Exception {
+    /** Sets `lastClient` and returns whether it reaches `wanted` before `failureState`. */
+    private static boolean connect(String server, boolean sasl, KeeperState wanted, KeeperState failureState) throws Exception {
         BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, String.valueOf(sasl));
-        open = new ZooKeeper(server, 10000, event -> states.add(event.getState()), config);
+        lastClient = new ZooKeeper(server, 10000, event -> states.add(event.getState()), config);
         for (;;) {
             KeeperState state = states.take();
             if (state == wanted) return true;
-            if (state == feared) return false;
+            if (state == failureState) return false;
         }
     }
 }

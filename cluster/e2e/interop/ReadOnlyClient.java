@@ -1,4 +1,4 @@
-// A client that may be read-only: it reads on without a quorum, and writes again once there is one.
+// Reads in read-only mode without quorum, and writes once quorum is restored.
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.zookeeper.CreateMode;
@@ -12,24 +12,24 @@ public final class ReadOnlyClient {
 
     public static void main(String[] args) throws Exception {
         ZooKeeper zk = new ZooKeeper(args[0], 40000, event -> STATES.add(event.getState()), true);
-        until(KeeperState.SyncConnected);
+        waitForState(KeeperState.SyncConnected);
         long session = zk.getSessionId();
         zk.create("/read-only-java", "kept".getBytes(), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         System.out.println("connected");
-        until(KeeperState.ConnectedReadOnly);
+        waitForState(KeeperState.ConnectedReadOnly);
         System.out.println("reading " + new String(zk.getData("/read-only-java", false, null)));
         try {
             zk.setData("/read-only-java", new byte[0], -1);
         } catch (KeeperException.NotReadOnlyException failure) {
             System.out.println("refused " + failure.code());
         }
-        until(KeeperState.SyncConnected);
+        waitForState(KeeperState.SyncConnected);
         System.out.println("writing " + zk.setData("/read-only-java", new byte[0], -1).getVersion());
         System.out.println("same session " + (session == zk.getSessionId()));
         zk.close();
     }
 
-    private static void until(KeeperState wanted) throws InterruptedException {
+    private static void waitForState(KeeperState wanted) throws InterruptedException {
         while (STATES.take() != wanted) continue;
     }
 }

@@ -1,4 +1,4 @@
-// ZooKeeper's own recipes between two clients: lock, queue, election.
+// Runs the Apache lock, queue and election recipes with several clients.
 import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.apache.zookeeper.recipes.lock.WriteLock;
 import org.apache.zookeeper.recipes.queue.DistributedQueue;
 
 public final class Recipes {
-    private static final int PATIENCE_S = 20;
+    private static final int TIMEOUT_S = 20;
     private static final int CONTENDERS = 4;
 
     public static void main(String[] servers) throws Exception {
@@ -25,7 +25,7 @@ public final class Recipes {
         for (String folder : new String[] {"/lock", "/queue", "/election"}) {
             first.create(folder, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        // The recipes do not expect a server that is behind when they begin.
+        // The recipes assume that their server already has the parent znodes.
         catchUp(second);
         lock(servers);
         queue(first, second);
@@ -38,10 +38,10 @@ public final class Recipes {
         List<String> order = Collections.synchronizedList(new ArrayList<>());
         Semaphore acquired = new Semaphore(0);
         List<WriteLock> locks = new ArrayList<>();
-        for (int at = 0; at < CONTENDERS; at++) {
-            String name = "contender " + at;
-            // One session holds one place in the line.
-            ZooKeeper client = connect(servers[at % servers.length]);
+        for (int i = 0; i < CONTENDERS; i++) {
+            String name = "contender " + i;
+            // WriteLock identifies contenders by session, so each needs its own client.
+            ZooKeeper client = connect(servers[i % servers.length]);
             catchUp(client);
             WriteLock lock = new WriteLock(client, "/lock", Ids.OPEN_ACL_UNSAFE);
             lock.setLockListener(new LockListener() {
@@ -58,7 +58,7 @@ public final class Recipes {
             locks.add(lock);
         }
         for (WriteLock lock : locks) {
-            if (!acquired.tryAcquire(PATIENCE_S, TimeUnit.SECONDS)) order.add("nobody");
+            if (!acquired.tryAcquire(TIMEOUT_S, TimeUnit.SECONDS)) order.add("nobody");
             lock.unlock();
             lock.getZookeeper().close();
         }
@@ -68,17 +68,17 @@ public final class Recipes {
     private static void queue(ZooKeeper first, ZooKeeper second) throws Exception {
         DistributedQueue producer = new DistributedQueue(first, "/queue", Ids.OPEN_ACL_UNSAFE);
         DistributedQueue consumer = new DistributedQueue(second, "/queue", Ids.OPEN_ACL_UNSAFE);
-        Thread late = new Thread(() -> {
+        Thread producerThread = new Thread(() -> {
             try {
                 for (String item : new String[] {"a", "b", "c"}) producer.offer(item.getBytes());
             } catch (Exception failure) {
                 System.out.println("queue, offer => " + failure);
             }
         });
-        late.start();
+        producerThread.start();
         StringBuilder taken = new StringBuilder();
-        for (int at = 0; at < 3; at++) taken.append(new String(consumer.take()));
-        late.join();
+        for (int i = 0; i < 3; i++) taken.append(new String(consumer.take()));
+        producerThread.join();
         System.out.println("queue, taken => " + taken);
         System.out.println("queue, polled when empty => " + consumer.poll());
         try {
@@ -99,10 +99,10 @@ public final class Recipes {
             if (event == LeaderElectionSupport.EventType.ELECTED_COMPLETE) isSecondElected.countDown();
         });
         two.start();
-        isReady.await(PATIENCE_S, TimeUnit.SECONDS);
+        isReady.await(TIMEOUT_S, TimeUnit.SECONDS);
         System.out.println("election, leader => " + two.getLeaderHostName());
         one.stop();
-        System.out.println("election, takes over => " + isSecondElected.await(PATIENCE_S, TimeUnit.SECONDS));
+        System.out.println("election, takes over => " + isSecondElected.await(TIMEOUT_S, TimeUnit.SECONDS));
         System.out.println("election, next leader => " + two.getLeaderHostName());
         two.stop();
     }
@@ -118,7 +118,7 @@ public final class Recipes {
     private static void catchUp(ZooKeeper zk) throws Exception {
         CountDownLatch synced = new CountDownLatch(1);
         zk.sync("/", (code, path, context) -> synced.countDown(), null);
-        synced.await(PATIENCE_S, TimeUnit.SECONDS);
+        synced.await(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private static ZooKeeper connect(String server) throws Exception {
@@ -126,7 +126,7 @@ public final class Recipes {
         ZooKeeper client = new ZooKeeper(server, 10000, event -> {
             if (event.getState() == Watcher.Event.KeeperState.SyncConnected) connected.countDown();
         });
-        connected.await(PATIENCE_S, TimeUnit.SECONDS);
+        connected.await(TIMEOUT_S, TimeUnit.SECONDS);
         return client;
     }
 }

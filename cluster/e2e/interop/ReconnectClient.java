@@ -1,4 +1,4 @@
-// Keeps one session with watches while its server goes away; says where it is and what it is told.
+// Keeps a session and its watches across a server failure. Prints the server port and all events.
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.util.concurrent.Semaphore;
@@ -10,7 +10,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 public final class ReconnectClient {
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
     private static final Pattern SERVER = Pattern.compile("remoteserver:\\S*?:(\\d+) ");
 
     public static void main(String[] args) throws Exception {
@@ -21,22 +21,22 @@ public final class ReconnectClient {
             if (event.getState() == Watcher.Event.KeeperState.SyncConnected) connections.release();
         });
         connections.acquire();
-        Watcher told = event -> {
+        Watcher watcher = event -> {
             if (event.getType() != Watcher.Event.EventType.None) {
                 System.out.println("event " + event.getType() + " " + event.getPath());
             }
         };
-        zk.create("/kept", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        zk.create("/kept/mine", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        zk.getData("/kept", told, null);
-        zk.getChildren("/kept", told);
-        zk.exists("/absent", told);
+        zk.create("/kept", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        zk.create("/kept/mine", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        zk.getData("/kept", watcher, null);
+        zk.getChildren("/kept", watcher);
+        zk.exists("/absent", watcher);
         long session = zk.getSessionId();
         System.out.println("at " + port(zk));
 
         connections.acquire();
         System.out.println("same session " + (zk.getSessionId() == session));
-        System.out.println("still mine " + (zk.exists("/kept/mine", false) != null));
+        System.out.println("ephemeral exists " + (zk.exists("/kept/mine", false) != null));
         System.out.println("now at " + port(zk));
         new BufferedReader(new InputStreamReader(System.in)).readLine();
         zk.close();

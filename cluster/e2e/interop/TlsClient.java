@@ -1,4 +1,4 @@
-// A client over TLS with a certificate of its own: the x509 scheme.
+// Authenticates over TLS with a client certificate (x509 scheme).
 import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;

@@ -1,4 +1,4 @@
-// Everything a client can watch; prints what each step told to whom, in order.
+// Runs a watch scenario and prints, for each step, the events and the watchers that received them.
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,9 +16,9 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 public final class WatchClient {
-    private static final byte[] NOTHING = new byte[0];
-    /** Written by the event thread, read behind a barrier. */
-    private static final List<String[]> told = Collections.synchronizedList(new ArrayList<>());
+    private static final byte[] EMPTY = new byte[0];
+    /** Written by the event thread and read after catchUp(). */
+    private static final List<String[]> received = Collections.synchronizedList(new ArrayList<>());
 
     private final ZooKeeper zk;
     private final ZooKeeper other;
@@ -34,10 +34,10 @@ public final class WatchClient {
         client.create("/w");
         switch (args[0]) {
             case "once": client.once(); break;
-            case "lasting": client.lasting(); break;
+            case "persistent": client.persistent(); break;
             case "removed": client.removed(); break;
-            case "away": client.away(); break;
-            case "together": client.together(); break;
+            case "disconnected": client.disconnected(); break;
+            case "combined": client.combined(); break;
             case "hidden": client.hidden(); break;
             default: throw new IllegalArgumentException(args[0]);
         }
@@ -50,49 +50,49 @@ public final class WatchClient {
     private void once() throws Exception {
         zk.exists("/w/a", named("exists"));
         step("exists, created", () -> create("/w/a"));
-        step("used up", () -> other.setData("/w/a", NOTHING, -1));
+        step("already fired", () -> other.setData("/w/a", EMPTY, -1));
         zk.getData("/w/a", named("data"), null);
         zk.exists("/w/a", named("exists"));
-        step("data and exists, changed", () -> other.setData("/w/a", NOTHING, -1));
+        step("data and exists, changed", () -> other.setData("/w/a", EMPTY, -1));
         zk.getChildren("/w/a", named("children"));
         zk.getChildren("/w", named("parent"));
         step("children, created", () -> create("/w/a/1"));
-        step("parent, other child's child changed", () -> other.setData("/w/a/1", NOTHING, -1));
+        step("parent, other child's child changed", () -> other.setData("/w/a/1", EMPTY, -1));
         Watcher both = named("both");
         zk.getData("/w/a/1", both, null);
         zk.getChildren("/w/a/1", both);
         zk.getChildren("/w/a", named("children"));
         step("data, children and parent, deleted", () -> other.delete("/w/a/1", -1));
         zk.getData("/w/a", named("data"), null);
-        step("setACL tells nobody", () -> other.setACL("/w/a", Ids.OPEN_ACL_UNSAFE, -1));
-        step("nor does a failure", () -> attempt(() -> other.delete("/w/a", 99)));
+        step("setACL fires no event", () -> other.setACL("/w/a", Ids.OPEN_ACL_UNSAFE, -1));
+        step("a failed delete fires no event", () -> attempt(() -> other.delete("/w/a", 99)));
         attempt(() -> zk.getData("/w/none", named("none"), null));
         step("a failed getData leaves no watch", () -> create("/w/none"));
         for (String path : Arrays.asList("/w", "/w/a", "/w/new")) zk.exists(path, named("exists " + path));
         zk.getChildren("/w", named("children"));
         step("a multi", () -> other.multi(Arrays.asList(
-            Op.setData("/w/a", NOTHING, -1),
-            Op.create("/w/new", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+            Op.setData("/w/a", EMPTY, -1),
+            Op.create("/w/new", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
             Op.delete("/w/new", -1),
-            Op.setData("/w", NOTHING, -1))));
-        zk.create("/w/mine", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        ZooKeeper passing = connect(servers(other));
-        passing.create("/w/theirs", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            Op.setData("/w", EMPTY, -1))));
+        zk.create("/w/mine", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        ZooKeeper shortLived = connect(servers(other));
+        shortLived.create("/w/theirs", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         catchUp(zk);
         zk.exists("/w/theirs", named("ephemeral"));
-        step("the end of a session", passing::close);
+        step("the end of a session", shortLived::close);
         System.out.println("ephemerals " + zk.getEphemerals() + zk.getEphemerals("/x"));
         System.out.println("below /w " + zk.getAllChildrenNumber("/w"));
         System.out.println("who " + zk.whoAmI().get(0).getAuthScheme());
     }
 
-    private void lasting() throws Exception {
+    private void persistent() throws Exception {
         zk.addWatch("/w/p", named("persistent"), AddWatchMode.PERSISTENT);
         step("persistent, created", () -> create("/w/p"));
-        step("persistent, changed", () -> other.setData("/w/p", NOTHING, -1));
-        step("persistent, changed again", () -> other.setData("/w/p", NOTHING, -1));
+        step("persistent, changed", () -> other.setData("/w/p", EMPTY, -1));
+        step("persistent, changed again", () -> other.setData("/w/p", EMPTY, -1));
         step("persistent, child created", () -> create("/w/p/1"));
-        step("persistent, child changed", () -> other.setData("/w/p/1", NOTHING, -1));
+        step("persistent, child changed", () -> other.setData("/w/p/1", EMPTY, -1));
         step("persistent, child deleted", () -> other.delete("/w/p/1", -1));
         step("persistent, deleted", () -> other.delete("/w/p", -1));
         step("persistent, created again", () -> create("/w/p"));
@@ -101,12 +101,12 @@ public final class WatchClient {
         step("recursive, created", () -> create("/w/r"));
         step("recursive, child created", () -> create("/w/r/1"));
         step("recursive, grandchild created", () -> create("/w/r/1/2"));
-        step("recursive, grandchild changed", () -> other.setData("/w/r/1/2", NOTHING, -1));
+        step("recursive, grandchild changed", () -> other.setData("/w/r/1/2", EMPTY, -1));
         step("recursive, not reached", () -> create("/w/r1"));
         step("recursive, all deleted", () -> other.multi(Arrays.asList(
             Op.delete("/w/r/1/2", -1), Op.delete("/w/r/1", -1), Op.delete("/w/r", -1))));
         zk.addWatch("/", named("root"), AddWatchMode.PERSISTENT_RECURSIVE);
-        step("the root's, anything", () -> create("/w/x"));
+        step("recursive on the root", () -> create("/w/x"));
     }
 
     private void removed() throws Exception {
@@ -118,18 +118,18 @@ public final class WatchClient {
         attempt(() -> zk.removeWatches("/w", data, WatcherType.Children, false));
         attempt(() -> zk.removeWatches("/w/absent", data, WatcherType.Any, false));
         step("data removed", () -> zk.removeWatches("/w", data, WatcherType.Data, false));
-        step("its change", () -> other.setData("/w", NOTHING, -1));
-        step("children are told", () -> create("/w/removed"));
+        step("its change", () -> other.setData("/w", EMPTY, -1));
+        step("child watch still fires", () -> create("/w/removed"));
         zk.addWatch("/w", persistent, AddWatchMode.PERSISTENT);
         step("persistent removed", () -> zk.removeWatches("/w", persistent, WatcherType.Any, false));
-        step("nobody is told", () -> other.delete("/w/removed", -1));
+        step("no event", () -> other.delete("/w/removed", -1));
         zk.addWatch("/w", persistent, AddWatchMode.PERSISTENT_RECURSIVE);
         step("all removed", () -> zk.removeAllWatches("/w", WatcherType.Any, false));
-        step("nobody is told of what is below", () -> create("/w/removed"));
+        step("no event for descendants", () -> create("/w/removed"));
     }
 
-    /** Whoever runs this cuts the connection when it is told to, and mends it when it is told to. */
-    private void away() throws Exception {
+    /** The test drops the connection when "cut" is printed and allows it again on "reconnect". */
+    private void disconnected() throws Exception {
         for (String path : Arrays.asList("/w/kept", "/w/changed", "/w/deleted", "/w/parent")) create(path);
         catchUp(zk);
         for (String path : Arrays.asList("/w/kept", "/w/changed", "/w/deleted")) {
@@ -144,31 +144,31 @@ public final class WatchClient {
         System.out.println("cut");
         System.in.read();
         while (zk.getState().isConnected()) Thread.sleep(10);
-        other.setData("/w/changed", NOTHING, -1);
+        other.setData("/w/changed", EMPTY, -1);
         other.delete("/w/deleted", -1);
         create("/w/created");
         create("/w/parent/1");
-        System.out.println("mend");
+        System.out.println("reconnect");
         System.in.read();
         while (!zk.getState().isConnected()) Thread.sleep(10);
         step("missed", () -> { });
-        step("watched again", () -> other.setData("/w/kept", NOTHING, -1));
-        step("persistent again", () -> other.setData("/w/changed", NOTHING, -1));
+        step("watched again", () -> other.setData("/w/kept", EMPTY, -1));
+        step("persistent again", () -> other.setData("/w/changed", EMPTY, -1));
         step("recursive again", () -> other.delete("/w/parent/1", -1));
         step("exists again", () -> create("/w/still absent"));
         step("children again", () -> create("/w/kept/1"));
     }
 
-    /** Several kinds of watches of one client on one path: since 3.9 none replaces another. */
-    private void together() throws Exception {
+    /** Since ZooKeeper 3.9, one client can have watches of several modes on one path. */
+    private void combined() throws Exception {
         create("/w/t");
         catchUp(zk);
         zk.addWatch("/w/t", named("persistent"), AddWatchMode.PERSISTENT);
         zk.addWatch("/w/t", named("recursive"), AddWatchMode.PERSISTENT_RECURSIVE);
         zk.getData("/w/t", named("data"), null);
         zk.getChildren("/w/t", named("children"));
-        step("changed", () -> other.setData("/w/t", NOTHING, -1));
-        step("changed again", () -> other.setData("/w/t", NOTHING, -1));
+        step("changed", () -> other.setData("/w/t", EMPTY, -1));
+        step("changed again", () -> other.setData("/w/t", EMPTY, -1));
         step("child created", () -> create("/w/t/1"));
         step("another", () -> create("/w/t/2"));
         zk.getChildren("/w/t", named("children"));
@@ -177,19 +177,19 @@ public final class WatchClient {
         step("children removed", () -> zk.removeAllWatches("/w/t", WatcherType.Children, false));
         attempt(() -> zk.removeAllWatches("/w/t", WatcherType.Data, false));
         step("child deleted", () -> other.delete("/w/t/1", -1));
-        step("changed", () -> other.setData("/w/t", NOTHING, -1));
+        step("changed", () -> other.setData("/w/t", EMPTY, -1));
         step("another deleted", () -> other.delete("/w/t/2", -1));
         step("deleted", () -> other.delete("/w/t", -1));
     }
 
-    /** Since 3.9.2 only who may read a znode is told of it. */
+    /** Since ZooKeeper 3.9.2, receiving an event requires READ permission on the znode. */
     private void hidden() throws Exception {
         other.addAuthInfo("digest", "alice:secret".getBytes());
-        other.create("/w/private", NOTHING, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        other.create("/w/private", EMPTY, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         catchUp(zk);
         zk.addWatch("/w", named("recursive"), AddWatchMode.PERSISTENT_RECURSIVE);
         zk.addWatch("/w/private", named("persistent"), AddWatchMode.PERSISTENT);
-        step("hidden, changed", () -> other.setData("/w/private", NOTHING, -1));
+        step("hidden, changed", () -> other.setData("/w/private", EMPTY, -1));
         step("hidden, child created", () -> create("/w/private/open"));
         zk.getChildren("/w", named("children"));
         step("hidden, deleted", () -> {
@@ -197,25 +197,25 @@ public final class WatchClient {
             other.delete("/w/private", -1);
         });
         zk.addAuthInfo("digest", "alice:secret".getBytes());
-        step("created and shown", () ->
-            other.create("/w/private", NOTHING, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT));
+        step("created and formatted", () ->
+            other.create("/w/private", EMPTY, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT));
     }
 
     private String create(String path) throws KeeperException, InterruptedException {
-        return other.create(path, NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        return other.create(path, EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
     private interface Step {
         void run() throws Exception;
     }
 
-    private void step(String what, Step step) throws Exception {
+    private void step(String label, Step step) throws Exception {
         step.run();
         catchUp(zk);
-        StringBuilder line = new StringBuilder(what).append(':');
+        StringBuilder line = new StringBuilder(label).append(':');
         String last = "";
         List<String> watchers = new ArrayList<>();
-        for (String[] event : told) {
+        for (String[] event : received) {
             if (!event[0].equals(last)) {
                 flush(line, last, watchers);
                 last = event[0];
@@ -223,11 +223,11 @@ public final class WatchClient {
             watchers.add(event[1]);
         }
         flush(line, last, watchers);
-        told.clear();
+        received.clear();
         System.out.println(line);
     }
 
-    /** Watchers of one event are told in no order. */
+    /** Sorts the watchers of one event, which are notified in arbitrary order. */
     private static void flush(StringBuilder line, String event, List<String> watchers) {
         if (watchers.isEmpty()) return;
         Collections.sort(watchers);
@@ -246,7 +246,7 @@ public final class WatchClient {
 
     private static Watcher named(String name) {
         return event -> {
-            if (event.getType() != Watcher.Event.EventType.None) told.add(new String[] {describe(event), name});
+            if (event.getType() != Watcher.Event.EventType.None) received.add(new String[] {describe(event), name});
         };
     }
 
@@ -254,7 +254,7 @@ public final class WatchClient {
         return event.getType() + " " + event.getPath();
     }
 
-    /** Events that came before the answer are handled before it: one thread does both. */
+    /** Callbacks and events share one thread, so earlier events are handled before this returns. */
     private static void catchUp(ZooKeeper zk) throws Exception {
         CountDownLatch synced = new CountDownLatch(1);
         zk.sync("/", (code, path, context) -> synced.countDown(), null);

@@ -1,4 +1,4 @@
-"""The example every ZooKeeper tutorial opens with, in kazoo: create, watch, set, delete, close."""
+"""The standard ZooKeeper tutorial example in kazoo: create, watch, set, delete, close."""
 
 import sys
 import threading

@@ -7,7 +7,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import type { IdentitySettings } from '../../api/client-settings.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
-import { runForeign } from '../testing/foreign-program.ts';
+import { runExternal } from '../testing/foreign-program.ts';
 import { compileJava, findJava } from '../testing/java.ts';
 import { findKazoo, kazooCommand } from '../testing/kazoo.ts';
 
@@ -37,7 +37,7 @@ describe('client authentication', () => {
     const module = 'org.apache.zookeeper.server.auth.DigestLoginModule';
     writeFileSync(login, `Client {\n  ${module} required username="bob" password="${password}";\n};\n`);
     const args = [`-Djava.security.auth.login.config=${login}`, ...program.args, supervisor.view().connect];
-    const ended = await runForeign({ ...program, args });
+    const ended = await runExternal({ ...program, args });
     expect(ended.code, ended.errors).toBe(0);
     return ended.lines;
   }
@@ -46,7 +46,7 @@ describe('client authentication', () => {
     expect(await runJava('secret')).toEqual([
       "acl 'sasl,'bob",
       'read mine',
-      'stranger NOAUTH',
+      'anonymous NOAUTH',
       'super mine',
       'closed',
     ]);
@@ -57,11 +57,11 @@ describe('client authentication', () => {
   });
 
   it.skipIf(!kazoo.ok)('authenticates kazoo', async () => {
-    const { code, lines, errors } = await runForeign(kazooCommand('identity', supervisor.view().connect));
+    const { code, lines, errors } = await runExternal(kazooCommand('identity', supervisor.view().connect));
     expect(code, errors).toBe(0);
     expect(lines).toEqual([
       'acl sasl bob',
-      'stranger refused',
+      'anonymous refused',
       'super mine',
       'ann mine',
       'unknown scheme refused',

@@ -1,4 +1,4 @@
-"""Who a kazoo client may be: a SASL user, the super user, a user with a password, and nobody."""
+"""Connects with kazoo as a SASL user, the superuser, a digest user and an anonymous client."""
 
 import sys
 import threading
@@ -8,24 +8,24 @@ from kazoo.exceptions import AuthFailedError, NoAuthError
 from kazoo.security import make_acl, make_digest_acl
 
 PATH = "/identity-kazoo"
-PATIENCE_S = 20
+TIMEOUT_S = 20
 
 
 def main(servers):
-    known = KazooClient(hosts=servers, sasl_options=sasl("secret"))
-    known.start()
-    known.create(PATH, b"mine", acl=[make_acl("auth", "", all=True)])
-    print("acl", known.get_acls(PATH)[0][0].id.scheme, known.get_acls(PATH)[0][0].id.id)
+    bob = KazooClient(hosts=servers, sasl_options=sasl("secret"))
+    bob.start()
+    bob.create(PATH, b"mine", acl=[make_acl("auth", "", all=True)])
+    print("acl", bob.get_acls(PATH)[0][0].id.scheme, bob.get_acls(PATH)[0][0].id.id)
 
-    stranger = KazooClient(hosts=servers)
-    stranger.start()
+    anonymous = KazooClient(hosts=servers)
+    anonymous.start()
     try:
-        stranger.get(PATH)
+        anonymous.get(PATH)
     except NoAuthError:
-        print("stranger refused")
-    stranger.add_auth("digest", "super:test")
-    print("super", stranger.get(PATH)[0].decode())
-    stranger.set_acls(PATH, [make_digest_acl("ann", "pass", all=True)])
+        print("anonymous refused")
+    anonymous.add_auth("digest", "super:test")
+    print("super", anonymous.get(PATH)[0].decode())
+    anonymous.set_acls(PATH, [make_digest_acl("ann", "pass", all=True)])
 
     ann = KazooClient(hosts=servers, auth_data=[("digest", "ann:pass")])
     ann.start()
@@ -37,14 +37,14 @@ def main(servers):
     except AuthFailedError:
         print("unknown scheme refused")
 
-    guessing = KazooClient(hosts=servers, sasl_options=sasl("guessed"))
-    # It is connected for a moment before it logs in: `start` may see that moment or miss it.
+    wrong_password = KazooClient(hosts=servers, sasl_options=sasl("guessed"))
+    # The client is briefly connected before SASL fails, so a blocking `start` would race with the failure.
     lost = threading.Event()
-    guessing.add_listener(lambda state: lost.set() if state == KazooState.LOST else None)
-    guessing.start_async()
-    lost.wait(PATIENCE_S)
-    print("connected with a wrong password", guessing.connected)
-    for zk in (known, stranger, ann, guessing):
+    wrong_password.add_listener(lambda state: lost.set() if state == KazooState.LOST else None)
+    wrong_password.start_async()
+    lost.wait(TIMEOUT_S)
+    print("connected with a wrong password", wrong_password.connected)
+    for zk in (bob, anonymous, ann, wrong_password):
         zk.stop()
         zk.close()
     print("closed")

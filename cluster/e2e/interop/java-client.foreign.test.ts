@@ -6,8 +6,8 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { createZkClient } from '../../client/client.ts';
 import { done } from '../../client/testing/outcomes.ts';
 import { eventually, pidOf, processOf, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
-import { clientPortOf, memberAt } from '../testing/ensemble-facts.ts';
-import { runForeign, startForeign } from '../testing/foreign-program.ts';
+import { clientPortOf, memberByClientPort } from '../testing/ensemble-facts.ts';
+import { runExternal, startExternal } from '../testing/foreign-program.ts';
 import { compileJava, findJava } from '../testing/java.ts';
 
 const java = findJava();
@@ -27,7 +27,7 @@ describe.skipIf(!java.ok)(title, () => {
 
   async function run(name: string, ...args: readonly string[]): Promise<readonly string[]> {
     const program = await compileJava(name, classes);
-    const ended = await runForeign({ ...program, args: [...program.args, ...args] });
+    const ended = await runExternal({ ...program, args: [...program.args, ...args] });
     expect(ended.code, ended.errors).toBe(0);
     return ended.lines;
   }
@@ -58,21 +58,21 @@ describe.skipIf(!java.ok)(title, () => {
       'multi SetDataResult',
       'multi CheckResult',
       'multi failed BADVERSION 0 -103 -2',
-      'half a multi false',
+      'partially applied multi false',
       'synced',
       'children [job-0000000000, job-0000000001, lock-0000000002, mine]',
       'event NodeCreated /features/later',
       'event NodeChildrenChanged /features',
       'event NodeDeleted /features/later',
       'acl alice:aYXlLOpEooaV1cRAvUL1fp9Qt7E=',
-      'reading as a stranger: NOAUTH',
+      'reading anonymously: NOAUTH',
       'reading as alice hidden',
-      'writing what is read-only: NOAUTH',
+      'writing without permission: NOAUTH',
       'creating it again: NODEEXISTS',
       'an absent znode: NONODE',
       'a parent: NOTEMPTY',
       'an empty ACL: INVALIDACL',
-      'everything below it: 5',
+      'descendant count: 5',
       'still connected true',
       'ephemeral after close false',
       'closed',
@@ -82,27 +82,27 @@ describe.skipIf(!java.ok)(title, () => {
   it('keeps its session and watches when its member is killed', async () => {
     const program = await compileJava('ReconnectClient', classes);
     const { connect } = supervisor.view();
-    const client = startForeign({ ...program, args: [...program.args, connect] });
+    const client = startExternal({ ...program, args: [...program.args, connect] });
     const port = Number((await client.untilLine('at ')).slice('at '.length));
-    const member = memberAt(supervisor.view(), port);
+    const member = memberByClientPort(supervisor.view(), port);
     process.kill(pidOf(supervisor.view(), member), 'SIGKILL');
     await client.untilLine('state Disconnected');
     expect(await client.untilLine('same session')).toBe('same session true');
-    expect(await client.untilLine('still mine')).toBe('still mine true');
-    const another = Number((await client.untilLine('now at ')).slice('now at '.length));
-    expect(another).not.toBe(port);
+    expect(await client.untilLine('ephemeral exists')).toBe('ephemeral exists true');
+    const newPort = Number((await client.untilLine('now at ')).slice('now at '.length));
+    expect(newPort).not.toBe(port);
 
-    const elsewhere = createZkClient({ servers: `127.0.0.1:${another}` });
-    await done(elsewhere.setData({ path: '/kept', data: new Uint8Array(1) }));
+    const writer = createZkClient({ servers: `127.0.0.1:${newPort}` });
+    await done(writer.setData({ path: '/kept', data: new Uint8Array(1) }));
     await client.untilLine('event NodeDataChanged /kept');
-    await done(elsewhere.create({ path: '/kept/child' }));
+    await done(writer.create({ path: '/kept/child' }));
     await client.untilLine('event NodeChildrenChanged /kept');
-    await done(elsewhere.create({ path: '/absent' }));
+    await done(writer.create({ path: '/absent' }));
     await client.untilLine('event NodeCreated /absent');
-    client.say('quit');
+    client.writeLine('quit');
     await client.untilLine('closed');
     expect(await client.finish()).toMatchObject({ code: 0 });
-    await elsewhere.close();
+    await writer.close();
     await eventually('the member has crashed', () => processOf(supervisor.view(), member).kind === 'crashed');
     expect(await supervisor.operate(member, 'start')).toEqual({ ok: true, value: null });
   });

@@ -7,8 +7,14 @@ import { createZkClient } from '../../client/client.ts';
 import { fourLetterWord } from '../../client/testing/apache.ts';
 import { done } from '../../client/testing/outcomes.ts';
 import { eventually, pidOf, processOf, TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
-import { clientPortOf, connectTo, followersOf, leaderOf, settledDigests } from '../testing/ensemble-facts.ts';
-import { type ForeignProgram, runForeign, startForeign } from '../testing/foreign-program.ts';
+import {
+  clientPortOf,
+  connectionStringFor,
+  convergedDigests,
+  followersOf,
+  leaderOf,
+} from '../testing/ensemble-facts.ts';
+import { type ExternalProgram, runExternal, startExternal } from '../testing/foreign-program.ts';
 import { findKazoo, kazooCommand } from '../testing/kazoo.ts';
 
 const kazoo = findKazoo();
@@ -25,9 +31,9 @@ interface WriterReport {
   readonly pauseMs: number;
 }
 
-const undisturbed: Partial<WriterReport> = { states: [], failures: [] };
+const noDisruption: Partial<WriterReport> = { states: [], failures: [] };
 
-async function untilReport(writer: ForeignProgram): Promise<WriterReport> {
+async function readReport(writer: ExternalProgram): Promise<WriterReport> {
   return JSON.parse((await writer.untilLine('report ')).slice('report '.length));
 }
 
@@ -41,8 +47,8 @@ describe.skipIf(!kazoo.ok)(title, () => {
   afterAll(() => ensembles.cleanUp());
 
   async function run(name: string, members: readonly number[]): Promise<readonly string[]> {
-    const servers = members.map((id) => connectTo(supervisor.view(), [id]));
-    const { code, lines, errors } = await runForeign(kazooCommand(name, ...servers));
+    const servers = members.map((id) => connectionStringFor(supervisor.view(), [id]));
+    const { code, lines, errors } = await runExternal(kazooCommand(name, ...servers));
     expect(code, errors).toBe(0);
     return lines;
   }
@@ -77,22 +83,22 @@ describe.skipIf(!kazoo.ok)(title, () => {
 
   it('keeps the ephemeral znodes of a killed client until its session expires', async () => {
     const view = supervisor.view();
-    const owner = startForeign(kazooCommand('ephemeral', connectTo(view, [1])));
+    const owner = startExternal(kazooCommand('ephemeral', connectionStringFor(view, [1])));
     const session = Number((await owner.untilLine('mine ')).slice('mine '.length));
-    const client = createZkClient({ servers: connectTo(view, [2]) });
+    const client = createZkClient({ servers: connectionStringFor(view, [2]) });
     await done(client.sync('/'));
     const stat = await done(client.exists('/mine'));
     expect(stat?.ephemeralOwner).toBe(session);
-    const gone = new Promise<number>((resolve) => {
+    const deleted = new Promise<number>((resolve) => {
       void client.exists('/mine', () => resolve(performance.now()));
     });
     await done(client.sync('/'));
     const killedMs = performance.now();
     owner.kill();
-    const lastedMs = (await gone) - killedMs;
+    const expiryDelayMs = (await deleted) - killedMs;
     // The 10 s timeout runs from the last ping and restarts when the leader changes.
-    expect(lastedMs).toBeGreaterThan(5_000);
-    expect(lastedMs).toBeLessThan(60_000);
+    expect(expiryDelayMs).toBeGreaterThan(5_000);
+    expect(expiryDelayMs).toBeLessThan(60_000);
     await client.close();
   });
 
@@ -102,7 +108,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
       expect(await fourLetterWord(clientPort, 'srvr')).toMatch(/^Zookeeper version: .*\nMode: \w+\n/s);
       expect(await fourLetterWord(clientPort, 'stat')).toMatch(/^Zookeeper version: .*\n.*Clients:\n/s);
       // On a busy machine, an election may occur between the two queries.
-      const tellsItsRole = async (): Promise<readonly boolean[]> => {
+      const reportsRole = async (): Promise<readonly boolean[]> => {
         const role = id === leaderOf(supervisor.view()) ? 'leader' : 'follower';
         const [srvr, mntr] = [
           await fourLetterWord(clientPort, 'srvr'),
@@ -110,7 +116,7 @@ describe.skipIf(!kazoo.ok)(title, () => {
         ];
         return [srvr.includes(`\nMode: ${role}\n`), mntr.includes(`zk_server_state\t${role}\n`)];
       };
-      await expect.poll(tellsItsRole).toEqual([true, true]);
+      await expect.poll(reportsRole).toEqual([true, true]);
       expect(await fourLetterWord(clientPort, 'conf')).toContain(`clientPort=${clientPort}\n`);
     }
   });
@@ -129,33 +135,33 @@ describe.skipIf(!kazoo.ok)(title, () => {
     const leader = leaderOf(view);
     const survivor = followersOf(view)[round % 2] ?? 0;
     const folder = `/writer-${round}`;
-    const writer = startForeign(kazooCommand('writer', `127.0.0.1:${clientPortOf(view, survivor)}`, folder));
+    const writer = startExternal(kazooCommand('writer', `127.0.0.1:${clientPortOf(view, survivor)}`, folder));
     await writer.untilLine('writing');
-    await untilWritten(writer);
+    await waitForWrites(writer);
     process.kill(pidOf(supervisor.view(), leader), 'SIGKILL');
     await eventually('the leader has crashed', () => processOf(supervisor.view(), leader).kind === 'crashed');
-    const pauseMs = await untilWritten(writer);
+    const pauseMs = await waitForWrites(writer);
     expect(await supervisor.operate(leader, 'start')).toEqual({ ok: true, value: null });
     await supervisor.untilHealthy(10_000);
-    await untilWritten(writer);
-    writer.say('stop');
-    expect(await untilReport(writer)).toMatchObject(undisturbed);
+    await waitForWrites(writer);
+    writer.writeLine('stop');
+    expect(await readReport(writer)).toMatchObject(noDisruption);
     expect(await writer.untilLine('names as')).toBe('names as expected True');
-    expect(await writer.untilLine('answers as')).toBe('answers as expected True');
+    expect(await writer.untilLine('responses as')).toBe('responses as expected True');
     expect(await writer.untilLine('wrong data')).toBe('wrong data []');
     expect(await writer.finish()).toMatchObject({ code: 0 });
-    expect(new Set(await settledDigests(supervisor)).size).toBe(1);
+    expect(new Set(await convergedDigests(supervisor)).size).toBe(1);
     return pauseMs;
   }
 });
 
 /** Waits for a write after the one in flight. Returns the longest pause since the previous report. */
-async function untilWritten(writer: ForeignProgram): Promise<number> {
+async function waitForWrites(writer: ExternalProgram): Promise<number> {
   const pausesMs: number[] = [];
   const count = async (): Promise<number> => {
-    writer.say('report');
-    const report = await untilReport(writer);
-    expect(report).toMatchObject(undisturbed);
+    writer.writeLine('report');
+    const report = await readReport(writer);
+    expect(report).toMatchObject(noDisruption);
     pausesMs.push(report.pauseMs);
     return report.written;
   };

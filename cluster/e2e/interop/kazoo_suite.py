@@ -1,8 +1,8 @@
-"""A pytest plugin: kazoo's own tests against an ensemble that somebody else has started.
+"""A pytest plugin that runs kazoo's test suite against an externally managed ensemble.
 
-kazoo's harness starts ZooKeeper itself. This hands it running servers instead, asks their owner to stop and start
-them when a test wants that, and tells the owner how each test went. The owner listens at CONTROL_PORT for lines of
-JSON; SERVERS are the addresses.
+It replaces the cluster that kazoo's harness would start with the addresses in SERVERS.
+Requests to stop or start a server, and test outcomes, are sent as JSON lines
+to the controller listening on CONTROL_PORT.
 """
 
 import json
@@ -12,20 +12,20 @@ import socket
 from kazoo.testing import harness
 
 
-class Owner:
+class Controller:
     def __init__(self, port):
         self.lines = socket.create_connection(("127.0.0.1", port)).makefile("rw")
 
-    def tell(self, **fact):
-        """Says it, and waits until it is done."""
-        self.lines.write(json.dumps(fact) + "\n")
+    def send(self, **message):
+        """Blocks until the controller has handled the message."""
+        self.lines.write(json.dumps(message) + "\n")
         self.lines.flush()
         self.lines.readline()
 
 
 class Server:
-    def __init__(self, owner, member, address):
-        self.owner = owner
+    def __init__(self, controller, member, address):
+        self.controller = controller
         self.member = member
         self.address = address
         self.client_port = int(address.split(":")[1])
@@ -33,12 +33,12 @@ class Server:
 
     def run(self):
         if not self.running:
-            self.owner.tell(kind="start", member=self.member)
+            self.controller.send(kind="start", member=self.member)
         self.running = True
 
     def stop(self):
         if self.running:
-            self.owner.tell(kind="stop", member=self.member)
+            self.controller.send(kind="stop", member=self.member)
         self.running = False
 
 
@@ -48,16 +48,16 @@ class Cluster(list):
             server.run()
 
 
-owner = Owner(int(os.environ["CONTROL_PORT"]))
+controller = Controller(int(os.environ["CONTROL_PORT"]))
 addresses = os.environ["SERVERS"].split(",")
-cluster = Cluster(Server(owner, at + 1, address) for at, address in enumerate(addresses))
+cluster = Cluster(Server(controller, index + 1, address) for index, address in enumerate(addresses))
 harness.get_global_cluster = lambda: cluster
 
 
 def pytest_runtest_logreport(report):
-    """Three reports a test; a test is what its worst one says."""
+    """pytest reports setup, call and teardown separately. A failure in any phase fails the test."""
     if report.when == "call" or report.outcome != "passed":
-        owner.tell(
+        controller.send(
             kind="outcome",
             test=report.nodeid.split("kazoo/tests/")[-1],
             outcome=report.outcome,

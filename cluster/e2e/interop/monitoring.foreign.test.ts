@@ -18,10 +18,12 @@ import { planPorts } from '../../supervisor/ports.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 
 const apache = findApache();
-const title = apache.ok ? 'monitoring output compared with ZooKeeper' : `monitoring: skipped, ${apache.error}`;
+const title = apache.ok
+  ? 'monitoring output compared with ZooKeeper'
+  : `monitoring: skipped, ${apache.error}`;
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 
-const words = [
+const readOnlyWords = [
   'ruok',
   'isro',
   'srvr',
@@ -49,7 +51,7 @@ async function prepare(connect: string): Promise<ZkClient> {
 }
 
 /** Masks values that vary between servers. */
-function layoutOf(text: string): string {
+function normalize(text: string): string {
   return text
     .replace(/^(Zookeeper version|zookeeper\.version)([:=]).*$/gm, '$1$2')
     .replace(/^(data\w*Dir=).*$/gm, '$1')
@@ -67,60 +69,60 @@ function shapeOf(value: unknown): unknown {
   const entries = Object.entries(value).map(
     ([name, field]) => [name.replace(/^\d+$/, '0'), shapeOf(field)] as const,
   );
-  return Object.fromEntries(entries.sort(([one], [other]) => (one < other ? -1 : 1)));
+  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 describe.skipIf(!apache.ok)(title, () => {
-  let theirs: ApacheEnsemble;
-  let ours: Supervisor;
-  let theirAdminPort = 0;
+  let zookeeper: ApacheEnsemble;
+  let muster: Supervisor;
+  let apacheAdminPort = 0;
   const clients: ZkClient[] = [];
 
   beforeAll(async () => {
-    [theirAdminPort = 0] = (await planPorts([0])) ?? [];
-    theirs = await startApacheEnsemble({
+    [apacheAdminPort = 0] = (await planPorts([0])) ?? [];
+    zookeeper = await startApacheEnsemble({
       members: 1,
       tickMs: 2_000,
       configuration: [
         'admin.enableServer=true',
         'admin.serverAddress=127.0.0.1',
-        `admin.serverPort=${theirAdminPort}`,
+        `admin.serverPort=${apacheAdminPort}`,
       ],
     });
-    ours = await ensembles.startHealthy({ members: 1 });
-    clients.push(await prepare(theirs.connect), await prepare(ours.view().connect));
+    muster = await ensembles.startHealthy({ members: 1 });
+    clients.push(await prepare(zookeeper.connect), await prepare(muster.view().connect));
   });
 
   afterAll(async () => {
     for (const client of clients) await client.close();
-    await theirs?.close();
+    await zookeeper?.close();
     await ensembles.cleanUp();
   });
 
-  it.each(words)('%s', async (word) => {
-    const { clientPort = 0 } = ours.view().members[0] ?? {};
-    const expected = await fourLetterWord(theirs.servers[0]?.clientPort ?? 0, word);
+  it.each(readOnlyWords)('%s', async (word) => {
+    const { clientPort = 0 } = muster.view().members[0] ?? {};
+    const expected = await fourLetterWord(zookeeper.servers[0]?.clientPort ?? 0, word);
     expect(expected).not.toBe('');
     const linesOf = (text: string): readonly string[] => {
       const lines = text.split('\n');
       // ZooKeeper lists connections in arbitrary order, and two sessions may or may not share an expiry tick.
       return ['cons', 'stat', 'dump'].includes(word) ? [...new Set(lines)].sort() : lines;
     };
-    expect(linesOf(layoutOf(await fourLetterWord(clientPort, word)))).toEqual(linesOf(layoutOf(expected)));
+    expect(linesOf(normalize(await fourLetterWord(clientPort, word)))).toEqual(linesOf(normalize(expected)));
   });
 
   it('envi lists the same properties', async () => {
     const namesOf = async (port: number): Promise<readonly string[]> =>
       (await fourLetterWord(port, 'envi')).split('\n').map((line) => line.split('=', 1)[0] ?? '');
-    const { clientPort = 0 } = ours.view().members[0] ?? {};
-    expect(await namesOf(clientPort)).toEqual(await namesOf(theirs.servers[0]?.clientPort ?? 0));
+    const { clientPort = 0 } = muster.view().members[0] ?? {};
+    expect(await namesOf(clientPort)).toEqual(await namesOf(zookeeper.servers[0]?.clientPort ?? 0));
   });
 
   it('mntr lists only keys that ZooKeeper also has', async () => {
     const keysOf = async (port: number): Promise<readonly string[]> =>
       (await fourLetterWord(port, 'mntr')).split('\n').map((line) => line.split('\t', 1)[0] ?? '');
-    const { clientPort = 0 } = ours.view().members[0] ?? {};
-    const known = new Set(await keysOf(theirs.servers[0]?.clientPort ?? 0));
+    const { clientPort = 0 } = muster.view().members[0] ?? {};
+    const known = new Set(await keysOf(zookeeper.servers[0]?.clientPort ?? 0));
     expect((await keysOf(clientPort)).filter((key) => !known.has(key))).toEqual([]);
   });
 
@@ -133,16 +135,31 @@ describe.skipIf(!apache.ok)(title, () => {
     'get_trace_mask',
     'is_read_only',
   ];
-  const more = ['last_snapshot', 'leader', 'observers', 'ruok', 'server_stats', 'stats', 'voting_view'];
-  const rest = ['watch_summary', 'watches', 'watches_by_path', 'zabstate', 'nonsense', 'set_trace_mask'];
+  const serverCommands = [
+    'last_snapshot',
+    'leader',
+    'observers',
+    'ruok',
+    'server_stats',
+    'stats',
+    'voting_view',
+  ];
+  const otherCommands = [
+    'watch_summary',
+    'watches',
+    'watches_by_path',
+    'zabstate',
+    'nonsense',
+    'set_trace_mask',
+  ];
 
-  it.each([...commands, ...more, ...rest])('/commands/%s', async (command) => {
-    const ask = async (port: number) => {
+  it.each([...commands, ...serverCommands, ...otherCommands])('/commands/%s', async (command) => {
+    const fetchShape = async (port: number) => {
       const response = await fetch(`http://127.0.0.1:${port}/commands/${command}`);
       const { status, headers } = response;
       return { status, type: headers.get('content-type'), fields: shapeOf(await response.json()) };
     };
-    const { adminPort = 0 } = ours.view().members[0] ?? {};
-    expect(await ask(adminPort)).toEqual(await ask(theirAdminPort));
+    const { adminPort = 0 } = muster.view().members[0] ?? {};
+    expect(await fetchShape(adminPort)).toEqual(await fetchShape(apacheAdminPort));
   });
 });

@@ -19,9 +19,9 @@ import {
   frame,
   int32,
   int64,
+  nextReplyHeader,
   openSession,
   RawSocket,
-  replyHead,
   request,
   text,
 } from '../testing/raw-socket.ts';
@@ -42,8 +42,8 @@ async function byRole(ports: readonly number[]): Promise<Ports> {
 }
 
 /** Returns the distinct lines with numbers, dates and paths masked. "No value" markers are preserved. */
-function layoutOf(answer: string): readonly string[] {
-  const layout = answer
+function normalize(response: string): readonly string[] {
+  const layout = response
     .replace(/^(Zookeeper version:|data\w*Dir=|version=).*$/gm, '$1')
     .replace(/^\d+ expire at \w{3} \w{3} \d\d [\d:]{8} \w+ \d{4}:\n/gm, '')
     .replace(/0x(?!f{16})[0-9a-f]+/g, '0x')
@@ -53,12 +53,12 @@ function layoutOf(answer: string): readonly string[] {
   return [...new Set(layout.split('\n'))].sort();
 }
 
-const ask = (socket: RawSocket, packet: Uint8Array) => replyHead(socket.send(packet));
+const roundTrip = (socket: RawSocket, packet: Uint8Array) => nextReplyHeader(socket.send(packet));
 const exists = (path: string) => request(1, opcodes.exists, text(path), Buffer.of(1));
 const setRoot = request(2, opcodes.setData, text('/'), text(''), int32(-1));
 
 async function close(socket: RawSocket): Promise<void> {
-  await socket.pinging().send(request(99, opcodes.closeSession)).closed();
+  await socket.startPinging().send(request(99, opcodes.closeSession)).closed();
 }
 
 async function login(port: number, edit: (response: string) => string, nc = '00000001'): Promise<boolean> {
@@ -76,11 +76,11 @@ async function login(port: number, edit: (response: string) => string, nc = '000
 
 describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apache.error}`, () => {
   let zookeeper: ApacheEnsemble;
-  let theirs: Ports;
-  let ours: Ports;
+  let apachePorts: Ports;
+  let musterPorts: Ports;
 
-  async function compare<Seen>(observe: (ports: Ports) => Promise<Seen>): Promise<Seen> {
-    const [actual, expected] = await Promise.all([observe(ours), observe(theirs)]);
+  async function compare<Observed>(observe: (ports: Ports) => Promise<Observed>): Promise<Observed> {
+    const [actual, expected] = await Promise.all([observe(musterPorts), observe(apachePorts)]);
     expect(actual).toEqual(expected);
     return actual;
   }
@@ -100,8 +100,8 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
     });
     const saslUsers = users.map(([name, password]) => createSaslUser(name, password));
     const muster = await ensembles.startHealthy({ settings: { identities: { saslUsers } } });
-    theirs = await byRole(zookeeper.servers.map(({ clientPort }) => clientPort));
-    ours = await byRole(muster.view().members.map(({ clientPort }) => clientPort));
+    apachePorts = await byRole(zookeeper.servers.map(({ clientPort }) => clientPort));
+    musterPorts = await byRole(muster.view().members.map(({ clientPort }) => clientPort));
   });
 
   afterAll(async () => {
@@ -113,7 +113,7 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
     'matches four-letter word output in every connection state: %s',
     async (role) => {
       await compare(async ({ [role]: port }) => {
-        const seen: Record<string, readonly string[]> = {};
+        const observed: Record<string, readonly string[]> = {};
         const record = async (state: string): Promise<void> => {
           for (const word of [
             'ruok',
@@ -128,38 +128,41 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
             'wchc',
             'wchp',
           ])
-            seen[`${word}, ${state}`] = layoutOf(await fourLetterWord(port, word));
+            observed[`${word}, ${state}`] = normalize(await fourLetterWord(port, word));
         };
         await record('no client');
-        const silent = await new RawSocket(port).connected();
+        const idle = await new RawSocket(port).connected();
         await record('before the handshake');
-        silent.socket.destroy();
+        idle.socket.destroy();
         const first = await openSession(port);
         await record('new session');
         const { socket } = await openSession(port, first.session);
         await record('resumed session');
-        await ask(socket, request(reservedXids.ping, opcodes.ping));
+        await roundTrip(socket, request(reservedXids.ping, opcodes.ping));
         await record('after a ping');
-        await ask(socket, exists('/'));
+        await roundTrip(socket, exists('/'));
         await record('after a read');
-        await ask(socket, request(reservedXids.auth, opcodes.auth, int32(0), text('digest'), text('a:b')));
+        await roundTrip(
+          socket,
+          request(reservedXids.auth, opcodes.auth, int32(0), text('digest'), text('a:b')),
+        );
         await record('after auth');
         await fourLetterWord(port, 'crst');
         await fourLetterWord(port, 'srst');
         await record('after a reset');
         await close(socket);
-        return seen;
+        return observed;
       });
     },
   );
 
-  const generations = {
+  const handshakeSuffixes = {
     'before 3.4': [],
     '3.4 and later': [0],
     'read-only allowed': [1],
     'trailing bytes': [0, 7],
   };
-  it.each(Object.entries(generations))('matches handshake responses: %s', async (_, tail) => {
+  it.each(Object.entries(handshakeSuffixes))('matches handshake responses: %s', async (_, tail) => {
     const variants = [
       { session: 0n, timeoutMs: 10_000, password: text('\0'.repeat(16)) },
       { session: 0n, timeoutMs: 0, password: text('') },
@@ -170,28 +173,28 @@ describe.skipIf(!apache.ok)(apache.ok ? 'protocol' : `protocol: skipped, ${apach
     for (const { session, timeoutMs, password } of variants)
       await compare(async ({ follower }) => {
         const socket = new RawSocket(follower);
-        const answer = await socket
+        const response = await socket
           .send(frame(int32(0), int64(0n), int32(timeoutMs), int64(session), password, Buffer.from(tail)))
           .frame();
         socket.socket.destroy();
-        return { bytes: answer?.length, head: answer?.toString('hex', 0, 8), readOnly: answer?.[36] };
+        return { bytes: response?.length, head: response?.toString('hex', 0, 8), readOnly: response?.[36] };
       });
   });
 
   it('keeps the old connection of a moved session open until it writes', async () => {
-    const seen = await compare(async ({ leader, follower }) => {
+    const observed = await compare(async ({ leader, follower }) => {
       const first = await openSession(follower);
       const second = await openSession(leader, first.session);
-      await ask(second.socket.pinging(), setRoot);
-      const answers = [
-        await ask(first.socket.pinging(), exists('/')),
-        await ask(first.socket, setRoot),
-        await ask(second.socket, setRoot),
+      await roundTrip(second.socket.startPinging(), setRoot);
+      const responses = [
+        await roundTrip(first.socket.startPinging(), exists('/')),
+        await roundTrip(first.socket, setRoot),
+        await roundTrip(second.socket, setRoot),
       ];
       await close(second.socket);
-      return answers.map((answer) => answer?.error ?? 'closed');
+      return responses.map((response) => response?.error ?? 'closed');
     });
-    expect(seen).toEqual([0, 'closed', 0]);
+    expect(observed).toEqual([0, 'closed', 0]);
   });
 
   it.each<[string, boolean, (response: string) => string]>([

@@ -7,7 +7,7 @@ import { createZkClient } from '../../client/client.ts';
 import { done } from '../../client/testing/outcomes.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { clientPortOf } from '../testing/ensemble-facts.ts';
-import { type ForeignProgram, startForeign } from '../testing/foreign-program.ts';
+import { type ExternalProgram, startExternal } from '../testing/foreign-program.ts';
 import { compileJava, findJava } from '../testing/java.ts';
 import { findKazoo, kazooCommand } from '../testing/kazoo.ts';
 
@@ -25,7 +25,7 @@ describe('read-only mode', () => {
   afterAll(() => ensembles.cleanUp());
 
   /** Kills two of three members after the client connects, and restarts them once a write is rejected. */
-  async function loseQuorum(client: ForeignProgram): Promise<readonly string[]> {
+  async function loseQuorum(client: ExternalProgram): Promise<readonly string[]> {
     await client.untilLine('connected');
     // The surviving member must have applied the client's write.
     const survivor = createZkClient({ servers: `127.0.0.1:${clientPortOf(supervisor.view(), 3)}` });
@@ -41,7 +41,7 @@ describe('read-only mode', () => {
   it.skipIf(!java.ok)('lets the Java client read without quorum and keep its session', async () => {
     const program = await compileJava('ReadOnlyClient', ensembles.folder());
     const args = [...program.args, supervisor.view().connect];
-    expect(await loseQuorum(startForeign({ ...program, args }))).toEqual([
+    expect(await loseQuorum(startExternal({ ...program, args }))).toEqual([
       'connected',
       'reading kept',
       'refused NOTREADONLY',
@@ -52,7 +52,7 @@ describe('read-only mode', () => {
 
   it.skipIf(!kazoo.ok)('lets kazoo read without quorum and write once it is restored', async () => {
     await supervisor.untilHealthy(10_000);
-    const client = startForeign(kazooCommand('read-only', supervisor.view().connect));
+    const client = startExternal(kazooCommand('read-only', supervisor.view().connect));
     expect(await loseQuorum(client)).toEqual(['connected', 'reading kept', 'refused', 'writing 1']);
   });
 });

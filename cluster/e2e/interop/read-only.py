@@ -1,4 +1,4 @@
-"""A kazoo client that may be read-only: it reads on without a quorum, and writes again once there is one."""
+"""A kazoo client that reads in read-only mode without quorum, and writes once quorum is restored."""
 
 import sys
 import time
@@ -14,19 +14,19 @@ def main(servers):
     zk.start()
     zk.create(PATH, b"kept")
     print("connected")
-    until(zk, KeeperState.CONNECTED_RO)
+    wait_for_state(zk, KeeperState.CONNECTED_RO)
     print("reading", zk.get(PATH)[0].decode())
     try:
         zk.set(PATH, b"")
     except NotReadOnlyCallError:
         print("refused")
-    until(zk, KeeperState.CONNECTED)
+    wait_for_state(zk, KeeperState.CONNECTED)
     print("writing", zk.retry(zk.set, PATH, b"").version)
     zk.stop()
     zk.close()
 
 
-def until(zk, state):
+def wait_for_state(zk, state):
     while zk.client_state != state:
         time.sleep(0.01)
 

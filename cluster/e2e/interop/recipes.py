@@ -1,4 +1,4 @@
-"""kazoo's recipes, each once, between two clients: lock, election, queue."""
+"""Runs kazoo's lock, election and queue recipes with two clients."""
 
 import sys
 import threading
@@ -6,7 +6,7 @@ import time
 
 from kazoo.client import KazooClient
 
-PATIENCE_S = 20
+TIMEOUT_S = 20
 
 
 def main(servers, others):
@@ -26,7 +26,7 @@ def main(servers, others):
 def lock(first, second):
     order = []
     held = first.Lock("/recipes/lock", "first")
-    held.acquire(timeout=PATIENCE_S)
+    held.acquire(timeout=TIMEOUT_S)
 
     def wait():
         with second.Lock("/recipes/lock", "second"):
@@ -39,7 +39,7 @@ def lock(first, second):
     print("lock contenders", held.contenders())
     order.append("first")
     held.release()
-    waiting.join(PATIENCE_S)
+    waiting.join(TIMEOUT_S)
     print("lock order", order)
 
 
@@ -51,19 +51,19 @@ def election(first, second):
     def lead_first():
         order.append("first")
         leading.set()
-        retire.wait(PATIENCE_S)
+        retire.wait(TIMEOUT_S)
 
     one = threading.Thread(target=first.Election("/recipes/election", "first").run, args=(lead_first,))
     one.start()
-    leading.wait(PATIENCE_S)
+    leading.wait(TIMEOUT_S)
     other = second.Election("/recipes/election", "second")
     two = threading.Thread(target=other.run, args=(lambda: order.append("second"),))
     two.start()
     while len(other.contenders()) < 2:
         time.sleep(0.01)
     retire.set()
-    one.join(PATIENCE_S)
-    two.join(PATIENCE_S)
+    one.join(TIMEOUT_S)
+    two.join(TIMEOUT_S)
     print("election order", order)
 
 
@@ -71,12 +71,12 @@ def queue(first, second):
     jobs = first.LockingQueue("/recipes/queue")
     for number in range(3):
         jobs.put(str(number).encode(), priority=100 - number)
-    # Reads are served by one's own member, which may be behind the other's.
+    # The second client's member may lag behind the first client's.
     second.sync("/recipes/queue")
     taken = []
     worker = second.LockingQueue("/recipes/queue")
     for _ in range(3):
-        taken.append(worker.get(timeout=PATIENCE_S).decode())
+        taken.append(worker.get(timeout=TIMEOUT_S).decode())
         worker.consume()
     print("queue order", taken)
     plain = first.Queue("/recipes/plain")

@@ -16,21 +16,21 @@ const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/n
 const authorization = { Authorization: 'digest operator:secret' };
 
 /** Reads every znode except `/zookeeper/config`, which is specific to the ensemble. */
-async function contentOf(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
+async function readTree(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
   const { stat, data } = await done(client.getData(path));
   const { acl } = await done(client.getAcl(path));
-  const below: Record<string, unknown> = {
+  const znodes: Record<string, unknown> = {
     [path]: { stat, acl, data: Buffer.from(data).toString('base64') },
   };
   for (const name of [...(await done(client.getChildren(path)))].sort()) {
     const child = path === '/' ? `/${name}` : `${path}/${name}`;
-    if (child !== '/zookeeper/config') Object.assign(below, await contentOf(client, child));
+    if (child !== '/zookeeper/config') Object.assign(znodes, await readTree(client, child));
   }
-  return below;
+  return znodes;
 }
 
 /** Covers several create modes and every type of write. */
-async function fill(client: ZkClient): Promise<void> {
+async function populate(client: ZkClient): Promise<void> {
   const data = encodeUtf8('größer als ASCII');
   await done(client.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
   for (const path of ['/app', '/app/a', '/app/b', '/app/b/deep', '/leer'])
@@ -44,27 +44,27 @@ async function fill(client: ZkClient): Promise<void> {
 }
 
 describe.skipIf(!apache.ok)(title, () => {
-  let ours: Supervisor;
-  let theirs: ApacheEnsemble;
+  let muster: Supervisor;
+  let zookeeper: ApacheEnsemble;
   const clients: ZkClient[] = [];
 
   beforeAll(async () => {
-    ours = await ensembles.startHealthy();
-    theirs = await prepareApacheEnsemble({ members: 1, tickMs: 2_000 });
+    muster = await ensembles.startHealthy();
+    zookeeper = await prepareApacheEnsemble({ members: 1, tickMs: 2_000 });
   });
 
   afterAll(async () => {
     for (const client of clients) await client.close();
-    await theirs?.close();
+    await zookeeper?.close();
     await ensembles.cleanUp();
   });
 
   it('ZooKeeper starts from a Muster snapshot and serves the same znodes', async () => {
-    const member = ours.view().members[1];
+    const member = muster.view().members[1];
     // Write through the member that takes the snapshot, so that it has applied every acknowledged write.
     const client = createZkClient({ servers: `127.0.0.1:${member?.clientPort}`, sessionTimeoutMs: 40_000 });
     clients.push(client);
-    await fill(client);
+    await populate(client);
     const port = member?.adminPort;
     const response = await fetch(`http://127.0.0.1:${port}/commands/snapshot`, { headers: authorization });
     expect([response.status, response.headers.get('content-type')]).toEqual([
@@ -74,21 +74,22 @@ describe.skipIf(!apache.ok)(title, () => {
     const file = new Uint8Array(await response.arrayBuffer());
     expect(file.length).toBe(Number(response.headers.get('snapshot_size')));
     const zxid = (response.headers.get('last_zxid') ?? '').replace('0x', '');
-    const [server] = theirs.servers;
+    const [server] = zookeeper.servers;
     if (server === undefined) throw new Error('expected a ZooKeeper server');
     mkdirSync(server.dataFolder, { recursive: true });
     writeFileSync(join(server.dataFolder, `snapshot.${zxid}`), file);
     await server.start();
-    const reader = createZkClient({ servers: theirs.connect });
+    const reader = createZkClient({ servers: zookeeper.connect });
     clients.push(reader);
     await done(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
-    expect(await contentOf(reader)).toEqual(await contentOf(client));
+    expect(await readTree(reader)).toEqual(await readTree(client));
   });
 
   it('Muster restores a ZooKeeper snapshot on every member', async () => {
-    const [server] = theirs.servers;
+    const [server] = zookeeper.servers;
     const writer = clients.at(-1);
-    if (server === undefined || writer === undefined) throw new Error('expected the server and client of the previous test');
+    if (server === undefined || writer === undefined)
+      throw new Error('expected the server and client of the previous test');
     await done(writer.create({ path: '/from-zookeeper', data: new Uint8Array(5) }));
     await done(writer.delete({ path: '/app/a' }));
     // This ephemeral znode would not be restored, because sessions are not imported.
@@ -98,9 +99,9 @@ describe.skipIf(!apache.ok)(title, () => {
     await server.start();
     const newest = readdirSync(server.dataFolder)
       .filter((name) => name.startsWith('snapshot.'))
-      .sort((one, other) => zxidOf(one) - zxidOf(other))
+      .sort((a, b) => zxidOf(a) - zxidOf(b))
       .at(-1);
-    const { members } = ours.view();
+    const { members } = muster.view();
     const response = await fetch(`http://127.0.0.1:${members[0]?.adminPort}/commands/restore`, {
       method: 'POST',
       headers: authorization,
@@ -110,13 +111,13 @@ describe.skipIf(!apache.ok)(title, () => {
       200,
       { command: 'restore', error: null },
     ]);
-    const expected = withoutZxids(await contentOf(writer));
+    const expected = withoutZxids(await readTree(writer));
     for (const { clientPort } of members) {
       const reader = createZkClient({ servers: `127.0.0.1:${clientPort}` });
       clients.push(reader);
       await done(reader.addAuth({ scheme: 'digest', credential: encodeUtf8('operator:secret') }));
       await done(reader.sync('/'));
-      expect(withoutZxids(await contentOf(reader))).toEqual(expected);
+      expect(withoutZxids(await readTree(reader))).toEqual(expected);
     }
   });
 });

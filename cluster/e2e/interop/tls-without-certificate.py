@@ -1,4 +1,4 @@
-"""A kazoo client over TLS that has no certificate: it trusts the ensemble's authority, and proves nothing."""
+"""A kazoo TLS client that trusts the ensemble's CA but has no client certificate."""
 
 import sys
 
@@ -17,7 +17,7 @@ def main(servers, authority):
     try:
         zk.create(PATH + "/own", acl=[make_acl("auth", "", all=True)])
     except InvalidACLError:
-        print("nobody")
+        print("no identity")
     zk.delete(PATH)
     zk.stop()
     zk.close()

@@ -8,7 +8,7 @@ import { repositoryRoot } from '../../../build/make.js';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { createClientCertificate, tlsFiles } from '../../supervisor/certificates/tls-folder.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
-import { runForeign } from '../testing/foreign-program.ts';
+import { runExternal } from '../testing/foreign-program.ts';
 import { compileJava, findJava } from '../testing/java.ts';
 import { findKazoo, kazooCommand } from '../testing/kazoo.ts';
 
@@ -30,13 +30,13 @@ function readJars(): readonly string[] {
 
 describe('TLS client port', () => {
   let supervisor: Supervisor;
-  let own: string;
+  let clientPem: string;
   let port: number;
 
   beforeAll(async () => {
     const identities = { superSubject: 'CN=root' };
     supervisor = await ensembles.startHealthy({ settings: { clients: { tlsPortBase: 0 }, identities } });
-    own = await createClientCertificate(supervisor.dataFolder, 'ann');
+    clientPem = await createClientCertificate(supervisor.dataFolder, 'ann');
     port = supervisor.view().members[0]?.report?.tlsPort ?? 0;
   });
 
@@ -48,14 +48,14 @@ describe('TLS client port', () => {
     const settings = {
       'client.secure': 'true',
       clientCnxnSocket: 'org.apache.zookeeper.ClientCnxnSocketNetty',
-      'ssl.keyStore.location': own,
+      'ssl.keyStore.location': clientPem,
       'ssl.trustStore.location': authority,
     };
     const args = program.args.map((arg) =>
       arg.includes(`${jars}/zookeeper.jar`) ? [arg, ...netty.map((jar) => join(jars, jar))].join(':') : arg,
     );
-    const defined = Object.entries(settings).map(([name, value]) => `-Dzookeeper.${name}=${value}`);
-    const ended = await runForeign({ ...program, args: [...defined, ...args, `localhost:${port}`] });
+    const properties = Object.entries(settings).map(([name, value]) => `-Dzookeeper.${name}=${value}`);
+    const ended = await runExternal({ ...program, args: [...properties, ...args, `localhost:${port}`] });
     expect(ended.code, ended.errors).toBe(0);
     expect(ended.lines).toEqual(["acl 'x509,'CN=ann", 'read secret', 'closed']);
   });
@@ -64,37 +64,42 @@ describe('TLS client port', () => {
     const { authority } = tlsFiles(supervisor.dataFolder);
     const { connect: plain } = supervisor.view();
     const root = await createClientCertificate(supervisor.dataFolder, 'root');
-    const ended = await runForeign(kazooCommand('tls', `localhost:${port}`, plain, authority, own, root));
+    const ended = await runExternal(
+      kazooCommand('tls', `localhost:${port}`, plain, authority, clientPem, root),
+    );
     expect(ended.code, ended.errors).toBe(0);
-    expect(ended.lines).toEqual(['acl x509 CN=ann', 'stranger refused', 'super read secret']);
+    expect(ended.lines).toEqual(['acl x509 CN=ann', 'anonymous refused', 'super read secret']);
   });
 
-  it.skipIf(!kazoo.ok)('serves kazoo without a certificate when client authentication is optional', async () => {
-    const clients = { tlsPortBase: 0, tlsClientAuth: 'want' } as const;
-    const lenient = await ensembles.startHealthy({ members: 1, settings: { clients } });
-    const servers = `localhost:${lenient.view().members[0]?.report?.tlsPort}`;
-    const { authority } = tlsFiles(lenient.dataFolder);
-    const ended = await runForeign(kazooCommand('tls-without-certificate', servers, authority));
-    expect(ended.code, ended.errors).toBe(0);
-    expect(ended.lines).toEqual(['read open', 'nobody']);
-  });
+  it.skipIf(!kazoo.ok)(
+    'serves kazoo without a certificate when client authentication is optional',
+    async () => {
+      const clients = { tlsPortBase: 0, tlsClientAuth: 'want' } as const;
+      const lenient = await ensembles.startHealthy({ members: 1, settings: { clients } });
+      const servers = `localhost:${lenient.view().members[0]?.report?.tlsPort}`;
+      const { authority } = tlsFiles(lenient.dataFolder);
+      const ended = await runExternal(kazooCommand('tls-without-certificate', servers, authority));
+      expect(ended.code, ended.errors).toBe(0);
+      expect(ended.lines).toEqual(['read open', 'no identity']);
+    },
+  );
 
   it.skipIf(!openssl)('uses certificates that pass strict OpenSSL verification', () => {
     const { authority, server } = tlsFiles(supervisor.dataFolder);
-    const verified = [server, own].map((file) =>
+    const verified = [server, clientPem].map((file) =>
       spawnSync('openssl', ['verify', '-x509_strict', '-CAfile', authority, file], { encoding: 'utf8' }),
     );
-    expect(verified.map(({ stdout }) => stdout.trim())).toEqual([`${server}: OK`, `${own}: OK`]);
+    expect(verified.map(({ stdout }) => stdout.trim())).toEqual([`${server}: OK`, `${clientPem}: OK`]);
   });
 
   it('rejects a client without a certificate', async () => {
     const socket = connect({ port, rejectUnauthorized: false });
-    const heard = await new Promise<string>((settle) => {
+    const response = await new Promise<string>((resolve) => {
       socket.once('secureConnect', () => socket.write('ruok'));
-      socket.once('data', (bytes) => settle(bytes.toString()));
-      socket.once('error', () => settle('refused'));
-      socket.once('close', () => settle('refused'));
+      socket.once('data', (bytes) => resolve(bytes.toString()));
+      socket.once('error', () => resolve('refused'));
+      socket.once('close', () => resolve('refused'));
     });
-    expect(heard).toBe('refused');
+    expect(response).toBe('refused');
   });
 });

@@ -1,4 +1,4 @@
-"""Kazoo clients over TLS with certificates of their own: the x509 scheme, and the super user of its kind."""
+"""Authenticates kazoo clients with the x509 scheme, including the x509 superuser."""
 
 import sys
 
@@ -9,23 +9,23 @@ from kazoo.security import make_acl
 PATH = "/tls-kazoo"
 
 
-def main(servers, plain, authority, own, root):
+def main(servers, plain, authority, client_pem, root):
     zk, superuser = (
-        KazooClient(hosts=servers, use_ssl=True, ca=authority, certfile=file, keyfile=file) for file in (own, root)
+        KazooClient(hosts=servers, use_ssl=True, ca=authority, certfile=file, keyfile=file) for file in (client_pem, root)
     )
     zk.start()
     zk.create(PATH, b"secret", acl=[make_acl("auth", "", all=True)])
     identity = zk.get_acls(PATH)[0][0].id
     print("acl", identity.scheme, identity.id)
-    stranger = KazooClient(hosts=plain)
-    stranger.start()
+    anonymous = KazooClient(hosts=plain)
+    anonymous.start()
     try:
-        stranger.get(PATH)
+        anonymous.get(PATH)
     except NoAuthError:
-        print("stranger refused")
+        print("anonymous refused")
     superuser.start()
     print("super read", superuser.get(PATH)[0].decode())
-    for client in (zk, stranger, superuser):
+    for client in (zk, anonymous, superuser):
         client.stop()
         client.close()
 

@@ -6,7 +6,7 @@ import { type ApacheEnsemble, startApacheEnsemble } from '../../client/testing/a
 import { startProxy } from '../../client/testing/proxy.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { clientPortOf } from '../testing/ensemble-facts.ts';
-import { type ForeignProgram, startForeign } from '../testing/foreign-program.ts';
+import { type ExternalProgram, startExternal } from '../testing/foreign-program.ts';
 import { compileJava, findJava } from '../testing/java.ts';
 
 const java = findJava();
@@ -30,31 +30,31 @@ describe.skipIf(!java.ok)(title, () => {
   });
 
   /** Returns the output of one scenario. The watching client uses a proxy so that it can be disconnected. */
-  async function run(part: string, server: number): Promise<readonly string[]> {
-    const cable = await startProxy(server);
-    const client = startForeign({
+  async function run(scenario: string, server: number): Promise<readonly string[]> {
+    const proxy = await startProxy(server);
+    const client = startExternal({
       ...program,
-      args: [...program.args, part, `127.0.0.1:${cable.port}`, `127.0.0.1:${server}`],
+      args: [...program.args, scenario, `127.0.0.1:${proxy.port}`, `127.0.0.1:${server}`],
     });
-    if (part === 'away') await cutAndMend(client, cable);
+    if (scenario === 'disconnected') await interruptConnection(client, proxy);
     const { code, errors } = await client.finish();
-    await cable.close();
+    await proxy.close();
     expect(code, errors).toBe(0);
     return client.lines;
   }
 
-  it.each(['once', 'lasting', 'removed', 'away', 'hidden'])(
+  it.each(['once', 'persistent', 'removed', 'disconnected', 'hidden'])(
     'deliver the same events as ZooKeeper: %s',
-    async (part) => {
-      const theirs = await run(part, apache.servers[0]?.clientPort ?? 0);
-      expect(theirs.length).toBeGreaterThan(4);
-      expect(await run(part, port)).toEqual(theirs);
+    async (scenario) => {
+      const expected = await run(scenario, apache.servers[0]?.clientPort ?? 0);
+      expect(expected.length).toBeGreaterThan(4);
+      expect(await run(scenario, port)).toEqual(expected);
     },
   );
 
   // In ZooKeeper 3.8 one watch mode replaces another, so the expected output is from 3.9.5.
   it('of different modes coexist on one path, as in ZooKeeper 3.9', async () => {
-    expect(await run('together', port)).toEqual([
+    expect(await run('combined', port)).toEqual([
       'changed: NodeDataChanged /w/t [data, persistent, recursive]',
       'changed again: NodeDataChanged /w/t [persistent, recursive]',
       'child created: NodeCreated /w/t/1 [recursive] NodeChildrenChanged /w/t [children, persistent, recursive]',
@@ -71,14 +71,14 @@ describe.skipIf(!java.ok)(title, () => {
   });
 });
 
-async function cutAndMend(
-  client: ForeignProgram,
-  cable: { readonly cut: () => void; readonly mend: () => void },
+async function interruptConnection(
+  client: ExternalProgram,
+  proxy: { readonly cut: () => void; readonly mend: () => void },
 ): Promise<void> {
   await client.untilLine('cut');
-  cable.cut();
-  client.say('');
-  await client.untilLine('mend');
-  cable.mend();
-  client.say('');
+  proxy.cut();
+  client.writeLine('');
+  await client.untilLine('reconnect');
+  proxy.mend();
+  client.writeLine('');
 }

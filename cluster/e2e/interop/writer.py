@@ -1,6 +1,6 @@
-"""Writes numbered znodes as fast as they are answered, and tells what its client noticed.
+"""Creates sequential znodes in a loop and records errors and connection state changes.
 
-On a line of input it prints a report as JSON, and starts a new measure of the longest pause.
+Each input line prints a JSON report and resets the longest pause. The line "stop" ends the run.
 """
 
 import json
@@ -19,7 +19,7 @@ def main(servers, folder):
     zk.ensure_path(folder)
     written = []
     failures = []
-    measure = {"pause_ms": 0}
+    metrics = {"pause_ms": 0}
     stopping = threading.Event()
 
     def write():
@@ -28,11 +28,11 @@ def main(servers, folder):
             number = len(written)
             try:
                 written.append(zk.create(folder + "/n-", str(number).encode(), sequence=True))
-            except Exception as failure:  # whatever it is, it must not happen
+            except Exception as failure:  # any exception fails the test
                 failures.append(repr(failure))
                 return
             now = time.monotonic()
-            measure["pause_ms"] = max(measure["pause_ms"], (now - last) * 1000)
+            metrics["pause_ms"] = max(metrics["pause_ms"], (now - last) * 1000)
             last = now
 
     writing = threading.Thread(target=write)
@@ -41,28 +41,28 @@ def main(servers, folder):
     for line in sys.stdin:
         if line.strip() == "stop":
             break
-        report(written, states, failures, measure)
-        measure["pause_ms"] = 0
+        report(written, states, failures, metrics)
+        metrics["pause_ms"] = 0
     stopping.set()
     writing.join()
-    report(written, states, failures, measure)
+    report(written, states, failures, metrics)
     check(zk, folder, written)
     zk.stop()
     zk.close()
 
 
-def report(written, states, failures, measure):
-    facts = {"written": len(written), "states": list(states), "failures": list(failures)}
-    print("report", json.dumps(dict(facts, pauseMs=round(measure["pause_ms"]))))
+def report(written, states, failures, metrics):
+    summary = {"written": len(written), "states": list(states), "failures": list(failures)}
+    print("report", json.dumps(dict(summary, pauseMs=round(metrics["pause_ms"]))))
 
 
 def check(zk, folder, written):
-    """Every znode was written once, in order, and holds its number."""
+    """Checks that each znode was created exactly once, in order, with its number as data."""
     zk.sync(folder)
     names = sorted(zk.get_children(folder))
     expected = ["n-%010d" % number for number in range(len(written))]
     print("names as expected", names == expected)
-    print("answers as expected", written == [folder + "/" + name for name in expected])
+    print("responses as expected", written == [folder + "/" + name for name in expected])
     wrong = [name for name in names if zk.get(folder + "/" + name)[0] != str(int(name[2:])).encode()]
     print("wrong data", wrong)
 

@@ -7,7 +7,7 @@ import type { Supervisor } from '../../app/supervisor.ts';
 import { findApache } from '../../client/testing/apache.ts';
 import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { clientPortOf } from '../testing/ensemble-facts.ts';
-import { runForeign } from '../testing/foreign-program.ts';
+import { runExternal } from '../testing/foreign-program.ts';
 
 const shell = '/usr/share/zookeeper/bin/zkCli.sh';
 const apache = findApache();
@@ -16,9 +16,10 @@ const title = missing === null ? "ZooKeeper's shell" : `ZooKeeper's shell: skipp
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 
 /** The banner and asynchronous connection messages. */
-const chatter = /^(Connecting to |Welcome to ZooKeeper|JLine support|WATCHER::|WatchedEvent state:|SLF4J:|$)/;
+const ignoredLine =
+  /^(Connecting to |Welcome to ZooKeeper|JLine support|WATCHER::|WatchedEvent state:|SLF4J:|$)/;
 /** Stat fields that vary between runs. */
-const moment = /^([cmp]Zxid|[cm]time) = .+$/;
+const variableField = /^([cmp]Zxid|[cm]time) = .+$/;
 
 describe.skipIf(missing !== null)(title, () => {
   let supervisor: Supervisor;
@@ -29,15 +30,15 @@ describe.skipIf(missing !== null)(title, () => {
 
   afterAll(() => ensembles.cleanUp());
 
-  async function type(
+  async function runCommands(
     ...commands: readonly string[]
-  ): Promise<{ readonly said: readonly string[]; readonly complaints: readonly string[] }> {
+  ): Promise<{ readonly stdout: readonly string[]; readonly stderr: readonly string[] }> {
     const server = `localhost:${clientPortOf(supervisor.view(), 2)}`;
     const input = [...commands, 'quit'];
-    const { lines, errors } = await runForeign({ command: shell, args: ['-server', server], input });
-    const told = (text: readonly string[]): readonly string[] =>
-      text.filter((line) => !chatter.test(line)).map((line) => line.replace(moment, '$1 = …'));
-    return { said: told(lines), complaints: told(errors.split('\n')) };
+    const { lines, errors } = await runExternal({ command: shell, args: ['-server', server], input });
+    const normalize = (text: readonly string[]): readonly string[] =>
+      text.filter((line) => !ignoredLine.test(line)).map((line) => line.replace(variableField, '$1 = …'));
+    return { stdout: normalize(lines), stderr: normalize(errors.split('\n')) };
   }
 
   it('creates, reads, sets, lists and deletes', async () => {
@@ -54,8 +55,8 @@ describe.skipIf(missing !== null)(title, () => {
       'delete /cli/job-0000000000',
       'ls /cli',
     ];
-    expect(await type(...commands)).toEqual({
-      said: [
+    expect(await runCommands(...commands)).toEqual({
+      stdout: [
         'hello',
         'cZxid = …',
         'ctime = …',
@@ -75,9 +76,9 @@ describe.skipIf(missing !== null)(title, () => {
         'Sync is OK',
         '[mine]',
       ],
-      complaints: ['Created /cli', 'Created /cli/job-0000000000', 'Created /cli/mine'],
+      stderr: ['Created /cli', 'Created /cli/job-0000000000', 'Created /cli/mine'],
     });
-    expect(await type('ls /cli')).toEqual({ said: ['[]'], complaints: [] });
+    expect(await runCommands('ls /cli')).toEqual({ stdout: ['[]'], stderr: [] });
   });
 
   it('prints the error of a failed command and continues', async () => {
@@ -95,9 +96,9 @@ describe.skipIf(missing !== null)(title, () => {
       'create /errors/mine/child',
       'get /errors',
     ];
-    const { said, complaints } = await type(...commands);
-    expect(said).toEqual(['fine']);
-    expect(complaints).toEqual([
+    const { stdout, stderr } = await runCommands(...commands);
+    expect(stdout).toEqual(['fine']);
+    expect(stderr).toEqual([
       'Created /errors',
       'Created /errors/child',
       'Node does not exist: /absent',
@@ -126,12 +127,12 @@ describe.skipIf(missing !== null)(title, () => {
       'delquota /quota',
       'listquota /quota',
     ];
-    expect(await type(...commands)).toEqual({
-      said: [
+    expect(await runCommands(...commands)).toEqual({
+      stdout: [
         'Output quota for /quota count=-1,bytes=100=;byteHardLimit=-1;countHardLimit=3',
         'Output stat for /quota count=3,bytes=9',
       ],
-      complaints: [
+      stderr: [
         'Created /quota',
         'Created /quota/a',
         'Created /quota/b',
@@ -146,21 +147,21 @@ describe.skipIf(missing !== null)(title, () => {
 
   it('creates container and TTL znodes', async () => {
     const commands = ['create -c /container', 'create -t 50000 /short', 'create -s -t 50000 /short/n-'];
-    expect(await type(...commands)).toEqual({
-      said: [],
-      complaints: ['Created /container', 'Created /short', 'Created /short/n-0000000000'],
+    expect(await runCommands(...commands)).toEqual({
+      stdout: [],
+      stderr: ['Created /container', 'Created /short', 'Created /short/n-0000000000'],
     });
   });
 
   it('protects a znode with a digest ACL', async () => {
-    const mine = ['addauth digest bob:secret', 'create /guarded secret', 'setAcl /guarded auth::cdrwa'];
-    expect(await type(...mine, 'getAcl /guarded', 'get /guarded')).toEqual({
-      said: ["'digest,'bob:fyVmFCwVbTJYrznoSu1koqYEYF0=", ': cdrwa', 'secret'],
-      complaints: ['Created /guarded'],
+    const setup = ['addauth digest bob:secret', 'create /guarded secret', 'setAcl /guarded auth::cdrwa'];
+    expect(await runCommands(...setup, 'getAcl /guarded', 'get /guarded')).toEqual({
+      stdout: ["'digest,'bob:fyVmFCwVbTJYrznoSu1koqYEYF0=", ': cdrwa', 'secret'],
+      stderr: ['Created /guarded'],
     });
-    expect(await type('get /guarded', 'set /guarded mine')).toEqual({
-      said: [],
-      complaints: ['Insufficient permission : /guarded', 'Insufficient permission : /guarded'],
+    expect(await runCommands('get /guarded', 'set /guarded mine')).toEqual({
+      stdout: [],
+      stderr: ['Insufficient permission : /guarded', 'Insufficient permission : /guarded'],
     });
   });
 });

@@ -18,24 +18,24 @@ import { TestEnsembles } from '../../supervisor/testing/test-ensemble.ts';
 import { statOf } from '../../zk/znode.ts';
 
 const apache = findApache();
-const title = apache.ok ? "ZooKeeper data files" : `ZooKeeper data files: skipped, ${apache.error}`;
+const title = apache.ok ? 'ZooKeeper data files' : `ZooKeeper data files: skipped, ${apache.error}`;
 
-async function seenBy(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
+async function readTree(client: ZkClient, path = '/'): Promise<Readonly<Record<string, unknown>>> {
   const { stat, data } = await done(client.getData(path));
   const { foreignOwner, ...rest } = stat;
   const ephemeralOwner = String(foreignOwner ?? stat.ephemeralOwner);
   const { acl } = await done(client.getAcl(path));
-  const found: Record<string, unknown> = {
+  const znodes: Record<string, unknown> = {
     [path]: { stat: { ...rest, ephemeralOwner }, acl, data: Buffer.from(data).toString('base64') },
   };
   for (const name of [...(await done(client.getChildren(path)))].sort())
-    Object.assign(found, await seenBy(client, path === '/' ? `/${name}` : `${path}/${name}`));
-  return found;
+    Object.assign(znodes, await readTree(client, path === '/' ? `/${name}` : `${path}/${name}`));
+  return znodes;
 }
 
 /** Converts a tree loaded from files to the format of `readTree`. */
-function inFiles({ foreign: { tree, nameOf } }: ServerTree): Readonly<Record<string, unknown>> {
-  const found: Record<string, unknown> = {};
+function flattenTree({ foreign: { tree, nameOf } }: ServerTree): Readonly<Record<string, unknown>> {
+  const znodes: Record<string, unknown> = {};
   const paths = ['/'];
   for (const path of paths) {
     const znode = tree.get(path);
@@ -43,10 +43,10 @@ function inFiles({ foreign: { tree, nameOf } }: ServerTree): Readonly<Record<str
     const stat = statOf(znode);
     const ephemeralOwner = String(stat.ephemeralOwner === 0 ? 0 : nameOf(stat.ephemeralOwner));
     const data = Buffer.from(znode.data ?? []).toString('base64');
-    found[path] = { stat: { ...stat, ephemeralOwner }, acl: znode.acl.acl, data };
+    znodes[path] = { stat: { ...stat, ephemeralOwner }, acl: znode.acl.acl, data };
     for (const name of znode.childNames()) paths.push(path === '/' ? `/${name}` : `${path}/${name}`);
   }
-  return found;
+  return znodes;
 }
 
 /** The member list differs between ensembles. */
@@ -61,22 +61,22 @@ const operator = { scheme: 'digest', credential: encodeUtf8('operator:secret') }
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 
 describe.skipIf(!apache.ok)(title, () => {
-  let theirs: ApacheEnsemble;
+  let zookeeper: ApacheEnsemble;
   let folder: string;
   const clients: ZkClient[] = [];
   const client = (): ZkClient => {
-    const opened = createZkClient({
-      servers: theirs.connect,
+    const connection = createZkClient({
+      servers: zookeeper.connect,
       sessionTimeoutMs: 40_000,
       requestTimeoutMs: 30_000,
     });
-    clients.push(opened);
-    return opened;
+    clients.push(connection);
+    return connection;
   };
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'muster-server-files-'));
-    theirs = await startApacheEnsemble({
+    zookeeper = await startApacheEnsemble({
       members: 1,
       tickMs: 2_000,
       // A low snapCount makes the server take snapshots while clients write.
@@ -89,14 +89,14 @@ describe.skipIf(!apache.ok)(title, () => {
   });
 
   afterAll(async () => {
-    for (const one of clients) await one.close();
-    await theirs?.close();
+    for (const connection of clients) await connection.close();
+    await zookeeper?.close();
     await ensembles.cleanUp();
     rmSync(folder, { recursive: true, force: true });
   });
 
-  const take = (name: string): string => {
-    const [server] = theirs.servers;
+  const copyDataFolder = (name: string): string => {
+    const [server] = zookeeper.servers;
     if (server === undefined) throw new Error('expected a ZooKeeper server');
     const taken = join(folder, name);
     cpSync(server.dataFolder, taken, { recursive: true });
@@ -106,39 +106,41 @@ describe.skipIf(!apache.ok)(title, () => {
   it('yield the znodes, ACLs and Stats that clients see', async () => {
     const writer = client();
     await done(writer.addAuth(operator));
-    await fill(writer);
-    const leaving = client();
-    await done(leaving.create({ path: '/app/gone', mode: 'ephemeral' }));
-    await leaving.close();
+    await populate(writer);
+    const shortLived = client();
+    await done(shortLived.create({ path: '/app/gone', mode: 'ephemeral' }));
+    await shortLived.close();
     await churn(writer);
-    const tree = await readServerTree({ place: take('whole'), logs: null, upTo: null });
+    const tree = await readServerTree({ place: copyDataFolder('whole'), logs: null, upTo: null });
     expect(tree.digest).toBe('matches');
-    expect(inFiles(tree)).toEqual(await seenBy(writer));
+    expect(flattenTree(tree)).toEqual(await readTree(writer));
   });
 
   it('yield the tree at an earlier zxid', async () => {
     const writer = clients[0] ?? client();
     await done(writer.create({ path: '/config', data: encodeUtf8('on') }));
     await done(writer.create({ path: '/config/deep', data: encodeUtf8('down') }));
-    const before = await seenBy(writer);
+    const before = await readTree(writer);
     const { mzxid } = (await done(writer.getData('/config/deep'))).stat;
     await done(writer.delete({ path: '/config/deep' }));
     await done(writer.delete({ path: '/config' }));
     await churn(writer);
-    const place = take('earlier');
-    expect(inFiles(await readServerTree({ place, logs: null, upTo: mzxid }))).toEqual(before);
-    expect(inFiles(await readServerTree({ place, logs: null, upTo: null }))).toEqual(await seenBy(writer));
+    const place = copyDataFolder('earlier');
+    expect(flattenTree(await readServerTree({ place, logs: null, upTo: mzxid }))).toEqual(before);
+    expect(flattenTree(await readServerTree({ place, logs: null, upTo: null }))).toEqual(
+      await readTree(writer),
+    );
   });
 
   it('are restored into Muster with all zxids preserved', async () => {
     // Ephemeral znodes are not imported, so close their sessions first.
-    for (const one of clients.splice(0)) await one.close();
-    const theirReader = client();
-    await done(theirReader.addAuth(operator));
-    const expected = await seenBy(theirReader);
-    const ours = await ensembles.startHealthy();
-    const { backups } = ours;
-    const imported = await backups.import({ place: take('production'), logs: null, upTo: null });
+    for (const connection of clients.splice(0)) await connection.close();
+    const apacheReader = client();
+    await done(apacheReader.addAuth(operator));
+    const expected = await readTree(apacheReader);
+    const muster = await ensembles.startHealthy();
+    const { backups } = muster;
+    const imported = await backups.import({ place: copyDataFolder('production'), logs: null, upTo: null });
     if (!imported.ok) throw new Error(String(imported.error.what));
     expect(imported.value).toMatchObject({ digest: 'matches', passedOver: [] });
     const { name } = imported.value.backup;
@@ -150,53 +152,53 @@ describe.skipIf(!apache.ok)(title, () => {
       return (await backups.restorer.restore({ ...request, confirm })).ok;
     };
     await expect.poll(restore).toBe(true);
-    for (const server of ours.view().connect.split(',')) {
+    for (const server of muster.view().connect.split(',')) {
       const reader = createZkClient({ servers: server, sessionTimeoutMs: 40_000, requestTimeoutMs: 30_000 });
       clients.push(reader);
       await done(reader.addAuth(operator));
       await done(reader.sync('/'));
-      expect(withoutConfiguration(await seenBy(reader))).toEqual(withoutConfiguration(expected));
+      expect(withoutConfiguration(await readTree(reader))).toEqual(withoutConfiguration(expected));
     }
   });
 
   it('can be replaced by a Muster backup', async () => {
-    const ours = await ensembles.startHealthy();
-    const writer = createZkClient({ servers: ours.view().connect, sessionTimeoutMs: 40_000 });
+    const muster = await ensembles.startHealthy();
+    const writer = createZkClient({ servers: muster.view().connect, sessionTimeoutMs: 40_000 });
     clients.push(writer);
     await done(writer.addAuth(operator));
-    await fill(writer);
-    const taken = await ours.backups.take({ why: 'asked' });
+    await populate(writer);
+    const taken = await muster.backups.take({ why: 'asked' });
     if (!taken.ok) throw new Error(String(taken.error.what));
-    const another = await prepareApacheEnsemble({
+    const restored = await prepareApacheEnsemble({
       members: 1,
       tickMs: 2_000,
       // Otherwise ZooKeeper interprets a TTL as the ID of an expired session.
       systemProperties: ['zookeeper.extendedTypesEnabled=true'],
     });
     try {
-      const [server] = another.servers;
+      const [server] = restored.servers;
       if (server === undefined) throw new Error('expected a ZooKeeper server');
       mkdirSync(server.dataFolder, { recursive: true });
       const name = `snapshot.${BigInt(taken.value.zxid).toString(16)}.gz`;
-      cpSync(join(ours.dataFolder, 'backups', taken.value.name), join(server.dataFolder, name));
+      cpSync(join(muster.dataFolder, 'backups', taken.value.name), join(server.dataFolder, name));
       await server.start();
-      const reader = createZkClient({ servers: another.connect });
+      const reader = createZkClient({ servers: restored.connect });
       await done(reader.addAuth(operator));
-      const found = await seenBy(reader);
+      const znodes = await readTree(reader);
       await reader.close();
-      expect(withoutConfiguration(found)).toEqual(withoutConfiguration(await seenBy(writer)));
+      expect(withoutConfiguration(znodes)).toEqual(withoutConfiguration(await readTree(writer)));
     } finally {
-      await another.close();
+      await restored.close();
     }
   });
 
   it('are rejected with the file name and offset when corrupt', async () => {
-    const place = take('damaged');
+    const place = copyDataFolder('damaged');
     const logs = readdirSync(place).filter((name) => name.startsWith('log.'));
-    const log = join(place, logs.sort((one, other) => zxidOf(one) - zxidOf(other)).at(-1) ?? '');
-    const whole = readFileSync(log);
+    const log = join(place, logs.sort((a, b) => zxidOf(a) - zxidOf(b)).at(-1) ?? '');
+    const intact = readFileSync(log);
     const read = () => readServerTree({ place, logs: null, upTo: null });
-    const flipped = Buffer.from(whole);
+    const flipped = Buffer.from(intact);
     flipped[60] = (flipped[60] ?? 0) ^ 1;
     writeFileSync(log, flipped);
     await expect(read).rejects.toThrow(
@@ -210,7 +212,7 @@ describe.skipIf(!apache.ok)(title, () => {
 });
 
 /** Covers several create modes and every type of write. */
-async function fill(client: ZkClient): Promise<void> {
+async function populate(client: ZkClient): Promise<void> {
   const data = encodeUtf8('größer als ASCII');
   for (const path of ['/app', '/app/a', '/app/b', '/app/b/deep', '/empty'])
     await done(client.create({ path, data }));

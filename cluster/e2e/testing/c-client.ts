@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../../build/make.js';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { runForeign } from './foreign-program.ts';
+import { runExternal } from './foreign-program.ts';
 
 const compiler = 'gcc';
 const header = '/usr/include/zookeeper/zookeeper.h';
@@ -23,7 +23,7 @@ export async function compileCClient(
   const command = join(folder, 'c_client');
   const strict = ['-std=gnu11', '-Wall', '-Wextra', '-Werror'];
   const args = [...strict, '-DTHREADED', '-o', command, source, '-lzookeeper_mt', '-lpthread'];
-  const compiled = await runForeign({ command: compiler, args });
+  const compiled = await runExternal({ command: compiler, args });
   if (compiled.code !== 0) throw new Error(`c_client.c: ${compiled.errors}`);
   return { command, args: [] };
 }

@@ -4,40 +4,46 @@ import { expect } from 'vitest';
 import { workloadRequest } from '../../api/workload.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { beginWorkload } from '../../ops/workload/worker/workload.ts';
-import { connectTo, settledDigests } from './ensemble-facts.ts';
+import { connectionStringFor, convergedDigests } from './ensemble-facts.ts';
 
 /** Longer than an election plus a restart. Slower operations count as failed. */
 const deadlineMs = 15_000;
 
 /** Each workload writes to its own subtree. */
-export async function workAt(supervisor: Supervisor, ids: readonly number[]) {
+export async function startWorkloadOn(supervisor: Supervisor, ids: readonly number[]) {
   const name = ids.join('-');
-  let denied = 0;
+  let failedWrites = 0;
   const workload = await beginWorkload({
     request: { ...workloadRequest.parse({ operationsPerSecond: 200, deadlineMs }), seed: name },
-    servers: connectTo(supervisor.view(), ids),
+    servers: connectionStringFor(supervisor.view(), ids),
     historyFile: join(supervisor.dataFolder, `history-${name}.jsonl`),
     onSecond: ({ writes }) => {
-      denied += writes.failed;
+      failedWrites += writes.failed;
     },
   });
   return {
     acknowledged: () => workload.totals.acknowledged,
-    denied: () => denied,
-    judge: workload.judge.bind(workload),
+    failedWrites: () => failedWrites,
+    verify: workload.judge.bind(workload),
   };
 }
 
-type Work = Awaited<ReturnType<typeof workAt>>;
+type TestWorkload = Awaited<ReturnType<typeof startWorkloadOn>>;
 
 /** Stops the workloads, then checks that every member has all acknowledged writes and the same digest. */
-export async function expectNothingLost(supervisor: Supervisor, works: readonly Work[]): Promise<void> {
+export async function expectNothingLost(
+  supervisor: Supervisor,
+  workloads: readonly TestWorkload[],
+): Promise<void> {
   const members = supervisor.view().members.map(({ id }) => id);
-  const readable = members.map((id) => ({ name: `${id}`, server: connectTo(supervisor.view(), [id]) }));
-  for (const work of works)
-    expect(await work.judge(readable)).toMatchObject({
+  const readable = members.map((id) => ({
+    name: `${id}`,
+    server: connectionStringFor(supervisor.view(), [id]),
+  }));
+  for (const workload of workloads)
+    expect(await workload.verify(readable)).toMatchObject({
       ...{ lostCount: 0, phantom: 0, duplicate: 0, broken: [], unread: [] },
       linearizability: { verdict: 'ok' },
     });
-  expect(new Set(await settledDigests(supervisor)).size).toBe(1);
+  expect(new Set(await convergedDigests(supervisor)).size).toBe(1);
 }

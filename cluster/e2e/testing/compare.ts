@@ -1,14 +1,14 @@
 /** Compares the responses of Muster and Apache ZooKeeper, allowing for known differences. */
 
 /** Responses by request label. */
-export type Answers = ReadonlyMap<string, string>;
+export type Responses = ReadonlyMap<string, string>;
 
 export interface KnownDifference {
   /** Matches the labels of the affected requests. */
-  readonly where: RegExp;
-  readonly why: string;
+  readonly pattern: RegExp;
+  readonly reason: string;
   /** The entry is not reported as stale when the responses happen to match. */
-  readonly isUnsteady?: true;
+  readonly isIntermittent?: true;
 }
 
 export interface Comparison {
@@ -18,30 +18,32 @@ export interface Comparison {
   readonly stale: readonly string[];
 }
 
-export function compareAnswers(
-  { theirs, ours }: { readonly theirs: Answers; readonly ours: Answers },
+export function compareResponses(
+  { expected, actual }: { readonly expected: Responses; readonly actual: Responses },
   known: readonly KnownDifference[],
 ): Comparison {
-  const questions = [...new Set([...theirs.keys(), ...ours.keys()])];
-  const different = questions.filter((question) => theirs.get(question) !== ours.get(question));
+  const labels = [...new Set([...expected.keys(), ...actual.keys()])];
+  const different = labels.filter((label) => expected.get(label) !== actual.get(label));
   return {
     unexplained: different
-      .filter((question) => !known.some(({ where }) => where.test(question)))
-      .map((question) => `${question}: ZooKeeper ${theirs.get(question)}, Muster ${ours.get(question)}`),
+      .filter((label) => !known.some(({ pattern }) => pattern.test(label)))
+      .map((label) => `${label}: ZooKeeper ${expected.get(label)}, Muster ${actual.get(label)}`),
     stale: known
-      .filter(({ where, isUnsteady }) => !isUnsteady && !different.some((question) => where.test(question)))
-      .map(({ where, why }) => `${where} ${why}`),
+      .filter(
+        ({ pattern, isIntermittent }) => !isIntermittent && !different.some((label) => pattern.test(label)),
+      )
+      .map(({ pattern, reason }) => `${pattern} ${reason}`),
   };
 }
 
 /** Parses `label => response` lines. Repeated labels get a numeric suffix. */
-export function answersOf(lines: readonly string[]): Answers {
-  const answers = new Map<string, string>();
+export function parseResponses(lines: readonly string[]): Responses {
+  const responses = new Map<string, string>();
   for (const line of lines) {
-    const [asked = '', answer = ''] = line.split(' => ');
-    let question = asked;
-    for (let again = 2; answers.has(question); again += 1) question = `${asked} (${again})`;
-    answers.set(question, answer);
+    const [baseLabel = '', response = ''] = line.split(' => ');
+    let label = baseLabel;
+    for (let occurrence = 2; responses.has(label); occurrence += 1) label = `${baseLabel} (${occurrence})`;
+    responses.set(label, response);
   }
-  return answers;
+  return responses;
 }

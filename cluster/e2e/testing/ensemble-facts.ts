@@ -9,13 +9,13 @@ export function clientPortOf(view: EnsembleView, member: number): number {
   return port;
 }
 
-export function memberAt(view: EnsembleView, clientPort: number): number {
-  const member = view.members.find((one) => one.clientPort === clientPort);
+export function memberByClientPort(view: EnsembleView, clientPort: number): number {
+  const member = view.members.find((candidate) => candidate.clientPort === clientPort);
   if (member === undefined) throw new Error(`no member at port ${clientPort}`);
   return member.id;
 }
 
-export function connectTo(view: EnsembleView, members: readonly number[]): string {
+export function connectionStringFor(view: EnsembleView, members: readonly number[]): string {
   return members.map((id) => `127.0.0.1:${clientPortOf(view, id)}`).join(',');
 }
 
@@ -35,7 +35,7 @@ export function reportOf(view: EnsembleView, member: number): MemberReport {
 }
 
 /** Waits until the ensemble is healthy and all applied indexes match, then returns the digests. */
-export async function settledDigests(supervisor: Supervisor): Promise<readonly string[]> {
+export async function convergedDigests(supervisor: Supervisor): Promise<readonly string[]> {
   return eventually('all members have the same applied index', () => {
     const view = supervisor.view();
     if (view.health.level !== 'healthy') return null;

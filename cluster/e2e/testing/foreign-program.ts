@@ -4,29 +4,29 @@ import { createInterface } from 'node:readline';
 
 const lineTimeoutMs = 60_000;
 
-export interface ForeignProgram {
+export interface ExternalProgram {
   readonly pid: number;
   /** Standard output so far. */
   readonly lines: readonly string[];
   /** Consumes output up to the next line with this prefix. Rejects on timeout or exit. */
-  untilLine(beginning: string): Promise<string>;
-  say(line: string): void;
+  untilLine(prefix: string): Promise<string>;
+  writeLine(line: string): void;
   /** Closes standard input and waits for the process to exit. */
   finish(): Promise<{ readonly code: number | null; readonly errors: string }>;
   kill(): void;
 }
 
 /** The child is killed when this process exits. */
-export function startForeign(options: {
+export function startExternal(options: {
   readonly command: string;
   readonly args: readonly string[];
   readonly folder?: string;
-}): ForeignProgram {
+}): ExternalProgram {
   const child = spawn(options.command, options.args, { cwd: options.folder, stdio: 'pipe' });
-  const killWithUs = (): void => void child.kill('SIGKILL');
-  process.once('exit', killWithUs);
+  const kill = (): void => void child.kill('SIGKILL');
+  process.once('exit', kill);
   const lines: string[] = [];
-  let looked = 0;
+  let consumed = 0;
   let errors = '';
   let wake = (): void => undefined;
   createInterface({ input: child.stdout }).on('line', (line) => {
@@ -38,24 +38,24 @@ export function startForeign(options: {
   });
   // Ignore EPIPE after the child exits. Its exit code reports the failure.
   child.stdin.on('error', () => undefined);
-  const ended = untilClosed(child).then((code) => {
-    process.off('exit', killWithUs);
+  const exitCode = untilClosed(child).then((code) => {
+    process.off('exit', kill);
     wake();
     return code;
   });
 
-  async function untilLine(beginning: string): Promise<string> {
+  async function untilLine(prefix: string): Promise<string> {
     const deadlineMs = performance.now() + lineTimeoutMs;
     for (;;) {
-      while (looked < lines.length) {
-        const line = lines[looked] ?? '';
-        looked += 1;
-        if (line.startsWith(beginning)) return line;
+      while (consumed < lines.length) {
+        const line = lines[consumed] ?? '';
+        consumed += 1;
+        if (line.startsWith(prefix)) return line;
       }
-      const gone = child.exitCode !== null || child.signalCode !== null;
-      if (gone || performance.now() > deadlineMs) {
+      const hasExited = child.exitCode !== null || child.signalCode !== null;
+      if (hasExited || performance.now() > deadlineMs) {
         throw new Error(
-          `expected a line starting with "${beginning}", received:\n${[...lines.slice(-20), errors.slice(-4_000)].join('\n')}`,
+          `expected a line starting with "${prefix}", received:\n${[...lines.slice(-20), errors.slice(-4_000)].join('\n')}`,
         );
       }
       await new Promise<void>((resolve) => {
@@ -69,23 +69,23 @@ export function startForeign(options: {
     pid: child.pid ?? 0,
     lines,
     untilLine,
-    say: (line) => void child.stdin.write(`${line}\n`),
+    writeLine: (line) => void child.stdin.write(`${line}\n`),
     finish: async () => {
       child.stdin.end();
-      return { code: await ended, errors };
+      return { code: await exitCode, errors };
     },
-    kill: killWithUs,
+    kill: kill,
   };
 }
 
-export async function runForeign(options: {
+export async function runExternal(options: {
   readonly command: string;
   readonly args: readonly string[];
   readonly folder?: string;
   readonly input?: readonly string[];
 }): Promise<{ readonly code: number | null; readonly lines: readonly string[]; readonly errors: string }> {
-  const program = startForeign(options);
-  for (const line of options.input ?? []) program.say(line);
+  const program = startExternal(options);
+  for (const line of options.input ?? []) program.writeLine(line);
   const { code, errors } = await program.finish();
   return { code, lines: program.lines, errors };
 }

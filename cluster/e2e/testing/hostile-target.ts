@@ -12,7 +12,7 @@ import { done } from '../../client/testing/outcomes.ts';
 import type { MemberTiming } from '../../member/protocol/member-messages.ts';
 import { childProcessSpawn } from '../../supervisor/child-process-spawn.ts';
 import { eventually, pidOf } from '../../supervisor/testing/test-ensemble.ts';
-import { connectTo, reportOf } from './ensemble-facts.ts';
+import { connectionStringFor, reportOf } from './ensemble-facts.ts';
 
 const members = [1, 2, 3];
 const healthyTimeoutMs = 30_000;
@@ -70,10 +70,10 @@ export async function startHostileTarget(
   let writes = 0;
 
   async function expectUnharmed(): Promise<void> {
-    const now = instance.supervisor.view();
-    expect(members.map((id) => pidOf(now, id))).toEqual(pids);
+    const current = instance.supervisor.view();
+    expect(members.map((id) => pidOf(current, id))).toEqual(pids);
     for (const id of members) {
-      const client = createZkClient({ servers: connectTo(now, [id]) });
+      const client = createZkClient({ servers: connectionStringFor(current, [id]) });
       writes += 1;
       const path = `/unharmed-${writes}`;
       expect(await done(client.create({ path }))).toBe(path);

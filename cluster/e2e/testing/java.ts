@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { repositoryRoot } from '../../../build/make.js';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { findApache } from '../../client/testing/apache.ts';
-import { runForeign } from './foreign-program.ts';
+import { runExternal } from './foreign-program.ts';
 
 const zookeeperJar = '/usr/share/java/zookeeper.jar';
 
@@ -34,13 +34,13 @@ export async function compileJava(
   const found = findJava();
   if (!found.ok) throw new Error(found.error);
   mkdirSync(folder, { recursive: true });
-  const place = join(repositoryRoot, 'cluster/e2e/interop');
-  const [within, main = name] = name.split('/');
+  const sourceRoot = join(repositoryRoot, 'cluster/e2e/interop');
+  const [subfolder, main = name] = name.split('/');
   const sources =
     main === name
-      ? [join(place, `${name}.java`)]
-      : readdirSync(join(place, within ?? '')).map((file) => join(place, within ?? '', file));
-  const compiled = await runForeign({
+      ? [join(sourceRoot, `${name}.java`)]
+      : readdirSync(join(sourceRoot, subfolder ?? '')).map((file) => join(sourceRoot, subfolder ?? '', file));
+  const compiled = await runExternal({
     command: found.value.javac,
     args: [
       '-Xlint:all',

@@ -18,7 +18,7 @@ const containerCheckMs = 24 * 3_600_000;
 const saslProvider = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
 const loginModule = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 
-export interface JudgedEnsemble {
+export interface ComparisonEnsemble {
   readonly ports: readonly number[];
   /** `127.0.0.1:port,…` */
   readonly connect: string;
@@ -28,10 +28,13 @@ export interface JudgedEnsemble {
 }
 
 /** Starts three ZooKeeper servers with all optional features that the suites use. */
-export async function startJudgedApache(): Promise<JudgedEnsemble> {
+export async function startApacheForComparison(): Promise<ComparisonEnsemble> {
   const folder = mkdtempSync(join(tmpdir(), 'muster-judged-'));
-  const logins = join(folder, 'jaas.conf');
-  writeFileSync(logins, `Server { ${loginModule} required user_${saslUser.name}="${saslUser.password}"; };`);
+  const jaasFile = join(folder, 'jaas.conf');
+  writeFileSync(
+    jaasFile,
+    `Server { ${loginModule} required user_${saslUser.name}="${saslUser.password}"; };`,
+  );
   const ensemble = await startApacheEnsemble({
     members: 3,
     tickMs: 2_000,
@@ -44,7 +47,7 @@ export async function startJudgedApache(): Promise<JudgedEnsemble> {
       'zookeeper.enforceQuota=true',
       `znode.container.checkIntervalMs=${containerCheckMs}`,
       `zookeeper.DigestAuthenticationProvider.superDigest=${superDigest}`,
-      `java.security.auth.login.config=${logins}`,
+      `java.security.auth.login.config=${jaasFile}`,
     ],
   });
   const server = (member: number) => {
@@ -65,7 +68,7 @@ export async function startJudgedApache(): Promise<JudgedEnsemble> {
   };
 }
 
-export async function startJudgedMuster(): Promise<JudgedEnsemble> {
+export async function startMusterForComparison(): Promise<ComparisonEnsemble> {
   const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
   const { name, password } = saslUser;
   const key = createHash('md5').update(`${name}:zk-sasl-md5:${password}`).digest('hex');
@@ -74,8 +77,8 @@ export async function startJudgedMuster(): Promise<JudgedEnsemble> {
     settings: { identities, clients: { containerCheckMs } },
   });
   const operate = async (member: number, operation: 'start' | 'stop'): Promise<void> => {
-    const done = await supervisor.operate(member, operation);
-    if (!done.ok) throw new Error(`${operation} ${member}: ${JSON.stringify(done.error)}`);
+    const result = await supervisor.operate(member, operation);
+    if (!result.ok) throw new Error(`${operation} ${member}: ${JSON.stringify(result.error)}`);
   };
   const view = supervisor.view();
   return {

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { repositoryRoot } from '../../../build/make.js';
 import { fail, type Result } from '../../base/result.ts';
-import { runForeign } from './foreign-program.ts';
-import type { JudgedEnsemble } from './judged-ensemble.ts';
+import { runExternal } from './foreign-program.ts';
+import type { ComparisonEnsemble } from './judged-ensemble.ts';
 import { findKazoo } from './kazoo.ts';
 
 const modules = [
@@ -35,7 +35,7 @@ export interface TestReport {
   readonly why: string;
 }
 
-type Told =
+type ControlMessage =
   | { readonly kind: 'stop' | 'start'; readonly member: number }
   | ({ readonly kind: 'outcome'; readonly test: string } & TestReport);
 
@@ -54,14 +54,14 @@ export function findKazooSuite(): Result<{ readonly python: string }, string> {
  * shards run concurrently, followed by the tests that stop servers. Failed tests are retried once because
  * some of kazoo's timeouts are too short for a busy machine.
  */
-export async function runKazooSuite(ensemble: JudgedEnsemble): Promise<ReadonlyMap<string, TestReport>> {
-  const together = await Promise.all(
-    partsOf(readdirSync(suiteFolder).filter((file) => file.startsWith('test_'))).map((files) =>
+export async function runKazooSuite(ensemble: ComparisonEnsemble): Promise<ReadonlyMap<string, TestReport>> {
+  const concurrent = await Promise.all(
+    shardFiles(readdirSync(suiteFolder).filter((file) => file.startsWith('test_'))).map((files) =>
       runPytest(ensemble, ['-k', `not (${stopsServers})`, ...files]),
     ),
   );
-  const alone = await runPytest(ensemble, ['-k', stopsServers]);
-  const reports = new Map([...together, alone].flatMap((part) => [...part]));
+  const exclusive = await runPytest(ensemble, ['-k', stopsServers]);
+  const reports = new Map([...concurrent, exclusive].flatMap((shard) => [...shard]));
   const failed = [...reports].filter(([, { outcome }]) => outcome === 'failed').map(([test]) => test);
   for (const [test, report] of failed.length === 0 ? [] : await runPytest(ensemble, failed)) {
     reports.set(test, report);
@@ -70,24 +70,27 @@ export async function runKazooSuite(ensemble: JudgedEnsemble): Promise<ReadonlyM
 }
 
 /** Puts one slow file in each shard and distributes the rest round-robin. */
-function partsOf(files: readonly string[]): readonly (readonly string[])[] {
+function shardFiles(files: readonly string[]): readonly (readonly string[])[] {
   const others = files.filter((file) => !slowFiles.includes(file));
-  return slowFiles.map((slow, part) => [slow, ...others.filter((_, at) => at % slowFiles.length === part)]);
+  return slowFiles.map((slow, shard) => [
+    slow,
+    ...others.filter((_, index) => index % slowFiles.length === shard),
+  ]);
 }
 
 async function runPytest(
-  ensemble: JudgedEnsemble,
+  ensemble: ComparisonEnsemble,
   args: readonly string[],
 ): Promise<ReadonlyMap<string, TestReport>> {
   const found = findKazooSuite();
   if (!found.ok) throw new Error(found.error);
   const reports = new Map<string, TestReport>();
-  const control = await listenToSuite(async (told) => {
-    if (told.kind !== 'outcome') return ensemble[told.kind](told.member);
-    const { test, outcome, seconds, why } = told;
+  const control = await startControlServer(async (message) => {
+    if (message.kind !== 'outcome') return ensemble[message.kind](message.member);
+    const { test, outcome, seconds, why } = message;
     reports.set(test, { outcome, seconds, why });
   });
-  const ended = await runForeign({
+  const ended = await runExternal({
     command: '/usr/bin/env',
     folder: suiteFolder,
     args: [
@@ -106,19 +109,19 @@ async function runPytest(
   control.close();
   // pytest exits 0 if all tests pass and 1 if some fail. Other codes mean that the suite did not run.
   if (ended.code !== 0 && ended.code !== 1) {
-    const said = [...ended.lines.slice(-40), ended.errors].join('\n');
-    throw new Error(`the kazoo suite exited with code ${ended.code}:\n${said}`);
+    const output = [...ended.lines.slice(-40), ended.errors].join('\n');
+    throw new Error(`the kazoo suite exited with code ${ended.code}:\n${output}`);
   }
   return reports;
 }
 
-async function listenToSuite(
-  obey: (told: Told) => Promise<void>,
+async function startControlServer(
+  handle: (message: ControlMessage) => Promise<void>,
 ): Promise<{ readonly port: number; close(): void }> {
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
     createInterface({ input: socket }).on('line', (line) => {
-      void obey(JSON.parse(line)).then(() => socket.write('done\n'));
+      void handle(JSON.parse(line)).then(() => socket.write('done\n'));
     });
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');

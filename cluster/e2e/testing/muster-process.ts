@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 /** Long enough for a member replacement on a busy machine. */
-const usualTimeoutMs = 60_000;
+const defaultTimeoutMs = 60_000;
 const readyTimeoutMs = 60_000;
 
 export const readyLine = z.object({
@@ -28,7 +28,7 @@ export const readyLine = z.object({
 });
 export type ReadyLine = z.infer<typeof readyLine>;
 
-export interface Ended {
+export interface ProcessResult {
   readonly code: number | null;
   readonly stdout: Buffer;
   readonly stderr: string;
@@ -43,14 +43,14 @@ export class MusterHome {
 
   constructor(options: { readonly program: string; readonly commandTimeoutMs?: number }) {
     this.#program = options.program;
-    this.#commandTimeoutMs = options.commandTimeoutMs ?? usualTimeoutMs;
+    this.#commandTimeoutMs = options.commandTimeoutMs ?? defaultTimeoutMs;
   }
 
-  run(args: readonly string[], input: Uint8Array = new Uint8Array()): Promise<Ended> {
+  run(args: readonly string[], input: Uint8Array = new Uint8Array()): Promise<ProcessResult> {
     const child = this.#spawn(args);
     child.stdin?.end(input);
     const timer = setTimeout(() => child.kill('SIGKILL'), this.#commandTimeoutMs);
-    return endOf(child).finally(() => clearTimeout(timer));
+    return waitForExit(child).finally(() => clearTimeout(timer));
   }
 
   /** Runs a command with `--json` and parses its output. Throws on a non-zero exit code. */
@@ -61,22 +61,22 @@ export class MusterHome {
   }
 
   /** Starts an instance and waits for its ready line. */
-  async up(...args: readonly string[]): Promise<Up> {
-    const begun = await this.begin('up', '--json', '--no-open', '--client-port', '0', ...args);
-    return { ...begun, ready: readyLine.parse(JSON.parse(begun.line)) };
+  async up(...args: readonly string[]): Promise<StartedInstance> {
+    const started = await this.begin('up', '--json', '--no-open', '--client-port', '0', ...args);
+    return { ...started, ready: readyLine.parse(JSON.parse(started.line)) };
   }
 
   /** Starts a long-running command and waits for its first line of output. */
-  async begin(...args: readonly string[]): Promise<Begun> {
+  async begin(...args: readonly string[]): Promise<StartedProcess> {
     const child = this.#spawn(args);
-    const ended = endOf(child);
+    const ended = waitForExit(child);
     return { child, ended, line: await firstLine(child, ended) };
   }
 
   async cleanUp(): Promise<void> {
     for (const child of this.#children) {
       if (child.exitCode !== null || child.signalCode !== null) continue;
-      const ended = new Promise((settle) => child.once('exit', settle));
+      const ended = new Promise((resolve) => child.once('exit', resolve));
       child.kill('SIGTERM');
       await ended;
     }
@@ -92,37 +92,37 @@ export class MusterHome {
   }
 }
 
-interface Begun {
+interface StartedProcess {
   readonly child: ChildProcess;
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<ProcessResult>;
   readonly line: string;
 }
 
-export interface Up extends Begun {
+export interface StartedInstance extends StartedProcess {
   readonly ready: ReadyLine;
 }
 
-function endOf(child: ChildProcess): Promise<Ended> {
+function waitForExit(child: ChildProcess): Promise<ProcessResult> {
   const out: Buffer[] = [];
   const err: Buffer[] = [];
   child.stdout?.on('data', (bytes: Buffer) => out.push(bytes));
   child.stderr?.on('data', (bytes: Buffer) => err.push(bytes));
-  return new Promise((settle) => {
+  return new Promise((resolve) => {
     child.once('close', (code) => {
-      settle({ code, stdout: Buffer.concat(out), stderr: String(Buffer.concat(err)) });
+      resolve({ code, stdout: Buffer.concat(out), stderr: String(Buffer.concat(err)) });
     });
   });
 }
 
-function firstLine(child: ChildProcess, ended: Promise<Ended>): Promise<string> {
-  return new Promise((settle, reject) => {
+function firstLine(child: ChildProcess, ended: Promise<ProcessResult>): Promise<string> {
+  return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error('timed out waiting for the ready line')), readyTimeoutMs);
     let text = '';
     child.stdout?.on('data', (bytes: Buffer) => {
       text += String(bytes);
       if (!text.includes('\n')) return;
       clearTimeout(timer);
-      settle(text.slice(0, text.indexOf('\n')));
+      resolve(text.slice(0, text.indexOf('\n')));
     });
     void ended.then(({ code, stderr }) => {
       clearTimeout(timer);

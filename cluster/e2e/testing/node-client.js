@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import zookeeper from 'node-zookeeper-client';
 
 const { ACL, CreateMode, Permission } = zookeeper;
-const patienceMs = 20_000;
+const timeoutMs = 20_000;
 const methods = /** @type {const} */ ([
   'create',
   'remove',
@@ -20,13 +20,13 @@ const methods = /** @type {const} */ ([
 ]);
 
 /** @typedef {Record<(typeof methods)[number], (...args: any[]) => Promise<any>>} Methods */
-/** @typedef {(question: string, ask: () => Promise<any>) => Promise<void>} Check */
+/** @typedef {(label: string, send: () => Promise<any>) => Promise<void>} Check */
 
 /**
  * Returns `label => response` lines.
  * @param {string} servers @returns {Promise<readonly string[]>}
  */
-export async function walkNodeClient(servers) {
+export async function exerciseNodeClient(servers) {
   const client = await connect(servers);
   const zk = /** @type {Methods} */ (
     Object.fromEntries(methods.map((name) => [name, promisify(client[name]).bind(client)]))
@@ -34,9 +34,9 @@ export async function walkNodeClient(servers) {
   /** @type {string[]} */
   const lines = [];
   /** @type {Check} */
-  const check = async (question, ask) => {
-    const answer = await ask().catch((failure) => `refused: ${failure.name}`);
-    lines.push(`${question} => ${answer === undefined ? 'done' : JSON.stringify(answer)}`);
+  const check = async (label, send) => {
+    const response = await send().catch((failure) => `refused: ${failure.name}`);
+    lines.push(`${label} => ${response === undefined ? 'done' : JSON.stringify(response)}`);
   };
   await znodes(zk, check);
   await watches(zk, check);
@@ -88,7 +88,7 @@ async function watches(zk, check) {
     await zk.create('/node/later');
     await zk.setData('/node/a', Buffer.alloc(0));
     await zk.create('/node/a/c');
-    const deadlineMs = performance.now() + patienceMs;
+    const deadlineMs = performance.now() + timeoutMs;
     while (events.length < 3 && performance.now() < deadlineMs) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
@@ -121,9 +121,9 @@ async function access({ zk, client, servers }, check) {
       (/** @type {any} */ { permission, id }) => `${permission} ${id.scheme} ${id.id}`,
     ),
   );
-  const stranger = await connect(servers);
+  const anonymous = await connect(servers);
   await check('unauthenticated write', () =>
-    promisify(stranger.setData).bind(stranger)('/node/a', Buffer.alloc(0)),
+    promisify(anonymous.setData).bind(anonymous)('/node/a', Buffer.alloc(0)),
   );
-  stranger.close();
+  anonymous.close();
 }

@@ -12,58 +12,62 @@ import { reservedXids } from '../../zk/wire/opcodes.ts';
 import { errorOfCode, readAnswer, readReplyHeader } from '../../zk/wire/reply-client.ts';
 import { appendRequest } from '../../zk/wire/request-client.ts';
 import { readWatchEvent } from '../../zk/wire/watch-event.ts';
-import type { Answers } from './compare.ts';
+import type { Responses } from './compare.ts';
 import { openSession, type RawSocket } from './raw-socket.ts';
 
 const credentials = ['super:test', 'super:test', 'super:test', 'ann:secret', 'bob:secret'];
 /** Each of the first three clients uses one watch mode, because modes replace each other in ZooKeeper 3.8. */
-const watchersOf = ['once', 'persistent', 'persistentRecursive'] as const;
+const watchModes = ['once', 'persistent', 'persistentRecursive'] as const;
 const reopenEvery = 40;
 /** ZooKeeper's default maximum, so that sessions do not expire on a busy machine. */
 const timeoutMs = 40_000;
 
-export async function walkAtRandom(
+export async function sendRandomRequests(
   ports: readonly number[],
   { steps, seed }: { steps: number; seed: string },
-): Promise<Answers> {
+): Promise<Responses> {
   const random = createSeededRandom(seed);
   const pick: Pick = (items) => random.pick(items);
-  const told = new Transcript();
+  const transcript = new Transcript();
   const portOf = (client: number): number => ports[client % ports.length] ?? 0;
   const clients = await Promise.all(
-    credentials.map((credential, at) => Client.open(portOf(at), { credential, told })),
+    credentials.map((credential, index) => Client.open(portOf(index), { credential, transcript })),
   );
-  const answers = new Map<string, string>();
+  const responses = new Map<string, string>();
   for (let step = 1; step <= steps; step += 1) {
-    const at = random.below(clients.length);
-    const asking = clients[at];
-    if (asking === undefined) continue;
-    const isLeaving = step % reopenEvery === 0;
-    const asked: ClientRequest = isLeaving
+    const index = random.below(clients.length);
+    const sender = clients[index];
+    if (sender === undefined) continue;
+    const isClosing = step % reopenEvery === 0;
+    const request: ClientRequest = isClosing
       ? { kind: 'closeSession' }
-      : drawElsewhere(pick, watchersOf[at] ?? null);
-    const answer = await asking.ask(asked);
+      : drawComparableRequest(pick, watchModes[index] ?? null);
+    const response = await sender.send(request);
     const events = [];
-    for (const client of clients) if (!isLeaving || client !== asking) events.push(await client.events());
+    for (const client of clients) if (!isClosing || client !== sender) events.push(await client.events());
     // The ephemeral znodes of a session are deleted in arbitrary order.
-    const seen = isLeaving ? events.map((some) => [...some].sort()) : events;
-    answers.set(`${step}. client ${at} ${told.text(asked)}`, `${answer} ${JSON.stringify(seen)}`);
-    if (isLeaving) clients[at] = await Client.open(portOf(at), { credential: credentials[at] ?? '', told });
+    const normalized = isClosing ? events.map((clientEvents) => [...clientEvents].sort()) : events;
+    responses.set(
+      `${step}. client ${index} ${transcript.format(request)}`,
+      `${response} ${JSON.stringify(normalized)}`,
+    );
+    if (isClosing)
+      clients[index] = await Client.open(portOf(index), { credential: credentials[index] ?? '', transcript });
   }
-  for (const client of clients) await client.ask({ kind: 'closeSession' });
-  return answers;
+  for (const client of clients) await client.send({ kind: 'closeSession' });
+  return responses;
 }
 
 /** Avoids the configuration znode, which differs between ensembles. */
-function drawElsewhere(pick: Pick, watches: Parameters<typeof draw>[1]): ClientRequest {
+function drawComparableRequest(pick: Pick, watches: Parameters<typeof drawRequest>[1]): ClientRequest {
   for (;;) {
-    const request = draw(pick, watches);
+    const request = drawRequest(pick, watches);
     if (!JSON.stringify(request).includes(configPath)) return request;
   }
 }
 
 /** Only superusers call `exists`, which requires READ permission in Muster but not in ZooKeeper 3.8. */
-function draw(pick: Pick, watches: (typeof watchersOf)[number] | null): ClientRequest {
+function drawRequest(pick: Pick, watches: (typeof watchModes)[number] | null): ClientRequest {
   const path = pick(paths);
   if (watches === null) {
     const read = pickRead(pick);
@@ -98,7 +102,7 @@ class Transcript {
   newestZxid = 0;
   readonly #zxids = new Map<number, number>();
 
-  text(value: unknown): string {
+  format(value: unknown): string {
     return JSON.stringify(value, (key, part) => {
       if (part instanceof Uint8Array) return `bytes ${Buffer.from(part).toString('latin1')}`;
       if (key === 'ctimeMs' || key === 'mtimeMs' || key === 'foreignOwner') return undefined;
@@ -118,28 +122,28 @@ class Transcript {
 
 class Client {
   readonly #socket: RawSocket;
-  readonly #told: Transcript;
+  readonly #transcript: Transcript;
   #xid = 0;
   /** The zxid of the latest response. */
   #zxid = 0;
   #events: string[] = [];
 
-  private constructor(socket: RawSocket, told: Transcript) {
+  private constructor(socket: RawSocket, transcript: Transcript) {
     this.#socket = socket;
-    this.#told = told;
+    this.#transcript = transcript;
   }
 
   static async open(
     port: number,
-    { credential, told }: { credential: string; told: Transcript },
+    { credential, transcript }: { credential: string; transcript: Transcript },
   ): Promise<Client> {
     const { socket } = await openSession(port, { timeoutMs });
-    const client = new Client(socket.pinging(), told);
-    await client.ask({ kind: 'auth', scheme: 'digest', credential: encodeUtf8(credential) });
+    const client = new Client(socket.startPinging(), transcript);
+    await client.send({ kind: 'auth', scheme: 'digest', credential: encodeUtf8(credential) });
     return client;
   }
 
-  async ask(request: ClientRequest): Promise<string> {
+  async send(request: ClientRequest): Promise<string> {
     const writer = new ByteWriter();
     this.#xid += 1;
     appendRequest(writer, { xid: this.#xid, request });
@@ -154,16 +158,18 @@ class Client {
         this.#events.push(`${kind} ${path}`);
       } else {
         this.#zxid = zxid;
-        this.#told.newestZxid = Math.max(this.#told.newestZxid, zxid);
-        return errorCode === 0 ? this.#told.text(readAnswer(reader, request)) : errorOfCode(errorCode);
+        this.#transcript.newestZxid = Math.max(this.#transcript.newestZxid, zxid);
+        return errorCode === 0
+          ? this.#transcript.format(readAnswer(reader, request))
+          : errorOfCode(errorCode);
       }
     }
   }
 
   /** Waits for the server to apply every write, then drains the watch events, which precede that response. */
   async events(): Promise<readonly string[]> {
-    const { newestZxid } = this.#told;
-    do await this.ask({ kind: 'exists', path: '/', watch: false });
+    const { newestZxid } = this.#transcript;
+    do await this.send({ kind: 'exists', path: '/', watch: false });
     while (this.#zxid < newestZxid);
     return this.#events.splice(0);
   }

@@ -5,7 +5,7 @@ import { createFrameSplitter } from '../../base/frames.ts';
 import { zkClientReplyBytesMax } from '../../base/limits.ts';
 import { opcodes, reservedXids } from '../../zk/wire/opcodes.ts';
 
-const waitMs = 20_000;
+const waitTimeoutMs = 20_000;
 const pingEveryMs = 500;
 
 export class RawSocket {
@@ -44,7 +44,7 @@ export class RawSocket {
    * Sends periodic pings and discards their replies. ZooKeeper 3.8.0 may stall a request until the next one
    * arrives (ZOOKEEPER-4537).
    */
-  pinging(): this {
+  startPinging(): this {
     this.#isPinging = true;
     const timer = setInterval(() => this.send(request(reservedXids.ping, opcodes.ping)), pingEveryMs);
     this.socket.once('close', () => clearInterval(timer));
@@ -53,10 +53,11 @@ export class RawSocket {
 
   /** Returns the next frame, or null if the connection closed. */
   async frame(): Promise<Buffer | null> {
-    const deadlineMs = performance.now() + waitMs;
+    const deadlineMs = performance.now() + waitTimeoutMs;
     while (this.#frames.length === 0 && !this.#isClosed) {
-      if (performance.now() > deadlineMs) throw new Error(`no response or disconnect within ${waitMs} ms`);
-      await this.#more();
+      if (performance.now() > deadlineMs)
+        throw new Error(`no response or disconnect within ${waitTimeoutMs} ms`);
+      await this.#waitForActivity();
     }
     const frame = this.#frames.shift();
     return frame === undefined ? null : Buffer.from(frame);
@@ -65,10 +66,10 @@ export class RawSocket {
   /** Waits for the server to close the connection. */
   async closed(): Promise<void> {
     this.socket.resume();
-    const deadlineMs = performance.now() + waitMs;
+    const deadlineMs = performance.now() + waitTimeoutMs;
     while (!this.#isClosed) {
-      if (performance.now() > deadlineMs) throw new Error(`not closed within ${waitMs} ms`);
-      await this.#more();
+      if (performance.now() > deadlineMs) throw new Error(`not closed within ${waitTimeoutMs} ms`);
+      await this.#waitForActivity();
     }
   }
 
@@ -81,7 +82,7 @@ export class RawSocket {
     return this.#isPinging && Buffer.from(frame).readInt32BE(0) === reservedXids.ping;
   }
 
-  #more(): Promise<void> {
+  #waitForActivity(): Promise<void> {
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, 500);
       this.#wake = () => {
@@ -133,7 +134,7 @@ export function connectRequest(
   return frame(int32(0), int64(lastZxidSeen), int32(timeoutMs), int64(sessionId), password, Buffer.alloc(1));
 }
 
-export interface ConnectAnswer {
+export interface RawConnectResponse {
   readonly timeoutMs: number;
   readonly sessionId: bigint;
   /** Includes the length prefix. */
@@ -141,31 +142,31 @@ export interface ConnectAnswer {
 }
 
 /** Returns null if the connection closed. */
-export async function connectAnswer(socket: RawSocket): Promise<ConnectAnswer | null> {
-  const answer = await socket.frame();
-  if (answer === null) return null;
-  const password = answer.subarray(16, 20 + answer.readInt32BE(16));
-  return { timeoutMs: answer.readInt32BE(4), sessionId: answer.readBigInt64BE(8), password };
+export async function readConnectResponse(socket: RawSocket): Promise<RawConnectResponse | null> {
+  const response = await socket.frame();
+  if (response === null) return null;
+  const password = response.subarray(16, 20 + response.readInt32BE(16));
+  return { timeoutMs: response.readInt32BE(4), sessionId: response.readBigInt64BE(8), password };
 }
 
 export async function openSession(
   port: number,
   fields: Parameters<typeof connectRequest>[0] = {},
-): Promise<{ readonly socket: RawSocket; readonly session: ConnectAnswer }> {
+): Promise<{ readonly socket: RawSocket; readonly session: RawConnectResponse }> {
   const socket = new RawSocket(port).send(connectRequest(fields));
-  const session = await connectAnswer(socket);
+  const session = await readConnectResponse(socket);
   if (session === null) throw new Error('the session was refused');
   return { socket, session };
 }
 
 /** Reads the next reply header, skipping watch events. Returns null if the connection closed. */
-export async function replyHead(
+export async function nextReplyHeader(
   socket: RawSocket,
 ): Promise<{ readonly xid: number; readonly error: number } | null> {
   for (;;) {
-    const answer = await socket.frame();
-    if (answer === null) return null;
-    const xid = answer.readInt32BE(0);
-    if (xid !== reservedXids.watchEvent) return { xid, error: answer.readInt32BE(12) };
+    const response = await socket.frame();
+    if (response === null) return null;
+    const xid = response.readInt32BE(0);
+    if (xid !== reservedXids.watchEvent) return { xid, error: response.readInt32BE(12) };
   }
 }

@@ -7,22 +7,22 @@ type Operation = keyof typeof opcodes;
 const path = text('/cut');
 const flag = Buffer.of(1);
 const version = int32(-1);
-const nothing = Buffer.alloc(0);
-const anyone = Buffer.concat([int32(1), int32(31), text('world'), text('anyone')]);
+const empty = Buffer.alloc(0);
+const worldAcl = Buffer.concat([int32(1), int32(31), text('world'), text('anyone')]);
 const paths = Buffer.concat([int32(2), text('/a'), text('/b')]);
-const created = Buffer.concat([path, text('data'), anyone, int32(0)]);
-const end = Buffer.concat([int32(-1), flag, int32(-1)]);
+const createBody = Buffer.concat([path, text('data'), worldAcl, int32(0)]);
+const multiEnd = Buffer.concat([int32(-1), flag, int32(-1)]);
 
-function part(opcode: number): Buffer {
+function multiHeader(opcode: number): Buffer {
   return Buffer.concat([int32(opcode), Buffer.alloc(1), int32(-1)]);
 }
 
 const bodies: Readonly<Record<Operation, Buffer>> = {
-  notification: nothing,
-  create: created,
-  create2: created,
-  createContainer: Buffer.concat([path, text('data'), anyone, int32(4)]),
-  createTtl: Buffer.concat([path, text('data'), anyone, int32(5), int64(60_000n)]),
+  notification: empty,
+  create: createBody,
+  create2: createBody,
+  createContainer: Buffer.concat([path, text('data'), worldAcl, int32(4)]),
+  createTtl: Buffer.concat([path, text('data'), worldAcl, int32(5), int64(60_000n)]),
   delete: Buffer.concat([path, version]),
   deleteContainer: path,
   exists: Buffer.concat([path, flag]),
@@ -31,12 +31,27 @@ const bodies: Readonly<Record<Operation, Buffer>> = {
   getChildren2: Buffer.concat([path, flag]),
   setData: Buffer.concat([path, text('data'), version]),
   getAcl: path,
-  setAcl: Buffer.concat([path, anyone, version]),
+  setAcl: Buffer.concat([path, worldAcl, version]),
   sync: path,
-  ping: nothing,
+  ping: empty,
   check: Buffer.concat([path, version]),
-  multi: Buffer.concat([part(opcodes.create), created, part(opcodes.delete), path, version, end]),
-  multiRead: Buffer.concat([part(opcodes.getData), path, flag, part(opcodes.getChildren), path, flag, end]),
+  multi: Buffer.concat([
+    multiHeader(opcodes.create),
+    createBody,
+    multiHeader(opcodes.delete),
+    path,
+    version,
+    multiEnd,
+  ]),
+  multiRead: Buffer.concat([
+    multiHeader(opcodes.getData),
+    path,
+    flag,
+    multiHeader(opcodes.getChildren),
+    path,
+    flag,
+    multiEnd,
+  ]),
   reconfig: Buffer.concat([text(''), text('9'), text(''), int64(-1n)]),
   checkWatches: Buffer.concat([path, int32(3)]),
   removeWatches: Buffer.concat([path, int32(3)]),
@@ -47,9 +62,9 @@ const bodies: Readonly<Record<Operation, Buffer>> = {
   addWatch: Buffer.concat([path, int32(1)]),
   getEphemerals: path,
   getAllChildrenNumber: path,
-  whoAmI: nothing,
+  whoAmI: empty,
   createSession: int32(10_000),
-  closeSession: nothing,
+  closeSession: empty,
   error: int32(0),
 };
 

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { findApache } from '../../client/testing/apache.ts';
-import type { Answers } from './compare.ts';
-import { runForeign } from './foreign-program.ts';
+import type { Responses } from './compare.ts';
+import { runExternal } from './foreign-program.ts';
 
 const shell = '/usr/share/zookeeper/bin/zkCli.sh';
 
@@ -15,10 +15,11 @@ export function findShell(): Result<{ readonly shell: string }, string> {
 }
 
 /** The banner and asynchronous connection messages. */
-const chatter = /^(Connecting to |Welcome to ZooKeeper|JLine support|WATCHER::|WatchedEvent state:|SLF4J:|$)/;
+const ignoredLine =
+  /^(Connecting to |Welcome to ZooKeeper|JLine support|WATCHER::|WatchedEvent state:|SLF4J:|$)/;
 const watchEvent = /^WatchedEvent .* type:(?!None)/;
 /** Masks values that vary between runs: zxids, times, session IDs and ports. */
-const moments: readonly (readonly [RegExp, string])[] = [
+const masks: readonly (readonly [RegExp, string])[] = [
   [/^([cmp]Zxid|[cm]time) = .+$/, '$1 = …'],
   [/^ephemeralOwner = 0x[1-9a-f]\w*$/, 'ephemeralOwner = …'],
   [/^version=.*$/, 'version=…'],
@@ -30,36 +31,43 @@ const moments: readonly (readonly [RegExp, string])[] = [
  * Returns the output of each command, with stderr lines prefixed by `!`. The shell prints no separators, so
  * extra commands write a marker to both streams. Watch events are asynchronous and get a separate entry.
  */
-export async function askShell(server: string, commands: readonly string[]): Promise<Answers> {
-  const input = ['create /mark', ...commands.flatMap((command, at) => [command, ...mark(at)]), 'quit'];
-  const { lines, errors } = await runForeign({ command: shell, args: ['-server', server], input });
-  const said = betweenMarks(lines, /^(@\d+)$/);
-  const complained = betweenMarks(errors.split('\n'), /^Node does not exist: \/(@\d+)$/);
-  const answers = new Map<string, string>();
-  commands.forEach((command, at) => {
-    const complaints = (complained.get(at) ?? ['missing marker']).map((line) => `! ${line}`);
-    answers.set(`${at + 1}. ${command}`, [...(said.get(at) ?? ['missing marker']), ...complaints].join(' | '));
+export async function runShellCommands(server: string, commands: readonly string[]): Promise<Responses> {
+  const input = [
+    'create /mark',
+    ...commands.flatMap((command, index) => [command, ...markerCommands(index)]),
+    'quit',
+  ];
+  const { lines, errors } = await runExternal({ command: shell, args: ['-server', server], input });
+  const stdout = splitAtMarkers(lines, /^(@\d+)$/);
+  const stderr = splitAtMarkers(errors.split('\n'), /^Node does not exist: \/(@\d+)$/);
+  const responses = new Map<string, string>();
+  commands.forEach((command, index) => {
+    const errorLines = (stderr.get(index) ?? ['missing marker']).map((line) => `! ${line}`);
+    responses.set(
+      `${index + 1}. ${command}`,
+      [...(stdout.get(index) ?? ['missing marker']), ...errorLines].join(' | '),
+    );
   });
-  answers.set('watch events', lines.filter((line) => watchEvent.test(line)).join(' | '));
-  return answers;
+  responses.set('watch events', lines.filter((line) => watchEvent.test(line)).join(' | '));
+  return responses;
 }
 
-function mark(at: number): readonly string[] {
-  return [`set /mark @${at}`, 'get /mark', `ls /@${at}`];
+function markerCommands(index: number): readonly string[] {
+  return [`set /mark @${index}`, 'get /mark', `ls /@${index}`];
 }
 
 /** Groups lines by the number of the marker that follows them. */
-function betweenMarks(lines: readonly string[], end: RegExp): ReadonlyMap<number, readonly string[]> {
-  const found = new Map<number, readonly string[]>();
-  let open: string[] = [];
+function splitAtMarkers(lines: readonly string[], end: RegExp): ReadonlyMap<number, readonly string[]> {
+  const groups = new Map<number, readonly string[]>();
+  let pending: string[] = [];
   for (const line of lines) {
     const marked = end.exec(line)?.[1];
     if (marked !== undefined) {
-      found.set(Number(marked.slice(1)), open);
-      open = [];
-    } else if (!chatter.test(line)) {
-      open.push(moments.reduce((text, [moment, shown]) => text.replace(moment, shown), line));
+      groups.set(Number(marked.slice(1)), pending);
+      pending = [];
+    } else if (!ignoredLine.test(line)) {
+      pending.push(masks.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), line));
     }
   }
-  return found;
+  return groups;
 }

@@ -1,57 +1,57 @@
-// Every question about znodes, and about what is not there.
+// Checks all read operations on existing and missing znodes.
 import java.util.Arrays;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 final class Reads {
-    static void walk(Walk walk) throws Exception {
-        ZooKeeper zk = walk.zk;
-        walk.folder("/reads");
+    static void runChecks(ApiSuite suite) throws Exception {
+        ZooKeeper zk = suite.zk;
+        suite.folder("/reads");
         for (String path : Arrays.asList("/reads/b", "/reads/a", "/reads/a/x", "/reads/a/x/deep", "/reads/a/y")) {
-            walk.create(path, CreateMode.PERSISTENT);
+            suite.create(path, CreateMode.PERSISTENT);
         }
-        walk.create("/reads/a/mine", CreateMode.EPHEMERAL);
-        walk.create("/reads/mine", CreateMode.EPHEMERAL);
-        walk.other.create("/reads/theirs", Walk.NOTHING, org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        Walk.catchUp(zk);
+        suite.create("/reads/a/mine", CreateMode.EPHEMERAL);
+        suite.create("/reads/mine", CreateMode.EPHEMERAL);
+        suite.other.create("/reads/theirs", ApiSuite.EMPTY, org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        ApiSuite.catchUp(zk);
         for (String path : Arrays.asList("/reads", "/reads/a", "/reads/b", "/reads/mine", "/reads/theirs", "/absent", "/zookeeper", "/zookeeper/quota")) {
-            all(walk, path);
+            checkReads(suite, path);
         }
-        walk.check("root", () -> Walk.sorted(zk.getChildren("/", false)).contains("zookeeper"));
+        suite.check("root", () -> ApiSuite.sorted(zk.getChildren("/", false)).contains("zookeeper"));
         for (String prefix : Arrays.asList("/reads", "/reads/a", "/reads/m", "/", "/none")) {
-            walk.check("ephemerals below " + prefix, () -> Walk.sorted(zk.getEphemerals(prefix)));
+            suite.check("ephemerals below " + prefix, () -> ApiSuite.sorted(zk.getEphemerals(prefix)));
         }
-        walk.check("ephemerals", () -> Walk.sorted(zk.getEphemerals()).contains("/reads/mine"));
-        walk.check("ephemerals of the other", () -> Walk.sorted(walk.other.getEphemerals("/reads")));
-        walk.check("sync of what is not there", () -> {
-            String[] told = new String[1];
+        suite.check("ephemerals", () -> ApiSuite.sorted(zk.getEphemerals()).contains("/reads/mine"));
+        suite.check("ephemerals of the other", () -> ApiSuite.sorted(suite.other.getEphemerals("/reads")));
+        suite.check("sync of a missing znode", () -> {
+            String[] response = new String[1];
             java.util.concurrent.CountDownLatch done = new java.util.concurrent.CountDownLatch(1);
             zk.sync("/absent", (code, path, context) -> {
-                told[0] = code + " " + path;
+                response[0] = code + " " + path;
                 done.countDown();
             }, null);
             done.await();
-            return told[0];
+            return response[0];
         });
     }
 
-    private static void all(Walk walk, String path) throws Exception {
-        ZooKeeper zk = walk.zk;
-        walk.check("exists " + path, () -> walk.stat(zk.exists(path, false)));
-        walk.check("data of " + path, () -> {
+    private static void checkReads(ApiSuite suite, String path) throws Exception {
+        ZooKeeper zk = suite.zk;
+        suite.check("exists " + path, () -> suite.stat(zk.exists(path, false)));
+        suite.check("data of " + path, () -> {
             Stat stat = new Stat();
-            return zk.getData(path, false, stat).length + " " + walk.stat(stat);
+            return zk.getData(path, false, stat).length + " " + suite.stat(stat);
         });
-        walk.check("children of " + path, () -> Walk.sorted(zk.getChildren(path, false)));
-        walk.check("children and stat of " + path, () -> {
+        suite.check("children of " + path, () -> ApiSuite.sorted(zk.getChildren(path, false)));
+        suite.check("children and stat of " + path, () -> {
             Stat stat = new Stat();
-            return Walk.sorted(zk.getChildren(path, false, stat)) + " " + walk.stat(stat);
+            return ApiSuite.sorted(zk.getChildren(path, false, stat)) + " " + suite.stat(stat);
         });
-        walk.check("descendants of " + path, () -> zk.getAllChildrenNumber(path));
-        walk.check("ACL of " + path, () -> {
+        suite.check("descendants of " + path, () -> zk.getAllChildrenNumber(path));
+        suite.check("ACL of " + path, () -> {
             Stat stat = new Stat();
-            return zk.getACL(path, stat).toString().trim().replace("\n", " ") + " " + walk.stat(stat);
+            return zk.getACL(path, stat).toString().trim().replace("\n", " ") + " " + suite.stat(stat);
         });
     }
 }

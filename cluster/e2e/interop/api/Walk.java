@@ -1,4 +1,4 @@
-// What every part of the walk shares: two clients, a line per check, and events in the order they came.
+// Entry point and shared helpers of the Java API checks. Prints one `label => response` line per check.
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,9 +13,9 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-final class Walk {
-    static final byte[] NOTHING = new byte[0];
-    static final int PATIENCE_S = 20;
+final class ApiSuite {
+    static final byte[] EMPTY = new byte[0];
+    static final int TIMEOUT_S = 20;
     private static final long TTL_MASK = 0xffffffffffL;
 
     /** Addresses of every member. */
@@ -25,7 +25,7 @@ final class Walk {
     private final List<String> events = Collections.synchronizedList(new ArrayList<>());
     private String part = "";
 
-    Walk(String[] servers) throws Exception {
+    ApiSuite(String[] servers) throws Exception {
         this.servers = servers;
         this.zk = connect(servers[0]);
         this.other = connect(servers[1]);
@@ -36,31 +36,31 @@ final class Walk {
     }
 
     interface Part {
-        void walk(Walk walk) throws Exception;
+        void runChecks(ApiSuite suite) throws Exception;
     }
 
-    /** Walks a part to its end, or says what broke it off. */
-    private void part(String name, Part walked) throws Exception {
+    /** Runs one section and prints the exception that aborted it, if any. */
+    private void part(String name, Part section) throws Exception {
         part = name;
-        check("walked to its end", () -> {
-            walked.walk(this);
+        check("completed", () -> {
+            section.runChecks(this);
             return true;
         });
         events.clear();
     }
 
-    /** A folder of its own for a part. */
+    /** Creates a persistent parent znode for a group of checks. */
     String folder(String path) throws Exception {
         return create(path, CreateMode.PERSISTENT);
     }
 
     String create(String path, CreateMode mode) throws Exception {
-        return zk.create(path, NOTHING, Ids.OPEN_ACL_UNSAFE, mode);
+        return zk.create(path, EMPTY, Ids.OPEN_ACL_UNSAFE, mode);
     }
 
-    /** Prints what came of it: a value, or the code of the refusal. */
-    void check(String what, Attempt attempt) throws InterruptedException {
-        System.out.println(part + ", " + what + " => " + outcome(attempt));
+    /** Prints the returned value or the error code. */
+    void check(String label, Attempt attempt) throws InterruptedException {
+        System.out.println(part + ", " + label + " => " + outcome(attempt));
     }
 
     static String outcome(Attempt attempt) throws InterruptedException {
@@ -81,14 +81,14 @@ final class Walk {
         return String.valueOf(value);
     }
 
-    /** A Stat without what differs from run to run; its zxids and times as what they say of each other. */
+    /** Formats a Stat. Zxids and times vary between runs, so only their relationships are printed. */
     String stat(Stat stat) {
         if (stat == null) return "no stat";
         return "v" + stat.getVersion() + " cv" + stat.getCversion() + " av" + stat.getAversion()
             + " " + stat.getDataLength() + " bytes " + stat.getNumChildren() + " children"
             + " owner " + owner(stat.getEphemeralOwner())
             + (stat.getMzxid() == stat.getCzxid() ? "" : " set")
-            + (stat.getPzxid() == stat.getCzxid() ? "" : " peopled")
+            + (stat.getPzxid() == stat.getCzxid() ? "" : " children changed")
             + (stat.getMtime() >= stat.getCtime() ? "" : " modified before its creation")
             + (stat.getCtime() >= 0 ? "" : " without a time");
     }
@@ -102,14 +102,14 @@ final class Walk {
         return "somebody";
     }
 
-    /** A watcher that notes its events under this name. */
+    /** Returns a watcher that records events under this name. */
     Watcher watcher(String name) {
         return event -> {
             if (event.getType() != Watcher.Event.EventType.None) events.add(name + " " + event.getType() + " " + event.getPath());
         };
     }
 
-    /** What `zk` was told since the last call. Its answers come after the events of what they show. */
+    /** Returns and clears the events received since the last call. */
     String events() throws Exception {
         return events(zk);
     }
@@ -121,12 +121,12 @@ final class Walk {
         return seen.toString();
     }
 
-    /** Waits until this client sees every write that was answered, and has been told of it. */
+    /** Waits until the client sees all acknowledged writes and has received their watch events. */
     static void catchUp(ZooKeeper client) throws Exception {
         CountDownLatch done = new CountDownLatch(1);
         client.sync("/", (code, path, context) -> { }, null);
         client.exists("/", false, (code, path, context, stat) -> done.countDown(), null);
-        if (!done.await(PATIENCE_S, TimeUnit.SECONDS)) throw new Exception("no answer");
+        if (!done.await(TIMEOUT_S, TimeUnit.SECONDS)) throw new Exception("sync timed out");
     }
 
     static List<String> sorted(List<String> names) {
@@ -144,21 +144,21 @@ final class Walk {
         ZooKeeper client = new ZooKeeper(servers, timeoutMs, (WatchedEvent event) -> {
             if (event.getState() == Watcher.Event.KeeperState.SyncConnected) connected.countDown();
         });
-        if (!connected.await(PATIENCE_S, TimeUnit.SECONDS)) throw new Exception("not connected to " + servers);
+        if (!connected.await(TIMEOUT_S, TimeUnit.SECONDS)) throw new Exception("not connected to " + servers);
         return client;
     }
 
     public static void main(String[] servers) throws Exception {
-        Walk walk = new Walk(servers);
-        walk.part("creates", Creates::walk);
-        walk.part("reads", Reads::walk);
-        walk.part("writes", Writes::walk);
-        walk.part("access", Access::walk);
-        walk.part("transactions", Transactions::walk);
-        walk.part("watches", Watches::walk);
-        walk.part("sessions", Sessions::walk);
-        walk.part("ensemble", Ensemble::walk);
-        walk.zk.close();
-        walk.other.close();
+        ApiSuite suite = new ApiSuite(servers);
+        suite.part("creates", Creates::runChecks);
+        suite.part("reads", Reads::runChecks);
+        suite.part("writes", Writes::runChecks);
+        suite.part("access", Access::runChecks);
+        suite.part("transactions", Transactions::runChecks);
+        suite.part("watches", Watches::runChecks);
+        suite.part("sessions", Sessions::runChecks);
+        suite.part("ensemble", Ensemble::runChecks);
+        suite.zk.close();
+        suite.other.close();
     }
 }

@@ -1,39 +1,39 @@
-// Setting and deleting, with every kind of version; what it leaves in the Stat of the znode and of its parent.
+// Checks versioned setData and delete, and their effect on the Stat of the znode and its parent.
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 
 final class Writes {
-    static void walk(Walk walk) throws Exception {
-        ZooKeeper zk = walk.zk;
-        walk.folder("/writes");
-        walk.create("/writes/a", CreateMode.PERSISTENT);
+    static void runChecks(ApiSuite suite) throws Exception {
+        ZooKeeper zk = suite.zk;
+        suite.folder("/writes");
+        suite.create("/writes/a", CreateMode.PERSISTENT);
         for (int version : new int[] {0, 0, 1, -1, -2, 7, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
-            walk.check("set with version " + version, () -> walk.stat(zk.setData("/writes/a", new byte[4], version)));
+            suite.check("set with version " + version, () -> suite.stat(zk.setData("/writes/a", new byte[4], version)));
         }
-        walk.check("set null", () -> walk.stat(zk.setData("/writes/a", null, -1)));
-        walk.check("what was null", () -> zk.getData("/writes/a", false, null));
-        walk.check("set what is not there", () -> zk.setData("/writes/none", Walk.NOTHING, -1));
-        walk.check("set the root", () -> zk.setData("/", Walk.NOTHING, -1) != null);
-        walk.check("set a megabyte", () -> walk.stat(zk.setData("/writes/a", new byte[1_000_000], -1)));
-        walk.create("/writes/a/b", CreateMode.PERSISTENT);
-        walk.check("parent after a create", () -> walk.stat(zk.exists("/writes/a", false)));
-        walk.check("delete a parent", () -> delete(zk, "/writes/a", -1));
-        walk.check("delete a parent with a wrong version", () -> delete(zk, "/writes/a", 99));
+        suite.check("set null", () -> suite.stat(zk.setData("/writes/a", null, -1)));
+        suite.check("get null data", () -> zk.getData("/writes/a", false, null));
+        suite.check("set a missing znode", () -> zk.setData("/writes/none", ApiSuite.EMPTY, -1));
+        suite.check("set the root", () -> zk.setData("/", ApiSuite.EMPTY, -1) != null);
+        suite.check("set a megabyte", () -> suite.stat(zk.setData("/writes/a", new byte[1_000_000], -1)));
+        suite.create("/writes/a/b", CreateMode.PERSISTENT);
+        suite.check("parent after a create", () -> suite.stat(zk.exists("/writes/a", false)));
+        suite.check("delete a parent", () -> delete(zk, "/writes/a", -1));
+        suite.check("delete a parent with a wrong version", () -> delete(zk, "/writes/a", 99));
         for (int version : new int[] {1, -2, 0, 0}) {
-            walk.check("delete with version " + version, () -> delete(zk, "/writes/a/b", version));
+            suite.check("delete with version " + version, () -> delete(zk, "/writes/a/b", version));
         }
-        walk.check("parent after a delete", () -> walk.stat(zk.exists("/writes/a", false)));
-        walk.check("delete what is not there", () -> delete(zk, "/writes/none", -1));
-        walk.check("delete below what is not there", () -> delete(zk, "/writes/none/child", -1));
-        walk.check("delete the root", () -> delete(zk, "/", -1));
-        walk.check("delete what is the server's", () -> delete(zk, "/zookeeper/quota", -1));
-        walk.check("delete its folder", () -> delete(zk, "/zookeeper", -1));
-        walk.create("/writes/mine", CreateMode.EPHEMERAL);
-        Walk.catchUp(walk.other);
-        walk.check("delete another's ephemeral", () -> delete(walk.other, "/writes/mine", -1));
-        Walk.catchUp(zk);
-        walk.check("it is gone", () -> zk.exists("/writes/mine", false));
-        walk.check("folder", () -> walk.stat(zk.exists("/writes", false)));
+        suite.check("parent after a delete", () -> suite.stat(zk.exists("/writes/a", false)));
+        suite.check("delete a missing znode", () -> delete(zk, "/writes/none", -1));
+        suite.check("delete below a missing znode", () -> delete(zk, "/writes/none/child", -1));
+        suite.check("delete the root", () -> delete(zk, "/", -1));
+        suite.check("delete /zookeeper/quota", () -> delete(zk, "/zookeeper/quota", -1));
+        suite.check("delete /zookeeper", () -> delete(zk, "/zookeeper", -1));
+        suite.create("/writes/mine", CreateMode.EPHEMERAL);
+        ApiSuite.catchUp(suite.other);
+        suite.check("delete another's ephemeral", () -> delete(suite.other, "/writes/mine", -1));
+        ApiSuite.catchUp(zk);
+        suite.check("exists after delete", () -> zk.exists("/writes/mine", false));
+        suite.check("folder", () -> suite.stat(zk.exists("/writes", false)));
     }
 
     private static String delete(ZooKeeper zk, String path, int version) throws Exception {

@@ -45,11 +45,11 @@ const exchanges: readonly (readonly [ClientRequest, readonly Buffer[]])[] = [
   [{ kind: 'whoAmI' }, [int32(1), text('ip'), text('127.0.0.1')]],
   [{ kind: 'getEphemerals', prefix: '/' }, [int32(1), text('/a')]],
 ];
-const answers = exchanges.map(([, parts], at) => Buffer.concat([int32(at), int64(9n), int32(0), ...parts]));
+const responses = exchanges.map(([, parts], at) => Buffer.concat([int32(at), int64(9n), int32(0), ...parts]));
 
 /** Copies pooled Node buffers so that samples, like mutated inputs, own their memory. */
-const plain = (buffers: readonly Buffer[]): readonly Uint8Array[] =>
-  buffers.map((one) => Uint8Array.from(one));
+const copyBuffers = (buffers: readonly Buffer[]): readonly Uint8Array[] =>
+  buffers.map((bytes) => Uint8Array.from(bytes));
 
 const { log } = logWith(create('/a', { data: 'x' }), create('/a/b', { mode: 'container' }));
 const restored = new ChunkBuilder({ latest: log.store.zxid });
@@ -78,22 +78,27 @@ export const clientDecoders: readonly FuzzedDecoder[] = [
   },
   {
     name: 'client requests',
-    samples: plain(frames.map((one) => one.subarray(lengthBytes))),
+    samples: copyBuffers(frames.map((bytes) => bytes.subarray(lengthBytes))),
     read: (input) => {
       const decoded = decodeRequest(input);
       if (!decoded.ok) return;
-      const { request: asked } = decoded.value;
-      if (asked.kind === 'create' || asked.kind === 'multi' || asked.kind === 'setAcl') admit(asked, []);
+      const { request: clientRequest } = decoded.value;
+      if (
+        clientRequest.kind === 'create' ||
+        clientRequest.kind === 'multi' ||
+        clientRequest.kind === 'setAcl'
+      )
+        admit(clientRequest, []);
     },
   },
   {
     name: 'connect requests',
-    samples: plain([connectRequest().subarray(lengthBytes)]),
+    samples: copyBuffers([connectRequest().subarray(lengthBytes)]),
     read: (input) => void decodeConnectRequest(input),
   },
   {
     name: 'stream framing',
-    samples: plain([Buffer.concat(frames), frame(Buffer.alloc(100))]),
+    samples: copyBuffers([Buffer.concat(frames), frame(Buffer.alloc(100))]),
     read: (input) => {
       const splitter = createFrameSplitter({ frameBytesMax: 1_000 });
       const cut = (input[0] ?? 0) % 16;
@@ -107,22 +112,24 @@ export const clientDecoders: readonly FuzzedDecoder[] = [
   },
   {
     name: 'connect responses',
-    samples: plain([Buffer.concat([int32(0), int32(4_000), int64(5n), text('x'.repeat(16)), Buffer.of(0)])]),
+    samples: copyBuffers([
+      Buffer.concat([int32(0), int32(4_000), int64(5n), text('x'.repeat(16)), Buffer.of(0)]),
+    ]),
     read: (input) => void decodeConnectResponse(input),
   },
   {
     name: 'server replies',
-    samples: plain(answers),
+    samples: copyBuffers(responses),
     read: (input) => {
       const reader = new ByteReader(input);
       const { xid } = readReplyHeader(reader);
-      const asked = exchanges[Math.abs(xid) % exchanges.length]?.[0];
-      if (asked !== undefined) readAnswer(reader, asked);
+      const clientRequest = exchanges[Math.abs(xid) % exchanges.length]?.[0];
+      if (clientRequest !== undefined) readAnswer(reader, clientRequest);
     },
   },
   {
     name: 'watch events',
-    samples: plain([Buffer.concat([int32(1), int32(3), text('/a')])]),
+    samples: copyBuffers([Buffer.concat([int32(1), int32(3), text('/a')])]),
     read: (input) => void readWatchEvent(new ByteReader(input)),
   },
 ];

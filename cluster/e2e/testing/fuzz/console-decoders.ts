@@ -15,7 +15,7 @@ const requests = [
     input: { path: '/a', member: 1, data: 'AAAA', version: -1 },
   })),
 ];
-const answers = [
+const responses = [
   { kind: 'welcome', protocol: 1, instance: 'a', startedAtMs: 1, dataFolder: '/', nowMs: 2 },
   { kind: 'result', id: 1, output: null },
   { kind: 'error', error: { code: 'x', what: 'a', meaning: 'b', next: 'c' } },
@@ -30,13 +30,13 @@ export const consoleDecoders: readonly FuzzedDecoder[] = [
     read: (input) => {
       const message = parseClientMessage(decodeUtf8(input));
       if (!message.ok || message.value.kind !== 'command') return;
-      const { name, input: asked } = message.value;
-      if (isCommandName(name)) parseInput(name, asked);
+      const { name, input: commandInput } = message.value;
+      if (isCommandName(name)) parseInput(name, commandInput);
     },
   },
   {
     name: 'console responses',
-    samples: asBytes(answers),
+    samples: asBytes(responses),
     read: (input) => void parseServerMessage(decodeUtf8(input)),
   },
 ];

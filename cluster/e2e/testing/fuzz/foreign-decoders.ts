@@ -49,20 +49,20 @@ const transactions = txnLog(
 );
 
 /** Shared by all inputs, so transactions accumulate. */
-const foreign = new ForeignTree();
-foreign.znode({
+const tree = new ForeignTree();
+tree.znode({
   ...{ path: '/', data: null, acl: openAcl },
   fields: newborn({ zxid: zxid(0), timeMs: 0 }, nobody),
 });
 
-export const foreignDecoders: readonly FuzzedDecoder[] = [
+export const interopDecoders: readonly FuzzedDecoder[] = [
   {
-    name: "ZooKeeper transactions",
+    name: 'ZooKeeper transactions',
     samples: [transactions, txn(4, opcodes.setData, dataSet('/a', { data: '', version: 2 }))],
     // Checksums reject most mutated logs (magic `ZKLG`), so bare transactions are fuzzed as well.
     read: (input) => {
-      if (input[0] === 0x5a) for (const { txn: logged } of readTxnLog(input)) replayTxn(foreign, logged);
-      else replayTxn(foreign, readTxn(input));
+      if (input[0] === 0x5a) for (const { txn: logged } of readTxnLog(input)) replayTxn(tree, logged);
+      else replayTxn(tree, readTxn(input));
     },
   },
   {
@@ -88,8 +88,8 @@ export const foreignDecoders: readonly FuzzedDecoder[] = [
     read: (input) => {
       const text = decodeUtf8(input);
       parseServerLines(text);
-      const asked = { kind: 'reconfig', members: null, fromVersion: -1 } as const;
-      planReconfig({ ...asked, joining: text, leaving: text }, { servers, version: 1 });
+      const request = { kind: 'reconfig', members: null, fromVersion: -1 } as const;
+      planReconfig({ ...request, joining: text, leaving: text }, { servers, version: 1 });
     },
   },
 ];

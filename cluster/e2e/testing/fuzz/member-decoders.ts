@@ -31,8 +31,8 @@ const origin = { member: memberId(1), incarnation: incarnation(5), life: 1 };
 const secret = new Uint8Array(32);
 const self = { cluster, self: memberId(1), incarnation: incarnation(5), secret };
 const other = { cluster, self: memberId(2), incarnation: incarnation(6), secret };
-const seat = { id: memberId(1), incarnation: incarnation(5) };
-const membership = { ...emptyMembership, voters: [seat], learners: [{ ...seat, id: memberId(2) }] };
+const identity = { id: memberId(1), incarnation: incarnation(5) };
+const membership = { ...emptyMembership, voters: [identity], learners: [{ ...identity, id: memberId(2) }] };
 const record = encodeMembershipRecord({ membership, cause: 'changed' });
 
 const createPart = { kind: 'create', wantsStat: true, path: '/a', data: record, acl: openAcl } as const;
@@ -61,18 +61,21 @@ const shortMessages = Array.from({ length: 18 }, (_, kind) =>
 
 const last = { index: logIndex(5), term: term(2) };
 const items: readonly Item[] = [
-  ...entries.map((one): Item => ({ kind: 'entry', entry: one })),
-  { kind: 'hardState', hardState: { version: 1, bytes: encodeHardState({ term: term(2), votedFor: seat }) } },
+  ...entries.map((logEntry): Item => ({ kind: 'entry', entry: logEntry })),
+  {
+    kind: 'hardState',
+    hardState: { version: 1, bytes: encodeHardState({ term: term(2), votedFor: identity }) },
+  },
 ];
 const payload = new ByteWriter();
 for (const item of items) writeItem(payload, item);
-const place = { seed: 9, offset: 0 };
+const position = { seed: 9, offset: 0 };
 const wal = { cluster, member: memberId(1), incarnation: incarnation(5) };
 const start = { life: 1, previous: { segment: 0, bytes: 0 }, last, hardState: { version: 0, bytes: null } };
-const title = { ...last, zxid: zxid(5), digest: '0'.repeat(16), membership };
+const snapshotMetadata = { ...last, zxid: zxid(5), digest: '0'.repeat(16), membership };
 
 /** Returns a copy with the CRC of the preceding bytes written at `at`. */
-function sealed(bytes: Uint8Array, { at = bytes.length - 4, seed = 0 } = {}): Uint8Array {
+function withChecksum(bytes: Uint8Array, { at = bytes.length - 4, seed = 0 } = {}): Uint8Array {
   const copy = bytes.slice();
   if (at >= 0 && at + 4 <= copy.length) {
     new DataView(copy.buffer).setUint32(at, crc32c(copy.subarray(0, at), seed));
@@ -81,11 +84,11 @@ function sealed(bytes: Uint8Array, { at = bytes.length - 4, seed = 0 } = {}): Ui
 }
 
 /** Returns a copy with valid header and payload checksums. */
-function sealedFrame(bytes: Uint8Array): Uint8Array {
+function withFrameChecksums(bytes: Uint8Array): Uint8Array {
   const copy = bytes.slice();
   if (copy.length < 32) return copy;
   new DataView(copy.buffer).setUint32(12, crc32c(copy.subarray(32)));
-  return sealed(copy, { at: 28, seed: place.seed });
+  return withChecksum(copy, { at: 28, seed: position.seed });
 }
 
 const peers: readonly FuzzedDecoder[] = [
@@ -127,7 +130,7 @@ const peers: readonly FuzzedDecoder[] = [
 const disk: readonly FuzzedDecoder[] = [
   {
     name: 'hard state',
-    samples: [encodeHardState({ term: term(2), votedFor: seat })],
+    samples: [encodeHardState({ term: term(2), votedFor: identity })],
     read: (input) => void decodeHardState(input),
   },
   {
@@ -137,23 +140,23 @@ const disk: readonly FuzzedDecoder[] = [
   },
   {
     name: 'WAL frames',
-    samples: [encodeFrame(items, place, last)],
-    read: (input) => void (input.length > 0 && readFrame(sealedFrame(input), place)),
+    samples: [encodeFrame(items, position, last)],
+    read: (input) => void (input.length > 0 && readFrame(withFrameChecksums(input), position)),
   },
   {
     name: 'WAL segment headers',
     samples: [encodeSegmentStart(wal, 1, start)],
-    read: (input) => void readSegmentStart(input, place.seed),
+    read: (input) => void readSegmentStart(input, position.seed),
   },
   {
     name: 'snapshot headers',
-    samples: [encodeSnapshotHeader(title, cluster)],
-    read: (input) => void decodeSnapshotHeader(sealed(input), cluster),
+    samples: [encodeSnapshotHeader(snapshotMetadata, cluster)],
+    read: (input) => void decodeSnapshotHeader(withChecksum(input), cluster),
   },
   {
     name: 'snapshot footers',
     samples: [encodeSnapshotFooter({ chunks: 2, bytes: 100, checksum: 5 })],
-    read: (input) => void decodeSnapshotFooter(sealed(input)),
+    read: (input) => void decodeSnapshotFooter(withChecksum(input)),
   },
   {
     name: 'store images',
