@@ -29,7 +29,7 @@ const java = findJava();
 const shell = findShell();
 const cClient = findCClient();
 /** Every step waits for all members, which takes ten times as long on a busy machine. */
-const walkTimeoutMs = 600_000;
+const randomRequestsTimeoutMs = 600_000;
 const skipSuffix = (found: Result<unknown, string>): string => (found.ok ? '' : `: skipped, ${found.error}`);
 
 describe.skipIf(!java.ok)(`responses match ZooKeeper${skipSuffix(java)}`, () => {
@@ -68,7 +68,7 @@ describe.skipIf(!java.ok)(`responses match ZooKeeper${skipSuffix(java)}`, () => 
     };
 
   it('for random requests to all members, including watch event order', {
-    timeout: walkTimeoutMs,
+    timeout: randomRequestsTimeoutMs,
   }, async () => {
     const collect = ({ ports }: ComparisonEnsemble) =>
       sendRandomRequests(ports, { steps: 2_500, seed: 'same answers' });

@@ -206,7 +206,10 @@ describe.skipIf(!apache.ok)(title, () => {
     );
     writeFileSync(log, 'something else altogether');
     await expect(read).rejects.toThrow(
-      expect.objectContaining({ file: log, message: expect.stringContaining('no transaction log') }),
+      expect.objectContaining({
+        file: log,
+        message: expect.stringContaining('not a ZooKeeper transaction log'),
+      }),
     );
   });
 });
