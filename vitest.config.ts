@@ -1,5 +1,5 @@
-// One Vitest project per kind of test; the kind is in the file name (CONTRIBUTING.md). Groups run one after the
-// other, so that what starts processes has the machine to itself.
+// One Vitest project per kind of test, selected by file suffix (CONTRIBUTING.md). Groups run sequentially so
+// that tests with real processes do not compete with the others for CPU.
 import { defineConfig } from 'vitest/config';
 import { findElectron, hostContext } from './build/electron-binary.js';
 
@@ -7,12 +7,12 @@ import { findElectron, hostContext } from './build/electron-binary.js';
 process.env['MUSTER_COMMAND'] = 'muster';
 
 const built = ['build/build-once.ts'];
-// A tree copied into .cache (the seeded bugs) holds the same tests once more.
+// .cache contains source copies for the seeded bugs, including their tests.
 const never = ['**/node_modules/**', 'build/canary/**', '**/.cache/**'];
-/** The shell can only be driven where Electron can run; build/test.js says so where it cannot. */
+/** build/test.js reports when the Electron tests are excluded. */
 const withoutElectron =
   findElectron(hostContext(import.meta.dirname)).kind === 'found' ? [] : ['electron/*.browser.test.ts'];
-/** Long enough for a busy machine: a condition that never comes true fails all the same. */
+/** Long enough for a busy machine. */
 const patience = { poll: { timeout: 30_000 } };
 const special = ['**/*.{process,foreign,browser,bench}.test.ts', 'renderer/**/*.test.tsx'];
 
@@ -54,7 +54,7 @@ export default defineConfig({
           maxWorkers: '100%',
           expect: patience,
           environment: 'happy-dom',
-          // Testing Library looks for the runner's hooks here, to tell React that it is under test.
+          // Testing Library needs the global hooks to enable React's test environment.
           globals: true,
           include: ['renderer/**/*.test.tsx'],
           exclude: never,

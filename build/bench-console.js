@@ -1,16 +1,15 @@
-// `npm run bench-console -- [--minutes 30]`: the console in Chromium against its budgets, as a table.
-// Fails when one is broken.
+// `npm run bench-console`: measures the console in Chromium and fails if it exceeds a performance budget.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { repositoryRoot } from './make.js';
 import { readArguments } from './read-arguments.js';
 
-const usage = 'npm run bench-console -- [--minutes MINUTES]   how long memory is watched; 30 unless given';
+const usage = 'Usage: npm run bench-console -- [--minutes MINUTES]   memory test duration (default: 30)';
 const minutes = readArguments(usage, () => {
   const { values } = parseArgs({ options: { minutes: { type: 'string', default: '30' } } });
   if (!/^[1-9]\d{0,3}$/.test(values.minutes))
-    throw new Error(`--minutes ${values.minutes} is no whole number`);
+    throw new Error(`--minutes must be an integer from 1 to 9999`);
   return values.minutes;
 });
 

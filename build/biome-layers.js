@@ -1,5 +1,4 @@
-// Biome's overrides, derived from the layer table. `node build/biome-layers.js` writes them into biome.json;
-// layers.test.ts fails when they differ.
+// Generates the `overrides` of biome.json from the layer table. layers.test.ts checks that they are current.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,27 +6,27 @@ import { pathToFileURL } from 'node:url';
 import { layers } from './layers.js';
 import { repositoryRoot } from './make.js';
 
-/** Globals a pure folder could still reach past the type check: ECMAScript's own clock, and what tests' types lend. */
+/** Globals that are forbidden in pure layers. The type check alone does not exclude all of them. */
 const pureDenied = {
-  Date: 'Time comes in through the Clock port.',
-  console: 'A pure folder returns what it has to say, or traces it through the Trace port.',
-  process: 'A pure folder knows no process.',
-  Buffer: 'Bytes are Uint8Array here.',
-  setTimeout: 'Time comes in through the Clock port.',
-  setInterval: 'Time comes in through the Clock port.',
-  setImmediate: 'Time comes in through the Clock port.',
-  queueMicrotask: 'A pure folder answers at once.',
+  Date: 'Use the Clock port.',
+  console: 'Return the value, or log it through the Trace port.',
+  process: 'Pure layers must not use Node APIs.',
+  Buffer: 'Use Uint8Array.',
+  setTimeout: 'Use the Clock port.',
+  setInterval: 'Use the Clock port.',
+  setImmediate: 'Use the Clock port.',
+  queueMicrotask: 'Pure layers must be synchronous.',
 };
 const rendererDenied = {
-  Buffer: 'Bytes are Uint8Array here.',
-  process: 'The console runs in any browser.',
-  require: 'The console runs in any browser.',
+  Buffer: 'Use Uint8Array.',
+  process: 'Node APIs are not available in the browser.',
+  require: 'Node APIs are not available in the browser.',
 };
 
 /** @param {string} prefix @param {boolean} filesOnly */
 const sources = (prefix, filesOnly) => `${prefix}/${filesOnly ? '*' : '**/*'}.{ts,tsx}`;
 
-/** The globs of every layer of a runtime. @param {import('./layers.js').Runtime} runtime */
+/** @param {import('./layers.js').Runtime} runtime */
 const globs = (runtime) =>
   layers
     .filter((layer) => layer.runtime === runtime)

@@ -1,4 +1,4 @@
-// Vitest global setup of every project that starts programs: the bundles are up to date before the first test.
+// Vitest global setup: rebuilds stale bundles before tests that start processes.
 import { make } from './make.js';
 
 export default async function buildOnce(): Promise<void> {

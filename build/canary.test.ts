@@ -1,5 +1,4 @@
-// The canaries: files that break one rule each. A checker that lets one pass fails here; a checker that reads
-// nothing and reports nothing would pass everywhere else.
+// Runs the static checks on files that each break one rule, to detect a check that silently does nothing.
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +12,7 @@ import { readGraph } from './module-graph.js';
 const tree = join(repositoryRoot, 'build/canary/tree');
 const tool = (name: string) => join(repositoryRoot, 'node_modules/.bin', name);
 
-/** What a checker printed, whether it passed or not. */
+/** Returns the tool's stdout regardless of its exit code. */
 async function output(file: string, args: readonly string[], cwd = repositoryRoot): Promise<string> {
   const env = { ...process.env, NO_COLOR: '1' };
   try {
@@ -23,53 +22,53 @@ async function output(file: string, args: readonly string[], cwd = repositoryRoo
   }
 }
 
-describe('the type check', () => {
+describe('type check', () => {
   it.each([
     ['pure', 'cluster/raft/uses-timer.ts', "Cannot find name 'setTimeout'"],
     ['node', 'cluster/server/uses-document.ts', "Cannot find name 'document'"],
     ['renderer', 'renderer/ui/uses-buffer.ts', "Cannot find name 'Buffer'"],
-  ])('of %s code refuses %s', async (project, file, message) => {
+  ])('%s project rejects %s', async (project, file, message) => {
     const printed = await output(tool('tsc'), ['-p', `build/canary/tsconfig.${project}.json`]);
     expect(printed).toContain(file);
     expect(printed).toContain(message);
   });
 });
 
-describe('the layer check', () => {
+describe('layer check', () => {
   const graph = readGraph(tree);
 
-  it('finds every forbidden import, and nothing else', () => {
+  it('reports exactly the forbidden imports', () => {
     expect(forbiddenImports(graph)).toEqual([
       'cluster/misc/homeless.ts belongs to no layer of build/layers.js',
-      'cluster/raft/imports-node.ts imports node:fs, but cluster/raft knows no Node API',
+      'cluster/raft/imports-node.ts imports node:fs, but cluster/raft may not use Node APIs',
       'cluster/raft/imports-package.ts imports the package zod, but cluster/raft may not',
       'cluster/raft/imports-testing.ts imports cluster/raft/testing/fake.ts, which is for tests only',
       'cluster/raft/imports-type.ts imports cluster/wal/segment.ts, but cluster/raft may not import cluster/wal',
       'cluster/raft/imports-wal.ts imports cluster/wal/segment.ts, but cluster/raft may not import cluster/wal',
-      'cluster/server/imports-bin.ts imports cluster/bin/program.ts, but nobody imports a composition root',
+      'cluster/server/imports-bin.ts imports cluster/bin/program.ts, which is an entry point',
       'cluster/server/imports-missing.ts imports cluster/server/missing.ts, which does not exist',
       'renderer/ui/reads-store.ts imports renderer/store/store.ts, but renderer/ui may not import renderer/store',
     ]);
   });
 
-  it('finds the circle', () => {
+  it('reports import cycles', () => {
     expect(importCycles(graph)).toEqual([
       'import cycle: cluster/zk/cycle-a.ts → cluster/zk/cycle-b.ts → cluster/zk/cycle-a.ts',
     ]);
   });
 
-  it('finds what nothing reaches, and spares programs and tests', () => {
+  it('reports unreachable files other than entry points and tests', () => {
     const found = orphans(graph);
-    expect(found).toContain('cluster/raft/logs.ts is reached by no program and no test');
+    expect(found).toContain('cluster/raft/logs.ts is not reachable from any entry point or test');
     expect(found.join()).not.toMatch(/program\.ts is|skipped\.test\.ts is/);
   });
 });
 
-describe('the lint', () => {
+describe('lint', () => {
   let folder: string;
   let found: readonly string[];
 
-  /** The canaries where their rules apply: at the root, under the repository's own configuration. */
+  /** Biome's overrides match paths from the root, so the canaries are copied into a temporary project. */
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'muster-canary-'));
     cpSync(tree, folder, { recursive: true });
@@ -88,14 +87,14 @@ describe('the lint', () => {
   it.each([
     ['a floating promise', 'cluster/server/floats.ts lint/nursery/noFloatingPromises'],
     ['any', 'cluster/server/uses-any.ts lint/suspicious/noExplicitAny'],
-    ['a barrel', 'cluster/server/imports-missing.ts lint/performance/noReExportAll'],
-    ['Node in a pure folder', 'cluster/raft/imports-node.ts lint/correctness/noNodejsModules'],
-    ['the console in a pure folder', 'cluster/raft/logs.ts lint/suspicious/noConsole'],
-    ['the clock in a pure folder', 'cluster/raft/uses-clock.ts lint/style/noRestrictedGlobals'],
-    ['dice in a pure folder', 'cluster/raft/uses-chance.ts plugin'],
-    ['Buffer in the console', 'renderer/ui/uses-buffer.ts lint/style/noRestrictedGlobals'],
+    ['export *', 'cluster/server/imports-missing.ts lint/performance/noReExportAll'],
+    ['Node modules in a pure layer', 'cluster/raft/imports-node.ts lint/correctness/noNodejsModules'],
+    ['console.log in a pure layer', 'cluster/raft/logs.ts lint/suspicious/noConsole'],
+    ['Date in a pure layer', 'cluster/raft/uses-clock.ts lint/style/noRestrictedGlobals'],
+    ['Math.random in a pure layer', 'cluster/raft/uses-chance.ts plugin'],
+    ['Buffer in the renderer', 'renderer/ui/uses-buffer.ts lint/style/noRestrictedGlobals'],
     ['a skipped test', 'cluster/raft/skipped.test.ts lint/suspicious/noSkippedTests'],
-  ])('refuses %s', (_, violation) => {
+  ])('rejects %s', (_, violation) => {
     expect(found).toContain(violation);
   });
 });

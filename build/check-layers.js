@@ -1,4 +1,4 @@
-// `npm run layers`: prints every violation of the layer table; none is a success.
+// `npm run layers`: prints violations of the layer table and fails if there are any.
 import { pathToFileURL } from 'node:url';
 import { layerViolations } from './layer-rules.js';
 import { repositoryRoot } from './make.js';

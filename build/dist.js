@@ -1,5 +1,5 @@
-// `npm run dist`: packages for this system. Each target is built on its own and within a deadline; one that cannot be
-// built is named with the reason. `npm run dist -- deb` builds only what is named; `dir` is the unpacked app.
+// `npm run dist [-- TARGET…]`: builds the desktop packages for this platform; `dir` is the unpacked app.
+// Targets are built separately so that one failure does not block the others.
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -34,18 +34,21 @@ function build(flag, target) {
       clearTimeout(deadline);
       writeFileSync(join(output, `${target}.log`), text);
       if (code === 0) resolve(null);
-      else resolve(signal === null ? reasonIn(text) : `not done within ${targetTimeoutMs / 60_000} minutes`);
+      else resolve(signal === null ? reasonIn(text) : `timed out after ${targetTimeoutMs / 60_000} minutes`);
     });
   });
 }
 
-/** What electron-builder complained of, in a line. @param {string} text */
+/**
+ * Extracts a one-line error from electron-builder's output.
+ * @param {string} text
+ */
 function reasonIn(text) {
   const unreachable = /(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT) ([\w.-]+)/.exec(text);
   if (unreachable !== null)
     return `Electron or a helper could not be downloaded from ${unreachable[2]} (${unreachable[1]})`;
   const complaint = text.split('\n').find((line) => line.includes('⨯'));
-  return complaint?.replace('⨯', '').trim() ?? 'electron-builder failed and did not say why';
+  return complaint?.replace('⨯', '').trim() ?? 'electron-builder failed without an error message';
 }
 
 /** In the format of `sha256sum --check`. */
@@ -63,7 +66,7 @@ function writeChecksums() {
 
 async function main() {
   const system = systems[process.platform];
-  if (system === undefined) throw new Error(`nothing can be packaged on ${process.platform}`);
+  if (system === undefined) throw new Error(`packaging is not supported on ${process.platform}`);
   const chosen = process.argv.slice(2);
   const unknown = chosen.filter((target) => ![...system.targets, 'dir'].includes(target));
   if (unknown.length > 0) {
@@ -88,7 +91,7 @@ async function main() {
   writeChecksums();
   const elsewhere = Object.values(systems).filter((other) => other !== system);
   console.log(
-    `elsewhere  ${elsewhere.flatMap(({ targets }) => targets).join(', ')}: run this on their own system`,
+    `skipped    ${elsewhere.flatMap(({ targets }) => targets).join(', ')}: require another operating system`,
   );
   process.exitCode = failed === 0 ? 0 : 1;
 }

@@ -1,5 +1,5 @@
-// `node build/draw-icons.js` draws build/icon.svg into the icons that packages need; the results are committed.
-// Needs Chromium, which the tests use too: its path in CHROMIUM_PATH, or /usr/bin/chromium.
+// Renders build/icon.svg to the package icons, which are committed. Requires Chromium at CHROMIUM_PATH or
+// /usr/bin/chromium.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -32,7 +32,10 @@ async function draw(sizes) {
   }
 }
 
-/** Windows: ICONDIR, one ICONDIRENTRY each, then the PNGs. @param {readonly Picture[]} pictures */
+/**
+ * ICO layout: ICONDIR, one ICONDIRENTRY per image, then the PNGs.
+ * @param {readonly Picture[]} pictures
+ */
 export function icoOf(pictures) {
   const head = Buffer.alloc(6 + 16 * pictures.length);
   head.writeUInt16LE(1, 2);
@@ -40,7 +43,7 @@ export function icoOf(pictures) {
   let offset = head.length;
   for (const [at, { size, png }] of pictures.entries()) {
     const entry = 6 + 16 * at;
-    // A byte holds up to 255: 0 stands for 256.
+    // The size is one byte; 0 means 256.
     head.writeUInt8(size % 256, entry);
     head.writeUInt8(size % 256, entry + 1);
     head.writeUInt16LE(1, entry + 4);
@@ -62,7 +65,10 @@ const icnsTypes = [
   { size: 1024, type: 'ic10' },
 ];
 
-/** macOS: a header, then type, length and PNG of each size. @param {readonly Picture[]} pictures */
+/**
+ * ICNS layout: a header, then type, length and PNG per image.
+ * @param {readonly Picture[]} pictures
+ */
 export function icnsOf(pictures) {
   const blocks = icnsTypes.flatMap(({ size, type }) =>
     pictures

@@ -1,4 +1,4 @@
-// Finds the Electron binary without requiring `electron`, whose first require downloads it and has no deadline.
+// Finds the Electron binary without `require('electron')`, which would start a download with no timeout.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -12,7 +12,10 @@ import { join } from 'node:path';
 
 /** @typedef {{ readonly kind: 'found', readonly file: string } | { readonly kind: 'missing', readonly why: string, readonly canDownload?: true }} Found */
 
-/** Where the binary lies below Electron's folder. @param {NodeJS.Platform} platform */
+/**
+ * The binary's path within Electron's dist folder.
+ * @param {NodeJS.Platform} platform
+ */
 function defaultName(platform) {
   switch (platform) {
     case 'darwin':
@@ -24,7 +27,7 @@ function defaultName(platform) {
   }
 }
 
-/** The name that Electron's installer recorded, or the platform's own. @param {HostContext} context */
+/** @param {HostContext} context */
 function binaryName({ packageFolder, platform }) {
   const recorded = join(packageFolder, 'path.txt');
   return existsSync(recorded) ? readFileSync(recorded, 'utf8').trim() : defaultName(platform);
@@ -59,7 +62,7 @@ export function findElectron(context) {
     : { kind: 'missing', why: 'Electron is not downloaded (run npx install-electron)', canDownload: true };
 }
 
-/** The platform and environment of this process. @param {string} repositoryRoot @returns {HostContext} */
+/** @param {string} repositoryRoot @returns {HostContext} */
 export function hostContext(repositoryRoot) {
   return {
     packageFolder: join(repositoryRoot, 'node_modules/electron'),

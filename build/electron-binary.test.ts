@@ -25,8 +25,8 @@ const desktop = (changes: Partial<HostContext> = {}): HostContext => ({
   ...changes,
 });
 
-describe('finding Electron', () => {
-  it('says how to fetch a binary that was not completely installed', () => {
+describe('findElectron', () => {
+  it('suggests a download if the installation is incomplete', () => {
     put('dist/electron');
     expect(findElectron(desktop())).toEqual({
       kind: 'missing',
@@ -39,7 +39,7 @@ describe('finding Electron', () => {
     ['linux', 'dist/electron'],
     ['darwin', 'dist/Electron.app/Contents/MacOS/Electron'],
     ['win32', 'dist/electron.exe'],
-  ] as const)('knows where %s keeps it', (platform, path) => {
+  ] as const)('finds the default binary on %s', (platform, path) => {
     const file = put(path);
     expect(
       findElectron(
@@ -48,20 +48,20 @@ describe('finding Electron', () => {
     ).toEqual({ kind: 'found', file });
   });
 
-  it('trusts the name the installer recorded', () => {
+  it('uses the name in path.txt', () => {
     put('path.txt', 'electron-nightly\n');
     const file = put('dist/electron-nightly');
     expect(findElectron(desktop())).toEqual({ kind: 'found', file });
   });
 
-  it('prefers the folder the user names', () => {
+  it('prefers ELECTRON_OVERRIDE_DIST_PATH', () => {
     put('dist/electron');
     const file = put('mine/electron');
     const env = { DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: join(folder, 'mine') };
     expect(findElectron(desktop({ env }))).toEqual({ kind: 'found', file });
   });
 
-  it('needs a display on Linux, X11 or Wayland, and none elsewhere', () => {
+  it('requires an X11 or Wayland display only on Linux', () => {
     put('path.txt', 'electron');
     const file = put('dist/electron');
     expect(findElectron(desktop({ env: {} }))).toEqual({ kind: 'missing', why: 'no display is available' });
@@ -69,7 +69,7 @@ describe('finding Electron', () => {
     expect(findElectron(desktop({ env: {}, platform: 'darwin' }))).toEqual({ kind: 'found', file });
   });
 
-  it('does not run as root, which would cost the sandbox', () => {
+  it('rejects root, for which the sandbox is unavailable', () => {
     put('path.txt', 'electron');
     put('dist/electron');
     expect(findElectron(desktop({ userId: 0 })).kind).toBe('missing');

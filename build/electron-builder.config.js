@@ -1,4 +1,4 @@
-// What electron-builder packs and how. Everything that runs is bundled into dist/, so no node_modules are packed.
+// electron-builder configuration. All code is bundled into dist/, so node_modules is excluded.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,4 @@
-// The packaging configuration, judged by electron-builder itself, and the icons it names.
+// Validates the packaging configuration against electron-builder's schema, and checks the icon files.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -17,29 +17,29 @@ const validate = (changes: object): Promise<void> =>
 const icon = (name: string): Buffer => readFileSync(join(repositoryRoot, 'build', name));
 const pngSignature = '89504e470d0a1a0a';
 
-describe('the configuration of electron-builder', () => {
+describe('electron-builder configuration', () => {
   it('is valid', async () => {
     await validate({});
   });
 
-  it('would not be with a name that electron-builder does not know', async () => {
+  it('fails validation with an unknown option', async () => {
     await expect(validate({ fuses: {} })).rejects.toThrow('fuses');
   });
 
-  it('packs what was built and nothing of node_modules', () => {
+  it('includes dist and excludes node_modules', () => {
     expect(config.files).toContain('dist/**');
     expect(config.files).toContain('!**/node_modules/**');
   });
 });
 
-describe('the icons', () => {
-  it.each([128, 512, 1024])('hold a PNG of %d pixels', (size) => {
+describe('icons', () => {
+  it.each([128, 512, 1024])('includes a %d-pixel PNG', (size) => {
     const png = icon(`icons/${size}x${size}.png`);
     expect(png.subarray(0, 8).toString('hex')).toBe(pngSignature);
     expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([size, size]);
   });
 
-  it('hold for Windows a PNG in each place their directory names', () => {
+  it('has a PNG at each offset in the ICO directory', () => {
     const ico = icon('icon.ico');
     const count = ico.readUInt16LE(4);
     const sizes = Array.from({ length: count }, (_, at) => {
@@ -50,7 +50,7 @@ describe('the icons', () => {
     expect(sizes).toEqual([16, 24, 32, 48, 64, 128, 256]);
   });
 
-  it('hold for macOS blocks that fill the file exactly', () => {
+  it('has ICNS blocks that add up to the file length', () => {
     const icns = icon('icon.icns');
     expect(icns.subarray(0, 4).toString()).toBe('icns');
     expect(icns.readUInt32BE(4)).toBe(icns.length);

@@ -1,4 +1,4 @@
-// Electron's real installer, in a copy of its package, against a mirror on loopback.
+// Runs a copy of Electron's installer against a local mirror.
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ const archive = Buffer.from(
   'base64',
 );
 
-/** `mirror` null: the port is closed. */
+/** If `mirror` is null, the port is closed. */
 async function download(mirror: RequestListener | null, deadlines: Partial<Deadlines> = {}) {
   const packageFolder = mkdtempSync(join(tmpdir(), 'muster-installer-'));
   const modules = join(repositoryRoot, 'node_modules');

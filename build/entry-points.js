@@ -1,4 +1,4 @@
-// Files that a tool or a runtime loads directly, beside the programs and the tests. Nothing needs to import them.
+// Roots of the import graph in addition to cluster/bin and the tests.
 export const entries = [
   'renderer/main.tsx',
   'renderer/gallery/main.tsx',

@@ -1,11 +1,11 @@
-/** What the console loads before its first screen is there: it has to stay small, whatever else is added. */
+/** Enforces the size budget of the console's initial load. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from './make.js';
 
-/** Compressed, as CONTRIBUTING.md says: scripts, styles, the Overview and the words of one language. */
+/** Gzipped scripts and styles, including the Overview screen and one message catalogue. */
 const firstLoadKibMax = 300;
 
 interface Chunk {
@@ -16,14 +16,14 @@ interface Chunk {
 
 const folder = join(repositoryRoot, 'dist/renderer');
 
-it(`loads at most ${firstLoadKibMax} KiB before the Overview is there`, () => {
+it(`loads at most ${firstLoadKibMax} KiB to show the Overview`, () => {
   const manifest = join(folder, '.vite/manifest.json');
   expect(existsSync(manifest)).toBe(true);
   const chunks: Readonly<Record<string, Chunk>> = JSON.parse(readFileSync(manifest, 'utf8'));
   const files = new Set<string>();
   const add = (name: string): void => {
     const chunk = chunks[name];
-    if (chunk === undefined) throw new Error(`the build has no ${name}`);
+    if (chunk === undefined) throw new Error(`${name} is not in the build manifest`);
     if (files.has(chunk.file)) return;
     for (const file of [chunk.file, ...(chunk.css ?? [])]) files.add(file);
     for (const other of chunk.imports ?? []) add(other);

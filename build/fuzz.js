@@ -1,4 +1,4 @@
-// `npm run fuzz -- --inputs 1000000 [--seed N]`: every decoder against so many inputs, shared out among them.
+// `npm run fuzz`: runs the decoder fuzz tests, dividing the inputs among the decoders.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -6,14 +6,13 @@ import { repositoryRoot } from './make.js';
 import { readArguments } from './read-arguments.js';
 
 const usage = `Usage: npm run fuzz -- [--inputs COUNT] [--seed SEED]
-
-Every decoder against so many random inputs (default: 1000000); a seed repeats a run.`;
+Fuzzes the decoders with COUNT random inputs (default: 1000000). Use --seed to reproduce a run.`;
 const { values } = readArguments(usage, () =>
   parseArgs({ options: { inputs: { type: 'string', default: '1000000' }, seed: { type: 'string' } } }),
 );
 const numbers = Object.values(values).filter((value) => value !== undefined);
 if (!numbers.every((value) => /^[1-9]\d*$/.test(value))) {
-  console.error('fuzz: --inputs and --seed take a whole number above 0');
+  console.error('fuzz: --inputs and --seed must be positive integers');
   process.exit(2);
 }
 const vitest = join(repositoryRoot, 'node_modules/vitest/vitest.mjs');

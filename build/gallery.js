@@ -1,4 +1,4 @@
-// Serves the page of all components, and draws it anew whenever one of them changes: `npm run gallery`.
+// `npm run gallery`: serves the UI component gallery with hot reload.
 import { join } from 'node:path';
 import { createServer } from 'vite';
 import { rendererConfig, repositoryRoot } from './make.js';

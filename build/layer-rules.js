@@ -1,4 +1,4 @@
-// Judges a module graph by the layer table: what is imported, from where, in circles, or never.
+// Checks a module graph for forbidden imports, import cycles and unreachable files.
 
 import { entries } from './entry-points.js';
 import { composition, isBelow, layerOf, testFile, testPackages, testPart, testsMay } from './layers.js';
@@ -21,8 +21,8 @@ function extraForTest(file) {
 function judgeFile(importer, layer, imported) {
   if (testPart.test(imported) && !isTestCode(importer)) return `imports ${imported}, which is for tests only`;
   if (layerOf(imported) === layer) return null;
-  if (isBelow(imported, composition)) return `imports ${imported}, but nobody imports a composition root`;
-  const allowed = [...layer.may, ...extraForTest(importer)];
+  if (isBelow(imported, composition)) return `imports ${imported}, which is an entry point`;
+  const allowed = [...layer.imports, ...extraForTest(importer)];
   // Permission for a layer does not extend to the layers nested in it.
   const isWholeTree = (/** @type {string} */ folder) => !folder.includes('/');
   return allowed.some(
@@ -44,7 +44,7 @@ function judgePackage(importer, layer, name) {
 function judgeBuiltin(importer, layer, name) {
   if (!name.startsWith('node:')) return `imports ${name} without its node: prefix`;
   const hasNode = layer.runtime !== 'pure' && layer.runtime !== 'renderer';
-  return hasNode || isTestCode(importer) ? null : `imports ${name}, but ${layer.folder} knows no Node API`;
+  return hasNode || isTestCode(importer) ? null : `imports ${name}, but ${layer.folder} may not use Node APIs`;
 }
 
 /** @param {string} importer @param {Layer} layer @param {Target} target @returns {string | null} */
@@ -61,7 +61,7 @@ function judge(importer, layer, target) {
   }
 }
 
-/** @param {ModuleGraph} graph @returns {string[]} imports the table forbids, and files it does not know */
+/** Also reports files outside every layer. @param {ModuleGraph} graph @returns {string[]} */
 export function forbiddenImports(graph) {
   return [...graph].flatMap(([file, targets]) => {
     const layer = layerOf(file);
@@ -79,7 +79,7 @@ const importedFiles = (graph, file) =>
     target.kind === 'file' && graph.has(target.file) ? [target.file] : [],
   );
 
-/** @param {ModuleGraph} graph @returns {string[]} one line for every import that closes a circle */
+/** @param {ModuleGraph} graph @returns {string[]} one message per import that closes a cycle */
 export function importCycles(graph) {
   /** @type {Set<string>} */
   const done = new Set();
@@ -100,7 +100,7 @@ export function importCycles(graph) {
 /** @param {string} file */
 const isProgram = (file) => isBelow(file, composition) && file.split('/').length === 3;
 
-/** @param {ModuleGraph} graph @returns {string[]} files that neither a program nor a test reaches */
+/** @param {ModuleGraph} graph @returns {string[]} one message per unreachable file */
 export function orphans(graph) {
   const queue = [...graph.keys()].filter(
     (file) => entries.includes(file) || isProgram(file) || testFile.test(file),
@@ -114,11 +114,11 @@ export function orphans(graph) {
       }
   return [...graph.keys()]
     .filter((file) => !reached.has(file))
-    .map((file) => `${file} is reached by no program and no test`);
+    .map((file) => `${file} is not reachable from any entry point or test`);
 }
 
 /** @param {ModuleGraph} graph @returns {string[]} every violation, one line each */
 export function layerViolations(graph) {
-  if (graph.size === 0) throw new Error('no source file was read');
+  if (graph.size === 0) throw new Error('no source files found');
   return [...forbiddenImports(graph), ...importCycles(graph), ...orphans(graph)];
 }

@@ -1,17 +1,17 @@
-// The layer table: which folder may import which, on which runtime. Kept here and nowhere else;
-// the import check, Biome's overrides and the TypeScript projects are derived from it or compared with it.
+// The layer table: each folder's runtime and allowed imports. The import check, Biome's overrides and the
+// TypeScript projects are derived from it or tested against it.
 
 /**
- * What a folder's code may count on. `pure`: ECMAScript only. `renderer`: the browser. `node` and `electron`: Node.
+ * The available APIs. `pure`: ECMAScript only. `renderer`: browser. Others: Node.
  * @typedef {'pure' | 'node' | 'renderer' | 'electron' | 'tools'} Runtime
  */
 
 /**
  * @typedef {object} Layer
- * @property {string} folder every file below it, unless a longer folder of the table claims it
+ * @property {string} folder includes subfolders, except those with their own layer
  * @property {true} [filesOnly] only the files directly in the folder
  * @property {Runtime} runtime
- * @property {readonly string[]} may folders or single files outside its own that it may import
+ * @property {readonly string[]} imports other folders or files that it may import
  * @property {readonly string[]} packages npm packages it may import; '*' for any
  */
 
@@ -26,11 +26,11 @@ const workers = ['backup', 'faults', 'jobs', 'recovery', 'workload', 'znodes'].m
 
 /**
  * A folder of `cluster/` that runs on Node and may import `base` and `api`. Paths are relative to `cluster/`.
- * @param {string} folder @param {readonly string[]} may @param {readonly string[]} packages @returns {Layer}
+ * @param {string} folder @param {readonly string[]} imports @param {readonly string[]} packages @returns {Layer}
  */
-function nodeLayer(folder, may, packages = []) {
-  const paths = ['base', 'api', ...may].map((path) => `cluster/${path}`);
-  return { folder: `cluster/${folder}`, runtime: 'node', may: paths, packages };
+function nodeLayer(folder, imports, packages = []) {
+  const paths = ['base', 'api', ...imports].map((path) => `cluster/${path}`);
+  return { folder: `cluster/${folder}`, runtime: 'node', imports: paths, packages };
 }
 
 /** @param {string} part */
@@ -38,23 +38,23 @@ const codeMirror = (part) => `@codemirror/${part}`;
 
 /** @type {readonly Layer[]} */
 export const layers = [
-  { folder: 'cluster/base', runtime: 'pure', may: [], packages: [] },
-  { folder: 'cluster/api', runtime: 'pure', may: ['cluster/base'], packages: ['zod'] },
-  { folder: 'cluster/ports', runtime: 'pure', may: ['cluster/base', 'cluster/api'], packages: [] },
-  { folder: 'cluster/raft', runtime: 'pure', may: ['cluster/base'], packages: [] },
-  { folder: 'cluster/zk', runtime: 'pure', may: ['cluster/base'], packages: [] },
-  { folder: 'cluster/wal', runtime: 'pure', may: ['cluster/base', 'cluster/ports'], packages: [] },
+  { folder: 'cluster/base', runtime: 'pure', imports: [], packages: [] },
+  { folder: 'cluster/api', runtime: 'pure', imports: ['cluster/base'], packages: ['zod'] },
+  { folder: 'cluster/ports', runtime: 'pure', imports: ['cluster/base', 'cluster/api'], packages: [] },
+  { folder: 'cluster/raft', runtime: 'pure', imports: ['cluster/base'], packages: [] },
+  { folder: 'cluster/zk', runtime: 'pure', imports: ['cluster/base'], packages: [] },
+  { folder: 'cluster/wal', runtime: 'pure', imports: ['cluster/base', 'cluster/ports'], packages: [] },
   {
     folder: 'cluster/replica',
     runtime: 'pure',
-    may: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/raft', 'cluster/zk', 'cluster/wal'],
+    imports: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/raft', 'cluster/zk', 'cluster/wal'],
     packages: [],
   },
   {
     folder: 'cluster/fault',
     runtime: 'pure',
-    // What a member writes and applies is told apart only to break the right thing.
-    may: [
+    // Fault injection decodes files and commands only to select what to corrupt.
+    imports: [
       'cluster/base',
       'cluster/api',
       'cluster/ports',
@@ -65,11 +65,11 @@ export const layers = [
     ],
     packages: [],
   },
-  { folder: 'cluster/check', runtime: 'pure', may: ['cluster/base', 'cluster/api'], packages: [] },
+  { folder: 'cluster/check', runtime: 'pure', imports: ['cluster/base', 'cluster/api'], packages: [] },
   {
     folder: 'cluster/sim',
     runtime: 'pure',
-    may: [
+    imports: [
       'cluster/base',
       'cluster/api',
       'cluster/ports',
@@ -85,7 +85,7 @@ export const layers = [
   {
     folder: 'cluster/drill',
     runtime: 'pure',
-    may: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/check', 'cluster/fault'],
+    imports: ['cluster/base', 'cluster/api', 'cluster/ports', 'cluster/check', 'cluster/fault'],
     packages: ['yaml', 'zod'],
   },
   nodeLayer('client', ['ports', 'zk/wire', ...zkVocabulary]),
@@ -95,7 +95,7 @@ export const layers = [
   nodeLayer('member', [...engine, 'supervisor']),
   nodeLayer('server', ['supervisor'], ['ws', 'zod']),
   nodeLayer('ops', services, ['zod']),
-  // Workers run in processes of their own. They are the only part of a feature that may read storage internals.
+  // Workers run in separate processes. They are the only part of a feature that may read storage internals.
   ...workers.map((folder) =>
     nodeLayer(folder, [...engine, ...workers, 'check', 'client', 'supervisor', 'ops'], ['snappyjs', 'zod']),
   ),
@@ -110,12 +110,12 @@ export const layers = [
   ),
   ...['tools', 'e2e', 'bin'].map((folder) => ({
     ...nodeLayer(folder, [], ['commander', 'ws', 'zod']),
-    may: ['cluster'],
+    imports: ['cluster'],
   })),
   {
     folder: 'electron/main',
     runtime: 'electron',
-    may: [
+    imports: [
       'cluster/base',
       'cluster/api',
       // The app takes the options of `muster up` and provides the `muster` command.
@@ -127,22 +127,22 @@ export const layers = [
     ],
     packages: ['commander', 'electron', 'zod'],
   },
-  { folder: 'electron/preload', runtime: 'electron', may: ['cluster/base'], packages: ['electron'] },
-  // Tests of the whole shell.
-  { folder: 'electron/testing', runtime: 'electron', may: [], packages: [] },
-  { folder: 'electron', filesOnly: true, runtime: 'electron', may: [], packages: [] },
-  { folder: 'renderer/theme', runtime: 'renderer', may: [], packages: ['react'] },
-  { folder: 'renderer/i18n', runtime: 'renderer', may: consoleTypes, packages: ['react'] },
+  { folder: 'electron/preload', runtime: 'electron', imports: ['cluster/base'], packages: ['electron'] },
+  // End-to-end tests of the desktop app.
+  { folder: 'electron/testing', runtime: 'electron', imports: [], packages: [] },
+  { folder: 'electron', filesOnly: true, runtime: 'electron', imports: [], packages: [] },
+  { folder: 'renderer/theme', runtime: 'renderer', imports: [], packages: ['react'] },
+  { folder: 'renderer/i18n', runtime: 'renderer', imports: consoleTypes, packages: ['react'] },
   {
     folder: 'renderer/format',
     runtime: 'renderer',
-    may: [...consoleTypes, 'renderer/i18n'],
+    imports: [...consoleTypes, 'renderer/i18n'],
     packages: ['diff', 'fuzzysort', 'jsonc-parser', 'marked', 'node-diff3', 'yaml'],
   },
   {
     folder: 'renderer/ui',
     runtime: 'renderer',
-    may: ['cluster/base', 'renderer/theme', 'renderer/i18n', 'renderer/format'],
+    imports: ['cluster/base', 'renderer/theme', 'renderer/i18n', 'renderer/format'],
     packages: [
       'react',
       'radix-ui',
@@ -157,13 +157,13 @@ export const layers = [
   {
     folder: 'renderer/store',
     runtime: 'renderer',
-    may: [...consoleTypes, 'renderer/format', 'renderer/i18n'],
+    imports: [...consoleTypes, 'renderer/format', 'renderer/i18n'],
     packages: ['react'],
   },
   {
     folder: 'renderer/bridge',
     runtime: 'renderer',
-    may: [
+    imports: [
       ...consoleTypes,
       'renderer/format',
       'renderer/i18n',
@@ -175,7 +175,7 @@ export const layers = [
   {
     folder: 'renderer/views',
     runtime: 'renderer',
-    may: [
+    imports: [
       ...consoleTypes,
       'cluster/fault/catalogue.ts',
       'renderer/theme',
@@ -190,41 +190,41 @@ export const layers = [
   {
     folder: 'renderer/testing',
     runtime: 'renderer',
-    may: ['renderer', 'cluster', 'build/make.js'],
+    imports: ['renderer', 'cluster', 'build/make.js'],
     packages: [],
   },
-  { folder: 'renderer/e2e', runtime: 'renderer', may: [], packages: [] },
+  { folder: 'renderer/e2e', runtime: 'renderer', imports: [], packages: [] },
   {
     folder: 'renderer/gallery',
     runtime: 'renderer',
-    may: ['renderer/theme', 'renderer/ui'],
+    imports: ['renderer/theme', 'renderer/ui'],
     packages: ['react', 'react-dom', 'lucide-react'],
   },
   {
     folder: 'renderer',
     filesOnly: true,
     runtime: 'renderer',
-    may: [...consoleTypes, 'renderer'],
+    imports: [...consoleTypes, 'renderer'],
     packages: ['react', 'react-dom', 'zod'],
   },
   {
     folder: 'build',
     runtime: 'tools',
-    may: ['cluster/api', 'cluster/base', 'renderer/i18n'],
+    imports: ['cluster/api', 'cluster/base', 'renderer/i18n'],
     packages: ['*'],
   },
   {
     folder: '.',
     filesOnly: true,
     runtime: 'tools',
-    may: ['build/electron-binary.js'],
+    imports: ['build/electron-binary.js'],
     packages: ['*'],
   },
 ];
 
 /**
- * A test may import whatever its own folder may, and beyond that these folders, Node and the test libraries:
- * it builds its subject from real parts. No test imports `cluster/bin`: programs are started, not imported.
+ * Additional imports allowed in tests, which use real components instead of mocks. `cluster/bin` is never
+ * allowed: tests start those programs as processes.
  */
 export const testsMay = {
   cluster: ['cluster', 'build/make.js'],
@@ -254,13 +254,12 @@ export const testPackages = [
   'zod',
 ];
 
-/** Composition roots: any file directly in it is a program, and nobody else imports it. */
+/** Each file directly in this folder is a program and must not be imported. */
 export const composition = 'cluster/bin';
 
-/** Which files are source at all, and which of them are tests. */
 export const sourceFile = /\.(ts|tsx|js)$/;
 export const testFile = /\.test\.tsx?$/;
-/** Parts that only tests and benchmarks use; they may import what tests may, and nothing else may import them. */
+/** Test and benchmark support code. It follows the import rules for tests, and product code may not import it. */
 export const testPart = /(^|\/)testing\/|^cluster\/(bin|tools)\/bench([-/]|\.ts$)/;
 
 /** @param {string} file @param {string} folder */
@@ -269,7 +268,10 @@ export const isBelow = (file, folder) => file === folder || file.startsWith(`${f
 /** @param {string} file */
 const folderOf = (file) => file.slice(0, Math.max(0, file.lastIndexOf('/'))) || '.';
 
-/** The layer a file belongs to: the longest folder that holds it. @param {string} file @returns {Layer | null} */
+/**
+ * Returns the layer with the longest matching folder.
+ * @param {string} file @returns {Layer | null}
+ */
 export function layerOf(file) {
   const holding = layers.filter((layer) =>
     layer.filesOnly ? folderOf(file) === layer.folder : isBelow(file, layer.folder),

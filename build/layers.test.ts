@@ -1,4 +1,4 @@
-// The layer table against what is derived from it by hand or by tool, so that they cannot drift.
+// Checks the layer table and keeps the configuration derived from it in sync.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -13,57 +13,57 @@ const foldersOf = (runtime: Runtime) =>
     .filter((layer) => layer.runtime === runtime && layer.folder.split('/').length === 2)
     .map(({ folder }) => `../${folder}`);
 
-describe('the layer table', () => {
-  it('claims each folder once', () => {
+describe('layer table', () => {
+  it('lists each folder once', () => {
     const folders = layers.map(({ folder }) => folder);
     expect(folders).toEqual([...new Set(folders)]);
   });
 
-  it('lets a pure folder import pure folders only', () => {
-    const targets = layers.filter(({ runtime }) => runtime === 'pure').flatMap(({ may }) => may);
+  it('restricts pure layers to pure imports', () => {
+    const targets = layers.filter(({ runtime }) => runtime === 'pure').flatMap(({ imports }) => imports);
     expect(targets.filter((target) => layerOf(`${target}/x.ts`)?.runtime !== 'pure')).toEqual([]);
   });
 
-  it('lets nobody import a program', () => {
-    expect(layers.filter(({ may }) => may.includes(composition))).toEqual([]);
+  it('forbids imports of entry points', () => {
+    expect(layers.filter(({ imports }) => imports.includes(composition))).toEqual([]);
   });
 
-  it('has no circle of folders', () => {
+  it('has no dependency cycles', () => {
     const clusterLayers = layers.filter(({ folder }) => folder.startsWith('cluster/'));
     const order = clusterLayers.map(({ folder }) => folder);
     // The workers are one program, and import each other.
     const upward = clusterLayers
       .filter(({ folder }) => !folder.endsWith('/worker'))
-      .flatMap(({ folder, may }) =>
-        may
+      .flatMap(({ folder, imports }) =>
+        imports
           .filter((target) => order.indexOf(target) > order.indexOf(folder))
           .map((target) => [folder, target]),
       );
     expect(upward).toEqual([]);
   });
 
-  it('gives the longest folder that holds a file, and none to strangers', () => {
+  it('matches the longest folder and returns null for unlisted paths', () => {
     expect(layerOf('renderer/ui/button.tsx')?.folder).toBe('renderer/ui');
     expect(layerOf('renderer/main.tsx')?.folder).toBe('renderer');
     expect(layerOf('renderer/elsewhere/x.ts')).toBeNull();
     expect(layerOf('cluster/stray.ts')).toBeNull();
   });
 
-  it('names entries that exist', () => {
+  it('lists only existing entry points', () => {
     expect(entries.filter((entry) => !existsSync(join(repositoryRoot, entry)))).toEqual([]);
   });
 });
 
-describe('what is derived from the table', () => {
-  it('is the overrides of biome.json (node build/biome-layers.js writes them)', () => {
+describe('derived configuration', () => {
+  it('matches the overrides in biome.json (regenerate with node build/biome-layers.js)', () => {
     expect(read('biome.json').overrides).toEqual(biomeOverrides());
   });
 
-  it.each([['pure'], ['node']] as const)('is the folders of tsconfig.%s.json', (runtime) => {
+  it.each([['pure'], ['node']] as const)('matches the folders in tsconfig.%s.json', (runtime) => {
     expect(read(`build/tsconfig.${runtime}.json`).include.toSorted()).toEqual(foldersOf(runtime).toSorted());
   });
 
-  it('is the types a runtime knows', () => {
+  it('gives each runtime only its own global types', () => {
     const types = (runtime: Runtime) => read(`build/tsconfig.${runtime}.json`).compilerOptions.types;
     expect({ pure: types('pure'), node: types('node'), renderer: types('renderer') }).toEqual({
       pure: [],

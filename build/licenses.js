@@ -8,7 +8,7 @@ import { join } from 'node:path';
 export function writeLicenses(root, lists) {
   const read = (/** @type {string} */ path) => readFileSync(join(root, 'node_modules', path), 'utf8');
   const manifestOf = (/** @type {string} */ name) => JSON.parse(read(`${name}/package.json`));
-  // Tailwind's base styles are in the bundle without being a module of it.
+  // Tailwind's base styles are bundled but do not appear in the module graph.
   const { name, version, license } = manifestOf('tailwindcss');
   /** @type {Bundled[]} */
   const bundled = [

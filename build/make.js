@@ -1,4 +1,4 @@
-// Builds what runs: the console, the Node programs and the Electron shell, each only when its input changed.
+// Bundles the console, the Node programs and the Electron shell, skipping those whose inputs are unchanged.
 import { createHash } from 'node:crypto';
 import {
   chmodSync,
@@ -25,7 +25,7 @@ const distRoot = join(repositoryRoot, 'dist');
 /** @type {readonly Part[]} */
 export const parts = ['renderer', 'node', 'electron'];
 
-/** Folders whose files decide whether a part is stale. Tests are left out: they are never bundled. */
+/** Source folders per target. Test files are ignored because they are never bundled. */
 const inputsOf = {
   renderer: ['renderer', 'cluster/api', 'cluster/base', 'cluster/fault', 'electron/preload'],
   node: ['cluster'],
@@ -47,7 +47,10 @@ function filesBelow(path) {
     .filter((file) => !testFile.test(file));
 }
 
-/** The fingerprint of a part's input: names, sizes and modification times. @param {Part} part */
+/**
+ * Hashes the names, sizes and modification times of the inputs.
+ * @param {Part} part
+ */
 function fingerprint(part) {
   const hash = createHash('sha1');
   for (const file of [...inputsOf[part], ...sharedInputs]
@@ -69,7 +72,10 @@ function isFresh(part, stamp) {
   return existsSync(file) && readFileSync(file, 'utf8') === stamp;
 }
 
-/** Programs: every `cluster/bin/x.ts` that is not a test becomes `dist/node/x.js`. @returns {Record<string, string>} */
+/**
+ * Maps `cluster/bin/x.ts` to the bundle `dist/node/x.js`.
+ * @returns {Record<string, string>}
+ */
 function programs() {
   const folder = join(repositoryRoot, 'cluster/bin');
   if (!existsSync(folder)) return {};
@@ -77,12 +83,15 @@ function programs() {
   return Object.fromEntries(files.map((file) => [file.slice(0, -'.ts'.length), join(folder, file)]));
 }
 
-/** The folder's own entry file, if it has been written. @param {string} path */
+/**
+ * Returns the absolute path, or null if the file does not exist.
+ * @param {string} path
+ */
 const existing = (path) => (existsSync(join(repositoryRoot, path)) ? join(repositoryRoot, path) : null);
 
 /**
- * A Vite configuration for code that runs on Node or in Electron's main process: one flat folder, so that
- * `new URL('./member.js', import.meta.url)` holds in an entry and in a shared chunk alike.
+ * Vite configuration for Node and Electron's main process. The output is flat so that `new URL('./member.js',
+ * import.meta.url)` resolves from both entries and shared chunks.
  * @param {{ input: Record<string, string>, outDir: string, format: 'es' | 'cjs', isTool?: boolean }} options
  * @returns {import('vite').InlineConfig}
  */
@@ -101,13 +110,13 @@ export function serverConfig({ input, outDir, format, isTool = false }) {
       license: format === 'es' && !isTool && license,
       rolldownOptions: {
         input,
-        // ws looks for these two natives and works without them.
+        // `bufferutil` and `utf-8-validate` are optional native addons of ws.
         external: ['electron', 'bufferutil', 'utf-8-validate'],
         output: {
           format,
           entryFileNames: `[name].${extension}`,
           chunkFileNames: `${isTool ? 'tools-' : ''}[name]-[hash].${extension}`,
-          // `npm link` makes it a command, which a shell starts.
+          // npm installs this file as an executable.
           banner: ({ name }) => (name === 'muster' ? '#!/usr/bin/env node' : ''),
         },
       },
@@ -118,8 +127,9 @@ export function serverConfig({ input, outDir, format, isTool = false }) {
 /** @typedef {{ getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null }} ModuleGraph */
 
 /**
- * Puts all that one of these files needs at once into one file: a browser takes several times as long for a hundred small
- * ones. What several need goes with the first. @param {readonly string[]} files below `renderer`
+ * Groups each file and its static imports into one chunk, which loads several times faster than a hundred
+ * small ones. A shared module goes into the first chunk that imports it.
+ * @param {readonly string[]} files below `renderer`
  */
 function togetherFrom(files) {
   /** @type {Map<string, string>} */
@@ -156,12 +166,15 @@ export async function rendererConfig(outDir) {
       chunkSizeWarningLimit: 1500,
       manifest: true,
       license,
-      rolldownOptions: { output: { codeSplitting: { groups: [{ name: together, debugName: 'together' }] } } },
+      rolldownOptions: { output: { codeSplitting: { groups: [{ name: together, debugName: 'initial' }] } } },
     },
   };
 }
 
-/** What there is to build for a part; nothing when its entry has not been written. @param {Part} part @param {string} outDir */
+/**
+ * Returns no configurations if the entry file is missing.
+ * @param {Part} part @param {string} outDir
+ */
 async function configsOf(part, outDir) {
   switch (part) {
     case 'renderer':
@@ -194,8 +207,8 @@ function builtFiles(folder) {
 }
 
 /**
- * Moves a finished build into place file by file, the files others refer to first, so that a program started
- * meanwhile finds either the old whole or the new whole. What the new build no longer has is removed last.
+ * Moves a build into place: chunks first, then entries, then deletes obsolete files. A program that starts
+ * meanwhile loads a consistent old or new build.
  * @param {string} from @param {string} to
  */
 function publish(from, to) {
@@ -210,7 +223,7 @@ function publish(from, to) {
   for (const file of builtFiles(to)) if (!current.has(file)) rmSync(join(to, file), { force: true });
 }
 
-/** @param {Part} part @returns {Promise<Built | null>} null when the part was fresh or has nothing to build yet */
+/** @param {Part} part @returns {Promise<Built | null>} null if nothing was built */
 async function makePart(part) {
   const stamp = fingerprint(part);
   if (isFresh(part, stamp)) return null;
@@ -219,7 +232,7 @@ async function makePart(part) {
   const configs = await configsOf(part, scratch);
   if (configs.length === 0) return null;
   const { build } = await import('vite');
-  // A test runner sets it to `test`, and React would be bundled with all its checks for developers.
+  // Vitest sets NODE_ENV to `test`, which would bundle React's development build.
   const environment = process.env['NODE_ENV'];
   process.env['NODE_ENV'] = 'production';
   try {
@@ -246,9 +259,8 @@ async function makePart(part) {
 }
 
 /**
- * Builds the stale ones of `only`, or of everything.
  * @param {{ only?: readonly Part[] }} [options]
- * @returns {Promise<readonly Built[]>} what was built; empty when all was fresh
+ * @returns {Promise<Built[]>} the targets that were stale and have been rebuilt
  */
 export async function make({ only = parts } = {}) {
   /** @type {Built[]} */

@@ -1,4 +1,4 @@
-// Reads every source file with a real parser and says who imports whom.
+// Parses the source files and builds their import graph.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
@@ -11,7 +11,7 @@ import { sourceFile } from './layers.js';
  * @typedef {ReadonlyMap<string, readonly Target[]>} ModuleGraph imports of each file, as paths from the root
  */
 
-/** @param {unknown} node @param {(name: string) => void} found visits `import('x')` as a type and as an expression */
+/** Visits `import('x')` types and expressions. @param {unknown} node @param {(name: string) => void} found */
 function visitDynamicImports(node, found) {
   if (Array.isArray(node)) {
     for (const item of node) visitDynamicImports(item, found);
@@ -63,9 +63,8 @@ function filesBelow({ root, folder, skip }) {
   });
 }
 
-/** The folders that hold source, beside the root itself. */
 const sourceFolders = ['build', 'cluster', 'electron', 'renderer'];
-/** Broken on purpose. */
+/** These files violate the rules on purpose. */
 const canaries = 'build/canary';
 
 /** @param {string} root @returns {string[]} every source file of the repository */

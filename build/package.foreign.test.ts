@@ -25,7 +25,7 @@ const clone = join(folder, 'clone');
 const prefix = join(folder, 'global');
 const installed = join(prefix, 'lib/node_modules/muster');
 const program = join(installed, 'dist/node/muster.js');
-/** As in the user's shell: without what the test runner and the npm script around it have set. */
+/** The environment without the variables set by Vitest and the enclosing npm script. */
 const env = Object.fromEntries(
   Object.entries(process.env).filter(
     ([name]) => !/^(MUSTER_|NODE_ENV|npm_(package|lifecycle|config_(local_prefix|allow_scripts)))/.test(name),
@@ -38,7 +38,7 @@ async function run(cwd: string, file: string, ...args: readonly string[]): Promi
   return (await promisify(execFile)(file, args, { cwd, env, timeout: 600_000 })).stdout.trim();
 }
 
-/** A way to run a command, with a new home. Output goes to files because Node under Wine cannot use Unix pipes. */
+/** Runs commands with a fresh MUSTER_HOME. Output goes to files because Node under Wine cannot use Unix pipes. */
 function launcher(
   [file = '', ...leading]: readonly string[],
   extraEnv: NodeJS.ProcessEnv = {},
@@ -94,7 +94,7 @@ async function fetchNode(name: string): Promise<string> {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 
-describe('the npm package', { timeout: 600_000 }, () => {
+describe('npm package', { timeout: 600_000 }, () => {
   beforeAll(async () => {
     const ignored = ['.git', '.cache', 'node_modules', 'dist', 'release', 'screenshots'];
     cpSync(repositoryRoot, clone, {
@@ -119,7 +119,7 @@ describe('the npm package', { timeout: 600_000 }, () => {
     await run(folder, 'npm', 'install', '--global', '--prefix', prefix, join(clone, tarball));
   }, 600_000);
 
-  it('holds only the product and its licences', () => {
+  it('contains only the product and its licences', () => {
     expect(readdirSync(installed).sort()).toEqual(['LICENSE', 'README.md', 'dist', 'package.json']);
     expect(readdirSync(join(installed, 'dist')).sort()).toEqual([
       'THIRD-PARTY-LICENSES.txt',
@@ -172,7 +172,7 @@ describe('the npm package', { timeout: 600_000 }, () => {
       NoDefaultCurrentDirectoryInExePath: undefined,
       npm_config_update_notifier: 'false',
     };
-    // Ends the processes of this prefix only.
+    // Stops only the processes of this Wine prefix.
     onTestFinished(() => void spawnSync('wineserver', ['-k'], { env: { ...env, ...wine } }));
     await launcher(['wine'], wine).outputOf('winecfg', '-v', 'win10');
     const node = ['wine', join(bin, 'node.exe')];

@@ -1,4 +1,4 @@
-// Arguments of the scripts in this folder: --help and what they do not know are answered with their usage.
+// Argument parsing for the build scripts: prints the usage on --help or an invalid argument.
 
 /** @template T @param {string} usage @param {() => T} parse @returns {T} */
 export function readArguments(usage, parse) {

@@ -1,14 +1,14 @@
-// `node build/run.js NAME args…` runs the program cluster/bin/NAME.ts from a bundle that is up to date.
+// `node build/run.js NAME args…`: rebuilds if necessary, then runs cluster/bin/NAME.ts.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { make, repositoryRoot } from './make.js';
 
-/** How messages spell `muster` in a checkout. */
+/** The command that messages suggest instead of `muster` in a source checkout. */
 export const checkoutCommand = 'npm run -s muster --';
 
 /**
- * Runs a program in this process, so that its signals and its exit code are the operator's own.
+ * Runs the program in this process, so that signals and the exit code need no forwarding.
  * @param {string} name @param {readonly string[]} args
  */
 export async function run(name, args) {
@@ -20,7 +20,7 @@ export async function run(name, args) {
   });
   const program = join(repositoryRoot, 'dist/node', `${name}.js`);
   if (!existsSync(program))
-    throw new Error(`there is no program ${name}: cluster/bin/${name}.ts does not exist`);
+    throw new Error(`unknown program: cluster/bin/${name}.ts does not exist`);
   process.env['MUSTER_COMMAND'] ??= checkoutCommand;
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);

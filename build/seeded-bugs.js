@@ -1,21 +1,20 @@
-// `npm run seeded-bugs`: puts each seeded bug into the simulator and shows which checker catches it, at which seed.
+// `npm run seeded-bugs`: mutation testing of the simulator's invariant checkers.
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { readArguments } from './read-arguments.js';
 import { seededBugs } from './seeded-bugs/bugs.js';
 import { hunt } from './seeded-bugs/hunt.js';
 
-/** The machines that run this have two cores; each hunt keeps one busy. */
+/** Each simulation uses one core, and the CI machines have two. */
 const huntsAtOnce = 2;
 const usage = `Usage: npm run seeded-bugs -- [--only NAME,NAME] [--json]
-
-Puts each seeded bug into the simulator and shows which judge catches it, at which seed.`;
+Runs the simulator with each seeded bug and reports the checker and seed that catch it.`;
 
 /** @typedef {import('./seeded-bugs/mutation.js').SeededBug} SeededBug */
 /** @typedef {import('./seeded-bugs/profiles.js').ProfileName} ProfileName */
 
 /**
- * What became of one bug. `wrong` says why it does not count as caught.
+ * `wrong` explains why the bug does not count as caught, or is null if it does.
  * @typedef {object} Outcome
  * @property {SeededBug} bug
  * @property {import('./seeded-bugs/hunt.js').Catch | null} caught
@@ -23,7 +22,9 @@ Puts each seeded bug into the simulator and shows which judge catches it, at whi
  * @property {string | null} wrong
  */
 
-/** Hunts each of the bugs. @param {readonly SeededBug[]} bugs @param {(outcome: Outcome) => void} [told] @returns {Promise<readonly Outcome[]>} */
+/**
+ * @param {readonly SeededBug[]} bugs @param {(outcome: Outcome) => void} [told] @returns {Promise<readonly Outcome[]>}
+ */
 export function huntAll(bugs, told = () => undefined) {
   return inParallel(bugs, async (bug) => {
     const { caught, seconds, trouble } = await hunt(bug);
@@ -34,7 +35,7 @@ export function huntAll(bugs, told = () => undefined) {
 }
 
 /**
- * Runs the simulator as it is on every seed that caught something: what complains about sound code proves nothing.
+ * Reruns the same seeds on unmodified code to rule out false positives.
  * @param {readonly Outcome[]} outcomes
  * @returns {Promise<readonly { profile: ProfileName, seeds: number, complaint: string | null }[]>}
  */
@@ -53,7 +54,7 @@ export function controls(outcomes) {
 /** @param {SeededBug} bug @param {Outcome['caught']} caught @param {string | null} trouble */
 function wrongWith(bug, caught, trouble) {
   if (trouble !== null) return trouble;
-  if (caught === null) return `not caught by ${bug.seeds} seeds`;
+  if (caught === null) return `not caught in ${bug.seeds} seeds`;
   return bug.caughtBy.includes(caught.checker)
     ? null
     : `expected ${bug.caughtBy.join(' or ')}: ${caught.message}`;
@@ -96,7 +97,7 @@ async function main() {
   const bugs = seededBugs.filter(({ name }) => wanted.includes(name));
   if (bugs.length < wanted.length) {
     const names = seededBugs.map(({ name }) => name).join('\n  ');
-    console.error(`Not all of ${wanted.join(', ')} are seeded bugs. There are:\n  ${names}`);
+    console.error(`Unknown name in --only ${wanted.join(',')}. Seeded bugs:\n  ${names}`);
     process.exitCode = 2;
     return;
   }
@@ -112,7 +113,7 @@ async function main() {
     console.log(JSON.stringify({ bugs: bugsTold, controls: sound }, null, 2));
   } else {
     for (const { profile, seeds, complaint } of sound)
-      console.log(`without a bug: ${profile}, seeds 1 to ${seeds}: ${complaint ?? 'nothing found'}`);
+      console.log(`control run: ${profile}, seeds 1 to ${seeds}: ${complaint ?? 'no violations'}`);
     console.log(`${outcomes.length - escaped.length} of ${outcomes.length} seeded bugs caught`);
   }
   process.exitCode = escaped.length === 0 && complaints.length === 0 ? 0 : 1;

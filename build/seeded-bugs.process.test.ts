@@ -1,11 +1,11 @@
-// The checkers bite: each seeded bug is caught by the checker it belongs to, and sound code by none.
+// Each seeded bug must be caught by its expected checker, and unmodified code must pass.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { seededBugs } from './seeded-bugs/bugs.js';
 import { controls, huntAll, type Outcome } from './seeded-bugs.js';
 
 const huntTimeoutMs = 900_000;
 
-describe('the simulator', () => {
+describe('simulator', () => {
   const outcomes = new Map<string, Outcome>();
 
   beforeAll(async () => {
@@ -17,7 +17,7 @@ describe('the simulator', () => {
   });
 
   it(
-    'finds nothing in the same seeds without a bug',
+    'reports no violations for the same seeds on unmodified code',
     async () => {
       const complaints = await controls([...outcomes.values()]);
       expect(complaints.filter(({ complaint }) => complaint !== null)).toEqual([]);

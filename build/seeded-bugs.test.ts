@@ -1,4 +1,4 @@
-// The table of seeded bugs fits the source as it is, so that a bug that can no longer be seeded is noticed at once.
+// Checks that every seeded bug still applies to the current source.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -8,14 +8,14 @@ import { mutate } from './seeded-bugs/mutation.js';
 
 const source = (file: string): string => readFileSync(join(repositoryRoot, file), 'utf8');
 
-describe('the table of seeded bugs', () => {
-  it('has at least 25 of them, each with a name of its own', () => {
+describe('seeded bugs', () => {
+  it('defines at least 25 bugs with unique names', () => {
     const names = new Set(seededBugs.map(({ name }) => name));
     expect(names.size).toBe(seededBugs.length);
     expect(names.size).toBeGreaterThanOrEqual(25);
   });
 
-  it.each(seededBugs)('can seed $name', ({ edits }) => {
+  it.each(seededBugs)('applies $name', ({ edits }) => {
     expect(edits.length).toBeGreaterThan(0);
     for (const edit of edits) {
       const before = source(edit.file);
@@ -24,14 +24,14 @@ describe('the table of seeded bugs', () => {
   });
 });
 
-describe('an edit', () => {
+describe('mutate', () => {
   const edit = { file: 'some.ts', original: 'a', replacement: '$&' };
 
-  it('is made where its original stands once, as it is written', () => {
+  it('replaces a unique match literally', () => {
     expect(mutate('b a c', edit)).toBe('b $& c');
   });
 
-  it.each(['b c', 'a b a'])('is refused in "%s"', (text) => {
+  it.each(['b c', 'a b a'])('rejects a missing or ambiguous match in "%s"', (text) => {
     expect(() => mutate(text, edit)).toThrow(/some\.ts: this stands there \d times instead of once/);
   });
 });

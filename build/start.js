@@ -1,4 +1,4 @@
-// `npm start`: opens the desktop window, downloading Electron if needed. Falls back to the browser and says why.
+// `npm start`: opens the desktop window, downloading Electron if needed. Falls back to the browser.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -8,9 +8,9 @@ import { make, repositoryRoot } from './make.js';
 import { checkoutCommand, run } from './run.js';
 
 const windowDeadlineMs = 30_000;
-/** With any of these the caller wants the terminal, not a window. */
+/** These flags suppress the desktop window. */
 const terminalFlags = ['--no-open', '--json', '--help', '-h'];
-/** The app prints this line when it has shown the console or is about to report an error of its own. */
+/** The app prints this line once it has shown the console or is about to report an error itself. */
 const startedMarker = 'muster:started';
 const signals = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
 
@@ -48,7 +48,10 @@ async function download(/** @type {string} */ packageFolder) {
   return problem;
 }
 
-/** Runs the app to its end. @param {string} electron @param {readonly string[]} args @returns {Promise<string | null>} */
+/**
+ * Waits for the app to exit and returns its startup error, if any.
+ * @param {string} electron @param {readonly string[]} args @returns {Promise<string | null>}
+ */
 async function runApp(electron, args) {
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
   // Electron takes the app's name from package.json only when it is given a folder.

@@ -1,4 +1,4 @@
-// Reads Vitest's JSON report: how much passed, what failed, what was skipped.
+// Summarizes Vitest's JSON report.
 
 /**
  * @typedef {object} Report the part of Vitest's JSON report that is read here
@@ -34,7 +34,7 @@ export function tally(report) {
   return { passed: report.numPassedTests, failed: report.numFailedTests + broken.length, skipped };
 }
 
-/** The line that ends a run. @param {{ passed: number, failed: number, skipped: number }} counts */
+/** @param {{ passed: number, failed: number, skipped: number }} counts */
 export function lastLine({ passed, failed, skipped }) {
   const line = `${passed} passed, ${failed} failed`;
   return skipped > 0 ? `${line}, ${skipped} skipped` : line;

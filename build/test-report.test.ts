@@ -7,8 +7,8 @@ const file = (name: string, status: string, ...tests: readonly string[]) => ({
   assertionResults: tests.map((test) => ({ status: test, fullName: `${name} ${test}` })),
 });
 
-describe('the tally of a run', () => {
-  it('counts tests, and names those that were skipped', () => {
+describe('test report summary', () => {
+  it('counts tests and lists the skipped ones', () => {
     const testResults = [
       file('a', 'passed', 'passed', 'skipped'),
       file('b', 'failed', 'failed', 'passed'),
@@ -33,7 +33,7 @@ describe('the tally of a run', () => {
     });
   });
 
-  it('ends with one line, which speaks of skips only when there are any', () => {
+  it('omits a skip count of zero from the summary line', () => {
     expect(lastLine({ passed: 12, failed: 0, skipped: 0 })).toBe('12 passed, 0 failed');
     expect(lastLine({ passed: 12, failed: 1, skipped: 3 })).toBe('12 passed, 1 failed, 3 skipped');
   });

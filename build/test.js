@@ -14,7 +14,6 @@ const slowProjects = ['process', 'foreign', 'browser'];
 const reportFile = join(repositoryRoot, '.cache/test-report.json');
 const bin = (/** @type {string} */ path) => join(repositoryRoot, 'node_modules', path);
 
-/** Checks of the source itself, each a program that exits with 0 when all is well. */
 const steps = [
   { name: 'types', args: [bin('typescript/bin/tsc'), '--build', 'tsconfig.json'] },
   {
@@ -26,15 +25,15 @@ const steps = [
 ];
 
 /**
- * Runs a Node program and waits for its end, or ends it when its time is up.
- * @param {readonly string[]} args @param {{ timeoutMs: number, output: 'shown' | 'kept' }} options
+ * Runs a Node program and kills it on timeout.
+ * @param {readonly string[]} args @param {{ timeoutMs: number, output: 'inherit' | 'capture' }} options
  * @returns {Promise<{ readonly code: number, readonly text: string }>}
  */
 function runNode(args, { timeoutMs, output }) {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, args, {
       cwd: repositoryRoot,
-      stdio: output === 'shown' ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+      stdio: output === 'inherit' ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       timeout: timeoutMs,
     });
     let text = '';
@@ -44,7 +43,7 @@ function runNode(args, { timeoutMs, output }) {
       });
     child.once('error', reject);
     child.once('close', (code, signal) => {
-      const ended = signal === null ? '' : `\nended by ${signal}, at the latest after ${timeoutMs / 1000} s`;
+      const ended = signal === null ? '' : `\nkilled by ${signal} (timeout: ${timeoutMs / 1000} s)`;
       resolve({ code: code ?? 1, text: text + ended });
     });
   });
@@ -55,7 +54,7 @@ async function checkSource() {
   let failed = 0;
   for (const { name, args } of steps) {
     const started = performance.now();
-    const { code, text } = await runNode(args, { timeoutMs: stepTimeoutMs, output: 'kept' });
+    const { code, text } = await runNode(args, { timeoutMs: stepTimeoutMs, output: 'capture' });
     const seconds = ((performance.now() - started) / 1000).toFixed(1);
     console.log(`${code === 0 ? 'passed' : 'FAILED'}  ${name} (${seconds} s)`);
     if (code === 0) continue;
@@ -72,14 +71,14 @@ async function runTests(filters) {
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportFile}`];
   const { code, text } = await runNode([bin('vitest/vitest.mjs'), 'run', ...reporters, ...filters], {
     timeoutMs: testsTimeoutMs,
-    output: 'shown',
+    output: 'inherit',
   });
   if (!existsSync(reportFile)) {
-    console.log(`FAILED  the tests ended without a report${text}`);
+    console.log(`FAILED  Vitest exited without a report${text}`);
     return { passed: 0, failed: 1, skipped: [] };
   }
   const result = tally(JSON.parse(readFileSync(reportFile, 'utf8')));
-  // An error outside every test fails the run all the same.
+  // An unhandled error outside any test also fails the run.
   return code !== 0 && result.failed === 0 ? { ...result, failed: 1 } : result;
 }
 
@@ -106,7 +105,7 @@ async function main() {
   if (isQuick)
     console.log('`npm run test:all` adds the slow process, client, package, browser and Electron tests.');
   else if (electron.kind === 'missing') console.log(`NOT RUN the Electron tests: ${electron.why}`);
-  if (strict && skipped > 0) console.log(`FAILED  ${skipped} tests were skipped, and here nothing may be`);
+  if (strict && skipped > 0) console.log(`FAILED  ${skipped} tests were skipped, which is not allowed in CI`);
   const failed = source.failed + tests.failed + (strict && skipped > 0 ? 1 : 0);
   console.log(lastLine({ passed: source.passed + tests.passed, failed, skipped }));
   process.exitCode = failed === 0 ? 0 : 1;

@@ -1,4 +1,4 @@
-// House rules as tests (CONTRIBUTING.md). Each failure lists the files at fault.
+// Enforces the code conventions in CONTRIBUTING.md.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -6,12 +6,14 @@ import { testFile } from './layers.js';
 import { repositoryRoot } from './make.js';
 import { sourceFiles } from './module-graph.js';
 
-/** Files that may be longer than 300 lines, each with the reason why cutting it would make it worse. */
+/** Exceptions to the line limit, each with its reason. */
 const longFiles: Readonly<Record<string, string>> = {
   'cluster/zk/wire/golden.test.ts':
-    'a table of packets recorded from ZooKeeper, one concept however many rows',
+    'a single table of packets recorded from ZooKeeper',
 };
 const linesMax = 300;
+/** Message catalogues are flat tables, so the line limit does not apply. */
+const messageCatalogue = /\.(en|zh)\.ts$/;
 
 const own = 'build/tidy.test.ts';
 const files = sourceFiles(repositoryRoot).map((path) => ({
@@ -30,16 +32,16 @@ function linesLike(pattern: RegExp, among = files): readonly string[] {
 }
 
 it('keeps files within 300 lines', () => {
-  const long = files.filter(({ path, lines }) => lines.length > linesMax && !(path in longFiles));
+  const long = files.filter(({ path, lines }) => lines.length > linesMax && !(path in longFiles) && !messageCatalogue.test(path));
   expect(long.map(({ path, lines }) => `${path}: ${lines.length} lines`)).toEqual([]);
 });
 
-it('lists no file as long that is short or gone', () => {
+it('has no obsolete exceptions to the line limit', () => {
   const long = new Set(files.filter(({ lines }) => lines.length > linesMax).map(({ path }) => path));
   expect(Object.keys(longFiles).filter((path) => !long.has(path))).toEqual([]);
 });
 
-it('opens every file of the cluster and the shell with a sentence on what it is', () => {
+it('starts each source file in cluster, electron and build with a comment', () => {
   const silent = files.filter(
     ({ path, lines }) =>
       /^(cluster|electron|build)\//.test(path) &&
@@ -49,40 +51,39 @@ it('opens every file of the cluster and the shell with a sentence on what it is'
   expect(silent.map(({ path }) => path)).toEqual([]);
 });
 
-it('leaves nothing for later', () => {
+it('has no TODO markers', () => {
   expect(linesLike(/\b(TODO|FIXME|XXX|HACK)\b/)).toEqual([]);
 });
 
-it('names no file old, new, second or useful', () => {
+it('has no vague file names such as old, new or utils', () => {
   const name = /(^|[-.])(old|new|copy|bak|utils?|helpers?|misc)[-.]|[a-z]2\.|^index\.tsx?$/i;
   expect(files.filter(({ path }) => name.test(basename(path))).map(({ path }) => path)).toEqual([]);
 });
 
-it('gives every suppression its reason on the same line', () => {
+it('gives a reason for every suppression comment', () => {
   expect(linesLike(/@ts-(ignore|nocheck)/)).toEqual([]);
   expect(linesLike(/@ts-expect-error(?!:? \S+ \S+)/)).toEqual([]);
   expect(linesLike(/biome-ignore(?!\S* [\w/]+: \S+ \S+)/)).toEqual([]);
 });
 
-it('runs every test: none alone, none skipped', () => {
+it('has no focused or skipped tests', () => {
   expect(linesLike(/\b(it|test|describe)(\.\w+)*\.(only|skip|todo|fails)\b/, tests)).toEqual([]);
 });
 
-it('lets only tests that need a foreign program ask for it, and build/test.js counts those that lack it', () => {
+it('allows conditional skips only in tests that need external programs', () => {
   const others = tests.filter(({ path }) => !/\.(foreign|browser)\.test\.ts$/.test(path));
   expect(linesLike(/\.(skipIf|runIf)\(|\b(ctx|context|task)\.skip\(/, others)).toEqual([]);
 });
 
-it('mocks no module', () => {
+it('has no module mocks', () => {
   expect(linesLike(/\bvi\.(mock|doMock|hoisted)\(/, tests)).toEqual([]);
 });
 
-it('keeps the list of failing seeds readable', () => {
+it('keeps .ci/seeds.txt well-formed', () => {
   const lines = readFileSync(join(repositoryRoot, '.ci/seeds.txt'), 'utf8').trimEnd().split('\n');
   expect(lines.filter((line) => !/^(#.*|[0-9a-z-]+ +\S.*)$/i.test(line))).toEqual([]);
 });
 
-/** Keys of a message file: its properties, one a line. */
 function messageKeys(path: string): readonly string[] {
   const text = readFileSync(path, 'utf8');
   return [...text.matchAll(/^ {2}(?:'([^']+)'|(\w+)):/gm)]
@@ -90,7 +91,7 @@ function messageKeys(path: string): readonly string[] {
     .sort();
 }
 
-it('says everything in both languages', () => {
+it('has the same message keys in English and Chinese', () => {
   const folder = join(repositoryRoot, 'renderer/i18n');
   const english = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
     /messages\/.*\ben\.ts$/.test(name),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
 
-/** One write of each fate: `a` acknowledged, `r` refused, `t` without an answer. */
+/** Write `a` is acknowledged, `r` is rejected and `t` has no response. */
 function writes(): AcknowledgedWrites {
   const made = new AcknowledgedWrites();
   for (const serial of ['a', 'r', 't']) made.tried(serial);
@@ -10,23 +10,23 @@ function writes(): AcknowledgedWrites {
   return made;
 }
 
-describe('acknowledged writes', () => {
-  it('accepts a write without an answer either way', () => {
+describe('AcknowledgedWrites', () => {
+  it('allows a write without a response to be present or absent', () => {
     writes().verify('member 1', ['a']);
     writes().verify('member 1', ['t', 'a']);
     expect(writes().counts).toEqual({ tried: 3, acknowledged: 1 });
   });
 
   it.each([
-    ['an acknowledged write that is missing', ['t'], 'no acknowledged write is lost'],
-    ['a write that is there twice', ['a', 't', 't'], 'exactly once'],
-    ['a write that nobody tried', ['a', 'x'], 'no phantom'],
-    ['a write that was refused', ['a', 'r'], 'no phantom'],
-  ])('finds %s', (_what, found, promise) => {
+    ['a lost acknowledged write', ['t'], 'no acknowledged write is lost'],
+    ['a duplicated write', ['a', 't', 't'], 'exactly once'],
+    ['a write that was never sent', ['a', 'x'], 'no phantom'],
+    ['a rejected write that was applied', ['a', 'r'], 'no phantom'],
+  ])('detects %s', (_what, found, promise) => {
     expect(() => writes().verify('member 1', found)).toThrow(expect.objectContaining({ promise }));
   });
 
-  it('misses nothing that a forced recovery may have lost', () => {
+  it('allows loss, but not phantom writes, after a forced recovery', () => {
     const made = writes();
     made.mayBeLost('a');
     made.mayBeLost('r');
@@ -34,7 +34,7 @@ describe('acknowledged writes', () => {
     expect(() => made.verify('member 1', ['r'])).toThrow(expect.objectContaining({ promise: 'no phantom' }));
   });
 
-  it('wants serials that are unique', () => {
+  it('rejects duplicate serials', () => {
     expect(() => writes().tried('a')).toThrow('unique serials');
   });
 });

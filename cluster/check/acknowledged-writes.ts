@@ -1,6 +1,6 @@
 /**
- * No acknowledged write is lost, none is applied twice, nothing appears that nobody wrote. Every write
- * carries a serial of its own; a write without an answer may or may not be there, but once at most.
+ * Checks that no acknowledged write is lost, none is applied twice and none appears without being sent. Each
+ * write has a unique serial. A write without a response may be applied at most once.
  */
 import { Violation } from './violation.ts';
 
@@ -10,7 +10,7 @@ export class AcknowledgedWrites {
   readonly #writes = new Map<string, Fate>();
 
   tried(serial: string): void {
-    if (this.#writes.has(serial)) throw new Violation('unique serials', `${serial} was written before`);
+    if (this.#writes.has(serial)) throw new Violation('unique serials', `${serial} was already used`);
     this.#writes.set(serial, 'tried');
   }
 
@@ -18,12 +18,12 @@ export class AcknowledgedWrites {
     this.#writes.set(serial, 'acknowledged');
   }
 
-  /** The ensemble answered with an error: the write must not be there. */
+  /** The ensemble returned an error, so the write must be absent. */
   refused(serial: string): void {
     this.#writes.set(serial, 'refused');
   }
 
-  /** A forced recovery gave it up, acknowledged or not. */
+  /** A forced recovery may have discarded the write, even if it was acknowledged. */
   mayBeLost(serial: string): void {
     if (this.#writes.get(serial) === 'acknowledged') this.#writes.set(serial, 'tried');
   }
@@ -34,15 +34,15 @@ export class AcknowledgedWrites {
     return { tried: this.#writes.size, acknowledged };
   }
 
-  /** Compares with the serials found at the end on one member, in any order. */
+  /** Checks the serials in one member's final state, given in any order. */
   verify(member: string, found: Iterable<string>): void {
     const times = new Map<string, number>();
     for (const serial of found) times.set(serial, (times.get(serial) ?? 0) + 1);
     for (const [serial, count] of times) {
       const fate = this.#writes.get(serial);
       if (fate === undefined) throw new Violation('no phantom', `${serial} on ${member} was never written`);
-      if (fate === 'refused') throw new Violation('no phantom', `${serial} on ${member} was refused`);
-      if (count > 1) throw new Violation('exactly once', `${serial} is there ${count} times on ${member}`);
+      if (fate === 'refused') throw new Violation('no phantom', `${serial} is on ${member} but was rejected`);
+      if (count > 1) throw new Violation('exactly once', `${serial} appears ${count} times on ${member}`);
     }
     for (const [serial, fate] of this.#writes) {
       if (fate === 'acknowledged' && !times.has(serial)) {

@@ -4,7 +4,7 @@ import { CommittedIsDurable } from './committed-is-durable.ts';
 
 const ids = (...values: readonly number[]) => values.map(memberId);
 
-/** Commits an entry that these members hold. */
+/** Returns a function that commits an entry stored only on `holders`. */
 function commit(
   holders: readonly MemberId[],
   voters: readonly MemberId[],
@@ -16,18 +16,18 @@ function commit(
 
 const broken = expect.objectContaining({ promise: 'committed is durable' });
 
-describe('what is committed', () => {
-  it('is held by a majority, of both memberships where there are two', () => {
+describe('CommittedIsDurable', () => {
+  it('accepts an entry stored on a quorum of each active configuration', () => {
     commit(ids(1, 2), ids(1, 2, 3))();
     commit(ids(1, 2, 4), ids(2, 4, 5), ids(1, 2, 3))();
   });
 
-  it('is never held by half the voters or fewer', () => {
+  it('rejects an entry stored on half of the voters or fewer', () => {
     expect(commit(ids(1), ids(1, 2, 3))).toThrow(broken);
     expect(commit(ids(1, 2), ids(1, 2, 3, 4))).toThrow(broken);
   });
 
-  it('is never held by the majority of one membership alone while two decide', () => {
+  it('rejects a quorum of only one configuration during joint consensus', () => {
     expect(commit(ids(1, 2, 3), ids(3, 4, 5), ids(1, 2, 3))).toThrow(broken);
     expect(commit(ids(3, 4, 5), ids(3, 4, 5), ids(1, 2, 3))).toThrow(broken);
   });

@@ -1,18 +1,18 @@
 /**
- * What is committed is on the disks of a majority (etcd's `CommittedIsDurableInv`): of the voters, and
- * while two memberships decide together, of each.
+ * Checks that a committed entry is on disk on a majority of the voters, and of both configurations during
+ * joint consensus (etcd's `CommittedIsDurableInv`).
  */
 import type { LogIndex, MemberId } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
-/** The voters of one membership, and which of them hold the entry durably. */
+/** The voters of a configuration. `holds` tests whether a voter has the entry on disk. */
 export interface Holders {
   readonly voters: readonly MemberId[];
   readonly holds: (voter: MemberId) => boolean;
 }
 
 export class CommittedIsDurable {
-  /** A leader has just committed up to `index`. `outgoing`: the voters of the membership that is being left. */
+  /** Call when a leader commits up to `index`. `outgoing` lists the old voters during joint consensus. */
   committed(
     leader: MemberId,
     index: LogIndex,
@@ -24,7 +24,7 @@ export class CommittedIsDurable {
       if (holders.length * 2 > deciding.length) continue;
       throw new Violation(
         'committed is durable',
-        `member ${leader} committed ${index}, which of ${deciding.join(',')} only ${holders.join(',') || 'nobody'} holds`,
+        `member ${leader} committed ${index}, but only [${holders.join(',')}] of voters [${deciding.join(',')}] store it`,
       );
     }
   }

@@ -1,18 +1,18 @@
-/** Nobody is told of anything that is not committed, and what a client is shown stands in the log just there. */
+/** Checks that clients see only committed zxids, and that each read matches the log at its zxid. */
 import type { Zxid } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
-/** A znode at one moment; null: absent. */
+/** Null if the znode does not exist. */
 export type Shown = { readonly data: string; readonly version: number } | null;
 
 export class CommittedOnly {
-  /** A client was answered at `zxid`, when the ensemble had committed up to `committed`. */
+  /** `committed` is the highest committed zxid at the time of the response. */
   told(client: string, { zxid, committed }: { readonly zxid: Zxid; readonly committed: Zxid }): void {
     if (zxid <= committed) return;
-    throw new Violation('committed only', `${client}: told of ${zxid}, but only ${committed} is committed`);
+    throw new Violation('committed only', `${client}: saw zxid ${zxid}, but only ${committed} is committed`);
   }
 
-  /** A client was shown a znode as of `zxid`; the log says how it stood. `data` is null when only the version was shown. */
+  /** Compares a read with the state that the log gives at `zxid`. `data` is null if only the version was read. */
   showed(
     client: string,
     seen: {
@@ -29,6 +29,6 @@ export class CommittedOnly {
         : shown.version === stood.version && (shown.data === null || shown.data === stood.data);
     if (same) return;
     const [saw, was] = [shown, stood].map((state) => JSON.stringify(state));
-    throw new Violation('reads show the log', `${client}: ${path} at ${zxid} showed ${saw}, but was ${was}`);
+    throw new Violation('reads show the log', `${client}: read ${saw} from ${path} at ${zxid}, expected ${was}`);
   }
 }

@@ -10,21 +10,21 @@ function checker(): EphemeralOwners {
   return owners;
 }
 
-describe('ephemerals and their sessions', () => {
-  it('accepts znodes of living sessions, and that they go with them', () => {
+describe('EphemeralOwners', () => {
+  it('accepts ephemerals that last exactly as long as their session', () => {
     checker().verify(new Map([['/e', one]]), new Set([one, two]), 'atTheEnd');
     const owners = checker();
     owners.ended(one);
     owners.verify(new Map(), new Set([two]), 'atTheEnd');
   });
 
-  it('forgets what a forced recovery may have lost', () => {
+  it('allows ephemerals to be lost in a forced recovery', () => {
     const owners = checker();
     owners.recovered();
     owners.verify(new Map(), new Set([one]), 'underWay');
   });
 
-  it('finds one that outlives its session, in the table or as the client was told', () => {
+  it('detects an ephemeral that outlives its session, as seen by the store or the client', () => {
     const survived = expect.objectContaining({ promise: 'ephemerals go with their session' });
     expect(() => checker().verify(new Map([['/e', one]]), new Set([two]), 'underWay')).toThrow(survived);
     const told = checker();
@@ -32,7 +32,7 @@ describe('ephemerals and their sessions', () => {
     expect(() => told.verify(new Map([['/e', one]]), new Set([one]), 'atTheEnd')).toThrow(survived);
   });
 
-  it('finds one that is gone although its session lives', () => {
+  it('detects a missing ephemeral of a live session', () => {
     expect(() => checker().verify(new Map(), new Set([one]), 'underWay')).toThrow(
       expect.objectContaining({ promise: 'ephemerals stay with their session' }),
     );

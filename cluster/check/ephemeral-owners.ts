@@ -1,4 +1,4 @@
-/** Ephemeral znodes live exactly as long as their session: gone with it, and not before. */
+/** Checks that an ephemeral znode exists exactly as long as its session. */
 import type { SessionId } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
@@ -6,36 +6,36 @@ export class EphemeralOwners {
   readonly #created = new Map<string, SessionId>();
   readonly #ended = new Set<SessionId>();
 
-  /** A client was told that its ephemeral znode exists. */
+  /** Call when the create is acknowledged. */
   created(path: string, session: SessionId): void {
     this.#created.set(path, session);
   }
 
-  /** Its session was closed, or the client was told that it has expired. */
+  /** Call when the session is closed or the client learns of its expiry. */
   ended(session: SessionId): void {
     this.#ended.add(session);
   }
 
-  /** A forced recovery ends every session, and may have lost what they created. */
+  /** A forced recovery ends every session and may discard its znodes. */
   recovered(): void {
     this.#created.clear();
   }
 
-  /** Looks at every ephemeral znode of a store and at the sessions alive there. */
+  /** Checks all ephemeral znodes of a store against its live sessions. */
   verify(
     found: ReadonlyMap<string, SessionId>,
     alive: ReadonlySet<SessionId>,
     when: 'underWay' | 'atTheEnd',
   ): void {
     for (const [path, owner] of found) {
-      if (!alive.has(owner)) throw new Violation('ephemerals go with their session', `${path} of ${owner}`);
+      if (!alive.has(owner)) throw new Violation('ephemerals go with their session', `${path}: no session ${owner}`);
       if (this.#ended.has(owner) && when === 'atTheEnd') {
         throw new Violation('ephemerals go with their session', `${path}: ${owner} has ended`);
       }
     }
     for (const [path, owner] of this.#created) {
       if (alive.has(owner) && found.get(path) !== owner) {
-        throw new Violation('ephemerals stay with their session', `${path} of ${owner}, alive, is missing`);
+        throw new Violation('ephemerals stay with their session', `${path} of live session ${owner} is missing`);
       }
     }
   }

@@ -8,7 +8,7 @@ function firstValue(text: string) {
   return read.ok ? read.value.events[0]?.value : read.error;
 }
 
-it('keeps neighbouring integers of any size apart, in JSON as in EDN', () => {
+it('distinguishes adjacent integers of any size in JSON and EDN', () => {
   const json = (value: unknown) => firstValue(`{"process":0,"type":"invoke","f":"write","value":${value}}`);
   fc.assert(
     fc.property(fc.bigInt({ min: -(2n ** 70n), max: 2n ** 70n }), (value) => {
@@ -20,13 +20,13 @@ it('keeps neighbouring integers of any size apart, in JSON as in EDN', () => {
   );
 });
 
-it('keeps long fractions and extreme exponents apart', () => {
+it('distinguishes long fractions and extreme exponents', () => {
   expect(
     new Set(['0.1', '0.10000000000000000001', '0', '1e-999', '1e999', '2e999'].map(parseExactJson)).size,
   ).toBe(6);
 });
 
-it('reads all other JSON as JSON.parse does', () => {
+it('matches JSON.parse for all other input', () => {
   fc.assert(
     fc.property(fc.json(), (text) => void expect(parseExactJson(text)).toEqual(JSON.parse(text))),
     { seed: 1 },
@@ -34,7 +34,7 @@ it('reads all other JSON as JSON.parse does', () => {
 });
 
 it.each(['"type":"invoke","f":"write"', '"type":"ok","f":"read"'])(
-  'refuses a value under another name: %s',
+  'rejects a misnamed value field: %s',
   (event) => {
     expect(firstValue(`{"process":0,${event},"val":1}`)).toEqual({
       place: 'file:1',

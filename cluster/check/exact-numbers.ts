@@ -1,9 +1,9 @@
-/** Reads numbers so that two which differ in a history never become equal by rounding. */
+/** Parses numbers without rounding, so that distinct values in a history never compare equal. */
 import type { Value } from './history.ts';
 
 const decimal = /^([+-]?)(\d+)(?:\.(\d*))?(?:e([+-]?\d+))?[NM]?$/i;
 
-/** One spelling for each decimal value; null if the text is no number. */
+/** Returns the canonical form of a decimal, or null if the text is not a number. */
 function normalized(text: string): string | null {
   const [, sign, whole, fraction = '', exponent = '0'] = decimal.exec(text) ?? [];
   if (whole === undefined) return null;
@@ -16,7 +16,7 @@ function normalized(text: string): string | null {
   return `${sign === '-' ? '-' : ''}${all.slice(0, length)}${suffix}`;
 }
 
-/** A number that a double would round becomes text with the suffix N, as in EDN. Null if the token is no number. */
+/** A number that a double would round becomes a string with EDN's suffix N. Returns null for other tokens. */
 export function exactNumber(token: string): number | string | null {
   const exact = normalized(token);
   if (exact === null) return null;
@@ -26,7 +26,7 @@ export function exactNumber(token: string): number | string | null {
 const mayBeRounded = /\d[\d.]{15}|\de[+-]?\d{3}/i;
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
 
-/** Throws as `JSON.parse` does. */
+/** Throws on invalid input, like `JSON.parse`. */
 export function parseExactJson(text: string): Value {
   const value: Value = JSON.parse(text);
   if (!mayBeRounded.test(text)) return value;

@@ -1,12 +1,11 @@
 /**
- * Reads EDN, the notation of Clojure programs, into values: keywords and symbols become their names, sets and lists
- * become lists, tags are dropped, so that `#jepsen.history.Op{:f :read}` reads as {"f": "read"}.
+ * Parses EDN, Clojure's data notation. Keywords and symbols become strings, sets and lists become arrays, and
+ * tags are dropped: `#jepsen.history.Op{:f :read}` becomes {"f": "read"}.
  */
 
 import { exactNumber } from './exact-numbers.ts';
 import { canonicalText, depthMax, type Value } from './history.ts';
 
-/** The text is not EDN. Turned into a value by whoever asked for it to be read. */
 export class MalformedEdn extends Error {
   readonly line: number;
 
@@ -19,7 +18,7 @@ export class MalformedEdn extends Error {
 
 export interface EdnForm {
   readonly value: Value;
-  /** Of its first character, from 1. */
+  /** 1-based line on which the form starts. */
   readonly line: number;
 }
 
@@ -51,7 +50,7 @@ export class EdnReader {
     return { value: this.#form(0), line };
   }
 
-  /** When the text is one list of forms: its forms, each with its line. */
+  /** Yields the top-level forms, unwrapping enclosing lists and vectors. */
   *elements(): Iterable<EdnForm> {
     this.#skip();
     const open = this.#text[this.#at] ?? '';
@@ -63,23 +62,23 @@ export class EdnReader {
     for (;;) {
       this.#skip();
       if (this.#at >= this.#text.length)
-        throw this.#malformed(`the list is not closed; expected ${closes[open]}`);
+        throw this.#malformed(`unclosed collection; expected ${closes[open]}`);
       if (this.#text[this.#at] === closes[open]) break;
       const line = this.#line;
       yield { value: this.#form(1), line };
     }
     this.#take();
-    // A file may hold several lists, one a key.
+    // A file may contain one list per key.
     yield* this.elements();
   }
 
   #form(depth: number): Value {
-    if (depth > depthMax) throw this.#malformed(`more than ${depthMax} levels`);
+    if (depth > depthMax) throw this.#malformed(`more than ${depthMax} levels of nesting`);
     this.#skip();
     const character = this.#text[this.#at];
     switch (character) {
       case undefined:
-        throw this.#malformed('the text ends where a value is expected');
+        throw this.#malformed('unexpected end of input');
       case '(':
       case '[':
         return this.#list(depth);
@@ -94,7 +93,7 @@ export class EdnReader {
       case ')':
       case ']':
       case '}':
-        throw this.#malformed(`"${character}" closes nothing`);
+        throw this.#malformed(`unmatched "${character}"`);
       default:
         return atomOf(this.#token());
     }
@@ -106,7 +105,7 @@ export class EdnReader {
     for (;;) {
       this.#skip();
       const next = this.#text[this.#at];
-      if (next === undefined) throw this.#malformed(`the list is not closed; expected ${close}`);
+      if (next === undefined) throw this.#malformed(`unclosed collection; expected ${close}`);
       if (next === close) break;
       items.push(this.#form(depth + 1));
     }
@@ -117,7 +116,7 @@ export class EdnReader {
   #map(depth: number): Value {
     const line = this.#line;
     const items = this.#list(depth);
-    if (items.length % 2 !== 0) throw new MalformedEdn('a map with a name and no value', line);
+    if (items.length % 2 !== 0) throw new MalformedEdn('map key without a value', line);
     const entries: [string, Value][] = [];
     for (let at = 0; at < items.length; at += 2) {
       const name = items[at] ?? null;
@@ -130,7 +129,7 @@ export class EdnReader {
     this.#take();
     if (this.#text[this.#at] === '{') return this.#list(depth);
     if (this.#text[this.#at] === '#') {
-      // A number beyond numbers, such as ##Inf.
+      // A symbolic value such as ##Inf.
       this.#take();
       return this.#token();
     }
@@ -144,7 +143,7 @@ export class EdnReader {
     let text = '';
     for (;;) {
       const character = this.#take();
-      if (character === '') throw new MalformedEdn('a text without its closing quote', line);
+      if (character === '') throw new MalformedEdn('unterminated string', line);
       if (character === '"') return text;
       if (character !== '\\') {
         text += character;
@@ -171,7 +170,7 @@ export class EdnReader {
     return this.#text.slice(start, this.#at);
   }
 
-  /** Skips white space, comments, and forms that are commented out. */
+  /** Skips whitespace, comments and forms discarded with `#_`. */
   #skip(): void {
     for (;;) {
       const character = this.#text[this.#at];

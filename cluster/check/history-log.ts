@@ -1,10 +1,10 @@
-/** The lines in which Jepsen logs its operations: process, type, operation and value, apart by tabs or spaces. */
+/** Parses Jepsen's log lines: process, type, operation and value, separated by whitespace. */
 import type { Value } from './history.ts';
 import { EdnReader, MalformedEdn } from './history-edn.ts';
 
 const operationLine = /(?:^|[\s-])(:?[\w.-]+)\s+:(invoke|ok|fail|info)\s+:([\w./-]+)(?:\s+(.*))?$/;
 
-/** The record of a line; null when it logs something else. */
+/** Returns null if the line is not an operation. */
 export function logRecord(line: string): Value | null {
   const match = operationLine.exec(line.trimEnd());
   if (match === null) return null;
@@ -12,7 +12,7 @@ export function logRecord(line: string): Value | null {
   return { process: /^\d+$/.test(process) ? Number(process) : process, type, f, value: firstForm(rest) };
 }
 
-/** The first form; what follows it, an error for instance, is for people. */
+/** Ignores any text after the value, such as an error message. */
 function firstForm(text: string): Value {
   try {
     return new EdnReader(text).next()?.value ?? null;

@@ -12,20 +12,20 @@ function pair(...events: readonly HistoryEvent[]) {
   return paired.value;
 }
 
-describe('pairing calls and returns', () => {
-  it('keeps what happened, with its answer, from its call to its return', () => {
+describe('pairOperations', () => {
+  it('pairs an invocation with its completion and result', () => {
     const { operations } = pair(event(0, 'invoke', 'read'), event(0, 'ok', 'read', 4));
     expect(operations).toMatchObject([{ outcome: 'ok', output: 4, calledAt: 0, returnedAt: 1 }]);
   });
 
-  it('drops what failed, and counts it', () => {
+  it('drops and counts failed operations', () => {
     expect(pair(event(0, 'invoke', 'write', 1), event(0, 'fail', 'write', 1))).toEqual({
       operations: [],
       failed: 1,
     });
   });
 
-  it('leaves open to the end what ended with info, and what never ended', () => {
+  it('leaves an operation open after info or without a completion', () => {
     const { operations } = pair(
       event(0, 'invoke', 'write', 1),
       event(1, 'invoke', 'write', 2),
@@ -37,7 +37,7 @@ describe('pairing calls and returns', () => {
     ]);
   });
 
-  it('lets a process go on after info, its earlier operation still open', () => {
+  it('allows a process to continue after info', () => {
     const { operations } = pair(
       event(0, 'invoke', 'write', 1),
       event(0, 'info', 'write', 1),
@@ -50,32 +50,32 @@ describe('pairing calls and returns', () => {
     ]);
   });
 
-  it('takes from the answer what the call left open', () => {
+  it('takes a missing input from the completion', () => {
     const { operations } = pair(event(0, 'invoke', 'write'), event(0, 'ok', 'write', 5));
     expect(operations[0]?.input).toBe(5);
   });
 
-  it('does not mind trouble reported by a process that has nothing open', () => {
+  it('ignores info from a process with no open operation', () => {
     expect(pair(event(3, 'info', 'reconnect')).operations).toEqual([]);
   });
 
   it.each([
     [
-      'a second call',
+      'overlapping invocations by one process',
       [event(0, 'invoke', 'read'), event(0, 'invoke', 'write', 1)],
       "event 2: process 0 invokes write 1 while its read null (event 1) is open; expected that operation's ok, fail or info first.",
     ],
     [
-      'a return without a call',
+      'a completion without an invocation',
       [event(0, 'ok', 'read', 1)],
-      'event 1: ok of read 1 by process 0, which has no operation open; expected an invoke before it (an operation that ended with info is over).',
+      'event 1: ok of read 1 by process 0, which has no operation open; expected a preceding invoke (info also completes an operation).',
     ],
     [
-      'a return of something else',
+      'a mismatched completion',
       [event(0, 'invoke', 'read'), event(0, 'ok', 'write', 1)],
-      'event 2: process 0 completes write 1, but what it has open is read null (event 1); expected the completion of that.',
+      'event 2: process 0 completes write 1, but its open operation is read null (event 1).',
     ],
-  ])('refuses %s', (_, events, message) => {
+  ])('rejects %s', (_, events, message) => {
     expect(() => pair(...events)).toThrow(message);
   });
 });

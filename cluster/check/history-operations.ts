@@ -1,18 +1,18 @@
-/** Pairs the invocations of a history with their completions, and drops what certainly did not happen. */
+/** Pairs the invocations of a history with their completions and drops failed operations. */
 import { fail, ok, type Result } from '../base/result.ts';
 import { canonicalText, type HistoryEvent, type HistoryProblem, type Value } from './history.ts';
 
-/** One operation: from its call to its return, in positions of the history. */
+/** `calledAt` and `returnedAt` are event indexes. `place` is the source location of the invocation. */
 export interface Operation {
   readonly process: string;
   readonly f: string;
   readonly key: string | null;
   readonly input: Value;
-  /** The answer; null as well when the outcome is unknown. */
+  /** Null if the outcome is unknown. */
   readonly output: Value;
   readonly outcome: 'ok' | 'unknown';
   readonly calledAt: number;
-  /** Infinity for an unknown outcome: it stays open to the end of time. */
+  /** Infinity if the outcome is unknown, because the operation may take effect at any later time. */
   readonly returnedAt: number;
   readonly calledMs: number | null;
   readonly returnedMs: number | null;
@@ -21,11 +21,11 @@ export interface Operation {
 
 export interface Operations {
   readonly operations: readonly Operation[];
-  /** Operations that certainly did not happen. */
+  /** Number of operations that definitely did not take effect. */
   readonly failed: number;
 }
 
-/** The operations of a history in the order of their calls. */
+/** Returns the operations in invocation order. */
 export function pairOperations(events: readonly HistoryEvent[]): Result<Operations, HistoryProblem> {
   const open = new Map<string, { readonly call: HistoryEvent; readonly calledAt: number }>();
   const operations: Operation[] = [];
@@ -39,7 +39,7 @@ export function pairOperations(events: readonly HistoryEvent[]): Result<Operatio
       continue;
     }
     if (called === undefined) {
-      // A process that crashed may still report trouble; that says nothing about any operation.
+      // A crashed process may log errors that belong to no operation.
       if (event.type === 'info') continue;
       return fail(completedUncalled(event, at));
     }
@@ -64,7 +64,7 @@ function completed(event: HistoryEvent, at: number, called: Called): Operation {
   if (event.type !== 'ok') return { ...neverCompleted(called), returnedMs: event.timeMs };
   return {
     ...neverCompleted(called),
-    // Some clients say only with the answer what they have written.
+    // Some clients record the written value only in the completion.
     input: called.call.value ?? event.value,
     key: called.call.key ?? event.key,
     output: event.value,
@@ -103,7 +103,7 @@ function invokedTwice(event: HistoryEvent, at: number, { call, calledAt }: Calle
 function completedUncalled(event: HistoryEvent, at: number): HistoryProblem {
   return {
     place: placeOf(event, at),
-    message: `${event.type} of ${nameOf(event)} by process ${event.process}, which has no operation open; expected an invoke before it (an operation that ended with info is over).`,
+    message: `${event.type} of ${nameOf(event)} by process ${event.process}, which has no operation open; expected a preceding invoke (info also completes an operation).`,
   };
 }
 
@@ -111,6 +111,6 @@ function completedOther(event: HistoryEvent, at: number, { call, calledAt }: Cal
   const key = call.key === null ? '' : ` on key ${call.key}`;
   return {
     place: placeOf(event, at),
-    message: `process ${event.process} completes ${nameOf(event)}, but what it has open is ${nameOf(call)}${key} (${placeOf(call, calledAt)}); expected the completion of that.`,
+    message: `process ${event.process} completes ${nameOf(event)}, but its open operation is ${nameOf(call)}${key} (${placeOf(call, calledAt)}).`,
   };
 }

@@ -19,8 +19,8 @@ const wanted = [
   [1, 'info', 'cas', null, [3, 4]],
 ];
 
-describe('reading a history', () => {
-  it('reads JSON lines, with empty ones between', () => {
+describe('readHistory', () => {
+  it('reads JSON lines and skips blank lines', () => {
     const text = `{"process":0,"type":"invoke","f":"write","value":3}
 {"process":0,"type":"ok","f":"write","value":3}
 
@@ -30,7 +30,7 @@ describe('reading a history', () => {
     expect(read(text)).toEqual(wanted);
   });
 
-  it('reads a JSON list whose names are keywords, and other names for the fields', () => {
+  it('reads a JSON array with keyword names and field aliases', () => {
     const text = `[{":process":0,":type":":invoke",":f":":write",":value":3},
       {"thread":0,"type":"OK","op":"write","v":3,"index":1},
       {"client":1,"type":"invoke","operation":"cas","value":[3,4]}, {"process":1,"type":"info","f":"cas","value":[3,4]}]`;
@@ -55,7 +55,7 @@ describe('reading a history', () => {
     expect(read(join(forms))).toEqual(wanted);
   });
 
-  it("reads Jepsen's log and skips what else it says and what the nemesis does", () => {
+  it("reads a Jepsen log, skipping unrelated lines and nemesis events", () => {
     const text = `INFO  jepsen.core - Worker 1 starting
 INFO  jepsen.util - 0\t:invoke\t:write\t3
 INFO  jepsen.util - :nemesis\t:info\t:start\t"cut off n1"
@@ -66,7 +66,7 @@ INFO [2020-01-01 10:00:00,000] jepsen worker 1 - jepsen.util 1\t:invoke\t:cas\t[
     expect(readHistory(text, 'h')).toMatchObject({ value: { skipped: 1 } });
   });
 
-  it('takes nanoseconds for time, and milliseconds for timeMs', () => {
+  it('reads time as nanoseconds and timeMs as milliseconds', () => {
     const history = readHistory(
       '{"process":0,"type":"invoke","f":"read","time":2500000}\n{"process":1,"type":"invoke","f":"read","timeMs":3}',
       'h',
@@ -74,7 +74,7 @@ INFO [2020-01-01 10:00:00,000] jepsen worker 1 - jepsen.util 1\t:invoke\t:cas\t[
     expect(history.ok && history.value.events.map(({ timeMs }) => timeMs)).toEqual([2.5, 3]);
   });
 
-  it('takes pairs for keys when every call has one', () => {
+  it('splits [key, value] pairs if every invocation has one', () => {
     const text = `{:process 0, :type :invoke, :f :read, :value [7 nil]}
 {:process 1, :type :invoke, :f :cas, :value ["x" [1 2]]}
 {:process 0, :type :ok, :f :read, :value [7 nil]}
@@ -91,51 +91,51 @@ INFO [2020-01-01 10:00:00,000] jepsen worker 1 - jepsen.util 1\t:invoke\t:cas\t[
     '{:process 0, :type :invoke, :f :cas, :value [0 3]}',
     '{:process 0, :type :invoke, :f :cas, :value [0 3]}\n{:process 1, :type :invoke, :f :read, :value nil}',
     '{:process 0, :type :invoke, :f :cas, :value [0 3]}\n{:process 1, :type :invoke, :f :write, :value [0 1]}',
-  ])('takes the pair of a cas for no key (%s)', (text) => {
+  ])('does not mistake cas arguments for a key and value (%s)', (text) => {
     expect(read(text)[0]).toEqual([0, 'invoke', 'cas', null, [0, 3]]);
   });
 
-  it('puts events that are all numbered in the order of their numbers', () => {
+  it('sorts events by index if all have one', () => {
     const text = `{"process":0,"type":"ok","f":"read","value":1,"index":1}
 {"process":0,"type":"invoke","f":"read","value":null,"index":0}`;
     expect(read(text).map(([, type]) => type)).toEqual(['invoke', 'ok']);
   });
 });
 
-describe('an error of the format', () => {
+describe('format errors', () => {
   it.each([
-    ['', 'h: nothing in it; expected a history, one event a line.'],
+    ['', 'h: empty input; expected one event per line.'],
     [
       '{"process":0,"type":"invoke"',
-      'h:1: "{\\"process\\":0,\\"type\\":\\"invoke\\"" is not JSON; expected one object a line.',
+      'h:1: "{\\"process\\":0,\\"type\\":\\"invoke\\"" is not JSON; expected one object per line.',
     ],
     [
       '{"type":"invoke","f":"read"}',
-      'h:1: an event without "process"; expected the number or name of the client.',
+      'h:1: missing "process"; expected a client number or name.',
     ],
-    ['{"process":0,"f":"read"}', 'h:1: an event without "type"; expected invoke, ok, fail or info.'],
-    ['{"process":0,"type":"done","f":"read"}', 'h:1: the type "done"; expected invoke, ok, fail or info.'],
-    ['\n{"process":0,"type":"ok"}', 'h:2: an event without "f"; expected the name of the operation.'],
-    ['{:process 0\n:type :ok', 'h:2: not EDN: the list is not closed; expected }.'],
-    ['[{:process 0 :type :invoke :f :read}\n}', 'h:2: not EDN: "}" closes nothing.'],
-    ['{:process}', 'h:1: not EDN: a map with a name and no value.'],
+    ['{"process":0,"f":"read"}', 'h:1: missing "type"; expected invoke, ok, fail or info.'],
+    ['{"process":0,"type":"done","f":"read"}', 'h:1: invalid type "done"; expected invoke, ok, fail or info.'],
+    ['\n{"process":0,"type":"ok"}', 'h:2: missing "f"; expected an operation name.'],
+    ['{:process 0\n:type :ok', 'h:2: invalid EDN: unclosed collection; expected }.'],
+    ['[{:process 0 :type :invoke :f :read}\n}', 'h:2: invalid EDN: unmatched "}".'],
+    ['{:process}', 'h:1: invalid EDN: map key without a value.'],
     ['[1 2]', 'h:1: 1 is not an event; expected an object.'],
-    ['[{"process":0', 'h: it begins as a JSON list and is none; expected [{…}, {…}].'],
-  ])('in %j says where and what was expected', (text, message) => {
+    ['[{"process":0', 'h: invalid JSON array; expected [{…}, {…}].'],
+  ])('reports the location and cause for %j', (text, message) => {
     expect(errorOf(text)).toBe(message);
   });
 
-  it('in a text that is no history shows an event', () => {
+  it('shows an example event if the format is not recognized', () => {
     expect(errorOf('hello\nthere')).toMatch(
-      /^h:1: "hello" is no event; expected JSON lines such as \{"process":0/,
+      /^h:1: "hello" is not an event; expected JSON lines such as \{"process":0/,
     );
   });
 
-  it('ends deep nesting instead of the stack', () => {
-    expect(errorOf('['.repeat(100_000))).toBe('h:1: not EDN: more than 200 levels.');
+  it('rejects deep nesting without overflowing the stack', () => {
+    expect(errorOf('['.repeat(100_000))).toBe('h:1: invalid EDN: more than 200 levels of nesting.');
     const deep = `${'['.repeat(9_000)}${']'.repeat(9_000)}`;
     expect(errorOf(`{"process":0,"type":"invoke","f":"write","value":${deep}}`)).toBe(
-      'h:1: more than 200 levels of lists and objects.',
+      'h:1: more than 200 levels of nesting.',
     );
   });
 });

@@ -1,7 +1,4 @@
-/**
- * Reads a history from text: JSON lines, a JSON list, EDN maps in lines or in a list, or the lines of Jepsen's own
- * log. Which of them it is, the text tells.
- */
+/** Parses a history and detects its format: JSON lines, a JSON array, EDN or a Jepsen log. */
 import { fail, ok, type Result } from '../base/result.ts';
 import { parseExactJson } from './exact-numbers.ts';
 import {
@@ -18,14 +15,14 @@ import { eventOf, keyText, type NumberedEvent, type PlacedRecord, shown } from '
 
 export interface ReadHistory {
   readonly events: readonly HistoryEvent[];
-  /** Events that no client caused, such as a nemesis's, left out. */
+  /** Number of ignored non-client events, such as those of a nemesis. */
   readonly skipped: number;
 }
 
 /** Records between two calls of `checkLimits`. */
 const recordsPerCheck = 4_096;
 
-/** The events in the order of real time. `name` labels places in errors; `checkLimits` throws to stop reading. */
+/** Returns events in real-time order. `name` is the file name for errors; `checkLimits` may throw to abort. */
 export function readHistory(
   text: string,
   name: string,
@@ -38,7 +35,7 @@ export function readHistory(
     count += 1;
     if (count % recordsPerCheck === 0) checkLimits?.();
     if (isDeeperThan(record.value, depthMax))
-      return fail({ place: record.place, message: `more than ${depthMax} levels of lists and objects.` });
+      return fail({ place: record.place, message: `more than ${depthMax} levels of nesting.` });
     const event = eventOf(record);
     if (!event.ok) return fail({ place: record.place, message: `${event.error}.` });
     if (event.value !== null) numbered.push(event.value);
@@ -50,7 +47,7 @@ type Records = Iterable<PlacedRecord | HistoryProblem>;
 
 function readRecords(text: string, name: string): Records {
   const start = text.search(/[^\s]/);
-  if (start === -1) return [{ place: name, message: 'nothing in it; expected a history, one event a line.' }];
+  if (start === -1) return [{ place: name, message: 'empty input; expected one event per line.' }];
   const opening = text.slice(start, start + 200);
   if (/^\{\s*("|\})/.test(opening)) return jsonLines(text, name);
   if (/^\[\s*(\{\s*"|\])/.test(opening)) return jsonList(text, name);
@@ -58,7 +55,7 @@ function readRecords(text: string, name: string): Records {
   return logLines(text, name);
 }
 
-/** The lines that are not blank, without an array of all lines. */
+/** Yields non-blank lines lazily to limit memory use. */
 function* linesOf(text: string, name: string): Iterable<{ readonly line: string; readonly place: string }> {
   for (let start = 0, number = 1; start < text.length; number += 1) {
     const next = text.indexOf('\n', start) + 1 || text.length + 1;
@@ -72,7 +69,7 @@ function* jsonLines(text: string, name: string): Records {
   for (const { line, place } of linesOf(text, name)) {
     const value = parseJson(line);
     yield value === undefined
-      ? { place, message: `${shown(line)} is not JSON; expected one object a line.` }
+      ? { place, message: `${shown(line)} is not JSON; expected one object per line.` }
       : { value, place };
   }
 }
@@ -80,7 +77,7 @@ function* jsonLines(text: string, name: string): Records {
 function* jsonList(text: string, name: string): Records {
   const parsed = parseJson(text);
   if (!isList(parsed))
-    yield { place: name, message: 'it begins as a JSON list and is none; expected [{…}, {…}].' };
+    yield { place: name, message: 'invalid JSON array; expected [{…}, {…}].' };
   else for (const [at, value] of parsed.entries()) yield { value, place: `${name}, event ${at + 1}` };
 }
 
@@ -97,7 +94,7 @@ function* ednForms(text: string, name: string): Records {
     for (const { value, line } of new EdnReader(text).elements()) yield { value, place: `${name}:${line}` };
   } catch (failure) {
     if (!(failure instanceof MalformedEdn)) throw failure;
-    yield { place: `${name}:${failure.line}`, message: `not EDN: ${failure.message}.` };
+    yield { place: `${name}:${failure.line}`, message: `invalid EDN: ${failure.message}.` };
   }
 }
 
@@ -113,11 +110,11 @@ function* logLines(text: string, name: string): Records {
   const [first = ''] = text.trim().split('\n', 1);
   yield {
     place: `${name}:1`,
-    message: `${shown(first)} is no event; expected JSON lines such as {"process":0,"type":"invoke","f":"read","value":null}, EDN, or Jepsen's log.`,
+    message: `${shown(first)} is not an event; expected JSON lines such as {"process":0,"type":"invoke","f":"read","value":null}, EDN, or a Jepsen log.`,
   };
 }
 
-/** Lines are in the order of time; events that are all numbered may be shuffled, as when keys were written apart. */
+/** Sorts by index if all events have a unique one, because recorders may group events by key. */
 function inOrder(numbered: readonly NumberedEvent[]): readonly HistoryEvent[] {
   const indices = new Set(numbered.map(({ index }) => index));
   const isNumbered = !indices.has(null) && indices.size === numbered.length;
@@ -128,8 +125,8 @@ function inOrder(numbered: readonly NumberedEvent[]): readonly HistoryEvent[] {
 }
 
 /**
- * Jepsen's independent keys: every value is a pair of key and value. A single pair proves nothing, since a cas takes
- * one as well; so all calls must have it.
+ * Splits the [key, value] pairs of `jepsen.independent`. A plain cas also takes a pair, so this applies only
+ * if every invocation has that shape.
  */
 function withKeys(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const calls = events.filter(({ type }) => type === 'invoke');

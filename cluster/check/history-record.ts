@@ -1,20 +1,18 @@
-/** One line of a history, from whatever names its recorder gave the fields. */
+/** Converts a parsed record to a history event, accepting common field aliases. */
 import { fail, ok, type Result } from '../base/result.ts';
 import { canonicalText, type EventType, type HistoryEvent, isObject, type Value } from './history.ts';
 
-/** A record and where it stands. */
 export interface PlacedRecord {
   readonly value: Value;
   readonly place: string;
 }
 
-/** An event, and its number in the history if it was given one. */
 export interface NumberedEvent {
   readonly event: HistoryEvent;
   readonly index: number | null;
 }
 
-/** Names of the fields, ours first; a leading colon is ignored. */
+/** Accepted names per field, preferred name first. A leading colon is ignored. */
 const fieldNames = {
   process: ['process', 'client', 'thread'],
   type: ['type'],
@@ -29,20 +27,20 @@ const fieldNames = {
 
 const nanosecondsPerMs = 1_000_000;
 
-/** The event of a record; null for one that no client caused. */
+/** Returns null for nemesis events and workload notes. */
 export function eventOf({ value: record, place }: PlacedRecord): Result<NumberedEvent | null, string> {
   if (!isObject(record)) return fail(`${shown(record)} is not an event; expected an object`);
   const fields = withoutColons(record);
   const process = field(fields, 'process');
   if (process === undefined || process === null)
-    return fail('an event without "process"; expected the number or name of the client');
+    return fail('missing "process"; expected a client number or name');
   if (typeof process !== 'number' && typeof process !== 'string')
-    return fail(`the process ${shown(process)}; expected a number or a name`);
+    return fail(`invalid process ${shown(process)}; expected a number or a name`);
   if (process === 'nemesis' || process === ':nemesis' || fields.get('type') === 'note') return ok(null);
   const type = typeOf(field(fields, 'type'));
   if (!type.ok) return type;
   const f = field(fields, 'f');
-  if (typeof f !== 'string') return fail('an event without "f"; expected the name of the operation');
+  if (typeof f !== 'string') return fail('missing "f"; expected an operation name');
   const missing = missingValue(fields, type.value, withoutColon(f).toLowerCase());
   if (missing !== null) return fail(missing);
   const key = field(fields, 'key') ?? null;
@@ -70,10 +68,9 @@ function missingValue(fields: Fields, type: EventType, f: string): string | null
   const isRequired = type === 'invoke' ? writes.has(f) : type === 'ok' && reads.has(f) && unknown.length > 0;
   if (!isRequired) return null;
   const found = unknown.length === 0 ? '' : ` (unknown fields: ${shown(unknown)})`;
-  return `${f} without "value"${found}; expected that field, which may be null`;
+  return `${f} without "value"${found}; the field is required but may be null`;
 }
 
-/** The text by which a key is known, whatever it was. */
 export function keyText(key: Value): string {
   return typeof key === 'string' ? key : canonicalText(key);
 }
@@ -105,13 +102,13 @@ function typeOf(value: Value | undefined): Result<EventType, string> {
     default:
       return fail(
         value === undefined
-          ? 'an event without "type"; expected invoke, ok, fail or info'
-          : `the type ${shown(value)}; expected invoke, ok, fail or info`,
+          ? 'missing "type"; expected invoke, ok, fail or info'
+          : `invalid type ${shown(value)}; expected invoke, ok, fail or info`,
       );
   }
 }
 
-/** Milliseconds; a bare `time` is in nanoseconds, as Jepsen's. */
+/** The field `time` is in nanoseconds, as in Jepsen. */
 function timeOf(fields: Fields): number | null {
   const ms = field(fields, 'timeMs');
   if (typeof ms === 'number') return ms;
@@ -121,7 +118,6 @@ function timeOf(fields: Fields): number | null {
   return typeof ns === 'number' ? ns / nanosecondsPerMs : null;
 }
 
-/** A value for an error message, cut when long. */
 export function shown(value: Value): string {
   const text = canonicalText(value);
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;

@@ -1,14 +1,11 @@
-/**
- * What was observed of concurrent operations: a history. The order of its events is the order of real time;
- * HISTORY.md defines the format and what each outcome means.
- */
+/** Types for histories of concurrent operations, with events in real-time order. See HISTORY.md. */
 
-/** A value of JSON. Objects are compared by content, whatever the order of their names. */
+/** A JSON value. Objects are compared by content, ignoring key order. */
 export type Value = null | boolean | number | string | readonly Value[] | { readonly [name: string]: Value };
 
 /**
- * `ok`: happened, with this answer. `fail`: certainly did not happen. `info`: unknown; it may have happened, or
- * may happen at any later time, or never.
+ * `ok`: took effect. `fail`: definitely did not. `info`: may take effect at any time after the call, or
+ * never.
  */
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 
@@ -16,18 +13,17 @@ export interface HistoryEvent {
   /** A logical thread: at most one operation at a time. */
   readonly process: string | number;
   readonly type: EventType;
-  /** Name of the operation in its model's vocabulary. */
+  /** The operation name, as defined by the model. */
   readonly f: string;
-  /** The object operated on; each key is an object of its own. Null: the only one. */
+  /** Each key is an independent object. Null in a single-object history. */
   readonly key: string | null;
   readonly value: Value;
-  /** For pictures only; any origin. */
+  /** Any epoch. The linearizability checker uses it only for display. */
   readonly timeMs: number | null;
-  /** Where it was read, as `file:line`. */
+  /** Source location as `file:line`. */
   readonly place?: string;
 }
 
-/** What is wrong with a history, where, and what was expected. */
 export interface HistoryProblem {
   readonly place: string;
   readonly message: string;
@@ -37,7 +33,7 @@ export function isObject(value: Value | undefined): value is { readonly [name: s
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A field that is a number; 0 when there is none. */
+/** Returns 0 if the field is missing or not a number. */
 export function numberIn(value: Value, name: string): number {
   const found = isObject(value) ? value[name] : undefined;
   return typeof found === 'number' ? found : 0;
@@ -47,7 +43,7 @@ export function isList(value: Value | undefined): value is readonly Value[] {
   return Array.isArray(value);
 }
 
-/** Levels of lists and objects inside each other; histories have a handful. */
+/** Nesting limit, which prevents stack overflows. */
 export const depthMax = 200;
 
 export function isDeeperThan(value: Value, levels: number): boolean {
@@ -55,7 +51,7 @@ export function isDeeperThan(value: Value, levels: number): boolean {
   return levels === 0 || Object.values(value).some((inner) => isDeeperThan(inner, levels - 1));
 }
 
-/** One text for all equal values. */
+/** Serializes with sorted keys, so that equal values give equal strings. */
 export function canonicalText(value: Value): string {
   if (isList(value)) return `[${value.map(canonicalText).join(',')}]`;
   if (!isObject(value)) return JSON.stringify(value);

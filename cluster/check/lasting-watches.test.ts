@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LastingWatches, type LoggedEvent } from './lasting-watches.ts';
 
-/** `/x` came at 10, its child came and was set at 20, and both went at 30. */
+/** `/x` is created at zxid 10, its child is created and set at 20, and both are deleted at 30. */
 const log: readonly LoggedEvent[] = [
   { zxid: 10, kind: 'nodeCreated', path: '/x' },
   { zxid: 10, kind: 'nodeChildrenChanged', path: '/' },
@@ -16,8 +16,8 @@ const breaks = (promise: string) => expect.objectContaining({ promise });
 const persistent = { mode: 'persistent', path: '/x' } as const;
 const recursive = { mode: 'persistentRecursive', path: '/x' } as const;
 
-describe('watches that last', () => {
-  it('are told of everything they cover, in order, before anything newer is shown', () => {
+describe('PersistentWatches', () => {
+  it('requires every matching event, in order, before any newer response', () => {
     const watches = new LastingWatches('client', () => log);
     watches.left({ ...persistent, zxid: 10 });
     watches.left({ ...recursive, zxid: 10 });
@@ -33,7 +33,7 @@ describe('watches that last', () => {
     watches.answered(30);
   });
 
-  it('are not told twice, nor out of order', () => {
+  it('detects duplicated and reordered events', () => {
     const watches = new LastingWatches('client', () => log);
     watches.left({ ...recursive, zxid: 10 });
     watches.told('nodeCreated', '/x/y');
@@ -41,7 +41,7 @@ describe('watches that last', () => {
     expect(() => watches.told('nodeDeleted', '/x')).toThrow(breaks('watches tell what happened'));
   });
 
-  it('are told nothing of the time that the client was away', () => {
+  it('expects no events for changes made while disconnected', () => {
     const watches = new LastingWatches('client', () => log);
     watches.left({ ...recursive, zxid: 5 });
     expect(watches.leaveAgain()).toEqual({ persistent: [], persistentRecursive: ['/x'] });
@@ -51,7 +51,7 @@ describe('watches that last', () => {
     expect(watches.told('nodeDeleted', '/x/y')).toBe(true);
   });
 
-  it('are there until they are removed, or the session ends', () => {
+  it('keeps a watch until it is removed or the session ends', () => {
     const watches = new LastingWatches('client', () => log);
     watches.left({ ...persistent, zxid: 10 });
     watches.removed(persistent, true);

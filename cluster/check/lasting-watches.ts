@@ -1,13 +1,11 @@
 /**
- * What the watches of `addWatch` are promised: every change that they cover is told, once, in the order
- * it happened, and before the session is shown anything newer. Nothing is told of the time that the client
- * was away.
+ * Checks persistent watches (`addWatch`): each matching change is delivered once, in order, before the
+ * session sees any newer state. Changes made while the client is disconnected are not delivered.
  */
 import { Violation } from './violation.ts';
 
 export type LastingMode = 'persistent' | 'persistentRecursive';
 
-/** An event of the log. */
 export interface LoggedEvent {
   readonly zxid: number;
   readonly kind: string;
@@ -17,7 +15,7 @@ export interface LoggedEvent {
 interface LastingWatch {
   readonly mode: LastingMode;
   readonly path: string;
-  /** Place in the log: all before it was told, or is not to be. */
+  /** Index in the event log. Earlier events were delivered or do not apply. */
   next: number;
 }
 
@@ -27,29 +25,29 @@ export class LastingWatches {
   readonly #watches = new Map<string, LastingWatch>();
   #away = false;
 
-  /** `log` gives every event that there was, in order. */
+  /** `log` returns all events so far, in order. */
   constructor(client: string, log: () => readonly LoggedEvent[]) {
     this.#client = client;
     this.#log = log;
   }
 
-  /** A watch was left by a request that was answered at `zxid`. */
+  /** `zxid` is that of the `addWatch` response. */
   left(watch: { readonly mode: LastingMode; readonly path: string; readonly zxid: number }): void {
     const { mode, path, zxid } = watch;
     const name = `${mode} ${path}`;
     if (!this.#watches.has(name)) this.#watches.set(name, { mode, path, next: this.#after(zxid) });
   }
 
-  /** The server was asked to remove one, and says whether there was one. */
+  /** `found` is whether the server reported that the watch existed. */
   removed(watch: { readonly mode: LastingMode; readonly path: string }, found: boolean): void {
     if (this.#watches.delete(`${watch.mode} ${watch.path}`) === found) return;
     throw new Violation(
       'watches last until they are removed',
-      `${this.#client}: the ${watch.mode} one of ${watch.path} was ${found ? 'still' : 'not'} there`,
+      `${this.#client}: the ${watch.mode} watch on ${watch.path} was ${found ? 'still' : 'not'} registered`,
     );
   }
 
-  /** An event arrived. Returns whether a watch here covers it. */
+  /** Returns whether any persistent watch matches the event. */
   told(kind: string, path: string): boolean {
     if (this.#away) return false;
     let covered = false;
@@ -60,7 +58,7 @@ export class LastingWatches {
       if (next?.kind !== kind || next.path !== path) {
         throw new Violation(
           'watches tell what happened',
-          `${this.#client}: ${kind} of ${path}, but for the ${watch.mode} watch of ${watch.path} ${describe(next)} came first`,
+          `${this.#client}: got ${kind} of ${path}, but the ${watch.mode} watch on ${watch.path} expected ${describe(next)}`,
         );
       }
       watch.next += 1;
@@ -68,7 +66,7 @@ export class LastingWatches {
     return covered;
   }
 
-  /** An answer at `zxid` arrived: every change up to there must have been told before. */
+  /** All changes up to `zxid` must have been delivered before this response. */
   answered(zxid: number): void {
     if (this.#away) return;
     for (const watch of this.#watches.values()) {
@@ -76,12 +74,12 @@ export class LastingWatches {
       if (next === null || next.zxid > zxid) continue;
       throw new Violation(
         'watches are not missed',
-        `${this.#client}: answered at ${zxid}, and the ${watch.mode} watch of ${watch.path} not told of ${describe(next)}`,
+        `${this.#client}: response at ${zxid} arrived before ${describe(next)} for the ${watch.mode} watch on ${watch.path}`,
       );
     }
   }
 
-  /** The client came back and leaves its watches again: these. */
+  /** Returns the watches to restore after a reconnect, and suspends checking until `finishRestore`. */
   leaveAgain(): Readonly<Record<LastingMode, readonly string[]>> {
     this.#away = this.#watches.size > 0;
     const paths = (mode: LastingMode): readonly string[] =>
@@ -89,13 +87,12 @@ export class LastingWatches {
     return { persistent: paths('persistent'), persistentRecursive: paths('persistentRecursive') };
   }
 
-  /** They are left again, at a server that knew of everything up to `zxid`. */
+  /** The watches are now registered on a server that has applied everything up to `zxid`. */
   leftAgain(zxid: number): void {
     this.#away = false;
     for (const watch of this.#watches.values()) watch.next = this.#after(zxid);
   }
 
-  /** The session is over, and its watches with it. */
   ended(): void {
     this.#watches.clear();
     this.#away = false;
@@ -111,7 +108,7 @@ export class LastingWatches {
     }
   }
 
-  /** Place of the first event behind `zxid`: near the end, as a rule. */
+  /** Index of the first event after `zxid`. Searches backwards because it is usually recent. */
   #after(zxid: number): number {
     const log = this.#log();
     let place = log.length;
@@ -120,7 +117,7 @@ export class LastingWatches {
   }
 }
 
-/** Recursive ones are told of znodes that come, change and go, not of lists of children. */
+/** Recursive watches do not receive `nodeChildrenChanged`. */
 function covers(watch: LastingWatch, kind: string, path: string): boolean {
   if (watch.mode === 'persistent') return watch.path === path;
   if (kind === 'nodeChildrenChanged') return false;

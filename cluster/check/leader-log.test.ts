@@ -9,8 +9,8 @@ const leads = (last: number, written: number | null, of = 3) => ({
   written: written === null ? null : logIndex(written),
 });
 
-describe("a leader's log", () => {
-  it('accepts what grows, and says when a leader is new', () => {
+describe("LeaderLog", () => {
+  it('accepts appends and reports new leaders', () => {
     const checker = new LeaderLog();
     expect(checker.led(one, leads(5, 5))).toBe('elected');
     expect(checker.led(one, leads(7, 6))).toBe('goesOn');
@@ -20,15 +20,15 @@ describe("a leader's log", () => {
   });
 
   it.each([
-    ['an entry that is replaced', leads(6, 5)],
-    ['a log that gets shorter', leads(4, null)],
-  ])('finds %s', (_what, step) => {
+    ['an overwritten entry', leads(6, 5)],
+    ['a truncated log', leads(4, null)],
+  ])('detects %s', (_what, step) => {
     const checker = new LeaderLog();
     checker.led(one, leads(5, null));
     expect(() => checker.led(one, step)).toThrow(expect.objectContaining({ promise: 'leader append-only' }));
   });
 
-  it('accepts a leader that holds what is committed, or has compacted it', () => {
+  it('accepts a leader that stores or has compacted the committed entry', () => {
     const committed = { index: logIndex(4), term: term(2) };
     const leader = { term: term(3), last: logIndex(5) };
     new LeaderLog().elected(one, leader, { ...committed, held: term(2) });
@@ -37,8 +37,8 @@ describe("a leader's log", () => {
 
   it.each([
     ['lacks a committed entry', 3, null],
-    ['holds another one in its place', 5, term(1)],
-  ])('finds a leader that %s', (_what, last, held) => {
+    ['has a conflicting entry', 5, term(1)],
+  ])('detects a leader that %s', (_what, last, held) => {
     const elected = () =>
       new LeaderLog().elected(
         one,

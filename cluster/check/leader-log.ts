@@ -1,6 +1,6 @@
 /**
- * Leader append-only and leader completeness (Raft, figure 3): a leader never replaces an entry of its
- * own log, and whoever is elected holds everything that is committed.
+ * Checks Leader Append-Only and Leader Completeness (Raft, figure 3): a leader never overwrites its own
+ * entries, and a new leader has every committed entry.
  */
 import type { LogIndex, MemberId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
@@ -10,7 +10,7 @@ interface Led {
   last: LogIndex;
 }
 
-/** A step of a leader: `written` is the first index it wrote, null for none. */
+/** `written` is the first index written in the step, or null if none was. */
 interface LeaderStep {
   readonly term: Term;
   readonly last: LogIndex;
@@ -20,7 +20,7 @@ interface LeaderStep {
 export class LeaderLog {
   readonly #led = new Map<MemberId, Led>();
 
-  /** A member that leads took a step. Says whether it was elected with it: then `elected` is to be told. */
+  /** Call after each step of a leader. If this returns 'elected', call `checkCompleteness` too. */
   led(member: MemberId, { term, last, written }: LeaderStep): 'elected' | 'goesOn' {
     const before = this.#led.get(member);
     if (before === undefined || before.term !== term) {
@@ -30,7 +30,7 @@ export class LeaderLog {
     if (last < before.last || (written !== null && written <= before.last)) {
       throw new Violation(
         'leader append-only',
-        `member ${member}, leader of term ${term}, held ${before.last} entries and went back to ${written ?? last}`,
+        `member ${member}, leader of term ${term}, truncated its log from ${before.last} to ${written ?? last}`,
       );
     }
     before.last = last;
@@ -38,8 +38,8 @@ export class LeaderLog {
   }
 
   /**
-   * Compares what a new leader holds with the newest entry that was committed in an earlier term; `held`
-   * is the term of that index in its log, null when its log begins behind it, which was committed then.
+   * Checks a new leader against the last entry committed in an earlier term. `held` is the term at that index
+   * in the leader's log, or null if the entry was compacted, which implies that it was committed.
    */
   elected(
     member: MemberId,
@@ -54,7 +54,7 @@ export class LeaderLog {
     );
   }
 
-  /** The member does not lead, or its process ended. */
+  /** Call when the member is no longer leader or its process has exited. */
   gone(member: MemberId): void {
     this.#led.delete(member);
   }

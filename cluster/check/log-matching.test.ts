@@ -10,15 +10,15 @@ function entry(index: number, at: number, text: string): Entry {
   return { index: logIndex(index), term: term(at), kind: 'command', payload: encodeUtf8(text) };
 }
 
-/** One member wrote `a` at 1 and `b` at 2, both of term 1. */
+/** Member 1 has appended `a` at index 1 and `b` at index 2, both in term 1. */
 function checker(): LogMatching {
   const matching = new LogMatching();
   matching.wrote(one, { entries: [entry(1, 1, 'a'), entry(2, 1, 'b')], termBefore: term(0) });
   return matching;
 }
 
-describe('log matching', () => {
-  it('accepts the same entries elsewhere, and others of other terms', () => {
+describe('LogMatching', () => {
+  it('accepts identical entries, and different entries in different terms', () => {
     const matching = checker();
     matching.wrote(two, { entries: [entry(1, 1, 'a')], termBefore: term(0) });
     matching.wrote(two, { entries: [entry(2, 2, 'x')], termBefore: term(1) });
@@ -26,10 +26,10 @@ describe('log matching', () => {
   });
 
   it.each([
-    ['two contents of one index and term', [entry(2, 1, 'x')], 1],
-    ['different terms before it', [entry(2, 1, 'b')], 0],
-  ])('finds %s', (_what, entries, before) => {
+    ['different payloads at the same index and term', [entry(2, 1, 'x')], 1],
+    ['different preceding terms', [entry(2, 1, 'b')], 0],
+  ])('detects %s', (_what, entries, before) => {
     const wrote = () => checker().wrote(two, { entries, termBefore: term(before) });
-    expect(wrote).toThrow(expect.objectContaining({ promise: 'log matching' }));
+    expect(wrote).toThrow(expect.objectContaining({ promise: 'LogMatching' }));
   });
 });

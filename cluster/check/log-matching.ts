@@ -1,6 +1,6 @@
 /**
- * Log matching (Raft, figure 3): two logs with an entry of the same index and term are equal up to it.
- * Held up by induction: such an entry has one content, and one term before it, wherever it is written.
+ * Checks Log Matching (Raft, figure 3): logs with an entry of the same index and term are identical up to it.
+ * By induction, it suffices to compare that entry's content and the preceding term.
  */
 import type { Entry } from '../base/entry.ts';
 import type { MemberId, Term } from '../base/ids.ts';
@@ -16,7 +16,7 @@ interface Written {
 export class LogMatching {
   readonly #written = new Map<string, Written>();
 
-  /** This member wrote these consecutive entries behind an entry of `termBefore`. */
+  /** `entries` are consecutive and follow an entry of term `termBefore`. */
   wrote(
     member: MemberId,
     { entries, termBefore }: { readonly entries: readonly Entry[]; readonly termBefore: Term },
@@ -37,15 +37,14 @@ export class LogMatching {
     }
     const where = `index ${index} of term ${term} on ${known.by} and ${member}`;
     if (known.termBefore !== termBefore) {
-      throw new Violation('log matching', `${where}: terms ${known.termBefore} and ${termBefore} before it`);
+      throw new Violation('log matching', `${where}: preceded by terms ${known.termBefore} and ${termBefore}`);
     }
     if (known.kind !== kind || !sameBytes(known.payload, payload)) {
-      throw new Violation('log matching', `${where}: two contents`);
+      throw new Violation('log matching', `${where}: contents differ`);
     }
   }
 }
 
-/** Whether two byte arrays are equal. */
 export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a === b) return true;
   if (a.length !== b.length) return false;

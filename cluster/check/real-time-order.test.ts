@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { zxid } from '../base/ids.ts';
 import { RealTimeOrder } from './real-time-order.ts';
 
-describe('real-time order', () => {
-  it('accepts writes behind what was known when they began, and reads that show it', () => {
+describe('RealTimeOrder', () => {
+  it('accepts writes and synced reads that respect real-time order', () => {
     const order = new RealTimeOrder();
     order.told(zxid(5));
     const begun = order.begin();
@@ -12,7 +12,7 @@ describe('real-time order', () => {
     order.readBehindSync('client', { zxid: zxid(5), begun });
   });
 
-  it('finds a write that stands before what was known, and a stale read behind a barrier', () => {
+  it('detects a reordered write and a stale read after sync', () => {
     const order = new RealTimeOrder();
     order.told(zxid(5));
     order.told(zxid(3));

@@ -1,6 +1,6 @@
 /**
- * Linearizability, the cheap part that is always on: whatever anybody was told before a request began
- * lies before it. A write comes after it in the log; a read behind a `sync` shows at least as much.
+ * A cheap, always-on necessary condition for linearizability. If any client saw a zxid before a request
+ * started, a write must get a higher zxid, and a read after `sync` must see at least that zxid.
  */
 import type { Zxid } from '../base/ids.ts';
 import { Violation } from './violation.ts';
@@ -8,28 +8,25 @@ import { Violation } from './violation.ts';
 export class RealTimeOrder {
   #told = 0;
 
-  /** A request begins: remember what this returns until it is answered. */
+  /** Call when a request starts, and pass the result as `zxidAtStart` when it completes. */
   begin(): number {
     return this.#told;
   }
 
-  /** Somebody was told that the log reaches this far. */
   told(zxid: Zxid): void {
     if (zxid > this.#told) this.#told = zxid;
   }
 
-  /** A write that began at `begun` stands at `zxid`. */
   wrote(client: string, { zxid, begun }: { readonly zxid: Zxid; readonly begun: number }): void {
     if (zxid > begun) return;
-    throw new Violation('writes in real time', `${client}: a write at ${zxid} began when ${begun} was known`);
+    throw new Violation('writes in real time', `${client}: a write got zxid ${zxid} after ${begun} was seen`);
   }
 
-  /** A read behind a `sync` that began at `begun` was answered at `zxid`. */
   readBehindSync(client: string, { zxid, begun }: { readonly zxid: Zxid; readonly begun: number }): void {
     if (zxid >= begun) return;
     throw new Violation(
       'sync reads the newest',
-      `${client}: read at ${zxid}, but ${begun} was known before the sync`,
+      `${client}: read at zxid ${zxid}, but ${begun} was seen before the sync`,
     );
   }
 }

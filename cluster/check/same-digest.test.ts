@@ -4,8 +4,8 @@ import { SameDigest } from './same-digest.ts';
 
 const [one, two] = ['member 1', 'member 2'];
 
-describe('the same digest', () => {
-  it('accepts members that agree at equal indexes, in any order', () => {
+describe('SameDigest', () => {
+  it('accepts equal digests at equal indexes, in any order', () => {
     const checker = new SameDigest();
     checker.observe(one, { applied: logIndex(1), digest: 'a' });
     checker.observe(one, { applied: logIndex(2), digest: 'b' });
@@ -13,7 +13,7 @@ describe('the same digest', () => {
     checker.observe(two, { applied: logIndex(1), digest: 'a' });
   });
 
-  it('finds stores that differ at one index, on two members or on one', () => {
+  it('detects different digests at one index, across members or on the same member', () => {
     for (const member of [one, two]) {
       const checker = new SameDigest();
       checker.observe(one, { applied: logIndex(3), digest: 'a' });

@@ -1,4 +1,4 @@
-/** Members that have applied the same entries hold the same store. */
+/** Checks that members at the same applied index have the same store digest. */
 import type { LogIndex } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 

@@ -6,7 +6,7 @@ import { SameLog } from './same-log.ts';
 
 const [one, two] = [memberId(1), memberId(2)];
 
-/** A log from its entries' terms and payloads, such as `1a`. */
+/** Each entry is a term followed by a payload, such as `1a`. */
 function logOf(...entries: readonly string[]): {
   readonly term: Entry['term'];
   readonly first: Entry['index'];
@@ -31,8 +31,8 @@ function logOf(...entries: readonly string[]): {
 
 const broken = expect.objectContaining({ promise: 'same log' });
 
-describe('the same log', () => {
-  it('accepts members that commit the same, one behind the other', () => {
+describe('SameLog', () => {
+  it('accepts a lagging member with the same entries', () => {
     const checker = new SameLog();
     checker.observe(one, logOf('1a', '1b'));
     checker.observe(two, logOf('1a'));
@@ -41,7 +41,7 @@ describe('the same log', () => {
     expect(checker.length).toBe(3);
   });
 
-  it('finds another payload, and another term, at an index', () => {
+  it('detects a different payload or term at an index', () => {
     for (const other of ['1x', '2b']) {
       const checker = new SameLog();
       checker.observe(one, logOf('1a', '1b'));
@@ -49,20 +49,20 @@ describe('the same log', () => {
     }
   });
 
-  it('finds a member that came back with another history', () => {
+  it('detects a member that restarts with a different log', () => {
     const checker = new SameLog();
     checker.observe(one, logOf('1a', '1b'));
     expect(() => checker.observe(one, logOf('1x'))).toThrow(broken);
   });
 
-  it('finds an entry that is committed before what precedes it', () => {
+  it('detects a gap in the committed entries', () => {
     const checker = new SameLog();
     const log = logOf('1a', '1b');
     const holed = { ...log, entries: () => log.entries(2, 1) };
     expect(() => checker.observe(one, holed)).toThrow(broken);
   });
 
-  it('knows what was committed before a term, also entries that are older than that', () => {
+  it('finds the last entry committed before a term', () => {
     const checker = new SameLog();
     checker.observe(one, { ...logOf('1a', '1b'), term: term(3) });
     checker.observe(one, { ...logOf('1a', '1b', '3c'), term: term(4) });
@@ -70,7 +70,7 @@ describe('the same log', () => {
     expect(before).toEqual([null, { index: 2, term: 1 }, { index: 3, term: 3 }]);
   });
 
-  it('forgets what a forced recovery gave up, and goes on from there', () => {
+  it('discards entries lost in a forced recovery', () => {
     const checker = new SameLog();
     checker.observe(one, logOf('1a', '1b'));
     expect(checker.keep(logIndex(1), []).map(({ index }) => index)).toEqual([1]);

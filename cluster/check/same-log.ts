@@ -1,6 +1,6 @@
 /**
- * State machine safety (Raft, figure 3): no two members apply different entries at one index, and what
- * is committed is never replaced.
+ * Checks State Machine Safety (Raft, figure 3): no two members apply different entries at one index, and a
+ * committed entry is never replaced.
  */
 import type { Entry } from '../base/entry.ts';
 import { type LogIndex, logIndex, type MemberId, type Term } from '../base/ids.ts';
@@ -10,17 +10,16 @@ import { Violation } from './violation.ts';
 interface Committed {
   readonly entry: Entry;
   readonly by: MemberId;
-  /** Of whoever was first seen with it: the leader that committed it. */
+  /** The term of the leader that committed the entry, which is the first member observed with it. */
   readonly inTerm: Term;
 }
 
 export class SameLog {
-  /** Term and payload of each committed index, by whoever was seen with it first. */
   readonly #committed: Committed[] = [];
   readonly #checkedUpTo = new Map<MemberId, LogIndex>();
   readonly #committedNow: (entry: Entry) => void;
 
-  /** `committed` is told of each entry once, in order, when the first member commits it. */
+  /** `onCommit` is called once per entry, in order, when the first member commits it. */
   constructor(committed: (entry: Entry) => void = () => undefined) {
     this.#committedNow = committed;
   }
@@ -30,7 +29,7 @@ export class SameLog {
     return this.#committed.length;
   }
 
-  /** The newest entry that was committed in an earlier term than this; its own term may be older still. */
+  /** The last entry committed during an earlier term. The entry's own term may be older still. */
   committedBefore(term: Term): { readonly index: LogIndex; readonly term: Term } | null {
     for (let at = this.#committed.length; at > 0; at -= 1) {
       const known = this.#committed[at - 1];
@@ -53,7 +52,7 @@ export class SameLog {
     return this.#committed.map(({ entry }) => entry);
   }
 
-  /** Compares what this member holds as committed and was not compared before. */
+  /** Checks the entries that the member has committed since the last call. */
   observe(
     member: MemberId,
     log: {
@@ -65,7 +64,7 @@ export class SameLog {
   ): void {
     const before = this.#checkedUpTo.get(member) ?? 0;
     if (log.commit === before) return;
-    // A member that restarted knows of less than before: its log is compared from the start again.
+    // A restart can lower the commit index. The log is then checked from the start.
     const checked = Math.max(log.commit < before ? 0 : before, log.first - 1);
     const entries = log.commit > checked ? log.entries(logIndex(checked + 1), log.commit - checked) : [];
     for (const entry of entries) this.#compare(member, entry, log.term);
@@ -77,7 +76,7 @@ export class SameLog {
     if (known === undefined) {
       this.#committed.push({ entry: { ...entry, payload: entry.payload.slice() }, by: member, inTerm });
       if (this.#committed.length !== entry.index) {
-        throw new Violation('same log', `member ${member} committed ${entry.index} before what precedes it`);
+        throw new Violation('same log', `member ${member} committed ${entry.index} after a gap`);
       }
       this.#committedNow(entry);
       return;
@@ -86,7 +85,7 @@ export class SameLog {
     if (term !== entry.term || !sameBytes(payload, entry.payload)) {
       throw new Violation(
         'same log',
-        `index ${entry.index} is of term ${term} on ${known.by} and of term ${entry.term} on ${member}`,
+        `entry ${entry.index} differs between members ${known.by} (term ${term}) and ${member} (term ${entry.term})`,
       );
     }
   }

@@ -1,4 +1,4 @@
-/** Sequential znodes of one parent: their numbers are unique and rise in the order of their creation. */
+/** Checks that the sequence numbers of sequential znodes strictly increase under each parent. */
 import { Violation } from './violation.ts';
 
 const numberDigits = 10;
@@ -6,7 +6,7 @@ const numberDigits = 10;
 export class SequenceRises {
   readonly #last = new Map<string, { readonly number: number; readonly path: string }>();
 
-  /** A sequential znode was created; told in the order of the log. */
+  /** Call in log order. */
   created(parent: string, path: string): void {
     const number = Number(path.slice(-numberDigits));
     const last = this.#last.get(parent);

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { zxid } from '../base/ids.ts';
 import { SessionOrder } from './session-order.ts';
 
-describe('the order of a session', () => {
-  it('accepts answers in order with zxids that stand or rise, over several connections', () => {
+describe('SessionOrder', () => {
+  it('accepts ordered responses with nondecreasing zxids across connections', () => {
     const order = new SessionOrder('client');
     order.answered(1, zxid(5));
     order.answered(2, zxid(5));
@@ -12,7 +12,7 @@ describe('the order of a session', () => {
     expect(order.zxid).toBe(6);
   });
 
-  it.each([1, 2])('finds an answer that is late or doubled (%i after 2)', (ordinal) => {
+  it.each([1, 2])('detects a reordered or duplicated response (%i after 2)', (ordinal) => {
     const order = new SessionOrder('client');
     order.answered(2, zxid(5));
     expect(() => order.answered(ordinal, zxid(5))).toThrow(
@@ -20,7 +20,7 @@ describe('the order of a session', () => {
     );
   });
 
-  it('finds a zxid that falls, also after the client came back', () => {
+  it('detects a decreasing zxid after a reconnect', () => {
     const order = new SessionOrder('client');
     order.answered(1, zxid(5));
     order.reconnected();

@@ -1,4 +1,4 @@
-/** What one session is promised: its zxids never fall, its answers come in order, it reads its own writes. */
+/** Checks that a session receives responses in request order, with nondecreasing zxids. */
 import type { Zxid } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
@@ -11,7 +11,7 @@ export class SessionOrder {
     this.#name = name;
   }
 
-  /** An answer arrived: the `ordinal`-th request of this connection. */
+  /** `ordinal` is the request's 1-based position on the current connection. */
   answered(ordinal: number, zxid: Zxid): void {
     if (ordinal <= this.#lastAnswered) {
       throw new Violation('answers in order', `${this.#name}: ${ordinal} after ${this.#lastAnswered}`);
@@ -23,12 +23,11 @@ export class SessionOrder {
     this.#zxid = zxid;
   }
 
-  /** The session goes on over another connection: requests are numbered anew. */
   reconnected(): void {
     this.#lastAnswered = 0;
   }
 
-  /** Highest zxid seen: what the client tells the next server. */
+  /** The highest zxid seen, which the client sends when it reconnects. */
   get zxid(): number {
     return this.#zxid;
   }

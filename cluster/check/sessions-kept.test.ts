@@ -11,11 +11,11 @@ function checker(): SessionsKept {
 }
 
 describe('sessions', () => {
-  it('expire a whole timeout after the election of the leader that ends them', () => {
+  it('accepts expiry a full timeout after the election', () => {
     checker().expired(sessionId(1), { term: term(2), atMs: 14_000 });
   });
 
-  it('are not ended by a leader that cannot have missed them for long enough', () => {
+  it('detects expiry less than a timeout after the election', () => {
     expect(() => checker().expired(sessionId(1), { term: term(2), atMs: 13_800 })).toThrow(
       expect.objectContaining({ promise: 'sessions are kept' }),
     );

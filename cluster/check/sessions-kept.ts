@@ -1,11 +1,8 @@
-/**
- * A session expires only after a whole timeout of silence. A new leader has heard nobody yet, so it
- * grants every session a full timeout from its election on.
- */
+/** Checks that a new leader gives every session a full timeout, counted from its election. */
 import type { SessionId, Term } from '../base/ids.ts';
 import { Violation } from './violation.ts';
 
-/** Silence is counted in ticks, and the first one may be short. */
+/** Timeouts are counted in ticks, and the first tick may be partial. */
 const clockGrainMs = 100;
 
 export class SessionsKept {
@@ -16,12 +13,11 @@ export class SessionsKept {
     if (!this.#electedMs.has(term)) this.#electedMs.set(term, atMs);
   }
 
-  /** It exists, and may be silent for so long. */
   opened(session: SessionId, timeoutMs: number): void {
     this.#timeoutMs.set(session, timeoutMs);
   }
 
-  /** The leader of `term` ended it for its silence. */
+  /** `term` is that of the leader that expired the session. */
   expired(session: SessionId, { term, atMs }: { readonly term: Term; readonly atMs: number }): void {
     const timeoutMs = this.#timeoutMs.get(session) ?? 0;
     const sinceMs = this.#electedMs.get(term) ?? 0;

@@ -5,7 +5,7 @@ import { TermsNeverFall } from './terms-never-fall.ts';
 const [one, two] = [incarnation(1), incarnation(2)];
 
 describe('terms', () => {
-  it('may rise, and may be lower in another directory', () => {
+  it('accepts increasing terms and tracks each incarnation separately', () => {
     const terms = new TermsNeverFall();
     terms.promised(one, term(5));
     terms.observe(one, term(5));
@@ -13,7 +13,7 @@ describe('terms', () => {
     terms.observe(two, term(1));
   });
 
-  it('do not fall below what was promised', () => {
+  it('detects a term below one that was already acknowledged', () => {
     const terms = new TermsNeverFall();
     terms.promised(one, term(5));
     terms.promised(one, term(3));

@@ -1,11 +1,11 @@
 /**
- * The order in which ZooKeeper says that it carried out the writes of a znode, where a history has it: answers tell
- * the transaction of their write (`zxid`), and reads that of the value they saw (`written`).
+ * Derives the write order from the zxids in a history: `zxid` in write responses, and `written` (the znode's
+ * mzxid) in read responses.
  */
 import { type HistoryEvent, isObject, numberIn, type Value } from './history.ts';
 import type { PlaceOf } from './linearizability/known-order.ts';
 
-/** Also of a write without an answer, when somebody saw its value, which must be no other write's. */
+/** A write without a response is located by a read of its value, so values must be unique. */
 export function transactionOrder(events: readonly HistoryEvent[]): PlaceOf {
   const seen = new Map<Value, number>();
   for (const { type, f, value } of events) {

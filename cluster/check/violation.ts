@@ -1,4 +1,4 @@
-/** A broken promise, found by a checker: the run's seed reproduces it. */
+/** An invariant violation. The invariant's name is an identifier that build/seeded-bugs matches. */
 export class Violation extends Error {
   readonly promise: string;
 

@@ -6,7 +6,7 @@ const directory = incarnation(7);
 const vote = (at: number, candidate: number) => ({ term: term(at), candidate: memberId(candidate) });
 
 describe('votes', () => {
-  it('may be repeated, and given anew in another term or by another directory', () => {
+  it('accepts a repeated vote, and a new vote in another term or incarnation', () => {
     const votes = new VotesOnce();
     votes.voted(directory, vote(1, 2));
     votes.voted(directory, vote(1, 2));
@@ -14,7 +14,7 @@ describe('votes', () => {
     votes.voted(incarnation(8), vote(1, 3));
   });
 
-  it('are given once a term', () => {
+  it('detects votes for two candidates in the same term', () => {
     const votes = new VotesOnce();
     votes.voted(directory, vote(1, 2));
     expect(() => votes.voted(directory, vote(1, 3))).toThrow(

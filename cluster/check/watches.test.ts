@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Change, SessionWatches } from './watches.ts';
 
-/** A log in which `/x` was created at 10, set at 20 and deleted at 30; its parent's children changed with it. */
+/** `/x` is created at zxid 10, set at 20 and deleted at 30. */
 const changes: Readonly<Record<string, readonly Change[]>> = {
   'data /x': [
     { zxid: 10, kind: 'nodeCreated' },
@@ -31,8 +31,8 @@ const left = (table: 'data' | 'child', path: string, zxid: number, onAbsent = fa
 });
 const breaks = (promise: string) => expect.objectContaining({ promise });
 
-describe('the watches of a session', () => {
-  it('are told of the next change, each once, before anything newer is shown', () => {
+describe('SessionWatches', () => {
+  it('accepts one event per watch before any newer response', () => {
     const session = watches();
     session.left(left('data', '/x', 12));
     session.left(left('child', '/', 12));
@@ -43,7 +43,7 @@ describe('the watches of a session', () => {
     session.answered(35);
   });
 
-  it('of data and of children are used up by one deletion', () => {
+  it('consumes both the data and child watch on a deletion', () => {
     const session = watches();
     session.left(left('data', '/x', 25));
     session.left(left('child', '/x', 25));
@@ -51,7 +51,7 @@ describe('the watches of a session', () => {
     expect(() => session.told('nodeDeleted', '/x')).toThrow(breaks('watches fire once'));
   });
 
-  it('may be told of one event that a lasting one covers as well', () => {
+  it('accepts a single event for a one-time and a persistent watch', () => {
     const session = watches();
     session.left(left('data', '/x', 12));
     session.lasting.left({ mode: 'persistent', path: '/x', zxid: 12 });
@@ -59,20 +59,20 @@ describe('the watches of a session', () => {
     session.answered(20);
   });
 
-  it('are not missed', () => {
+  it('detects a missed event', () => {
     const session = watches();
     session.left(left('data', '/x', 12));
     expect(() => session.answered(20)).toThrow(breaks('watches are not missed'));
   });
 
-  it('do not fire without a watch, nor without a change', () => {
+  it('detects an event without a watch or without a change', () => {
     expect(() => watches().told('nodeDeleted', '/x')).toThrow(breaks('watches fire once'));
     const session = watches();
     session.left(left('data', '/x', 31));
     expect(() => session.told('nodeDeleted', '/x')).toThrow(breaks('watches tell what happened'));
   });
 
-  it('tell of the first change, unless the client was away: then of what it came to', () => {
+  it('requires the first change, except after a reconnect', () => {
     const session = watches();
     session.left(left('data', '/x', 12));
     expect(() => session.told('nodeDeleted', '/x')).toThrow(breaks('watches tell what happened'));
@@ -83,7 +83,7 @@ describe('the watches of a session', () => {
     back.leftAgain(35);
   });
 
-  it('left on nothing forget what came and went while the client was away', () => {
+  it('allows an exists watch to miss a create and delete while disconnected', () => {
     const session = watches();
     session.left(left('data', '/x', 5, true));
     expect(session.leaveAgain()).toMatchObject({ data: [], exist: ['/x'], child: [] });
@@ -91,14 +91,14 @@ describe('the watches of a session', () => {
     session.answered(40);
   });
 
-  it('are missed as well when the client was away', () => {
+  it('detects an event missed during a reconnect', () => {
     const session = watches();
     session.left(left('child', '/', 12));
     session.leaveAgain();
     expect(() => session.leftAgain(30)).toThrow(breaks('watches are not missed'));
   });
 
-  it('end with the session', () => {
+  it('clears watches when the session ends', () => {
     const session = watches();
     session.left(left('data', '/x', 12));
     session.ended();

@@ -1,7 +1,6 @@
 /**
- * What a session's watches are promised: every change of what is watched is told, once, of the right
- * kind, and before the session is shown anything newer (ZooKeeper's programmer's guide, "What
- * ZooKeeper guarantees about watches"). Those of reads fire once; `lasting-watches.ts` judges the others.
+ * Checks a session's one-time watches: each fires once, with the right event type, before the session sees
+ * any newer state (ZooKeeper Programmer's Guide, "What ZooKeeper Guarantees about Watches").
  */
 import { unreachable } from '../base/assert.ts';
 import { LastingWatches, type LoggedEvent } from './lasting-watches.ts';
@@ -11,27 +10,26 @@ import { Violation } from './violation.ts';
 export type WatchTableName = 'data' | 'child';
 export type WatchedEvent = 'nodeCreated' | 'nodeDeleted' | 'nodeDataChanged' | 'nodeChildrenChanged';
 
-/** A change that watches of a table are told of. */
 export interface Change {
   readonly zxid: number;
   readonly kind: WatchedEvent;
 }
 
-/** The first change of a path after a zxid, or null: the log knows. */
+/** Looks up the first change to a path after a zxid in the committed log. */
 export type FirstChange = (table: WatchTableName, path: string, after: number) => Change | null;
 
 interface Watch {
   readonly table: WatchTableName;
   readonly path: string;
-  /** Left on a znode that did not exist. */
+  /** The watch was set on a znode that did not exist. */
   readonly onAbsent: boolean;
-  /** Changes after this zxid are to be told. */
+  /** Changes after this zxid trigger the watch. */
   since: number;
-  /** The client came back since: the server may tell of several changes by one event. */
+  /** The watch was restored after a reconnect, so one event may represent several changes. */
   renewed: boolean;
 }
 
-/** Paths by the kind of their watch, as `setWatches` has them. */
+/** Paths by watch type, as in a `setWatches` request. */
 export type WatchLists = Readonly<
   Record<'data' | 'exist' | 'child' | 'persistent' | 'persistentRecursive', readonly string[]>
 >;
@@ -51,7 +49,7 @@ export class SessionWatches {
     this.lasting = new LastingWatches(client, history.log);
   }
 
-  /** A read that was answered at `zxid` left a watch. */
+  /** `zxid` is that of the response to the read that set the watch. */
   left(watch: {
     readonly table: WatchTableName;
     readonly path: string;
@@ -64,7 +62,6 @@ export class SessionWatches {
     this.#watches.set(name, { table, path, onAbsent, since: zxid, renewed: false });
   }
 
-  /** An event arrived. */
   told(kind: WatchedEvent, path: string): void {
     const covered = this.lasting.told(kind, path);
     const used = tablesOf(kind).filter((table) => this.#use(table, path, kind));
@@ -73,7 +70,7 @@ export class SessionWatches {
     }
   }
 
-  /** An answer at `zxid` arrived: every change up to there must have been told before. */
+  /** All changes up to `zxid` must have been delivered before this response. */
   answered(zxid: number): void {
     this.lasting.answered(zxid);
     for (const { table, path, since } of this.#watches.values()) {
@@ -81,12 +78,12 @@ export class SessionWatches {
       if (change === null || change.zxid > zxid) continue;
       throw new Violation(
         'watches are not missed',
-        `${this.#client}: answered at ${zxid} and not told of ${change.kind} of ${path} at ${change.zxid}`,
+        `${this.#client}: response at ${zxid} arrived before ${change.kind} of ${path} at ${change.zxid}`,
       );
     }
   }
 
-  /** The client came back and leaves its watches again (`setWatches`): these. */
+  /** Returns the watches to send in `setWatches` after a reconnect. */
   leaveAgain(): WatchLists {
     const lists = { data: [] as string[], exist: [] as string[], child: [] as string[] };
     for (const watch of this.#watches.values()) {
@@ -100,8 +97,8 @@ export class SessionWatches {
   }
 
   /**
-   * They are left again, at a server that knew of everything up to `zxid`. What was created and deleted
-   * meanwhile is not told to who waited for its creation.
+   * The watches are now registered on a server that has applied everything up to `zxid`. An exists watch does
+   * not fire for a znode that was created and deleted while the client was disconnected.
    */
   leftAgain(zxid: number): void {
     for (const watch of this.#watches.values()) {
@@ -111,7 +108,6 @@ export class SessionWatches {
     this.answered(zxid);
   }
 
-  /** The session is over, and its watches with it. */
   ended(): void {
     this.#watches.clear();
     this.lasting.ended();
@@ -127,7 +123,7 @@ export class SessionWatches {
       const first = change === null ? 'nothing' : `${change.kind} at ${change.zxid}`;
       throw new Violation(
         'watches tell what happened',
-        `${this.#client}: ${kind} of ${path}, watched since ${watch.since}, but ${first} happened first`,
+        `${this.#client}: got ${kind} of ${path}, watched since ${watch.since}, but expected ${first}`,
       );
     }
     return true;

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { WholeMultis } from './whole-multis.ts';
 
-describe('a multi', () => {
+describe('AtomicMultis', () => {
   const multis = new WholeMultis();
   multis.tried(['a', 'b']);
 
-  it('is there whole, or not at all', () => {
+  it('accepts a multi that is fully applied or absent', () => {
     multis.verify('the log', new Set(['a', 'b', 'x']));
     multis.verify('the log', new Set(['x']));
   });
 
-  it('is never there in part', () => {
+  it('detects a partially applied multi', () => {
     expect(() => multis.verify('the log', new Set(['b']))).toThrow(
       expect.objectContaining({ promise: 'multi is atomic' }),
     );

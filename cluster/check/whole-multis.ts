@@ -1,4 +1,4 @@
-/** A `multi` happens whole or not at all: of the serials it wrote, all are there or none. */
+/** Checks that each `multi` is atomic: either all of its serials are present or none. */
 import { Violation } from './violation.ts';
 
 export class WholeMultis {
@@ -8,7 +8,7 @@ export class WholeMultis {
     this.#multis.push(serials);
   }
 
-  /** Compares with the serials found at the end on one member. */
+  /** Checks the serials in one member's final state. */
   verify(member: string, found: ReadonlySet<string>): void {
     for (const serials of this.#multis) {
       const there = serials.filter((serial) => found.has(serial)).length;

@@ -1,7 +1,7 @@
-/** A set of configurations without those that another one makes superfluous. */
+/** A set of configurations in which none dominates another. */
 import { type Bits, type Configuration, isPart, isSubset } from './configuration.ts';
 
-/** Which slots hold open reads, and which open operations that are not. */
+/** Bit masks of the slots with open reads and open updates. */
 export interface OpenSlots {
   readonly reads: Bits;
   readonly updates: Bits;
@@ -20,7 +20,7 @@ export class Antichain {
     return this.#size;
   }
 
-  /** Adds it unless one is there that can do all it can; removes those of which that is true of it. */
+  /** Adds the configuration unless it is dominated, and removes those that it dominates. */
   add(added: Configuration): boolean {
     const hash = this.#hashOf(added);
     const bucket = this.#buckets.get(hash);
@@ -48,7 +48,7 @@ export class Antichain {
     for (const bucket of this.#buckets.values()) yield* bucket;
   }
 
-  /** What must still take effect and would be noticed. */
+  /** The pending updates that are not covered and so must still take effect. */
   #obligation({ pending, covered }: Configuration, word: number): number {
     return (pending[word] as number) & ~(covered[word] as number) & (this.#open.updates[word] as number);
   }
@@ -68,7 +68,10 @@ export class Antichain {
     return true;
   }
 
-  /** With the same state and obligations: fewer reads to serve, more left to use. */
+  /**
+   * Given equal state and obligations, `a` dominates if it has no extra pending reads and all of `b`'s
+   * choices.
+   */
   #serves(a: Configuration, b: Configuration): boolean {
     return (
       isSubset(a.pending, b.pending, this.#open.reads) &&

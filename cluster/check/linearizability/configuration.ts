@@ -1,13 +1,13 @@
 /**
- * One way the history so far may have gone: the object's state, and which of the open operations have not taken
- * effect yet.
+ * A configuration is one possible result of the history so far: the object's state and the open operations
+ * that have not yet taken effect. problem.ts defines required and optional operations.
  */
 import type { Trail } from './trail.ts';
 
-/** Bits of slots, 32 a word. All of one search have the same number of words. */
+/** A bit set of slots, 32 per word. All sets in one search have the same length. */
 export type Bits = readonly number[];
 
-/** How many optional operations of each sort took effect: sort, count, sort, count …, the sorts ascending. */
+/** Optional operations applied per equivalence class: [classId, count, classId, count, …], sorted by class. */
 export type Used = readonly number[];
 
 export interface Configuration {
@@ -15,9 +15,8 @@ export interface Configuration {
   /** Required operations that are open and have not taken effect. */
   readonly pending: Bits;
   /**
-   * Those of them that may as well have: blind ones that were open when another blind one took effect, right before
-   * which they would have gone unnoticed. Both possibilities in one configuration; nothing need be decided until
-   * the return.
+   * Pending blind writes that were open when another blind write took effect. Each may have been applied just
+   * before it and overwritten unobserved. The choice is deferred until the write returns.
    */
   readonly covered: Bits;
   readonly used: Used;
@@ -49,7 +48,7 @@ export function intersection(a: Bits, b: Bits): Bits {
   return a.map((word, at) => word & (b[at] as number));
 }
 
-/** Whether of every sort as many or fewer are used. */
+/** Whether each class's count in the first argument is at most its count in the second. */
 export function isPart(part: Used, whole: Used): boolean {
   if (part === whole) return true;
   if (part.length > whole.length) return false;

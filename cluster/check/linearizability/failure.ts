@@ -1,4 +1,4 @@
-/** What a history that is not linearizable shows, for a person: few operations, and how far an order of them got. */
+/** Builds a small, readable counterexample for a history that is not linearizable. */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
@@ -13,11 +13,11 @@ import { prefixOf } from './window.ts';
 export interface Failure {
   readonly key: string | null;
   readonly summary: DisplayText;
-  /** Operations that suffice to see it, in the order of their calls. */
+  /** Operations that suffice to show the violation, in invocation order. */
   readonly window: readonly ShownOperation[];
-  /** The longest order of them that explains every answer, as indices of `window`. */
+  /** The longest partial linearization found, as indexes into `window`. */
   readonly order: readonly number[];
-  /** The states the object may have had where the window begins, and where no order goes on (empty: too many). */
+  /** Possible states at the start of the window and at the violation. Empty if there are too many. */
   readonly statesBefore: readonly string[];
   readonly statesAtFailure: readonly string[];
 }
@@ -26,16 +26,16 @@ export interface ShownOperation {
   readonly process: string;
   readonly text: string;
   readonly place: string;
-  /** Positions in the history; null: never returned, or after the failure. */
+  /** Event indexes. `returnedAt` is null if the operation is still open at the violation. */
   readonly calledAt: number;
   readonly returnedAt: number | null;
   readonly calledMs: number | null;
   readonly returnedMs: number | null;
-  /** By its return no order explains all that returned. */
+  /** The history stops being linearizable when this operation returns. */
   readonly isCulprit: boolean;
 }
 
-/** States listed; a person reads no more. */
+/** Limits for the report and for its one-line summary. */
 const statesListed = 24;
 const statesNamed = 6;
 
@@ -61,15 +61,10 @@ export function describeFailure({ key, operations, problem, finding, isOver }: F
   );
   const window = byCall.map((at) => shownOf(operations, small, at));
   const culprit = window.find(({ isCulprit }) => isCulprit);
+  const details = { operation: culprit?.text, process: culprit?.process, location: culprit?.place, states: describeStates(statesAtFailure) };
   return {
     key,
-    summary: checkMessages.noOrderExplains({
-      text: culprit?.text,
-      process: culprit?.process,
-      place: culprit?.place,
-      key: key === null ? '' : checkMessages.on({ key }),
-      states: describeStates(statesAtFailure),
-    }),
+    summary: key === null ? checkMessages.notLinearizable(details) : checkMessages.keyNotLinearizable({ ...details, key }),
     window,
     order: order.flatMap((at) => positionOf.get(at) ?? []),
     statesBefore: statesOf(automaton, initials),
@@ -77,7 +72,7 @@ export function describeFailure({ key, operations, problem, finding, isOver }: F
   };
 }
 
-/** The failure as it was found, when nothing smaller could be had in time. */
+/** Fallback when shrinking runs out of time. */
 function asItIs(problem: Problem, finding: Stuck): SmallFailure {
   const window = prefixOf(problem, problem.events.length - 1);
   return { window, finding: { ...finding, before: [], furthest: null }, culprit: culpritOf(window) };
@@ -109,6 +104,6 @@ function statesOf(automaton: Automaton, states: readonly number[]): readonly str
 }
 
 function describeStates(states: readonly string[]): DisplayText {
-  if (states.length === 0) return checkMessages.thereTooMany;
-  return checkMessages.possibleStatesBefore({ states: states.slice(0, statesNamed).join(', ') });
+  if (states.length === 0) return checkMessages.tooManyStates;
+  return checkMessages.possibleStates({ states: states.slice(0, statesNamed).join(', ') });
 }

@@ -1,6 +1,6 @@
 /**
- * All configurations a history may be in, event by event. An operation takes effect just in time: when somebody's
- * return cannot be explained otherwise (Lowe, "Testing for linearizability", 2017), so configurations stay few.
+ * Tracks the possible configurations event by event. To keep them few, an operation is applied only when a
+ * return requires it (just-in-time linearization; Lowe, "Testing for linearizability", 2017).
  */
 
 import { anyState, impossible, type Traits } from '../models/model.ts';
@@ -14,54 +14,53 @@ import type { Problem } from './problem.ts';
 export interface FrontierLimits {
   /** Configurations kept after an event. */
   readonly widthMax: number;
-  /** Configurations looked at for one event. */
+  /** Configurations visited per event. */
   readonly lookedAtMax: number;
 }
 
-/** An optional operation is as dear as so many others: whatever is left of them may be needed later. */
+/** Cost relative to a required operation. It is higher because optional operations may be needed later. */
 const optionalCost = 2;
 
-/** Operations in front of one that is to take effect soon, and ways looked at. */
+/** Depth and width limits of the greedy search. */
 const shortcutStepsMax = 12;
 const shortcutsMax = 24;
 
-/** Where a read counts as far as it gets from being served. */
+/** Caps one read's contribution to the ranking, because its distance is only an estimate. */
 const unseenMax = 4;
 
-/** With so many of the configurations that may be kept found already, costly ones are not looked for. */
+/** The full search is skipped once the greedy search has filled this fraction of the width. */
 const enoughShare = 0.35;
 
 export interface FrontierOptions {
   readonly outlook: Outlook;
   readonly limits: FrontierLimits;
-  /** Whether configurations may be dropped for what they cannot do later. */
+  /** Whether to prune configurations that cannot satisfy later operations. */
   readonly lookAhead: boolean;
 }
 
-/** A moment to go back to. */
 export interface Moment {
   readonly configurations: readonly Configuration[];
   readonly open: OpenState;
 }
 
-/** What became of the configurations at a return. */
+/** The result of processing a return event. */
 export interface Advance {
-  /** Looked at in search of a way to let the operation take effect. */
+  /** Number of configurations visited. */
   readonly lookedAt: number;
-  /** Whether some were given up because there were too many. */
+  /** Whether a limit caused configurations to be dropped. */
   readonly truncated: boolean;
-  /** The one that got furthest without the operation. */
+  /** The configuration with the longest linearization among those in which the operation was pending. */
   readonly furthest: Configuration | null;
 }
 
 interface Waiting {
   readonly from: Configuration;
   readonly unnoticed: boolean;
-  /** What the operations on the way to it cost. */
+  /** Total cost of the operations applied to reach it. */
   readonly spent: number;
 }
 
-/** Where to start from, and where what is found is added. */
+/** `done` collects the configurations in which the operation has taken effect. */
 interface Reached {
   readonly starts: readonly Waiting[];
   readonly done: Configuration[];
@@ -92,12 +91,11 @@ export class Frontier {
     return this.#configurations;
   }
 
-  /** Whether no required operation is open. */
   get isQuiet(): boolean {
     return this.#open.state.operationAt.size === 0;
   }
 
-  /** Right before an event, with no call taken since the last return. */
+  /** Valid only if no call has been processed since the last return. */
   moment(): Moment {
     return { configurations: this.#configurations, open: this.#open.state };
   }
@@ -137,7 +135,7 @@ export class Frontier {
     return { ...explored, truncated: explored.truncated || width.truncated };
   }
 
-  /** Lets the operations called since the last return be pending. */
+  /** Marks the operations called since the last return as pending. */
   #withCalls(open: OpenState, at: number): readonly Configuration[] {
     const called = this.#calledSince;
     if (called.length === 0) return this.#configurations;
@@ -150,7 +148,7 @@ export class Frontier {
     });
   }
 
-  /** The ways to let `operation` take effect, with nothing after it; the cheapest first, and all if they are few. */
+  /** Best-first search for sequences of operations that end with `target`. Exhaustive within the limits. */
   #explore({ starts, done }: Reached, wanted: number, at: number): Advance {
     const { automaton } = this.#problem;
     const slot = this.#outlook.slotOf[wanted] as number;
@@ -182,7 +180,7 @@ export class Frontier {
     return { lookedAt, truncated: false, furthest };
   }
 
-  /** The operation at once, or behind the fewest others that bring about a state in which it is possible. */
+  /** Applies `target` as soon as possible, taking only steps that reduce the distance to it. */
   #takeShortcuts(from: Configuration, wanted: number, at: number, done: Configuration[]): void {
     const { automaton } = this.#problem;
     const slot = this.#outlook.slotOf[wanted] as number;
@@ -204,7 +202,7 @@ export class Frontier {
     }
   }
 
-  /** The most promising: much seen, little used up, and a state that somebody is yet to see. */
+  /** Prefers few optional operations used, few pending reads, and a state that a later operation requires. */
   #best(all: Configuration[], count: number, at: number): Configuration[] {
     if (all.length <= count) return all;
     const debts = new Map<Configuration, number>();
@@ -216,7 +214,7 @@ export class Frontier {
     return all.sort((a, b) => debt(a) - debt(b)).slice(0, count);
   }
 
-  /** The moves that may help `wanted`: those that come closer to it than `distance`. */
+  /** Yields the useful moves that end less than `distance` away from `target`. */
   *#movesFrom(
     { from, unnoticed }: Waiting,
     wanted: number,
@@ -250,7 +248,7 @@ export class Frontier {
     }
   }
 
-  /** How far it is from what open reads are to see; as the distance is a guess, no read counts for much. */
+  /** Estimated total distance to the states that pending reads require. */
   #unseen({ state, pending }: Configuration): number {
     const { reads, operationAt } = this.#open.state;
     const { automaton } = this.#problem;
@@ -261,7 +259,7 @@ export class Frontier {
     return sum;
   }
 
-  /** Keeps the best of what is left, without what other configurations make superfluous. */
+  /** Drops dominated configurations and keeps the best `widthMax` of the rest. */
   #settle(done: readonly Configuration[], at: number): { readonly truncated: boolean } {
     const retired = this.#open.retire(at);
     const chain = new Antichain(this.#open.state);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent, Value } from '../history.ts';
+import { inChinese } from '../../base/i18n/chinese.ts';
 import { readHistory } from '../history-read.ts';
 import type { ModelName } from '../models/model.ts';
 import { type Judgement, type JudgeOptions, judgeHistory } from './judge.ts';
@@ -15,7 +16,7 @@ function judgeEvents(
   return judged.value;
 }
 
-/** `call` or `return` lines: "0 call write 1", "0 ok write 1". */
+/** Checks a history given as lines such as "0 call write 1" and "0 ok write 1". */
 function judge(model: ModelName, ...lines: readonly string[]): Judgement {
   const records = lines.map((line) => {
     const [process = '', type = '', f = '', ...value] = line.split(' ');
@@ -34,21 +35,21 @@ function judge(model: ModelName, ...lines: readonly string[]): Judgement {
 const parsed = (text: string): Value => (text === '' ? null : (JSON.parse(text) as Value));
 const verdictOf = (...lines: readonly string[]) => judge('register', ...lines).verdict;
 
-describe('a register', () => {
-  it('may show a write to one read and not yet to a later one that both overlap it? No: time does not go back', () => {
+describe('register model', () => {
+  it('rejects a read of the old value after a read of the new one', () => {
     const base = ['0 call write 1', '1 call read', '1 ok read 1', '1 call read'];
     expect(verdictOf(...base, '1 ok read null', '0 ok write 1')).toBe('illegal');
     expect(verdictOf(...base, '1 ok read 1', '0 ok write 1')).toBe('ok');
   });
 
-  it('lets overlapping writes take effect in either order, the same for all', () => {
+  it('accepts either order of concurrent writes if all readers agree', () => {
     const writes = ['0 call write 1', '1 call write 2', '0 ok write 1', '1 ok write 2'];
     expect(verdictOf(...writes, '2 call read', '2 ok read 1')).toBe('ok');
     expect(verdictOf(...writes, '2 call read', '2 ok read 2')).toBe('ok');
     expect(verdictOf(...writes, '2 call read', '2 ok read 1', '3 call read', '3 ok read 2')).toBe('illegal');
   });
 
-  it('never shows a stale value after a later write returned', () => {
+  it('rejects a stale read after a completed write', () => {
     expect(
       verdictOf(
         '0 call write 1',
@@ -61,15 +62,15 @@ describe('a register', () => {
     ).toBe('illegal');
   });
 
-  it('never shows what nobody wrote', () => {
+  it('rejects a read of a value that was never written', () => {
     expect(verdictOf('0 call read', '0 ok read 7')).toBe('illegal');
   });
 
-  it('never shows a write before it was called', () => {
+  it('rejects a read of a future write', () => {
     expect(verdictOf('0 call read', '0 ok read 1', '1 call write 1', '1 ok write 1')).toBe('illegal');
   });
 
-  it('starts with nothing, or with what is said', () => {
+  it('starts with null or the given initial value', () => {
     const events: HistoryEvent[] = [
       { process: 0, type: 'invoke', f: 'read', key: null, value: null, timeMs: null },
       { process: 0, type: 'ok', f: 'read', key: null, value: 5, timeMs: null },
@@ -78,34 +79,34 @@ describe('a register', () => {
     expect(judgeEvents('register', events, { initial: 5 }).verdict).toBe('ok');
   });
 
-  it('lets only one of two swaps from the same value succeed', () => {
+  it('allows only one of two conflicting cas operations to succeed', () => {
     const setUp = ['0 call write 0', '0 ok write 0', '1 call cas [0,1]', '2 call cas [0,2]'];
     expect(verdictOf(...setUp, '1 ok cas [0,1]', '2 ok cas [0,2]')).toBe('illegal');
     expect(verdictOf(...setUp, '1 ok cas [0,1]', '2 fail cas [0,2]')).toBe('ok');
     expect(verdictOf(...setUp, '1 ok cas [0,1]', '2 info cas [0,2]')).toBe('ok');
   });
 
-  it('loses no update made by swaps', () => {
+  it('rejects a lost cas update', () => {
     const swaps = ['0 call write 0', '0 ok write 0', '1 call cas [0,1]', '1 ok cas [0,1]'];
     expect(verdictOf(...swaps, '2 call read', '2 ok read 0')).toBe('illegal');
   });
 
-  it('can have been compared and found different', () => {
+  it('accepts a false cas result only if the value differs', () => {
     const setUp = ['0 call write 0', '0 ok write 0', '1 call cas [5,6]', '1 ok cas false'];
     expect(verdictOf(...setUp)).toBe('ok');
     expect(verdictOf('0 call write 5', '0 ok write 5', ...setUp.slice(2))).toBe('illegal');
   });
 });
 
-describe('an unknown outcome', () => {
+describe('unknown outcomes', () => {
   const crashed = ['0 call write 1', '0 info write 1', '1 call write 2', '1 ok write 2'];
-  it('may take effect late', () => {
+  it('allows a write to take effect late', () => {
     expect(verdictOf(...crashed, '1 call read', '1 ok read 2', '1 call read', '1 ok read 1')).toBe('ok');
   });
-  it('may take effect never', () => {
+  it('allows a write never to take effect', () => {
     expect(verdictOf(...crashed, '1 call read', '1 ok read 2')).toBe('ok');
   });
-  it('takes effect once at most', () => {
+  it('rejects a write that takes effect twice', () => {
     const reads = [
       '1 call read',
       '1 ok read 1',
@@ -116,16 +117,16 @@ describe('an unknown outcome', () => {
     ];
     expect(verdictOf(...crashed, ...reads)).toBe('illegal');
   });
-  it('of a failed write does not take effect', () => {
+  it('rejects a failed write that takes effect', () => {
     expect(verdictOf('0 call write 1', '0 fail write 1', '1 call read', '1 ok read 1')).toBe('illegal');
   });
-  it('of a read says nothing', () => {
+  it('ignores a read without a response', () => {
     expect(verdictOf('0 call read', '0 info read 9', '1 call read', '1 ok read null')).toBe('ok');
   });
 });
 
-describe('a key-value store', () => {
-  it('keeps its keys apart', () => {
+describe('kv model', () => {
+  it('treats keys independently', () => {
     const verdict = judge(
       'kv',
       '0 call put ["x",1]',
@@ -135,7 +136,7 @@ describe('a key-value store', () => {
     );
     expect([verdict.verdict, verdict.keys]).toEqual(['ok', 2]);
   });
-  it('appends, deletes and swaps', () => {
+  it('supports append, delete and cas', () => {
     expect(
       judge(
         'kv',
@@ -167,16 +168,16 @@ describe('a key-value store', () => {
         .verdict,
     ).toBe('illegal');
   });
-  it('answers nothing or an empty text alike where texts are appended', () => {
+  it('equates null and the empty string only in histories with appends', () => {
     expect(judge('kv', '0 call get', '0 ok get ""', '0 call append "a"', '0 ok append').verdict).toBe('ok');
     expect(judge('kv', '0 call get', '0 ok get ""').verdict).toBe('illegal');
   });
 });
 
-describe('a znode', () => {
+describe('znode model', () => {
   const created = ['0 call create {"data":"a"}', '0 ok create {}'];
   const verdict = (...lines: readonly string[]) => judge('znode', ...created, ...lines).verdict;
-  it('counts its versions', () => {
+  it('increments the version on each write', () => {
     expect(
       verdict(
         '0 call setData {"data":"b","version":0}',
@@ -187,7 +188,7 @@ describe('a znode', () => {
     ).toBe('ok');
     expect(verdict('0 call setData {"data":"b","version":0}', '0 ok setData {"version":2}')).toBe('illegal');
   });
-  it('lets one of two conditional writes through', () => {
+  it('allows only one of two conditional writes to succeed', () => {
     const calls = [
       '1 call setData {"data":"b","version":0}',
       '2 call setData {"data":"c","version":0}',
@@ -196,7 +197,7 @@ describe('a znode', () => {
     expect(verdict(...calls, '2 ok setData {"error":"badVersion"}')).toBe('ok');
     expect(verdict(...calls, '2 ok setData {"version":1}')).toBe('illegal');
   });
-  it('is there or not, as its errors say', () => {
+  it('checks error responses against the state', () => {
     expect(
       verdict(
         '1 call create {"data":"b"}',
@@ -215,8 +216,16 @@ describe('a znode', () => {
   });
 });
 
-describe('the answer', () => {
-  it('names an operation that means nothing to the model', () => {
+describe('check result', () => {
+  it('pluralizes and translates the counts', () => {
+    const put = (key: string) => [`0 call put ["${key}",1]`, `0 ok put ["${key}",1]`];
+    expect(String(judge('kv', ...put('x')).summary)).toBe('1 operation on 1 object is linearizable.');
+    const { summary } = judge('kv', ...put('x'), ...put('x'), ...put('y'));
+    expect(String(summary)).toBe('3 operations on 2 objects are linearizable.');
+    expect(inChinese(summary)).toBe('2 个对象上的 3 个操作满足线性一致性。');
+  });
+
+  it('reports an operation that the model does not support', () => {
     const events: HistoryEvent[] = [
       { process: 0, type: 'invoke', f: 'enqueue', key: null, value: 1, timeMs: null },
     ];
@@ -229,7 +238,7 @@ describe('the answer', () => {
     });
   });
 
-  it('shows the fewest operations, from a long history, in which the failure can be seen', () => {
+  it('shrinks a long history to a minimal counterexample', () => {
     const events = simulateHistory({
       model: 'register',
       processes: 10,
@@ -260,7 +269,7 @@ describe('the answer', () => {
     ]);
   });
 
-  it('is unknown when the time or the memory is used up', () => {
+  it('is unknown at the time or memory limit', () => {
     const events = simulateHistory({
       model: 'register',
       processes: 30,
@@ -272,11 +281,11 @@ describe('the answer', () => {
     });
     let ms = 0;
     const late = judgeEvents('register', events, { monotonicMs: () => (ms += 10), budgetMs: 5 });
-    expect([late.verdict, late.summary]).toEqual([
+    expect([late.verdict, String(late.summary)]).toEqual([
       'unknown',
-      expect.stringContaining('no answer within 0.005 s'),
+      expect.stringContaining('timed out after 0.005 s'),
     ]);
     const narrow = judgeEvents('register', events, { widthMax: 1 });
-    expect([narrow.verdict, narrow.summary]).toEqual(['unknown', expect.stringContaining('too many ways')]);
+    expect([narrow.verdict, String(narrow.summary)]).toEqual(['unknown', expect.stringContaining('memory limit')]);
   });
 });

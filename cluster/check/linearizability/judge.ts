@@ -1,4 +1,4 @@
-/** Judges a history: is there an order in which every operation takes effect at one instant between its call and its return? */
+/** Checks linearizability: each operation must appear to take effect atomically between its call and return. */
 import { unreachable } from '../../base/assert.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
@@ -13,20 +13,19 @@ import { type Problem, problemOf } from './problem.ts';
 import { type Finding, type SearchBounds, search } from './search.ts';
 import { zone } from './zones.ts';
 
-/** An answer is due within a minute unless asked otherwise. */
 export const budgetMsDefault = 60_000;
 
 export interface JudgeOptions {
   readonly model: ModelName;
   readonly monotonicMs: () => number;
   readonly budgetMs?: number;
-  /** When the budget began; by default, when the search begins. */
+  /** Start of the time budget. Defaults to the start of the search. */
   readonly startedMs?: number;
-  /** What every object holds before the first operation; nothing by default. */
+  /** Initial value of every object. Defaults to null. */
   readonly initial?: Value;
-  /** Configurations kept at once, at most: a bound on memory. */
+  /** Maximum number of configurations kept at once, which limits memory use. */
   readonly widthMax?: number;
-  /** In which order the system says that it carried out the writes: where that holds, the answer is quick. */
+  /** The write order reported by the system under test. If it is valid, no search is needed. */
   readonly placeOf?: PlaceOf;
 }
 
@@ -34,25 +33,24 @@ export type Verdict = 'ok' | 'illegal' | 'unknown';
 
 export interface Judgement {
   readonly verdict: Verdict;
-  /** One sentence for a person. */
   readonly summary: DisplayText;
   readonly model: ModelName;
   readonly operations: number;
-  /** Of these, whose outcome is unknown. */
+  /** Included in `operations`. */
   readonly unknownOutcomes: number;
-  /** Left out: certainly did not happen. */
+  /** Operations that definitely did not take effect. Not included in `operations`. */
   readonly failed: number;
   readonly keys: number;
-  /** Null key: the history's only object. */
+  /** The key is null in a single-object history. */
   readonly illegalKeys: readonly (string | null)[];
   readonly undecidedKeys: readonly (string | null)[];
   readonly failure: Failure | null;
   readonly tookMs: number;
-  /** Configurations looked at. */
+  /** Number of configurations visited. */
   readonly cost: number;
 }
 
-/** Judges events in the order of real time. Fails only on a history that is none. */
+/** `events` must be in real-time order. Returns an error only if the history is malformed. */
 export function judgeHistory(
   events: readonly HistoryEvent[],
   options: JudgeOptions,
@@ -67,7 +65,7 @@ export function judgeHistory(
 
 type Parts = ReadonlyMap<string | null, readonly Operation[]>;
 
-/** A history is linearizable if and only if what it says of each object is (Herlihy and Wing, 1990, theorem 1). */
+/** A history is linearizable if and only if each object's subhistory is (Herlihy and Wing, 1990, theorem 1). */
 function partByKey(operations: readonly Operation[], model: Model): Result<Parts, HistoryProblem> {
   const parts = new Map<string | null, Operation[]>();
   for (const operation of operations) {
@@ -131,7 +129,7 @@ function judgeKeys(parts: Parts, failed: number, model: Model, options: JudgeOpt
 
 const linearizable: Finding = { kind: 'linearizable', cost: 0 };
 
-/** The short way where there is one. */
+/** Uses the O(n log n) zone test where it applies, and the search otherwise. */
 function decide(problem: Problem, bounds: SearchBounds): Finding {
   const zoning = zone(problem);
   switch (zoning.kind) {
@@ -151,10 +149,8 @@ function summaryOf(
   reasons: ReadonlySet<string>,
   facts: { readonly operations: number; readonly keys: number; readonly budgetMs: number },
 ): DisplayText {
-  const what = `${facts.operations} operations on ${facts.keys} ${facts.keys === 1 ? 'object' : 'objects'}`;
-  if (verdict === 'ok') return checkMessages.linearizable({ what });
-  const why = reasons.has('time')
-    ? checkMessages.noAnswerWithin({ facts: facts.budgetMs / 1_000 })
-    : checkMessages.tooManyWays;
-  return checkMessages.whetherLinearizableUnknown({ what, why });
+  const objects = checkMessages.objectCount({ count: facts.keys });
+  if (verdict === 'ok') return checkMessages.linearizable({ count: facts.operations, objects });
+  const operations = checkMessages.operationCount({ count: facts.operations });
+  return reasons.has('time') ? checkMessages.timeLimit({ operations, objects, seconds: facts.budgetMs / 1_000 }) : checkMessages.memoryLimit({ operations, objects });
 }

@@ -6,7 +6,7 @@ import { judgeHistory } from './judge.ts';
 
 const names = ['create', 'setData', 'delete', 'getData'] as const;
 
-/** What a client does, when it is carried out, and when its call and return lie before and after. */
+/** `early` and `late` are the offsets of the call and return from the time the operation takes effect. */
 const act = fc.record({
   f: fc.constantFrom(...names),
   early: fc.integer({ min: 0, max: 30 }),
@@ -14,7 +14,7 @@ const act = fc.record({
   answered: fc.integer({ min: 0, max: 5 }).map((chance) => chance > 0),
 });
 
-/** Carries acts out one by one, and tells of them as clients saw them. `lie`: an answer that is wrong. */
+/** Executes the actions sequentially and returns the history. A read at `corruptIndex` gets a wrong result. */
 function recorded(acts: readonly (typeof act extends fc.Arbitrary<infer Act> ? Act : never)[], lie: number) {
   let znode = null as { readonly data: string; readonly version: number } | null;
   const timed: { readonly at: number; readonly event: HistoryEvent }[] = [];
@@ -45,8 +45,8 @@ function judge(events: readonly HistoryEvent[], order: 'known' | 'unknown') {
   return judged.value;
 }
 
-describe('a history whose writes are numbered', () => {
-  it('gets the same verdict as without the numbers', () => {
+describe('history with a known write order', () => {
+  it('gets the same verdict as without the order', () => {
     fc.assert(
       fc.property(fc.array(act, { maxLength: 12 }), fc.integer({ min: 0, max: 20 }), (acts, lie) => {
         const events = recorded(acts, lie);
@@ -55,7 +55,7 @@ describe('a history whose writes are numbered', () => {
     );
   });
 
-  it('is judged at once where everything was answered, however much overlaps', () => {
+  it('needs no search if all operations completed, even at high concurrency', () => {
     const acts = Array.from({ length: 600 }, (_, at) => {
       return {
         f: names[at % 7 === 0 ? 0 : at % 5 === 0 ? 2 : at % 2 === 0 ? 1 : 3],

@@ -1,22 +1,22 @@
 /**
- * A system may tell in which order it carried out its writes, by transaction numbers say. Then little is left to
- * find: each of the other operations needs a place between two writes. The order is tried, not believed: it must
- * explain every answer and agree with real time. What it does not prove is left to the search.
+ * Fast path for systems that report their write order, for example as zxids: each read only needs a position
+ * between two writes. The order is verified against all responses and real time. If that fails, the caller
+ * falls back to the search.
  */
 import type { Operation } from '../history-operations.ts';
 import { impossible } from '../models/model.ts';
 import { isReturn, operationOf, type Problem } from './problem.ts';
 
-/** Where a write stands among the others; null when it is not known. */
+/** Returns a write's position in the reported order, or null if it is unknown. */
 export type PlaceOf = (operation: Operation) => number | null;
 
-/** Writes in their order, and the states that they lead to: the first is that before them all. */
+/** `states[n]` is the state after the first n writes. */
 interface Order {
   readonly positions: ReadonlyMap<number, number>;
   readonly states: readonly number[];
 }
 
-/** Whether that order proves the history linearizable. */
+/** False is inconclusive: another order may be valid. */
 export function isProvedBy(
   problem: Problem,
   { operations, placeOf }: { readonly operations: readonly Operation[]; readonly placeOf: PlaceOf },
@@ -45,7 +45,7 @@ function orderOf(problem: Problem, operations: readonly Operation[], placeOf: Pl
   };
   for (const { write } of placed) {
     const before = states.at(-1) as number;
-    // A write that nobody was answered and nobody saw may have come in between.
+    // An unobserved write with an unknown outcome may have taken effect in between.
     const hidden =
       automaton.step(before, write) !== impossible
         ? undefined
@@ -65,8 +65,8 @@ function orderOf(problem: Problem, operations: readonly Operation[], placeOf: Pl
 }
 
 /**
- * Follows the history. `floor`: so many writes come before whatever is called now. A read takes the earliest state
- * that it can have seen, which leaves most to those after it.
+ * `floor` is the number of writes that must precede any operation called from now on. Each read takes the
+ * earliest matching state, which constrains later operations least.
  */
 function agreesWithTime({ automaton, events }: Problem, { positions, states }: Order): boolean {
   const floors = new Map<number, number>();

@@ -1,4 +1,4 @@
-/** Lets one open operation take effect, and drops what can come to no good end. */
+/** Applies an open operation to a configuration and prunes dead ends. */
 import { anyState, impossible } from '../models/model.ts';
 import {
   type Configuration,
@@ -15,7 +15,7 @@ import { extendTrail } from './trail.ts';
 
 export interface Move {
   readonly to: Configuration;
-  /** A blind operation that nobody open noticed: another blind one right after it would only have covered it. */
+  /** A blind write that no open read observed. Following it with another one is redundant; see `covered`. */
   readonly unnoticed: boolean;
 }
 
@@ -30,7 +30,7 @@ export class Moves {
     this.#lookAhead = options.lookAhead;
   }
 
-  /** The configuration after `operation`, or null when it is impossible or leaves somebody behind for good. */
+  /** Returns null if the operation is impossible or makes a required state unreachable. */
   take(from: Configuration, operation: number, open: OpenState, at: number): Move | null {
     const { automaton, optional } = this.#problem;
     const traits = automaton.traits[operation] as (typeof automaton.traits)[number];
@@ -49,7 +49,7 @@ export class Moves {
     return { to, unnoticed: traits.blind && to === moved };
   }
 
-  /** Decides that a covered operation had taken effect when it could; null when someone still needs its effect. */
+  /** Treats a covered write as overwritten. Returns null if another operation still depends on its value. */
   settleCovered(from: Configuration, operation: number, open: OpenState, at: number): Configuration | null {
     const slot = this.#outlook.slotOf[operation] as number;
     const to: Configuration = {
@@ -62,7 +62,7 @@ export class Moves {
     return gives !== anyState && gives !== to.state && this.#isLost(gives, to, open, at) ? null : to;
   }
 
-  /** Reads that are open and see what they should: at once, since waiting gains nothing. */
+  /** Applies every pending read that matches the state. Deferring such a read never helps. */
   serveReads(from: Configuration, open: OpenState, at: number): Configuration {
     let { pending, trail } = from;
     for (let word = 0; word < pending.length; word += 1) {
@@ -78,12 +78,12 @@ export class Moves {
     return pending === from.pending ? from : { ...from, pending, trail };
   }
 
-  /** The earliest called of the optional operations of a sort that is left, if any. */
+  /** The earliest unused optional operation in the class. */
   leftOf(sort: number, { used }: Configuration, open: OpenState): number | null {
     return open.optional.get(sort)?.[countSort(used, sort)] ?? null;
   }
 
-  /** Whether somebody still needs `state`, which is gone, while nobody can bring it back. */
+  /** Whether the overwritten `state` is still required although no remaining operation can produce it. */
   #isLost(state: number, after: Configuration, open: OpenState, at: number): boolean {
     if (!this.#lookAhead || this.#outlook.isSuppliedAfter(state, at)) return false;
     if (!this.#isNeeded(state, after, open, at)) return false;

@@ -1,15 +1,18 @@
-/** Which operations are open at one event: required ones by slot, optional ones by sort. The same for every configuration. */
+/**
+ * The operations open at an event, shared by all configurations: required ones by slot, optional ones by
+ * class.
+ */
 import type { OpenSlots } from './antichain.ts';
 import { type Bits, withBit, withoutBit } from './configuration.ts';
 import type { Outlook } from './outlook.ts';
 import type { Problem } from './problem.ts';
 
 export interface OpenState extends OpenSlots {
-  /** Required blind operations. */
+  /** Slots of required blind writes. */
   readonly blind: Bits;
-  /** By slot. */
+  /** Maps a slot to its operation. */
   readonly operationAt: ReadonlyMap<number, number>;
-  /** By sort, in the order of the calls. */
+  /** Operations per equivalence class, in invocation order. */
   readonly optional: ReadonlyMap<number, readonly number[]>;
 }
 
@@ -29,7 +32,6 @@ export class OpenOperations {
     return this.#state;
   }
 
-  /** Goes back to an earlier moment. */
   restore(state: OpenState): void {
     this.#state = state;
   }
@@ -69,7 +71,7 @@ export class OpenOperations {
     };
   }
 
-  /** Forgets the sorts that are of no use to anybody from event `at` on; whether there were any. */
+  /** Removes and returns the classes whose effect cannot be observed from event `at` on. */
   retire(at: number): readonly number[] {
     const retired: number[] = [];
     for (const [sort, operations] of this.#state.optional)

@@ -1,6 +1,6 @@
 /**
- * What is still to come at each event of a history, worked out once: which states somebody has yet to see, who can
- * still bring them about, and until when an operation's effect is of use to anybody.
+ * Precomputed facts for pruning the search: until which event each state is required or can be produced, and
+ * until which event each operation's effect can be observed.
  */
 import { anyState } from '../models/model.ts';
 import { isReturn, operationOf, type Problem } from './problem.ts';
@@ -8,7 +8,7 @@ import { isReturn, operationOf, type Problem } from './problem.ts';
 const never = -1;
 
 export class Outlook {
-  /** By required operation: its bit while it is open. Reused after its return. */
+  /** The bit index of each required operation while it is open. Slots are reused after a return. */
   readonly slotOf: readonly number[];
   readonly slots: number;
   readonly #usefulUntil: Float64Array;
@@ -26,7 +26,7 @@ export class Outlook {
     this.#findSuppliers();
   }
 
-  /** Whether anyone open at event `at` or called later could tell that the operation took effect. */
+  /** Whether an operation that is open at event `at` or called later could observe the effect. */
   isUseful(operation: number, at: number): boolean {
     return (this.#usefulUntil[operation] ?? never) >= at;
   }
@@ -36,7 +36,7 @@ export class Outlook {
     return (this.#lastObserverCall.get(state) ?? never) > at;
   }
 
-  /** Whether an operation called after event `at` might bring this state about. For needed states only. */
+  /** Whether an operation called after event `at` may produce this state. Valid only for required states. */
   isSuppliedAfter(state: number, at: number): boolean {
     return (this.#lastSupplierCall.get(state) ?? never) > at;
   }
@@ -84,8 +84,9 @@ function assignSlots({ events, optional }: Problem): { slotOf: readonly number[]
 }
 
 /**
- * By operation, the last event at which its effect can matter. It matters to whoever needs the state it leads to, and
- * to whoever depends on states in a way the traits do not tell; an optional observer matters as long as itself.
+ * For each operation, the last event at which its effect can be observed: by an operation that requires the
+ * resulting state, or by any non-blind operation with an unspecified precondition. An optional observer
+ * counts while its own effect is observable, so this iterates to a fixed point.
  */
 function usefulUntil({ automaton, events, optional }: Problem): Float64Array {
   const { traits } = automaton;

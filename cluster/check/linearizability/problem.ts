@@ -1,12 +1,15 @@
-/** One key's history, made ready for the search: operations by number, calls and returns in order. */
+/** The input of the search: one key's history, with operations and events encoded as integers. */
 import type { Operation } from '../history-operations.ts';
 import type { Automaton } from '../models/model.ts';
 
 export interface Problem {
   readonly automaton: Automaton;
-  /** By operation: its outcome is unknown, so it may be left out, and is never too late. */
+  /**
+   * True for operations with an unknown outcome, which may take effect late or never. All others are
+   * required.
+   */
   readonly optional: readonly boolean[];
-  /** In the order of time: `n` is the call of operation n, `~n` its return. Optional ones do not return. */
+  /** In real-time order: `n` is the call of operation n and `~n` its return. Optional operations never return. */
   readonly events: readonly number[];
   /** The states the object may be in before the first event. */
   readonly initials: readonly number[];
@@ -15,7 +18,7 @@ export interface Problem {
 export const isReturn = (event: number): boolean => event < 0;
 export const operationOf = (event: number): number => (event < 0 ? ~event : event);
 
-/** The problem of operations in the order of their calls, compiled to `automaton`. */
+/** `operations` must be in invocation order and numbered as in `automaton`. */
 export function problemOf(
   operations: readonly Operation[],
   automaton: Automaton,

@@ -1,15 +1,15 @@
 /**
- * Where a search that gave configurations up goes back to when it gets stuck, and how wide it goes on: a little back
- * and a little wider first; in the end to where it still knew everything, so that "stuck" becomes certain.
+ * Backtracking for a search that reaches a dead end after dropping configurations. Each retry starts further
+ * back with a larger width, up to the last exhaustive checkpoint, from which a dead end can be conclusive.
  */
 import type { Moment } from './frontier.ts';
 
-/** Width of an untroubled search; each attempt at one obstacle is so many times wider, and goes so much further back. */
+/** Each retry multiplies both the width and the backtracking distance by `growthFactor`. */
 const widthFirst = 12;
 const widening = 4;
 const returnsBackFirst = 24;
 
-/** Moments between the newest ones and the last certain one, thinned out with age. */
+/** Above this count, older checkpoints are thinned out. */
 const momentsMax = 4_096;
 
 export interface Passed {
@@ -21,18 +21,18 @@ export interface Passed {
 export class Retreat {
   readonly #widthMax: number;
   #attempt = 0;
-  /** The event at which the present attempts got stuck; behind it the search is narrow again. */
+  /** The furthest event at which the search got stuck. The width is reset after `#untilEvent`. */
   #obstacle = -1;
   #untilEvent = -1;
   #isCertain = true;
-  /** Since the last certain one, which is the first. */
+  /** The first entry is the last exhaustive checkpoint. */
   #moments: Passed[] = [];
 
   constructor(widthMax: number) {
     this.#widthMax = widthMax;
   }
 
-  /** How often the search got stuck here. */
+  /** Number of retries at the current dead end. */
   get attempt(): number {
     return this.#attempt;
   }
@@ -41,7 +41,7 @@ export class Retreat {
     return Math.min(widthFirst * widening ** this.#attempt, this.#widthMax);
   }
 
-  /** Whether nothing was given up so far. */
+  /** Whether no configuration has been dropped so far. */
   get isCertain(): boolean {
     return this.#isCertain;
   }
@@ -57,7 +57,7 @@ export class Retreat {
     if (passed.event > this.#untilEvent) this.#attempt = 0;
   }
 
-  /** Where to go on after getting stuck at `event`; null when nothing wider is allowed. */
+  /** Returns the checkpoint to resume from, or null if the width limit has been reached. */
   from(event: number): Passed | null {
     const wasWidest = this.width >= this.#widthMax;
     if (event > this.#untilEvent) this.#attempt = 0;

@@ -40,7 +40,7 @@ function simulated(
   });
 }
 
-/** Another answer in the place of one. */
+/** Corrupts one random response. */
 function mutated(events: readonly HistoryEvent[], random: () => number): readonly HistoryEvent[] {
   const answers = events.flatMap(({ type }, at) => (type === 'ok' ? [at] : []));
   const chosen = answers[Math.floor(random() * answers.length)];
@@ -66,7 +66,7 @@ const vocabularies: readonly (readonly [ModelName, readonly string[] | undefined
   ['znode', undefined],
 ];
 
-describe.each(vocabularies)('the search on small histories of a %s (%s)', (model, only) => {
+describe.each(vocabularies)('search on small %s histories (%s)', (model, only) => {
   const draws = fc.record({
     seed: fc.integer(),
     values: fc.constantFrom(0, 1, 2, 3),
@@ -75,7 +75,7 @@ describe.each(vocabularies)('the search on small histories of a %s (%s)', (model
     unknown: fc.constantFrom(0, 0.2, 0.6),
     mutations: fc.integer({ min: 0, max: 3 }),
   });
-  it('agrees with the definition', () => {
+  it('agrees with brute force', () => {
     const verdicts = { linearizable: 0, stuck: 0, undecided: 0 };
     fc.assert(
       fc.property(draws, ({ mutations, ...drawn }) => {
@@ -93,9 +93,9 @@ describe.each(vocabularies)('the search on small histories of a %s (%s)', (model
   });
 });
 
-describe('histories of an object that is linearizable by construction', () => {
+describe('histories that are linearizable by construction', () => {
   it.each(vocabularies)(
-    'are never called illegal, and seldom undecided when narrow (%s, %s)',
+    'are never rejected and are mostly decided at a small width (%s, %s)',
     (model, only) => {
       const kinds: string[] = [];
       const draws = fc.record({
@@ -119,7 +119,7 @@ describe('histories of an object that is linearizable by construction', () => {
   );
 });
 
-describe('a shortened proof', () => {
+describe('counterexamples', () => {
   const draws = fc.record({
     seed: fc.integer(),
     values: fc.constantFrom(0, 2, 3),
@@ -127,7 +127,7 @@ describe('a shortened proof', () => {
     start: fc.nat({ max: 10 }),
     end: fc.nat({ max: 10 }),
   });
-  it.each(vocabularies)('from a part is one of the whole (%s, %s)', (model, only) => {
+  it.each(vocabularies)('rejects a window only if the full history is not linearizable (%s, %s)', (model, only) => {
     fc.assert(
       fc.property(draws, ({ start, end, ...drawn }) => {
         const events = mutated(simulated({ model, ...drawn, ...(only && { only }) }), randomOf(drawn.seed));
@@ -141,7 +141,7 @@ describe('a shortened proof', () => {
     );
   });
 
-  it.each(vocabularies)('that leaves operations out is one of the whole (%s, %s)', (model, only) => {
+  it.each(vocabularies)('shrinks to a history that first fails at its last return (%s, %s)', (model, only) => {
     fc.assert(
       fc.property(draws, (drawn) => {
         const events = mutated(simulated({ model, ...drawn, ...(only && { only }) }), randomOf(drawn.seed));
@@ -157,7 +157,7 @@ describe('a shortened proof', () => {
   });
 });
 
-/** The culprit is the last to return: without its return there is an order. */
+/** Makes the last operation to return optional. */
 function withoutLastReturn(posed: Problem): Problem {
   const last = posed.events.findLast(isReturn) ?? 0;
   return {
@@ -168,7 +168,7 @@ function withoutLastReturn(posed: Problem): Problem {
 }
 
 describe('zones', () => {
-  it('agree with the definition, and with the search on long histories, where no value is written twice', () => {
+  it('agrees with brute force and the search when written values are unique', () => {
     const draws = fc.record({
       seed: fc.integer(),
       operations: fc.constantFrom(6, 8, 60, 200),
@@ -197,7 +197,7 @@ describe('zones', () => {
     expect([...kinds].sort()).toEqual(['contradiction', 'linearizable']);
   });
 
-  it('leave alone what is written twice, and anything but reads and writes', () => {
+  it('does not apply to repeated values or cas', () => {
     const event = (type: HistoryEvent['type'], f: string, value: Value): HistoryEvent => {
       return { process: 0, type, f, key: null, value, timeMs: null };
     };
@@ -209,7 +209,7 @@ describe('zones', () => {
   });
 });
 
-/** A read that saw what another one saw. */
+/** Replaces the result of one random read with that of another. */
 function staler(events: readonly HistoryEvent[], random: () => number): readonly HistoryEvent[] {
   const reads = events.flatMap(({ type, f }, at) => (type === 'ok' && f === 'read' ? [at] : []));
   const pick = (): number => reads[Math.floor(random() * reads.length)] ?? -1;

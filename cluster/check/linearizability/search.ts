@@ -1,6 +1,6 @@
 /**
- * Decides one problem: narrow first, since a history that is in order rarely needs many configurations, then wider
- * from where the first one was given up, until the answer is certain or a bound is reached.
+ * Beam search for a linearization. It starts narrow, which suffices for most valid histories, then backtracks
+ * and widens until the result is conclusive or a limit is reached.
  */
 import type { Configuration } from './configuration.ts';
 import { Frontier } from './frontier.ts';
@@ -9,21 +9,20 @@ import { isReturn, operationOf, type Problem, returnsAfter, returnsBefore } from
 import { Retreat } from './retreat.ts';
 import { windowFromAnywhere } from './window.ts';
 
-/** Configurations kept by the widest search (some hundred megabytes), and looked at for each that is kept. */
+/** This many configurations take a few hundred megabytes. */
 const widthMost = 131_072;
 const lookedAtPerWidth = 8;
 
 export interface SearchBounds {
-  /** True when the time is up. */
   readonly isOver: () => boolean;
   readonly widthMax?: number;
-  /** Whether a failure may be proved from a part of the history, when the whole has too many configurations. */
+  /** Whether to try proving a violation from a window when the full history is too wide. Defaults to true. */
   readonly partsToo?: boolean;
-  /** False: gets stuck only where the history so far has no order, not where its future makes that certain. */
+  /** If false, the search stops only at the first non-linearizable prefix, never in anticipation of it. */
   readonly lookAhead?: boolean;
 }
 
-/** A moment with nothing required open: the states the object may then be in. */
+/** A point at which no required operation is open, with the possible states there. */
 export interface QuietPoint {
   /** Index of the first event after it. */
   readonly event: number;
@@ -34,9 +33,9 @@ export type Finding =
   | { readonly kind: 'linearizable'; readonly cost: number }
   | {
       readonly kind: 'stuck';
-      /** Where it shows, as an index of events: when not looking ahead, the return that nothing explains. */
+      /** Index of the event at which the search stopped. Without lookahead, this is the violating return. */
       readonly event: number;
-      /** Every way the history may have gone until then. */
+      /** The configurations just before that event. */
       readonly before: readonly Configuration[];
       readonly furthest: Configuration | null;
       readonly quiet: readonly QuietPoint[];
@@ -46,11 +45,11 @@ export type Finding =
 
 export type Stuck = Finding & { readonly kind: 'stuck' };
 
-/** The first part that is tried as a proof: so many returns, followed so widely; each attempt's is larger. */
+/** Radius, in returns, of the first window tried as a proof. Radius and width grow with each retry. */
 const partReturns = 12;
 const partWidthMax = 768;
 
-/** Quiet points remembered for narrowing a failure down, the newest, each with at most so many states. */
+/** The most recent quiescent points are kept for shrinking. */
 const quietPointsKept = 64;
 const quietStatesMax = 64;
 
@@ -90,7 +89,7 @@ class Search {
       this.#frontier.limits = limitsOf(this.#retreat.width);
       const { lookedAt, truncated, furthest } = this.#frontier.returned(operationOf(event), at);
       this.#cost += lookedAt + before.length;
-      // Where many operations are open, a single return can take a good while.
+      // Checked on every return, because one can be slow when many operations are open.
       if (this.#bounds.isOver()) return { kind: 'undecided', reason: 'time', cost: this.#cost };
       if (truncated) this.#retreat.gaveUpSome();
       if (this.#frontier.configurations.length > 0) {
@@ -117,7 +116,7 @@ class Search {
     if (this.#quiet.length > quietPointsKept) this.#quiet.shift();
   }
 
-  /** A part of the history around here that has no order whatever came before it. */
+  /** Whether a window around the event is non-linearizable from every initial state. */
   #isProvedNearby(at: number): boolean {
     if (this.#bounds.partsToo === false) return false;
     const { events } = this.#problem;

@@ -1,24 +1,24 @@
-/** Narrows a failure down to few operations that are still one, so that a person can see why. */
+/** Shrinks a violation to a small set of operations that is still not linearizable. */
 import { anyState } from '../models/model.ts';
 import { isReturn, operationOf, type Problem, returnsAfter, returnsBefore } from './problem.ts';
 import { type Stuck, search } from './search.ts';
 import { prefixOf, reduced, type Window, windowFromAnywhere, windowFromQuiet } from './window.ts';
 
-/** Every attempt is small; what is too wide for this is not called smaller. */
+/** Candidates that cannot be decided at this width are discarded. */
 const widthMax = 2_048;
-/** Returns in the windows that are tried, the smallest first. */
+/** Window radii to try, in returns. */
 const windowReturns = [1, 2, 4, 8, 16, 32, 64, 128, 256] as const;
-/** Attempts at leaving operations out. */
+/** Limit on attempts to remove operations. */
 const attemptsMax = 400;
 
 export interface SmallFailure {
   readonly window: Window;
   readonly finding: Stuck;
-  /** By its return, the last of the window, no order explains all that returned. */
+  /** The operation whose return, the last in the window, causes the violation. */
   readonly culprit: number;
 }
 
-/** The smallest window found that has no order; null when not even the whole could be followed again in time. */
+/** Returns null if the violation cannot be reproduced within the time and width limits. */
 export function shrink(whole: Problem, stuck: Stuck, isOver: () => boolean): SmallFailure | null {
   const tried = (window: Window | null): SmallFailure | null => {
     if (window === null || isOver()) return null;
@@ -41,7 +41,7 @@ interface Candidate {
   readonly end: number;
 }
 
-/** The search looks ahead, so what it gets stuck at may only show later: windows reach to both sides of it. */
+/** Windows extend to both sides, because lookahead can stop the search before the violating event. */
 function* candidates(whole: Problem, { event, quiet }: Stuck): Iterable<Candidate> {
   const anywhere = (start: number, end: number): Window | null => windowFromAnywhere(whole, { start, end });
   for (const count of windowReturns) {
@@ -57,7 +57,7 @@ function* candidates(whole: Problem, { event, quiet }: Stuck): Iterable<Candidat
   yield { cut: (start, end) => (start === 0 ? prefixOf(whole, end) : null), start: 0, end: last };
 }
 
-/** The smallest number from `low` to `high` that will do, when all above one that does do as well, and `high` does. */
+/** Returns the smallest value in [low, high] that satisfies a monotonic predicate, which must hold for `high`. */
 function firstThat(low: number, high: number, does: (at: number) => boolean): number {
   let [from, to] = [low, high];
   while (from < to) {
@@ -68,22 +68,21 @@ function firstThat(low: number, high: number, does: (at: number) => boolean): nu
   return to;
 }
 
-/** The same failure followed without looking ahead, to show every state it could have been in. */
+/** Repeats the search without lookahead to list all possible states at the violation. */
 function withReason(small: SmallFailure, isOver: () => boolean): SmallFailure {
   const finding = search(small.window.problem, { isOver, widthMax, partsToo: false, lookAhead: false });
   if (finding.kind === 'stuck') return { ...small, finding };
-  // A search that looks ahead stops early, so its states belong to an earlier moment.
+  // A search with lookahead stops early, so its states belong to an earlier event.
   return { ...small, finding: { ...small.finding, before: [] } };
 }
 
-/** The operation of the last return. */
 export function culpritOf({ problem }: Window): number {
   return operationOf(problem.events.findLast(isReturn) ?? 0);
 }
 
 /**
- * Leaves out operations as long as no order is found: half of those that may go at once, then a quarter, and so on.
- * Only reads and what nobody left could notice may go, since an order of all would be one without them.
+ * Delta debugging: tries to remove half of the candidates, then a quarter, and so on. Only reads and
+ * unobserved writes are candidates, because removing them cannot introduce a violation.
  */
 function leaveOut(found: SmallFailure, tried: (window: Window) => SmallFailure | null): SmallFailure {
   let small = found;
@@ -106,7 +105,7 @@ function leaveOut(found: SmallFailure, tried: (window: Window) => SmallFailure |
   return small;
 }
 
-/** With fewer operations the contradiction may show at an earlier return: the first at which it does is the culprit. */
+/** Truncates at the first violating return, which may be earlier once operations have been removed. */
 function endEarlier(found: SmallFailure, tried: (window: Window) => SmallFailure | null): SmallFailure {
   const { operations, problem } = found.window;
   const returns = [...problem.events.keys()].filter((at) => isReturn(problem.events[at] as number));

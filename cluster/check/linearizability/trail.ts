@@ -1,10 +1,10 @@
-/** The order in which operations took effect on the way to a configuration, newest first, shared between ways. */
+/** The linearization that led to a configuration, as a persistent linked list with the newest step first. */
 
 export interface Trail {
   readonly operation: number;
-  /** The event at which this was settled. */
+  /** Index of the event at which this step was chosen. */
   readonly at: number;
-  /** It took effect unnoticed, right before the newest blind operation behind it here. */
+  /** The write took effect unobserved, just before the most recent blind write in the trail. */
   readonly covered: boolean;
   readonly depth: number;
   readonly previous: Trail | null;

@@ -1,25 +1,25 @@
 /**
- * A part of a history from which it can be told that the whole is not linearizable: what came before is forgotten in
- * favour of every possibility, so the part allows all that the whole does, and more.
+ * Extracts windows of a history. A window allows every behaviour of the events before it, so a
+ * non-linearizable window proves that the full history is not linearizable.
  */
 import { type Automaton, anyState, impossible } from '../models/model.ts';
 import { isReturn, operationOf, type Problem } from './problem.ts';
 
-/** A state that no operation of a window needs to the letter: any of them may stand for it. */
+/** Represents all states that no operation in the window specifically requires. */
 const elsewhere = 2 ** 30;
 
 export interface Window {
-  /** By operation of the window's problem: its number in the whole. */
+  /** Maps the window's operation numbers to those of the full history. */
   readonly operations: readonly number[];
   readonly problem: Problem;
 }
 
-/** The whole up to and with the event `end`; operations still open then may or may not take effect. */
+/** `end` is inclusive. Operations that are still open there become optional. */
 export function prefixOf(whole: Problem, end: number): Window {
   return cut(whole, { start: 0, end, initials: whole.initials });
 }
 
-/** From a moment at which nothing was open and the object was in one of `states`. */
+/** Starts at a quiescent point, in one of `states`. */
 export function windowFromQuiet(
   whole: Problem,
   span: { readonly start: number; readonly end: number; readonly states: readonly number[] },
@@ -27,7 +27,7 @@ export function windowFromQuiet(
   return cut(whole, { start: span.start, end: span.end, initials: span.states });
 }
 
-/** From any moment: null when an operation in it leads from unknown states to unknown ones. */
+/** Starts in an arbitrary state. Returns null if an update has no single resulting state. */
 export function windowFromAnywhere(
   whole: Problem,
   span: { readonly start: number; readonly end: number },
@@ -41,7 +41,6 @@ export function windowFromAnywhere(
   return { operations, problem: { ...problem, automaton: withElsewhere(problem.automaton), initials } };
 }
 
-/** Fewer of its operations. */
 export function reduced({ operations, problem }: Window, keep: (operation: number) => boolean): Window {
   const kept = [...operations.keys()].filter(keep);
   const numberIn = new Map(kept.map((operation, at) => [operation, at]));

@@ -1,18 +1,19 @@
 /**
- * Decides in n log n steps a history of reads and writes in which no value is written twice: every read then tells
- * which write it saw (Gibbons and Korach, "Testing Shared Memories", 1997, for the case of a known read mapping).
+ * An O(n log n) check for read/write histories with unique written values, where each read identifies its
+ * write (Gibbons and Korach, "Testing Shared Memories", 1997).
  *
- * A write and its reads form a cluster. Its zone lies between the first return and the last call in it. Where the
- * first return comes before the last call, the value must be there all along from one to the other: a forward zone.
+ * A write and its reads form a cluster, whose zone spans its first return and its last call. If the return
+ * comes first, it is a forward zone and the value must be current throughout. Otherwise it is a backward
+ * zone.
  */
 import { anyState } from '../models/model.ts';
 import { isReturn, operationOf, type Problem } from './problem.ts';
 
 export type Zoning =
-  /** There is a value written twice, or an operation that is neither a read nor a write. */
+  /** A value is written twice, or an operation is neither a read nor a write. */
   | { readonly kind: 'inapplicable' }
   | { readonly kind: 'linearizable' }
-  /** `event`: a place in the history from which the contradiction can be seen. */
+  /** `event` is the index of an event involved in the contradiction. */
   | { readonly kind: 'contradiction'; readonly event: number };
 
 interface Cluster {
@@ -43,7 +44,7 @@ export function zone(problem: Problem): Zoning {
   return judgeZones(forward, backward);
 }
 
-/** No two values may have to be there at once, nor one value come and go while another has to stay. */
+/** Forward zones must not overlap, and none may contain a backward zone. */
 function judgeZones(forward: Zone[], backward: readonly Zone[]): Zoning {
   forward.sort((a, b) => a.from - b.from);
   for (const [at, next] of forward.slice(1).entries()) {
@@ -57,7 +58,7 @@ function judgeZones(forward: Zone[], backward: readonly Zone[]): Zoning {
   return { kind: 'linearizable' };
 }
 
-/** The zone that begins last of those that begin before `at`. */
+/** The last zone that starts before `at`. */
 function lastBefore(sorted: readonly Zone[], at: number): Zone | undefined {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -81,7 +82,7 @@ function clustersOf({ automaton, events, optional, initials }: Problem): Iterabl
   };
   const [initial, ...others] = initials;
   if (initial === undefined || others.length > 0) return null;
-  // The first value is as if written before everything.
+  // Treat the initial value as written before all events.
   Object.assign(clusterOf(initial), { isWritten: true, firstReturn: -1 });
   for (const [at, event] of events.entries()) {
     const operation = operationOf(event);

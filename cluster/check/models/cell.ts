@@ -1,4 +1,4 @@
-/** A cell that holds one value: what a register and a key of a key-value store have in common. */
+/** A single-value cell, shared by the register and key-value models. */
 import { unreachable } from '../../base/assert.ts';
 import { canonicalText, type Value } from '../history.ts';
 import { type Automaton, anyState, Interner, impossible, type Traits } from './model.ts';
@@ -7,19 +7,19 @@ export type CellAction =
   | { readonly kind: 'read'; readonly value: Value }
   | { readonly kind: 'write'; readonly value: Value }
   | { readonly kind: 'swap'; readonly from: Value; readonly to: Value }
-  /** A compare-and-swap that compared, and found something else. */
+  /** A compare-and-swap whose comparison failed. */
   | { readonly kind: 'miss'; readonly from: Value }
   | { readonly kind: 'append'; readonly text: string };
 
-/** An action with its values numbered. */
+/** An action with its values interned. */
 type Step =
   | { readonly kind: 'read' | 'write' | 'miss'; readonly value: number }
   | { readonly kind: 'swap'; readonly from: number; readonly to: number }
   | { readonly kind: 'append'; readonly text: string };
 
 /**
- * Where something is appended, nothing and the empty text are one value: stores that append answer one for the
- * other.
+ * In histories with appends, null equals the empty string, because such stores return either for a missing
+ * key.
  */
 export function compileCell(actions: readonly CellAction[], initial: Value): Automaton {
   const appends = actions.some(({ kind }) => kind === 'append');
@@ -70,7 +70,7 @@ export function compileCell(actions: readonly CellAction[], initial: Value): Aut
   };
 }
 
-/** A text that is no beginning of the other must be written anew. */
+/** Estimated distance when the text is not a prefix of the target and must be overwritten. */
 const anew = 16;
 
 function distanceInText(text: string, other: string): number {
@@ -123,7 +123,7 @@ function describeAction(action: CellAction): string {
     case 'swap':
       return `cas ${describeValue(action.from)} → ${describeValue(action.to)}`;
     case 'miss':
-      return `cas from ${describeValue(action.from)}, refused`;
+      return `cas from ${describeValue(action.from)}, mismatch`;
     case 'append':
       return `append ${JSON.stringify(action.text)}`;
     default:

@@ -1,7 +1,4 @@
-/**
- * A key-value store, key by key: `get`, `put`, `append`, `delete`, `cas`. An absent key reads as null, and
- * putting null deletes.
- */
+/** The key-value model: `get`, `put`, `append`, `delete` and `cas`. Null represents an absent key. */
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Operation } from '../history-operations.ts';
 import { type CellAction, compileCell } from './cell.ts';
@@ -23,7 +20,7 @@ function understand(operation: Operation): Result<CellAction | null, string> {
     case 'w':
       return ok({ kind: 'write', value: input });
     case 'append':
-      if (typeof input !== 'string') return fail('append takes a text');
+      if (typeof input !== 'string') return fail('append requires a string');
       return ok({ kind: 'append', text: input });
     case 'delete':
     case 'del':

@@ -1,58 +1,55 @@
 /**
- * What an object may answer: the sequential specification that a history is judged against, compiled for one key
- * so that states and operations are small integers.
+ * A model is the sequential specification that a history is checked against. It is compiled per key to an
+ * automaton whose states and operations are small integers.
  */
 import { assert } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { Value } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
 
-/** "This operation could not have happened in this state." */
+/** Returned by `step` if the operation cannot occur in the given state. */
 export const impossible = -1;
 
-/** "Depends", where one state could have been named. */
+/** Used in `Traits` when no single state applies. */
 export const anyState = -1;
 
-/** What the search may know of an operation without trying it. Each is a fact for every state, or is not claimed. */
+/** Properties of an operation that hold in every state. The search uses them for pruning. */
 export interface Traits {
-  /** Never changes a state in which it is possible. */
   readonly reads: boolean;
-  /** Possible in every state, and leads to `gives` from each: what was there before is forgotten. */
+  /** A blind write is possible in every state and always results in `produces`. */
   readonly blind: boolean;
-  /** The only state in which it is possible, or `anyState`. */
+  /** The only state in which the operation is possible, or `anyState`. */
   readonly needs: number;
-  /** The only state it leads to, or `anyState`. */
+  /** The only state it can result in, or `anyState`. */
   readonly gives: number;
-  /** Operations of one sort are alike in all but when they happened. */
+  /** Operations in the same equivalence class differ only in their timing. */
   readonly sort: number;
 }
 
-/** One key's object. Operations are numbered as they were given. */
+/** The state machine for one key. Operations are identified by their index in the input. */
 export interface Automaton {
   readonly initial: number;
   readonly traits: readonly Traits[];
   /** The state after the operation, or `impossible`. */
   step(state: number, operation: number): number;
-  /** Whether the operation could ever lead to the state. */
   mayGive(operation: number, state: number): boolean;
-  /** A guess, for searching in a good order: updates between the state and one in which the operation is possible. */
+  /** Search heuristic: the estimated number of updates until the operation is possible. */
   distance(state: number, operation: number): number;
   describeState(state: number): string;
   describe(operation: number): string;
 }
 
-/** The operations a history may contain, and what they mean. */
 export interface Model {
   readonly name: ModelName;
-  /** Whether the operation says anything (a read without an answer does not), or why it means nothing here. */
+  /** False if the operation can be ignored, such as a read without a response. Fails if it is unsupported. */
   accepts(operation: Operation): Result<boolean, string>;
-  /** The operations of one key, all of them accepted. */
+  /** All operations must have the same key and pass `accepts`. */
   compile(operations: readonly Operation[], initial: Value): Automaton;
 }
 
 export type ModelName = 'register' | 'kv' | 'znode';
 
-/** A model out of the meaning of one operation (null: says nothing) and an automaton of meanings. */
+/** `toAction` returns null for operations that can be ignored. */
 export function modelOf<Action>(parts: {
   readonly name: ModelName;
   readonly understand: (operation: Operation) => Result<Action | null, string>;
@@ -75,7 +72,7 @@ export function modelOf<Action>(parts: {
   };
 }
 
-/** Numbers things by a text that is the same for equal ones. */
+/** Assigns consecutive ids to items, identified by their canonical text. */
 export class Interner<Item> {
   readonly items: Item[] = [];
   readonly #numbers = new Map<string, number>();

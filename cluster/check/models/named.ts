@@ -1,4 +1,4 @@
-/** The models by name. */
+/** The models available to `muster check --model`. */
 import { kvModel } from './kv.ts';
 import type { Model, ModelName } from './model.ts';
 import { registerModel } from './register.ts';

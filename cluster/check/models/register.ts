@@ -1,4 +1,4 @@
-/** A register: `read`, `write`, `cas`. The vocabulary of Jepsen's register and cas-register tests. */
+/** The register model: `read`, `write` and `cas`, as in Jepsen's register and cas-register tests. */
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isList, type Value } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
@@ -26,10 +26,10 @@ function understand(operation: Operation): Result<CellAction | null, string> {
   }
 }
 
-/** `[old, new]`; an ok with the answer false compared and did not match. */
+/** The input is `[expected, new]`. An `ok` event with the value false means that the comparison failed. */
 export function understandCas({ input, output, outcome }: Operation): Result<CellAction, string> {
   if (!isList(input) || input.length !== 2)
-    return fail('a cas takes a list of two values, the one expected and the new one');
+    return fail('cas requires a pair [expected, new]');
   const [from, to] = input as readonly [Value, Value];
   return ok(outcome === 'ok' && output === false ? { kind: 'miss', from } : { kind: 'swap', from, to });
 }

@@ -1,14 +1,14 @@
-/** What one znode may answer, as states and steps. */
+/** The state machine of a single znode. */
 import { unreachable } from '../../base/assert.ts';
 import { type Automaton, anyState, Interner, impossible, type Traits } from './model.ts';
 
-/** Versions count from 0; a conditional operation with this one takes any (`ZooDefs`, org.apache.zookeeper). */
+/** Matches every version in a conditional operation, as in ZooKeeper. Versions start at 0. */
 export const anyVersion = -1;
 
 export type Refusal = 'noNode' | 'nodeExists' | 'badVersion';
 type ZnodeState = { readonly data: string; readonly version: number } | null;
 
-/** `data` is a canonical text. `version` on an answer: what it said, or null when it did not. */
+/** `data` is canonical JSON. `version` comes from the response and is null if it was not recorded. */
 export type ZnodeAction =
   | { readonly kind: 'create'; readonly data: string }
   | { readonly kind: 'delete'; readonly expected: number }
@@ -22,10 +22,10 @@ export type ZnodeAction =
   | { readonly kind: 'exists'; readonly version: number | null }
   | { readonly kind: 'refused'; readonly by: string; readonly refusal: Refusal; readonly expected: number };
 
-/** Steps remembered, since each costs making a text. */
+/** Transitions are cached because interning a state builds a string. */
 const stepsKeptMax = 1_000_000;
 
-/** `initial`: the data of a znode that was there before, at version 0; null: there was none. */
+/** `initial` is the data of an existing znode at version 0, or null if the znode is absent. */
 export function compileZnode(actions: readonly ZnodeAction[], initial: string | null): Automaton {
   const states = new Interner<ZnodeState>();
   const numberOf = (state: ZnodeState): number =>
@@ -90,7 +90,7 @@ function stepZnode(state: ZnodeState, action: ZnodeAction): ZnodeState | 'imposs
   }
 }
 
-/** A version that would overflow skips the one that means "any" (docs/zookeeper.md). */
+/** Versions wrap around at 32 bits and skip `anyVersion` (docs/zookeeper.md). */
 function nextVersion(version: number): number {
   const next = (version + 1) | 0;
   return next === anyVersion ? 0 : next;
@@ -143,10 +143,10 @@ function mayGive(action: ZnodeAction, state: ZnodeState): boolean {
   return action.version === null || action.version === state.version;
 }
 
-/** Taking a znode back to an earlier version: delete and create. */
+/** Returning to an earlier version takes a delete and a create. */
 const anew = 2;
 
-/** How many updates the state is away, at least, from one in which the action is possible. */
+/** A lower bound on the number of updates until the action is possible. */
 function distance(state: ZnodeState, action: ZnodeAction): number {
   switch (action.kind) {
     case 'create':

@@ -1,6 +1,6 @@
 /**
- * One znode of ZooKeeper: `create`, `delete`, `setData`, `getData`, `exists`. It is taken to be persistent; a create
- * that finds no parent finds no znode either. Answers with an error code are observations like any other.
+ * The model of one persistent znode: `create`, `delete`, `setData`, `getData` and `exists`. Error responses
+ * are checked like reads. A create that fails with `noNode` (no parent) implies that the znode is absent.
  */
 import { fail, ok, type Result } from '../../base/result.ts';
 import { canonicalText, isObject, type Value } from '../history.ts';
@@ -22,7 +22,7 @@ function understand(operation: Operation): Result<ZnodeAction | null, string> {
   if (refusal !== null) {
     const possible = refusalsOf[f] ?? [];
     if (!possible.includes(refusal as Refusal))
-      return fail(`${f} answered "${refusal}"; expected ${possible.join(', ') || 'no error'}`);
+      return fail(`${f} returned "${refusal}"; expected ${possible.join(', ') || 'no error'}`);
     return ok({ kind: 'refused', by: f, refusal: refusal as Refusal, expected });
   }
   const answered = isObject(output) ? output : {};
@@ -57,7 +57,7 @@ const refusalsOf: Readonly<Record<string, readonly Refusal[]>> = {
   exists: ['noNode'],
 };
 
-/** The data alone, or an object that holds it, as text; none is stored as empty. */
+/** Accepts a bare value or `{ data }`. Missing data equals the empty string. */
 function dataOf(value: Value): string {
   const data = isObject(value) ? value['data'] : value;
   return canonicalText(data ?? '');

@@ -1,21 +1,20 @@
 /**
- * What an ensemble was allowed to forget. A forced recovery or a restore takes it back to an earlier transaction:
- * what was acknowledged after it is lost, and no order of operations explains what clients see before and after. So
- * a history falls into eras, and each object is judged in the one in which it began.
+ * A forced recovery or restore rolls the ensemble back to an earlier zxid and loses later acknowledged
+ * writes. A history is not linearizable across such a rollback, so each znode is checked only in the interval
+ * between rollbacks in which it was first accessed.
  */
 import { type HistoryEvent, numberIn } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
 
-/** Between these wall times the ensemble went back to `zxid`. */
+/** The ensemble was rolled back to `zxid` between the wall-clock times `fromMs` and `toMs`. */
 export interface Cut {
   readonly zxid: number;
-  /** The last kept zxid of each of the latest terms, oldest first. */
+  /** The last surviving zxid of each recent term, oldest first. */
   readonly termEnds?: readonly number[];
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** An acknowledged write, as far as cuts are concerned. */
 interface Acknowledged {
   readonly zxid: number;
   readonly calledMs: number;
@@ -28,7 +27,6 @@ function isKept(zxid: number, { zxid: last, termEnds = [] }: Cut): boolean {
   return zxid <= last && (end === undefined || end === termEnds[0] || termOf(end) === termOf(zxid));
 }
 
-/** Whether a cut would have taken back a write that was acknowledged then. */
 export function takesBack(
   cut: Cut,
   write: { readonly zxid: number; readonly acknowledgedAtMs: number },
@@ -37,8 +35,8 @@ export function takesBack(
 }
 
 /**
- * When the ensemble went back without saying so: after the last write that is gone was acknowledged, and before
- * anything was answered in a later term. `gone`: writes that may be lost, and are; none: it did not.
+ * Infers an unreported rollback from permitted losses. It occurred after the last lost write was acknowledged
+ * and before the first operation of a later term. Returns none if nothing was lost.
  */
 export function inferredCut(
   gone: readonly { readonly zxid: number; readonly acknowledgedAtMs: number }[],
@@ -56,7 +54,7 @@ export function inferredCut(
 
 const termOf = (zxid: number): number => Math.floor(zxid / 2 ** 32);
 
-/** The cut that took a write back; `perhaps`: it was under way just then; null: none did. */
+/** Returns the rollback that discarded the write, 'perhaps' if the two overlapped in time, or null. */
 export function cutOf(write: Acknowledged, cuts: readonly Cut[]): Cut | 'perhaps' | null {
   for (const cut of cuts) {
     if (isKept(write.zxid, cut) || write.calledMs > cut.toMs) continue;
@@ -66,8 +64,8 @@ export function cutOf(write: Acknowledged, cuts: readonly Cut[]): Cut | 'perhaps
 }
 
 /**
- * The events that can be judged together: of each object those of the era in which it was first touched. What was
- * under way when a cut began may or may not have happened.
+ * Keeps each znode's events up to the first rollback after its first access. Operations in flight when the
+ * rollback started get an unknown outcome.
  */
 export function withinEras(events: readonly HistoryEvent[], cuts: readonly Cut[]): readonly HistoryEvent[] {
   if (cuts.length === 0) return events;

@@ -1,7 +1,7 @@
 /**
- * Whether what was acknowledged is there at the end. Every write has a serial of its own, and leaves it in its znode
- * (`values.ts`). So the final state tells which write of a znode holds: those before it were overwritten, those
- * after it are lost. A write without an answer may hold or not, once at most.
+ * Checks that acknowledged writes survive. Each write stores a unique serial (`values.ts`), so the final
+ * state identifies a znode's current write: earlier ones were overwritten, and later ones were lost. A write
+ * without a response may be applied at most once, and then counts as `resurrected`.
  */
 import { serialIn } from './values.ts';
 import { grouped, isAfter, type Write } from './writes.ts';
@@ -9,9 +9,9 @@ import { grouped, isAfter, type Write } from './writes.ts';
 export interface FoundZnode {
   readonly path: string;
   readonly data: string;
-  /** The session of an ephemeral one, else 0. */
+  /** The ephemeral owner's session id, or 0. */
   readonly owner: number;
-  /** The transaction that left it as it is. */
+  /** The zxid of the last modification. */
   readonly zxid: number;
 }
 
@@ -29,7 +29,7 @@ export interface Durability {
   readonly duplicate: number;
 }
 
-/** Compares what was written with what one member holds; null: nobody could be read, so only cuts tell of losses. */
+/** `found` is one member's final state. If it is null, only losses from known rollbacks are reported. */
 export function judgeDurability(
   writes: ReadonlyMap<string, readonly Write[]>,
   found: readonly FoundZnode[] | null,
@@ -57,12 +57,11 @@ export function judgeDurability(
   return sum;
 }
 
-/** The name by which a znode was asked for: without the number that a sequential one was given. */
 export function labelOf(path: string): string {
   return path.replace(/(?<=-)\d{10}$/, '');
 }
 
-/** What permitted cuts took back, unless it came to nothing anyway or is there in spite of it. */
+/** Excludes writes that had no net effect or that survived the rollback. */
 function forgotten(writes: readonly Write[], holds: Write | null): readonly Write[] {
   const cuts = new Set(writes.flatMap(({ cut }) => cut ?? []));
   return [...cuts].flatMap((cut) => {
@@ -76,13 +75,13 @@ function forgotten(writes: readonly Write[], holds: Write | null): readonly Writ
   });
 }
 
-/** What is there, if anything, and whose it is; a write without an answer shows only now which transaction it was. */
+/** A write without a response takes its zxid from the znode. Returns 'nothing' if the znode is absent. */
 function placed(holds: Write | null, found: FoundZnode | undefined): Write | null | 'nothing' {
   if (found === undefined) return 'nothing';
   return holds?.outcome === 'unknown' ? { ...holds, zxid: found.zxid } : holds;
 }
 
-/** What no cut explains. `holds`: the write whose value is there; null: a value that no accepted write left. */
+/** Losses outside any rollback. `current` is the write whose value is stored, or null for a phantom value. */
 function missing(writes: readonly Write[], holds: Write | null | 'nothing'): readonly Write[] {
   const acknowledged = writes.filter(({ outcome, cut }) => outcome === 'ok' && cut === null);
   if (holds === null) return [latest(acknowledged)].filter((write) => write !== null);

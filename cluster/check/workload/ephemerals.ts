@@ -1,11 +1,11 @@
-/** Ephemeral znodes go with their session: nobody sees one after its owner was told that the session is over. */
+/** Checks that no client sees an ephemeral znode after its owner has learned that the session ended. */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import type { FoundZnode } from './durability.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
 
-/** What is broken, a sentence each. `found`: what the members hold at the end. */
+/** Returns one message per violation. `found` is the members' final state. */
 export function judgeEphemerals(
   { notes }: WorkloadHistory,
   found: readonly FoundZnode[],
@@ -15,9 +15,9 @@ export function judgeEphemerals(
     ({ calledAt, observed }) => calledAt > (endedAt.get(observed.owner) ?? Number.POSITIVE_INFINITY),
   );
   return [
-    ...seen.map(({ observed: { key, owner } }) => checkMessages.thereAfterSession({ key, owner })),
+    ...seen.map(({ observed: { key, owner } }) => checkMessages.ephemeralSeen({ key, owner })),
     ...found
       .filter(({ owner }) => endedAt.has(owner))
-      .map(({ path, owner }) => checkMessages.stillThereAnd({ path, owner })),
+      .map(({ path, owner }) => checkMessages.ephemeralRemains({ path, owner })),
   ];
 }

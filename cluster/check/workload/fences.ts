@@ -1,6 +1,6 @@
 /**
- * Who holds a lock writes under a token, the transaction that gave it its place in the queue. What the lock guards
- * must never take a lower token after a higher: that would be a holder of long ago.
+ * Checks fencing tokens. A lock holder's token is the zxid of its lock znode, and the guarded znode must
+ * never accept a lower token after a higher one.
  */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -8,7 +8,7 @@ import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
 import { grouped } from './writes.ts';
 
-/** What is broken, a sentence each. */
+/** Returns one message per violation. */
 export function judgeFences({ notes }: WorkloadHistory): readonly DisplayText[] {
   const taken = notesOf(notes, 'fenced').map(({ process, observed }) => ({ process, ...observed }));
   return [...grouped(taken, ({ key }) => key)].flatMap(([key, writes]) => {
@@ -16,7 +16,7 @@ export function judgeFences({ notes }: WorkloadHistory): readonly DisplayText[] 
     return inOrder.flatMap(({ process, token, zxid }, at) => {
       const before = inOrder[at - 1];
       if (before === undefined || before.token <= token) return [];
-      return checkMessages.tookWriteWith({ key, process, token, zxid, before: before.token });
+      return checkMessages.staleFencingToken({ key, process, token, zxid, previousToken: before.token });
     });
   });
 }

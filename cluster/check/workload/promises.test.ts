@@ -1,4 +1,4 @@
-/** Every promise beyond the values themselves: kept, and broken in each way that a judge must notice. */
+/** Tests the session, watch, ephemeral, lock and balance checkers on valid and invalid histories. */
 import { describe, expect, it } from 'vitest';
 import { judgeEphemerals } from './ephemerals.ts';
 import { judgeFences } from './fences.ts';
@@ -9,7 +9,7 @@ import { ScriptedHistory } from './testing/history.ts';
 import { judgeWatches } from './watches.ts';
 import { writesByPath } from './writes.ts';
 
-/** Notes behind what a history holds already, one after the other. */
+/** Creates sequential notes that follow the history's events. */
 const notes = (observed: readonly Observed[], history = new ScriptedHistory()): readonly Note[] =>
   observed.map((one, at) => {
     const place = history.events.length + at;
@@ -25,34 +25,34 @@ describe('sessions', () => {
     judgeSessions(
       { events: history.events, notes: notes(observed, history) },
       writesByPath(history.operations, []),
-    );
+    ).map(String);
 
-  it('read what they wrote, or what came after it', () => {
+  it('accepts a read of the client\'s own write or a later one', () => {
     expect(judge(told(), [read({ serial: 'a2', zxid: 2 }, 2), read({ serial: 'x', zxid: 3 }, 3)])).toEqual(
       [],
     );
     expect(judge(told().remove('/a', 'a3', 'info'), [read(null, 3)])).toEqual([]);
   });
 
-  it('are not shown less than they wrote', () => {
+  it('detects a read-your-writes violation', () => {
     expect(judge(told(), [read({ serial: 'a1', zxid: 1 }, 2)])).toEqual([
-      'client wrote /a at 2, and was then shown what was written at 1',
+      'client wrote /a at zxid 2, then read the older value from zxid 1',
     ]);
-    expect(judge(told(), [read(null, 2)])).toEqual(['client wrote /a at 2, and was then shown nothing']);
+    expect(judge(told(), [read(null, 2)])).toEqual(['client wrote /a at zxid 2, then found it missing']);
   });
 
-  it('do not go back in time', () => {
+  it('detects a non-monotonic read', () => {
     expect(judge(new ScriptedHistory(), [read(null, 1)])).toEqual([
-      'client was shown /a as of 1, though it knew of 2',
+      'client read /a at zxid 1 after seeing zxid 2',
     ]);
   });
 
-  it('find their writes in the order of real time', () => {
+  it('detects zxids that contradict real-time order', () => {
     const swapped = told().events.map((event) =>
       event.type === 'ok' ? { ...event, value: { zxid: event.timeMs === 1.5 ? 9 : 8 } } : event,
     );
     expect(judgeSessions({ events: swapped, notes: [] }, new Map())).toEqual([
-      expect.stringContaining('a write at 8 began when 9 was known'),
+      expect.stringContaining('a write got zxid 8 after 9 was seen'),
     ]);
   });
 });
@@ -60,18 +60,18 @@ describe('sessions', () => {
 describe('watches', () => {
   const judge = (observed: readonly Observed[]) => {
     const history = new ScriptedHistory().create('/f/a', 'a1').set('/f/a', 'a2');
-    return judgeWatches({ events: [], notes: notes(observed) }, writesByPath(history.operations, []));
+    return judgeWatches({ events: [], notes: notes(observed) }, writesByPath(history.operations, [])).map(String);
   };
   const watched = { f: 'watched', key: '/f/a', of: 'data', since: 1, known: 1 } as const;
 
-  it('are told before anything newer is shown', () => {
+  it('requires a notification before any newer response', () => {
     expect(judge([watched, { ...watched, since: 2, known: 9 }])).toEqual([]);
     expect(judge([{ ...watched, known: 2 }])).toEqual([
-      expect.stringContaining('not told of the change at 2'),
+      expect.stringContaining('not notified of the change at 2'),
     ]);
   });
 
-  it('tell of children, ephemeral ones too', () => {
+  it('checks child watches, including ephemeral children', () => {
     const children = { ...watched, key: '/f', of: 'children' } as const;
     expect(judge([{ ...children, since: 0, known: 1 }])).toHaveLength(1);
     expect(judge([{ ...children, known: 2 }])).toEqual([]);
@@ -88,24 +88,24 @@ describe('ephemeral znodes', () => {
   const ended = { f: 'ended', session: 7 } as const;
   const owned = { f: 'owned', key: '/e', owner: 7 } as const;
   const judge = (observed: readonly Observed[], owner = 8) =>
-    judgeEphemerals({ events: [], notes: notes(observed) }, [{ path: '/e', data: '', owner, zxid: 1 }]);
+    judgeEphemerals({ events: [], notes: notes(observed) }, [{ path: '/e', data: '', owner, zxid: 1 }]).map(String);
 
-  it('go with their session', () => {
+  it('detects a znode that outlives its session', () => {
     expect(judge([owned, ended])).toEqual([]);
-    expect(judge([ended, owned])).toEqual(['/e was there after session 7 had ended']);
-    expect(judge([ended], 7)).toEqual(['/e is still there, and session 7 has ended']);
+    expect(judge([ended, owned])).toEqual(['ephemeral znode /e was seen after session 7 ended']);
+    expect(judge([ended], 7)).toEqual(['ephemeral znode /e still exists although session 7 has ended']);
   });
 });
 
 describe('locks', () => {
   const fenced = (token: number, zxid: number) => ({ f: 'fenced', key: '/l', token, zxid }) as const;
 
-  it('let no earlier holder write after a later one', () => {
+  it('detects a write with a stale fencing token', () => {
     expect(judgeFences({ events: [], notes: notes([fenced(5, 20), fenced(3, 10), fenced(5, 30)]) })).toEqual(
       [],
     );
-    expect(judgeFences({ events: [], notes: notes([fenced(5, 10), fenced(3, 20)]) })).toEqual([
-      '/l took a write of client with token 3 at 20, after one with token 5',
+    expect(judgeFences({ events: [], notes: notes([fenced(5, 10), fenced(3, 20)]) }).map(String)).toEqual([
+      '/l accepted fencing token 3 from client at zxid 20, after token 5',
     ]);
   });
 });
@@ -116,11 +116,11 @@ describe('accounts', () => {
     return { path: `/accounts/${name}`, data: JSON.stringify({ balance }), owner: 0, zxid: 1 };
   };
   const judge = (sum: number, left: number) =>
-    judgeSums({ events: [], notes: notes([audited(sum)]) }, [account('a', 100), account('b', left)]);
+    judgeSums({ events: [], notes: notes([audited(sum)]) }, [account('a', 100), account('b', left)]).map(String);
 
-  it('hold together what they held at first', () => {
+  it('detects a change in the total balance', () => {
     expect(judge(200, 100)).toEqual([]);
-    expect(judge(190, 100)).toEqual(['the accounts in /accounts held 190 together instead of 200']);
-    expect(judge(200, 90)).toEqual(['the accounts in /accounts hold 190 together at the end instead of 200']);
+    expect(judge(190, 100)).toEqual(['the total balance in /accounts was 190, expected 200']);
+    expect(judge(200, 90)).toEqual(['the final total balance in /accounts is 190, expected 200']);
   });
 });

@@ -1,21 +1,21 @@
 /**
- * What a workload writes down, a line each: its operations on persistent znodes, in the checker's format
- * (HISTORY.md), and notes on what else its clients saw. The order of the lines is the order of real time.
+ * The workload's history file, one record per line in real-time order: operations on persistent znodes (see
+ * HISTORY.md), and notes with the clients' other observations.
  */
 import type { HistoryEvent } from '../history.ts';
 
-/** What a note tells. Zxids are numbers; `known`: the highest that the client had been told of. */
+/** The content of a note. `known` is the highest zxid that the client had seen. */
 export type Observed =
-  /** A read of the member at hand, without a sync, answered at `zxid`; `known`: when it was asked. */
+  /** A local read without sync, served at `zxid`. `known` is taken when the request is sent. */
   | {
       readonly f: 'read';
       readonly key: string;
-      /** What was there, and the transaction that had written it; null: nothing. */
+      /** The value's serial and mzxid, or null if the znode was absent. */
       readonly seen: { readonly serial: string | null; readonly zxid: number } | null;
       readonly zxid: number;
       readonly known: number;
     }
-  /** A watch that an answer at `since` left is over: it was told, or its session ended; `known`: by then. */
+  /** A watch set at zxid `since` fired, or its session ended. `known` is taken at that time. */
   | {
       readonly f: 'watched';
       readonly key: string;
@@ -25,29 +25,29 @@ export type Observed =
     }
   /** An ephemeral znode was created. */
   | { readonly f: 'appeared'; readonly key: string; readonly zxid: number }
-  /** An ephemeral znode of this session was there, said a read behind a sync. */
+  /** A read after sync found an ephemeral znode owned by this session. */
   | { readonly f: 'owned'; readonly key: string; readonly owner: number }
-  /** The server said that the session is over. */
+  /** The server reported that the session has ended. */
   | { readonly f: 'ended'; readonly session: number }
-  /** What a lock guards took a write by a holder with this token. */
+  /** A znode guarded by a lock accepted a write with this fencing token. */
   | { readonly f: 'fenced'; readonly key: string; readonly token: number; readonly zxid: number }
-  /** Accounts were read, all as of one transaction; `due`: what they held together when they were opened. */
+  /** All accounts were read at one zxid. `due` is the expected total balance. */
   | { readonly f: 'audited'; readonly folder: string; readonly sum: number; readonly due: number };
 
 export type ObservedKind = Observed['f'];
 
 export interface Note {
   readonly type: 'note';
-  /** The client. */
+  /** The client's name. */
   readonly process: string;
-  /** Events written before it was asked, and before it was answered. */
+  /** Number of events recorded before the request (`calledAt`) and before the response (`at`). */
   readonly calledAt: number;
   readonly at: number;
   readonly timeMs: number;
   readonly observed: Observed;
 }
 
-/** As it is written: its place in the file says where it stands. */
+/** The stored form. `at` follows from the position in the file. */
 export type WrittenNote = Omit<Note, 'at'>;
 
 export interface WorkloadHistory {
@@ -55,7 +55,6 @@ export interface WorkloadHistory {
   readonly notes: readonly Note[];
 }
 
-/** Collects lines that a workload wrote. */
 export class HistoryReader implements WorkloadHistory {
   readonly events: HistoryEvent[] = [];
   readonly notes: Note[] = [];
@@ -67,13 +66,12 @@ export class HistoryReader implements WorkloadHistory {
   }
 }
 
-/** The client of an operation: its processes are named `client/number`, since it has several under way. */
+/** Processes are named `client/number`, because a client has several operations in flight. */
 export function clientOf(process: string | number): string {
   const name = String(process);
   return name.slice(0, name.lastIndexOf('/'));
 }
 
-/** The notes of one kind, each with what it tells. */
 export function notesOf<Kind extends ObservedKind>(
   notes: readonly Note[],
   kind: Kind,

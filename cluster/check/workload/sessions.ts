@@ -1,6 +1,6 @@
 /**
- * What sessions are promised, as far as clients can see it: transactions in the order of real time, a server that
- * never goes back behind what a session knows, and one's own writes in every later read.
+ * Checks the session guarantees that clients can observe: real-time order, monotonic reads and
+ * read-your-writes.
  */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -12,7 +12,7 @@ import { Violation } from '../violation.ts';
 import { clientOf, notesOf, type WorkloadHistory } from './records.ts';
 import { isAfter, type Write } from './writes.ts';
 
-/** What is broken, a sentence each. */
+/** Returns one message per violation. */
 export function judgeSessions(
   { events, notes }: WorkloadHistory,
   writes: ReadonlyMap<string, readonly Write[]>,
@@ -21,23 +21,23 @@ export function judgeSessions(
   for (const { process, calledAt, observed } of notesOf(notes, 'read')) {
     const { key, seen, known } = observed;
     if (observed.zxid < known)
-      broken.push(checkMessages.shownAsThough({ process, key, zxid: observed.zxid, known }));
+      broken.push(checkMessages.nonMonotonicRead({ process, key, zxid: observed.zxid, seenZxid: known }));
     const all = writes.get(key) ?? [];
     const own = all.filter(
       (write) => write.outcome === 'ok' && write.returnedAt < calledAt && clientOf(write.process) === process,
     );
     const last = own.reduce<Write | null>((a, b) => (a === null || isAfter(b, a) ? b : a), null);
     if (last === null || last.deletes || last.cut !== null) continue;
-    // Without an answer, a deletion may have come at any time.
+    // A delete without a response may have taken effect at any time.
     const isGone = seen === null && all.some((write) => write.deletes && !isAfter(last, write));
     if (isGone || (seen !== null && seen.zxid >= last.zxid)) continue;
-    const what = seen === null ? 'nothing' : checkMessages.whatWrittenAt({ zxid: seen.zxid });
-    broken.push(checkMessages.wroteAtAnd({ process, key, zxid: last.zxid, what }));
+    const details = { process, key, zxid: last.zxid };
+broken.push(seen === null ? checkMessages.missingAfterWrite(details) : checkMessages.staleAfterWrite({ ...details, readZxid: seen.zxid }));
   }
   return broken;
 }
 
-/** The first operation whose transaction lies before one that was known when it began. */
+/** Reports the first operation whose zxid contradicts real-time order. */
 function* disorder(events: readonly HistoryEvent[]): Iterable<string> {
   const order = new RealTimeOrder();
   const begun = new Map<string | number, number>();
@@ -47,7 +47,7 @@ function* disorder(events: readonly HistoryEvent[]): Iterable<string> {
       const at = zxid(type === 'ok' ? numberIn(value, 'zxid') : 0);
       if (at === 0) continue;
       const place = { zxid: at, begun: begun.get(process) ?? 0 };
-      // A refused write stands nowhere: it shows how far the server was, as a read does.
+      // The zxid of a rejected write shows only the server's progress, so it is checked like a read.
       if (f === 'getData' || (isObject(value) && 'error' in value))
         order.readBehindSync(`${process}, ${key}`, place);
       else order.wrote(`${process}, ${key}`, place);

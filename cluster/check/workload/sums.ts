@@ -1,4 +1,4 @@
-/** Transfers move what accounts hold, and never change what they hold together. */
+/** Checks that transfers between accounts preserve the total balance. */
 
 import type { DisplayText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
@@ -6,7 +6,7 @@ import type { FoundZnode } from './durability.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
 import { numberIn } from './values.ts';
 
-/** What is broken, a sentence each. `found`: what one member holds at the end. */
+/** Returns one message per violation. `found` is one member's final state. */
 export function judgeSums({ notes }: WorkloadHistory, found: readonly FoundZnode[]): readonly DisplayText[] {
   const audits = notesOf(notes, 'audited').map(({ observed }) => observed);
   const wrong = audits.filter(({ sum, due }) => sum !== due);
@@ -15,8 +15,8 @@ export function judgeSums({ notes }: WorkloadHistory, found: readonly FoundZnode
   const left = accounts.reduce((sum, { data }) => sum + numberIn(data, 'balance'), 0);
   return [
     ...wrong.map((audit) =>
-      checkMessages.accountsInHeld({ folder: audit.folder, sum: audit.sum, due: audit.due }),
+      checkMessages.wrongBalance({ folder: audit.folder, total: audit.sum, expected: audit.due }),
     ),
-    ...(accounts.length > 0 && left !== due ? [checkMessages.accountsInHold({ folder, left, due })] : []),
+    ...(accounts.length > 0 && left !== due ? [checkMessages.wrongFinalBalance({ folder, total: left, expected: due })] : []),
   ];
 }

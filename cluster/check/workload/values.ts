@@ -1,17 +1,16 @@
-/** What a workload stores in its znodes: JSON for people to read, with the write's serial in it. */
+/** The values that a workload stores: readable JSON that includes the write's unique serial. */
 
-/** The value that the write with this serial leaves. */
 export function valueWith(serial: string, fields: Readonly<Record<string, string | number>>): string {
   return JSON.stringify({ serial, ...fields });
 }
 
-/** The serial of the write that left a value; null: no write of a workload did. */
+/** Returns null if the value was not written by a workload. */
 export function serialIn(value: string): string | null {
   const serial = fieldIn(value, 'serial');
   return typeof serial === 'string' ? serial : null;
 }
 
-/** A field that is a number; 0 when there is none. */
+/** Returns 0 if the field is missing or not a number. */
 export function numberIn(value: string, name: string): number {
   const found = fieldIn(value, name);
   return typeof found === 'number' ? found : 0;
@@ -22,7 +21,7 @@ function fieldIn(value: string, name: string): unknown {
     const parsed: unknown = JSON.parse(value);
     return typeof parsed === 'object' && parsed !== null ? (parsed as Record<string, unknown>)[name] : null;
   } catch {
-    // Not what a workload writes.
+    // Other clients may have stored data that is not JSON.
     return null;
   }
 }

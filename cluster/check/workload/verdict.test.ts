@@ -20,7 +20,7 @@ function judge(history: ScriptedHistory, evidence: Partial<WorkloadEvidence> = {
   );
 }
 
-/** Written, taken back by a recovery after the third transaction, and read again. */
+/** A history in which /a reverts to its first value after the third operation. */
 const recovered = () =>
   new ScriptedHistory()
     .create('/a', 'a1')
@@ -29,14 +29,14 @@ const recovered = () =>
     .read('/a', 'a1')
     .create('/b', 'b1');
 
-describe('the verdict on a workload', () => {
-  it('shows the smallest history that has no order', () => {
+describe('checkWorkload', () => {
+  it('includes an SVG counterexample', () => {
     const { verdict, counterExample } = judge(recovered()).linearizability;
     expect(verdict).toBe('illegal');
     expect(counterExample).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg".*<style>/);
   });
 
-  it('judges the time before and after a permitted cut each by itself', () => {
+  it('checks the intervals before and after a rollback separately', () => {
     const forgotten = [{ zxid: 1, fromMs: 3.8, toMs: 3.9 }];
     const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1', '/b': 'b1' }) }];
     const verdict = judge(recovered(), { forgotten, permitted: forgotten, trees });
@@ -46,7 +46,7 @@ describe('the verdict on a workload', () => {
     expect(judge(wrongLater, { forgotten, trees }).linearizability.verdict).toBe('illegal');
   });
 
-  it('finds out by itself when the ensemble went back, where it may', () => {
+  it('infers an unreported rollback only if loss is permitted', () => {
     const history = new ScriptedHistory()
       .create('/a', 'a1')
       .create('/b', 'b1')
@@ -65,16 +65,16 @@ describe('the verdict on a workload', () => {
     });
   });
 
-  it('does not know what became of writes when nobody could be read, or they were not written down', () => {
+  it('counts writes as unverified if they were not recorded or no member is readable', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1');
-    const told = { totals: { ...totals, acknowledged: 2 }, unread: ['member 1: it does not serve'] };
+    const told = { totals: { ...totals, acknowledged: 2 }, unread: ['member 1: not serving'] };
     expect(judge(history, told)).toMatchObject({ lostCount: 0, unjudged: 2 });
     const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1', '/b': 'b1' }) }];
     expect(judge(history, { trees })).toMatchObject({ lostCount: 0, unjudged: 0 });
     expect(judge(history, { trees, unrecorded: 7 })).toMatchObject({ lostCount: 0, unjudged: 7 });
   });
 
-  it('tells what nobody could have saved from what somebody gave up', () => {
+  it('distinguishes unavoidable from avoidable loss', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1').create('/c', 'c1');
     const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1' }) }];
     const back = (zxid: number) => [{ zxid, fromMs: 3.8, toMs: 3.9 }];
@@ -84,7 +84,7 @@ describe('the verdict on a workload', () => {
     });
   });
 
-  it('measures how much time is missing, and by how many members it was told', () => {
+  it('reports the data loss window and the number of members read', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1').create('/c', 'c1');
     const trees = [{ member: 'member 1', znodes: holding({ '/a': 'a1' }) }];
     const acknowledged = history.events.filter(({ type }) => type === 'ok').map(({ timeMs }) => timeMs ?? 0);
@@ -93,7 +93,7 @@ describe('the verdict on a workload', () => {
     expect(judge(history)).toMatchObject({ lostCount: 0, lostSpanMs: 0, read: 0 });
   });
 
-  it('takes the worst of what members hold, and says that they differ', () => {
+  it('reports divergence and counts a loss on any member', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1');
     const trees = [
       { member: 'member 1', znodes: holding({ '/a': 'a1', '/b': 'b1' }) },
@@ -101,8 +101,8 @@ describe('the verdict on a workload', () => {
     ];
     const verdict = judge(history, { trees });
     expect(verdict).toMatchObject({ lostCount: 1, lost: [{ serial: 'b1' }] });
-    expect(verdict.broken).toEqual([
-      'member 1 and member 2 hold different znodes, such as /b {"serial":"b1"}',
+    expect(verdict.broken.map(String)).toEqual([
+      'member 1 and member 2 have different znodes, such as /b {"serial":"b1"}',
     ]);
   });
 });

@@ -1,4 +1,4 @@
-/** The verdict on a workload: its history and what the members hold at the end, before every judge. */
+/** Runs all workload checkers on the recorded history and the members' final state. */
 import { lostWritesListedMax, type WorkloadVerdict, type WorkloadView } from '../../api/workload.ts';
 import { assert } from '../../base/assert.ts';
 import type { DisplayText } from '../../base/i18n/message.ts';
@@ -17,7 +17,7 @@ import { judgeSums } from './sums.ts';
 import { judgeWatches } from './watches.ts';
 import { type Write, writesByPath } from './writes.ts';
 
-/** What a running member holds of the workload's znodes. */
+/** The workload's znodes on one running member. */
 export interface MemberTree {
   readonly member: string;
   readonly znodes: readonly FoundZnode[];
@@ -28,23 +28,23 @@ export interface WorkloadEvidence {
   readonly totals: WorkloadView['totals'];
   readonly trees: readonly MemberTree[];
   readonly unread: readonly DisplayText[];
-  /** Writes that were acknowledged after the history was full: nothing is known of them but their number. */
+  /** Number of writes acknowledged after the history reached its size limit. They cannot be verified. */
   readonly unrecorded: number;
-  /** What recoveries and restores took back. */
+  /** Rollbacks performed by recoveries and restores. */
   readonly forgotten: readonly Cut[];
-  /** What may be lost, whatever was. */
+  /** Rollbacks whose data loss is acceptable, whether or not they occurred. */
   readonly permitted: readonly Cut[];
 }
 
 const brokenListedMax = 100;
 
-/** Judges within the budget, which the linearizability checker may use up. */
+/** `budgetMs` limits the linearizability check. */
 export function judgeWorkload(
   { history, totals, trees, unread, unrecorded, forgotten, permitted }: WorkloadEvidence,
   { monotonicMs, budgetMs }: { readonly monotonicMs: () => number; readonly budgetMs: number },
 ): WorkloadVerdict {
   const paired = pairOperations(history.events);
-  assert(paired.ok, 'the workload writes a well-formed history');
+  assert(paired.ok, 'malformed workload history');
   const { operations } = paired.value;
   const differing = distinctTrees(trees);
   const found = differing.length === 0 ? [null] : differing.map(({ znodes }) => znodes);
@@ -52,13 +52,13 @@ export function judgeWorkload(
     const writes = writesByPath(operations, cuts);
     return together(found.map((znodes) => judgeDurability(writes, znodes)));
   };
-  // A drill permits a loss by zxid alone; the recovery to that zxid knows which terms the survivor held.
+  // A drill permits loss by zxid alone. The recovery to that zxid supplies the survivor's terms.
   const allowed = permitted.map((cut) => ({
     ...cut,
     termEnds: (forgotten.find(({ zxid }) => zxid === cut.zxid) ?? cut).termEnds ?? [],
   }));
   const mayBeLost = (write: Lost): boolean => allowed.some((cut) => takesBack(cut, write));
-  // Power that failed on disks that lie takes an ensemble back as well, and nobody says so.
+  // A power failure on disks that ignore fsync also causes a rollback, which is not reported.
   const cuts =
     forgotten.length > 0 || permitted.length === 0
       ? forgotten
@@ -82,7 +82,7 @@ export function judgeWorkload(
     refused: totals.refused,
     failed: totals.failed,
     lost: durability.lost.slice(0, lostWritesListedMax).map(({ path, serial, zxid, acknowledgedAtMs }) => ({
-      ...{ path, serial, zxid: String(zxid), acknowledgedAtMs },
+      path, serial, zxid: String(zxid), acknowledgedAtMs,
     })),
     lostCount: durability.lost.length,
     lostByCut: durability.lost.filter(mayBeLost).length,
@@ -108,7 +108,7 @@ function linearizabilityOf(
   return { verdict, summary, counterExample: failure === null ? null : drawTimeline(failure) };
 }
 
-/** How much time is missing. `lost`: by their transactions. */
+/** Time from the last surviving write to the last lost one. `lost` must be sorted by zxid. */
 function lostSpanMs(lost: readonly Lost[], writes: readonly Write[]): number {
   const [first] = lost;
   if (first === undefined) return 0;
@@ -122,7 +122,6 @@ function latestOf(timesMs: readonly number[]): number | null {
   return timesMs.reduce<number | null>((latest, ms) => Math.max(latest ?? ms, ms), null);
 }
 
-/** Of members that hold the same, the first. */
 function distinctTrees(trees: readonly MemberTree[]): readonly MemberTree[] {
   const known = new Map<string, MemberTree>();
   for (const tree of trees) {
@@ -139,18 +138,18 @@ const linesOf = ({ znodes }: MemberTree): readonly string[] =>
     .sort();
 
 function differenceOf([one, other]: readonly MemberTree[]): DisplayText {
-  assert(one !== undefined && other !== undefined, 'two trees differ');
+  assert(one !== undefined && other !== undefined, 'expected two distinct trees');
   const [first, second] = [linesOf(one), linesOf(other)];
   const example =
     first.find((line) => !second.includes(line)) ?? second.find((line) => !first.includes(line));
-  return checkMessages.andHoldDifferent({
-    one: one.member,
-    other: other.member,
+  return checkMessages.membersDiffer({
+    first: one.member,
+    second: other.member,
     example: example?.slice(0, 200),
   });
 }
 
-/** The worst of what members hold: a write that one of them lost is lost. */
+/** Takes the worst case: a write that is missing on any member is lost. */
 function together(judged: readonly Durability[]): Durability {
   const lost = new Map<string, Lost>();
   for (const write of judged.flatMap((one) => one.lost)) lost.set(write.serial, write);

@@ -1,15 +1,15 @@
 /**
- * A session is told of a change that it watches for before it is shown anything newer (ZooKeeper's programmer's
- * guide, "What ZooKeeper guarantees about watches"). Of the changes only those count whose transaction is certain:
- * acknowledged writes, and ephemeral znodes that appeared.
+ * Checks that a session receives a watch event before it sees any newer state (ZooKeeper Programmer's Guide,
+ * "What ZooKeeper Guarantees about Watches"). Only changes with a known zxid count: acknowledged writes and
+ * ephemeral creates.
  */
 
 import { type DisplayText, termText } from '../../base/i18n/message.ts';
 import { checkMessages } from '../../base/i18n/messages/check.en.ts';
 import { notesOf, type WorkloadHistory } from './records.ts';
-import type { Write } from './writes.ts';
+import { grouped, type Write } from './writes.ts';
 
-/** What is broken, a sentence each. */
+/** Returns one message per violation. */
 export function judgeWatches(
   { notes }: WorkloadHistory,
   writes: ReadonlyMap<string, readonly Write[]>,
@@ -22,25 +22,12 @@ export function judgeWatches(
     ...acknowledged.filter((write) => write.creates),
   ];
   const changes = {
-    data: zxidsBy(acknowledged, (path) => path),
-    children: zxidsBy(born, (path) => path.slice(0, path.lastIndexOf('/'))),
+    data: grouped(acknowledged, ({ path }) => path),
+    children: grouped(born, ({ path }) => path.slice(0, path.lastIndexOf('/'))),
   };
   return notesOf(notes, 'watched').flatMap(({ process, observed: { key, of, since, known } }) => {
-    const missed = changes[of].get(key)?.find((zxid) => zxid > since && zxid <= known);
+    const missed = changes[of].get(key)?.find(({ zxid }) => zxid > since && zxid <= known)?.zxid;
     if (missed === undefined) return [];
-    return checkMessages.watchedSinceAnd({ process, of: termText(of), key, since, known, missed });
+    return checkMessages.missedWatchEvent({ process, target: termText(of), key, since, seenZxid: known, missed });
   });
-}
-
-function zxidsBy(
-  changes: readonly { readonly path: string; readonly zxid: number }[],
-  nameOf: (path: string) => string,
-): ReadonlyMap<string, readonly number[]> {
-  const found = new Map<string, number[]>();
-  for (const { path, zxid } of changes) {
-    const known = found.get(nameOf(path));
-    if (known === undefined) found.set(nameOf(path), [zxid]);
-    else known.push(zxid);
-  }
-  return found;
 }

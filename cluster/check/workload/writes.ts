@@ -1,4 +1,4 @@
-/** The writes in a history of a workload: each with the serial that it leaves in its znode (`values.ts`). */
+/** Extracts the writes and their serials (`values.ts`) from a workload history. */
 import { isObject, numberIn, type Value } from '../history.ts';
 import type { Operation } from '../history-operations.ts';
 import { type Cut, cutOf } from './cuts.ts';
@@ -9,18 +9,18 @@ export interface Write {
   readonly serial: string;
   readonly creates: boolean;
   readonly deletes: boolean;
-  /** `unknown`: no answer, or a cut came in between. */
+  /** `unknown` if there was no response or the write overlapped a rollback. */
   readonly outcome: 'ok' | 'unknown';
-  /** The permitted cut that took it back. */
+  /** The rollback that discarded the write. */
   readonly cut: Cut | null;
-  /** Its transaction; of a deletion, the latest that it can have been. 0: unknown. */
+  /** Only an upper bound for deletes. 0 if unknown. */
   readonly zxid: number;
   readonly calledAt: number;
   readonly returnedAt: number;
   readonly returnedMs: number;
 }
 
-/** Writes that were carried out, or may have been, by znode. */
+/** Includes every write that was or may have been applied. */
 export function writesByPath(
   operations: readonly Operation[],
   cuts: readonly Cut[],
@@ -50,16 +50,12 @@ function writeOf(operation: Operation, cuts: readonly Cut[]): Write | null {
   };
 }
 
-/**
- * By their transactions; that of a deletion is known only roughly, so there real time decides, and what overlaps is
- * given the benefit of the doubt.
- */
+/** Compares by zxid. Deletes have no exact zxid, so they use real time and are unordered if they overlap. */
 export function isAfter(write: Write, other: Write): boolean {
   if (write.deletes || other.deletes) return write.calledAt > other.returnedAt;
   return write.zxid > other.zxid;
 }
 
-/** Items by name, in their order. */
 export function grouped<Item>(
   items: readonly Item[],
   nameOf: (item: Item) => string,

@@ -1,4 +1,4 @@
-/** Everything `npm run bench` can measure, in the order in which it does, and the names for `--only`. */
+/** The benchmarks of `npm run bench` in execution order, and the names accepted by `--only`. */
 import type { Measure } from './measure.ts';
 import { coldStartMeasure, faultMeasures, idleFaultMeasures } from './measures/failover.ts';
 import { idleCpuMeasure } from './measures/idle-cpu.ts';
@@ -7,8 +7,7 @@ import { idleMemoryMeasure, loadedMemoryMeasure } from './measures/memory.ts';
 import { restartMeasure, scaleMeasures } from './measures/scale.ts';
 import { storeMeasure } from './measures/store.ts';
 
-/** What is measured when nothing is chosen. */
-const usual: readonly Measure[] = [
+export const usualMeasures: readonly Measure[] = [
   coldStartMeasure,
   idleMemoryMeasure,
   idleCpuMeasure,
@@ -20,10 +19,10 @@ const usual: readonly Measure[] = [
   ...faultMeasures,
 ];
 
-/** Each leaves its znodes behind: the restart at the end has all of them. */
+/** These leave their znodes in place, so the final restart has to load all of them. */
 const scale: readonly Measure[] = [storeMeasure, ...scaleMeasures, restartMeasure];
 
-const all: readonly Measure[] = [...usual, ...idleFaultMeasures, ...scale];
+const all: readonly Measure[] = [...usualMeasures, ...idleFaultMeasures, ...scale];
 
 const groups: ReadonlyMap<string, readonly Measure[]> = new Map([
   ['load', loadMeasures],
@@ -35,11 +34,9 @@ const groups: ReadonlyMap<string, readonly Measure[]> = new Map([
 
 export const measureNames: readonly string[] = [...groups.keys()];
 
-/** Null when a name is not known. */
+/** Returns null if any name is unknown. */
 export function measuresNamed(names: readonly string[]): readonly Measure[] | null {
   if (!names.every((name) => groups.has(name))) return null;
   const chosen = new Set(names.flatMap((name) => groups.get(name) ?? []));
   return all.filter((measure) => chosen.has(measure));
 }
-
-export const usualMeasures = usual;

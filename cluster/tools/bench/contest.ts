@@ -1,6 +1,6 @@
 /**
- * Runs the measures on each engine in turn, so that both see the same machine in the same minutes. The
- * members of the engine that is not measured stand still meanwhile. Owns every process: `close` ends them.
+ * Runs each benchmark on the engines alternately, so that both see the same machine conditions. The inactive
+ * engine's members are paused.
  */
 import { availableParallelism } from 'node:os';
 import { Scope } from '../../base/scope.ts';
@@ -14,34 +14,34 @@ export interface ContestOptions {
   readonly engines: readonly Engine[];
   readonly measures: readonly Measure[];
   readonly runs: number;
-  /** Of the usual amount of work. */
+  /** Scale factor for the amount of work; 1 is the default size. */
   readonly share: number;
-  /** The contest stops it on close. */
+  /** Stopped by `close`. */
   readonly generator: LoadGenerator;
-  /** Whether one more run of each load, which does not count, tells where Muster's leader spends its time. */
+  /** Adds an unmeasured run of each load that profiles Muster's leader. */
   readonly profile: boolean;
-  /** Called before each run of each measure. */
+  /** Called before each run. */
   readonly progress: (text: string) => void;
 }
 
-/** What one engine gave in one run of one measure. */
+/** The result of one run of one benchmark on one engine. */
 export interface ContestRun extends RunReadings {
   readonly engine: Engine['name'];
   readonly measure: string;
-  /** From 1. */
+  /** 1-based. */
   readonly run: number;
-  /** Of all processors of this machine, by whatever program. */
+  /** CPU utilization of the whole machine, from 0 to 1. */
   readonly busyShare: number;
 }
 
-/** What Muster's leader did under one load. */
+/** CPU profile of Muster's leader under one load. */
 export interface LoadProfile {
   readonly text: string;
   readonly lines: readonly ProfileLine[];
 }
 
 export interface ContestResult {
-  /** Runs that failed and were done again with a fresh ensemble, in words. */
+  /** One message per run that failed and was retried with a fresh ensemble. */
   readonly repeated: readonly string[];
   readonly runs: readonly ContestRun[];
   readonly profiles: readonly LoadProfile[];
@@ -56,7 +56,7 @@ interface Turn {
 
 interface Lane {
   readonly engine: Engine;
-  /** What all its measures share, once one has asked for it. */
+  /** The ensemble shared by all benchmarks, started on first use. */
   shared: { readonly prepared: PreparedEnsemble; readonly ensemble: Ensemble } | null;
 }
 
@@ -72,7 +72,7 @@ export class Contest {
     this.#lanes = options.engines.map((engine) => ({ engine: this.#owned(engine), shared: null }));
   }
 
-  /** Fails when a measure fails, or once `close` was called. */
+  /** Rejects if a benchmark fails or `close` is called. */
   async run(): Promise<ContestResult> {
     const { generator } = this.#options;
     this.#scope.add(() => generator.stop());
@@ -80,7 +80,7 @@ export class Contest {
     const profiles: LoadProfile[] = [];
     for (const measure of this.#options.measures) {
       for (let run = measure.warmUp ? 0 : 1; run <= this.#options.runs; run += 1) {
-        // Who comes second finds the machine as the first has left it: they take turns in that too.
+        // Alternate the order, because the first engine's run can affect the second's.
         for (const lane of run % 2 === 0 ? this.#lanes : [...this.#lanes].reverse()) {
           if (run > measure.runsMax(lane.engine.name)) continue;
           const result = await this.#measure({ lane, measure, generator, run });
@@ -92,7 +92,7 @@ export class Contest {
     return { runs, profiles, repeated: this.#repeated };
   }
 
-  /** Ends every process and removes every folder. */
+  /** Stops all processes and removes their folders. */
   close(): Promise<void> {
     this.#closing = true;
     return this.#scope.close();
@@ -110,18 +110,17 @@ export class Contest {
     return { engine: name, measure: measure.name, run, busyShare, ...result };
   }
 
-  /** Gives up the ensemble that has failed. The same failure of a fresh one ends the bench. */
+  /** Retries once with a fresh ensemble. A second failure aborts the benchmark. */
   async #again(given: Turn, failure: unknown): Promise<RunReadings> {
     this.#goOn();
     const { engine, shared } = given.lane;
     const what = failure instanceof Error ? failure.message : String(failure);
-    this.#repeated.push(`Done again with fresh servers: ${given.measure.text}, ${engine.name}: ${what}.`);
+    this.#repeated.push(`Retried with fresh servers: ${given.measure.text}, ${engine.name}: ${what}.`);
     given.lane.shared = null;
     await shared?.prepared.close();
     return this.#once(given);
   }
 
-  /** One more run, in which Muster's leader is watched while the generator works. */
   async #profile(measure: Measure, generator: LoadGenerator): Promise<readonly LoadProfile[]> {
     const lane = this.#lanes.find(({ engine }) => engine.name === 'muster');
     if (lane === undefined || !measure.warmUp) return [];
@@ -168,7 +167,7 @@ export class Contest {
     return lane.shared.ensemble;
   }
 
-  /** The engine, all of whose ensembles end with this contest. */
+  /** Wraps the engine so that `close` also stops its ensembles. */
   #owned(engine: Engine): Engine {
     const prepare = async (): Promise<PreparedEnsemble> => {
       const prepared = await engine.prepare();
@@ -180,7 +179,7 @@ export class Contest {
   }
 
   #goOn(): void {
-    if (this.#closing) throw new Error('the bench was ended');
+    if (this.#closing) throw new Error('the benchmark was aborted');
   }
 }
 

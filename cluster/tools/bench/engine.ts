@@ -1,18 +1,18 @@
-/** What the bench measures: an ensemble of three processes, Muster's or Apache's, behind one interface. */
+/** The interface through which benchmarks control a three-member Muster or Apache ZooKeeper ensemble. */
 
 export const faultKinds = ['kill', 'pause', 'partition'] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
 export interface Engine {
   readonly name: 'muster' | 'zookeeper';
-  /** Everything up to the start of the first process: folders and configurations. */
+  /** Creates folders and configuration without starting any process. */
   prepare(): Promise<PreparedEnsemble>;
 }
 
 export interface PreparedEnsemble {
-  /** Starts the processes; done when the addresses are known, which may be before anybody serves. */
+  /** Starts the processes. Resolves once the addresses are known, possibly before any member is serving. */
   launch(): Promise<Ensemble>;
-  /** Ends what was launched, if anything, and removes the folders. Twice is harmless. */
+  /** Stops the processes and removes the folders. Idempotent. */
   close(): Promise<void>;
 }
 
@@ -20,24 +20,24 @@ export interface Ensemble {
   readonly members: readonly number[];
   /** ZooKeeper connection string of these members. */
   connect(members: readonly number[]): string;
-  /** Where a member serves clients on this machine. */
+  /** The member's client port on localhost. */
   port(member: number): number;
-  /** Waits until every member serves; fails after a deadline. */
+  /** Waits until every member is serving. Rejects on timeout. */
   untilHealthy(): Promise<void>;
   leader(): Promise<number>;
-  /** Of the processes that run. */
+  /** Includes only running members. */
   pids(): readonly number[];
-  /** Of one that runs. */
+  /** Returns 0 if the member is not running. */
   pid(member: number): number;
-  /** Has a member take a snapshot; done when it is taken. */
+  /** Resolves when the snapshot is complete. */
   snapshot(member: number): Promise<void>;
-  /** The fault happens within the call, or at most one message later. */
+  /** The fault takes effect during the call, or at most one IPC message later. */
   inject(fault: FaultKind, member: number): Promise<void>;
-  /** Undoes it: starts, resumes or connects the member again. */
+  /** Restarts, resumes or reconnects the member. */
   repair(fault: FaultKind, member: number): Promise<void>;
 }
 
-/** A measure must not ask this of the engine (`Measure.runsMax`). */
+/** Benchmarks avoid unsupported actions by returning 0 from `runsMax`. */
 export function cannotHave(engine: Engine['name'], what: FaultKind | 'snapshot'): Error {
-  return new Error(`the bench cannot ${what} a member of ${engine}`);
+  return new Error(`the ${engine} engine does not support ${what}`);
 }

@@ -1,4 +1,4 @@
-/** What can be measured of an engine, one run at a time. */
+/** The interface that each benchmark implements. */
 import type { Engine, Ensemble } from './engine.ts';
 import type { LoadGenerator } from './load/generator.ts';
 import type { Reading } from './rows.ts';
@@ -6,26 +6,26 @@ import type { Usage } from './usage.ts';
 
 export interface Subject {
   readonly engine: Engine;
-  /** The engine's ensemble, healthy, which all measures share; it is started when it is first asked for. */
+  /** Returns the engine's shared ensemble once it is healthy, starting it on first use. */
   running(): Promise<Ensemble>;
   readonly generator: LoadGenerator;
   readonly run: number;
-  /** Of the usual amount of work. */
+  /** Scale factor for the amount of work; 1 is the default size. */
   readonly share: number;
 }
 
 export interface RunReadings {
   readonly readings: readonly Reading[];
-  /** Who used the processors, where that may limit the result. */
+  /** CPU usage, for benchmarks that may be CPU-bound. */
   readonly usage?: Usage;
 }
 
 export interface Measure {
   readonly name: string;
   readonly text: string;
-  /** Whether a run that does not count comes first: neither engine is judged by code not compiled yet. */
+  /** Adds an unmeasured first run for JIT compilation. */
   readonly warmUp: boolean;
-  /** Runs at most, for what takes long or tells nothing new; 0: this engine cannot have it. */
+  /** Limits the runs of slow or stable benchmarks. 0 skips the engine. */
   readonly runsMax: (engine: Engine['name']) => number;
   readonly once: (subject: Subject) => Promise<RunReadings>;
 }

@@ -1,4 +1,4 @@
-/** Muster for the bench: the supervisor in this process, members in processes of their own. */
+/** The Muster benchmark engine: an in-process supervisor with members in child processes. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import type { Engine, Ensemble, FaultKind, PreparedEnsemble } from './engine.ts'
 const healthyTimeoutMs = 120_000;
 const snapshotTimeoutMs = 300_000;
 const pollMs = 50;
-/** All clients of the bench come from this machine, and thousands of them take minutes. */
+/** All clients connect from localhost, and opening thousands of sessions takes minutes. */
 const settings = {
   clients: { connectionsPerAddressMax: 0, sessionTimeoutMaxMs: 600_000 },
 };
@@ -35,7 +35,7 @@ function prepare(memberModule: string): PreparedEnsemble {
       return ensembleOf(await launched);
     },
     close: async () => {
-      // A launch that failed has left nothing running.
+      // A failed launch leaves no processes running.
       const supervisor = await launched?.catch(() => null);
       await supervisor?.close();
       rmSync(folder, { recursive: true, force: true });
@@ -97,7 +97,7 @@ function ensembleOf(supervisor: Supervisor): Ensemble {
   };
 }
 
-/** Nobody waits as long for an answer as a large snapshot may take: what the member reports tells. */
+/** Polls the member's report, because a large snapshot can outlast the request timeout. */
 async function takeSnapshot(supervisor: Supervisor, member: number): Promise<void> {
   const newest = (): number =>
     supervisor.view().members.find(({ id }) => id === member)?.report?.snapshots[0]?.index ?? 0;

@@ -1,4 +1,4 @@
-/** The ratios as a picture: a self-contained SVG that follows the reader's light or dark scheme. */
+/** Plots the Muster-to-ZooKeeper ratios as a self-contained SVG with light and dark styles. */
 import type { ResultRow } from './results.ts';
 import { type Metric, metrics } from './rows.ts';
 import { figure } from './words.ts';
@@ -10,7 +10,7 @@ const marginTop = 54;
 const marginBottom = 34;
 const marginRight = 70;
 
-/** Of the metrics of a subject, the first that it has stands for it. */
+/** Each subject is plotted by the first of these metrics that it has. */
 const leading: readonly Metric[] = ['throughput', 'p50', 'duration', 'memory'];
 
 const style = `
@@ -29,7 +29,7 @@ const style = `
     .worse.range { stroke: #db6d28; } .worse.median { fill: #db6d28; } .ground { fill: #0d1117; }
   }`;
 
-/** How many times better than ZooKeeper Muster was; null when there is nothing to compare. */
+/** Plots Muster's improvement factor over ZooKeeper. Returns null if there are no ratios. */
 export function renderPlot(rows: readonly ResultRow[]): string | null {
   const bars = [...new Set(rows.map(({ subject }) => subject))].flatMap((subject) => barOf(rows, subject));
   if (bars.length === 0) return null;

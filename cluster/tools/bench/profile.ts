@@ -1,9 +1,9 @@
-/** Where a member's main thread spends its time, told by Node's inspector. */
+/** Profiles a member's main thread through the Node inspector. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
 
-/** Node opens its inspector there on SIGUSR1, unless somebody else holds the port. */
+/** Node opens the inspector on this port on SIGUSR1, if the port is free. */
 const inspector = 'http://127.0.0.1:9229/json/list';
 const openTimeoutMs = 5_000;
 const pollMs = 50;
@@ -25,11 +25,11 @@ const stopped = z.object({
 
 export interface ProfileLine {
   readonly name: string;
-  /** Of the time in which the thread was not idle. */
+  /** Fraction of the thread's non-idle time. */
   readonly share: number;
 }
 
-/** Profiles the process `pid` during `work`; the functions that took most of its time, by their own work. */
+/** Profiles process `pid` during `work` and returns the top functions by self time. */
 export async function profileDuring<Value>(
   pid: number,
   work: () => Promise<Value>,
@@ -38,7 +38,7 @@ export async function profileDuring<Value>(
   const session = await openInspector();
   try {
     const { result } = evaluated.parse(await session.ask('Runtime.evaluate', { expression: 'process.pid' }));
-    if (result.value !== pid) throw new Error('another program holds the port of the inspector, 9229');
+    if (result.value !== pid) throw new Error('inspector port 9229 is in use by another process');
     await session.ask('Profiler.enable');
     await session.ask('Profiler.setSamplingInterval', { interval: sampleMicroseconds });
     await session.ask('Profiler.start');
@@ -68,7 +68,7 @@ async function openInspector(): Promise<InspectorSession> {
       new Promise((resolve, reject) => {
         asked += 1;
         waiting.set(asked, resolve);
-        socket.once('close', () => reject(new Error('the inspector has gone')));
+        socket.once('close', () => reject(new Error('the inspector disconnected')));
         socket.send(JSON.stringify({ id: asked, method, params }));
       }),
     close: () => socket.terminate(),

@@ -1,4 +1,4 @@
-/** The results as a Markdown file with a picture beside it. */
+/** Writes the results as a Markdown report with an SVG plot. */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { basename } from 'node:path';
@@ -6,7 +6,7 @@ import { renderPlot } from './plot.ts';
 import type { ResultRow } from './results.ts';
 import { cellsOf, headings } from './words.ts';
 
-/** Writes `file`, which ends in .md, and the picture under the same name with .svg. */
+/** `file` must end in .md. The plot gets the same name with .svg. */
 export function writeReport(
   file: string,
   { rows, notes }: { readonly rows: readonly ResultRow[]; readonly notes: readonly string[] },
@@ -16,9 +16,9 @@ export function writeReport(
   if (plot !== null) writeFileSync(picture, plot);
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   const text = [
-    '# Muster beside Apache ZooKeeper',
+    '# Muster compared with Apache ZooKeeper',
     '',
-    `Three members each, in turns on one machine: ${machine()}. Ratios are Muster's value over ZooKeeper's, run by run. Only they carry over to another machine.`,
+    `Three members each, run alternately on one machine: ${machine()}. Ratios are Muster / ZooKeeper, computed per run. Absolute values are specific to this machine.`,
     '',
     ...(plot === null ? [] : [`![Ratios of Muster to ZooKeeper](${basename(picture)})`, '']),
     line(headings),

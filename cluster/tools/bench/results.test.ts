@@ -21,15 +21,15 @@ function runs(
   );
 }
 
-describe('the rows of the results', () => {
-  it('compare what the engines gave in the same run', () => {
+describe('resultRows', () => {
+  it('computes ratios per run', () => {
     const set = { subject: 'set', metric: 'throughput' } as const;
     const [row] = resultRows(runs(set, { muster: [100, 400, 900], zookeeper: [100, 100, 300] }));
     expect(row?.ratio).toEqual({ runs: 3, median: 3, min: 1, max: 4 });
     expect(row?.met).toBe(true);
   });
 
-  it('hold a budget against the median alone, and no ratio where there is no other engine', () => {
+  it('checks budgets against the median and skips ratio budgets without ZooKeeper', () => {
     const kill = { subject: 'leader killed to next write', metric: 'duration' } as const;
     expect(resultRows(runs(kill, { muster: [40, 50, 900] })).map(({ met }) => met)).toEqual([true]);
     expect(resultRows(runs(kill, { muster: [40, 500, 900] })).map(({ met }) => met)).toEqual([false]);
@@ -37,13 +37,13 @@ describe('the rows of the results', () => {
     expect(resultRows(runs(set, { muster: [1] })).map(({ met }) => met)).toEqual([null]);
   });
 
-  it('leave out the ratio to nothing', () => {
+  it('omits the ratio if the divisor is zero', () => {
     const seen = { subject: 'leader killed to next write', metric: 'seen' } as const;
     const [row] = resultRows(runs(seen, { muster: [0], zookeeper: [0] }));
     expect([row?.ratio, row?.met]).toEqual([null, true]);
   });
 
-  it('read as a line of a table', () => {
+  it('formats a row as table cells', () => {
     const set = { subject: 'set', metric: 'throughput' } as const;
     const rows = resultRows(runs(set, { muster: [12_345], zookeeper: [24_690] }));
     expect(rows.map(cellsOf)).toEqual([
@@ -63,8 +63,8 @@ describe('the rows of the results', () => {
   });
 });
 
-describe('the plot', () => {
-  it('shows how many times better, whichever way a metric counts', () => {
+describe('renderPlot', () => {
+  it('plots the improvement factor whether higher or lower is better', () => {
     const set = runs({ subject: 'set', metric: 'throughput' }, { muster: [300], zookeeper: [100] });
     const kill = runs({ subject: 'kill', metric: 'duration' }, { muster: [20], zookeeper: [100] });
     const picture = renderPlot(resultRows([...set, ...kill])) ?? '';
@@ -72,7 +72,7 @@ describe('the plot', () => {
     expect(labels).toEqual(['3', '5']);
   });
 
-  it('is left out where there is nothing to compare', () => {
+  it('returns null without ratios', () => {
     expect(renderPlot(resultRows(runs({ subject: 'set', metric: 'p50' }, { muster: [1] })))).toBeNull();
   });
 });

@@ -1,4 +1,4 @@
-/** The readings of all runs as rows: both engines side by side, their ratio, and the budget. */
+/** Aggregates the runs into rows with both engines' values, their ratio and the budget. */
 import type { ContestRun } from './contest.ts';
 import type { Engine } from './engine.ts';
 import { type Budget, budgets, lostBudget, type Reading, rowKey } from './rows.ts';
@@ -8,18 +8,18 @@ import type { Usage } from './usage.ts';
 export interface ResultRow extends Pick<Reading, 'subject' | 'metric'> {
   readonly muster: Summary;
   readonly zookeeper: Summary | null;
-  /** Muster's value over ZooKeeper's, run by run; null without ZooKeeper. */
+  /** Muster / ZooKeeper, computed per run. Null without ZooKeeper. */
   readonly ratio: Summary | null;
   readonly budget: Budget | null;
-  /** Null without a budget, and where it is a ratio that cannot be had here. */
+  /** Null if there is no budget, or it depends only on an unavailable ratio. */
   readonly met: boolean | null;
-  /** Of Muster, in the run in which its members got the median of the processors. */
+  /** CPU usage in the Muster run with the median member usage. */
   readonly usage: Usage | null;
-  /** The median, in the runs of both. */
+  /** Median CPU utilization of the machine across both engines' runs. */
   readonly busyShare: number;
 }
 
-/** One for each subject and metric that Muster has. */
+/** Returns one row per subject and metric measured for Muster. */
 export function resultRows(runs: readonly ContestRun[]): readonly ResultRow[] {
   const rows = new Map<string, Pick<Reading, 'subject' | 'metric'>>();
   for (const { engine, readings } of runs)
@@ -44,7 +44,6 @@ function resultRow(
   const theirs = valuesOf('zookeeper');
   const ratios = [...ours].flatMap(([run, value]) => {
     const other = theirs.get(run);
-    // Nothing over nothing says nothing.
     return other === undefined || other === 0 ? [] : [value / other];
   });
   const muster = summarise([...ours.values()]);
@@ -67,7 +66,7 @@ function resultRow(
   };
 }
 
-/** Null where there is nothing to compare with, and no other bound. */
+/** Returns null if no limit can be evaluated. */
 function isMet(
   { max, ratioMin = 0, ratioMax = Number.POSITIVE_INFINITY }: Budget,
   { value, ratio }: { readonly value: number; readonly ratio: number | null },

@@ -1,4 +1,4 @@
-/** What a line of the results is: a subject and a metric of it, with its budget if it has one. */
+/** Benchmark metrics, subjects (the scenarios measured) and performance budgets. */
 
 export const metrics = {
   throughput: { text: 'throughput', unit: '/s', better: 'more' },
@@ -6,22 +6,21 @@ export const metrics = {
   p99: { text: 'p99', unit: 'ms', better: 'less' },
   p999: { text: 'p99.9', unit: 'ms', better: 'less' },
   /** User and system time of all members. */
-  processor: { text: 'CPU per million', unit: 's', better: 'less' },
+  processor: { text: 'CPU per million ops', unit: 's', better: 'less' },
   core: { text: 'CPU, of one core', unit: '%', better: 'less' },
-  duration: { text: 'takes', unit: 'ms', better: 'less' },
+  duration: { text: 'duration', unit: 'ms', better: 'less' },
   pause: { text: 'longest pause', unit: 'ms', better: 'less' },
   memory: { text: 'memory', unit: 'MB', better: 'less' },
-  bytesEach: { text: 'memory each', unit: 'B', better: 'less' },
-  /** The most that one member grew meanwhile. */
-  growth: { text: 'a member grows by', unit: 'MB', better: 'less' },
-  /** Members whose process has ended, or that do not serve afterwards. */
+  bytesEach: { text: 'memory per item', unit: 'B', better: 'less' },
+  /** Peak growth of any one member. */
+  growth: { text: 'memory growth', unit: 'MB', better: 'less' },
+  /** Members whose process exited. */
   lost: { text: 'members lost', unit: '', better: 'less' },
   /** Disconnects and errors that clients of surviving members saw. */
-  seen: { text: 'seen by clients', unit: '', better: 'less' },
+  seen: { text: 'client errors', unit: '', better: 'less' },
 } as const;
 export type Metric = keyof typeof metrics;
 
-/** One value of one run. */
 export interface Reading {
   readonly subject: string;
   readonly metric: Metric;
@@ -31,12 +30,11 @@ export interface Reading {
 export interface Budget {
   /** Largest median allowed. */
   readonly max?: number;
-  /** Bounds on the median of Muster's value over ZooKeeper's, run by run. */
+  /** Limits on the median of the per-run ratios Muster / ZooKeeper. */
   readonly ratioMin?: number;
   readonly ratioMax?: number;
 }
 
-/** Subjects that budgets name. */
 export const subjects = {
   cold: 'cold start to first write',
   idle: 'idle member',
@@ -54,7 +52,7 @@ export const subjects = {
 
 const third = 1 / 3;
 
-/** By subject and metric. */
+/** Keyed by `rowKey`. */
 export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget(subjects.cold, 'duration', { max: 500, ratioMax: 1 / 2 }),
   budget(subjects.kill, 'duration', { max: 100, ratioMax: third }),
@@ -75,7 +73,7 @@ export const budgets: ReadonlyMap<string, Budget> = new Map([
   budget(subjects.load, 'pause', { max: 20 }),
 ]);
 
-/** Holds for every subject. */
+/** Applies to every subject. */
 export const lostBudget: Budget = { max: 0 };
 
 export function rowKey({ subject, metric }: Pick<Reading, 'subject' | 'metric'>): string {

@@ -1,4 +1,4 @@
-/** What repeated runs gave: median, smallest, largest. */
+/** Summary statistics for benchmark samples. */
 
 export interface Summary {
   readonly runs: number;
@@ -7,7 +7,7 @@ export interface Summary {
   readonly max: number;
 }
 
-/** At least one value. */
+/** `values` must not be empty. */
 export function summarise(values: readonly number[]): Summary {
   const sorted = [...values].sort((a, b) => a - b);
   return {
@@ -28,7 +28,7 @@ function medianOfSorted(sorted: readonly number[]): number {
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? Number.NaN) + upper) / 2;
 }
 
-/** Of sorted values: `share` of them are not larger. */
+/** Nearest-rank percentile. `fraction` is between 0 and 1. */
 export function percentile(sorted: Float64Array, share: number): number {
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? Number.NaN;
 }

@@ -1,4 +1,4 @@
-/** Who used the processors during a measure: a result is worth as much as its members got of them. */
+/** Attributes CPU usage during a benchmark to the members, the load generator and other processes. */
 import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 
@@ -8,12 +8,11 @@ const ticksPerSecond = 100;
 const userField = 11;
 const systemField = 12;
 
-/** In processors. */
+/** All values are in cores. */
 export interface Usage {
-  /** While requests were under way, and not while sessions were opened and closed. */
+  /** Excludes session setup and teardown. */
   readonly generator: number;
   readonly members: number;
-  /** Every other program on this machine. */
   readonly others: number;
 }
 
@@ -24,7 +23,6 @@ export interface Measured<Value> {
   readonly usage: Usage;
 }
 
-/** Does `work`, and tells what the processes `pids` and the rest of the machine used meanwhile. */
 export async function measureUsage<
   Value extends { readonly processorMs: number; readonly elapsedMs: number },
 >(pids: readonly number[], work: () => Promise<Value>): Promise<Measured<Value>> {
@@ -50,7 +48,7 @@ function secondsOf(pid: number): number {
   return (Number(fields[userField]) + Number(fields[systemField])) / ticksPerSecond;
 }
 
-/** All time in which a processor of this machine was busy. */
+/** Total busy time of all CPUs. */
 export function machineSeconds(): number {
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1e3;
 }

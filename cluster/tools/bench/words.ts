@@ -1,15 +1,15 @@
-/** Results in words: cells of the table, budgets, and what stands in the way of a missed one. */
+/** Formats benchmark results as table cells and explanatory notes. */
 import { availableParallelism } from 'node:os';
 import type { LoadProfile } from './contest.ts';
 import type { ResultRow } from './results.ts';
 import { type Budget, metrics } from './rows.ts';
 import type { Summary } from './samples.ts';
 
-/** From here on the processors are what everything waits for. */
+/** Above this utilization, a run counts as CPU-bound. */
 const busyShareMin = 0.85;
 
 export const headings: readonly string[] = [
-  'what',
+  'benchmark',
   '',
   'Muster',
   'min–max',
@@ -38,14 +38,13 @@ export function cellsOf(row: ResultRow): readonly string[] {
   ];
 }
 
-/** One line for each missed budget. */
 export function obstacles(rows: readonly ResultRow[]): readonly string[] {
   return rows
     .filter(({ met }) => met === false)
     .map((row) => `Missed: ${row.subject}, ${metrics[row.metric].text}. ${obstacle(row)}`);
 }
 
-/** Whether the load generator, or somebody else on this machine, may have been what was measured. */
+/** Notes on whether the load generator or other processes may have limited the results. */
 export function trust(rows: readonly ResultRow[], instantPerSecond: number | null): readonly string[] {
   const loads = rows.filter(({ metric, usage }) => metric === 'throughput' && usage !== null);
   const busiest = maxBy(loads, ({ usage }) => usage?.generator ?? 0);
@@ -53,20 +52,19 @@ export function trust(rows: readonly ResultRow[], instantPerSecond: number | nul
   const disturbed = maxBy(loads, ({ usage }) => usage?.others ?? 0);
   if (busiest === null || fastest === null || disturbed === null) return [];
   return [
-    `The load generator used most of its processor for "${busiest.subject}": ${percent(busiest.usage?.generator ?? 0)}.`,
+    `Peak load generator CPU: ${percent(busiest.usage?.generator ?? 0)} of one core ("${busiest.subject}").`,
     ...(instantPerSecond === null
       ? []
       : [
-          `From a server that answers at once it takes ${figure(instantPerSecond)} answers/s; the fastest load, "${fastest.subject}", gave ${figure(fastest.muster.median)}.`,
+          `The generator reaches ${figure(instantPerSecond)} responses/s against a no-op server; the fastest load, "${fastest.subject}", reached ${figure(fastest.muster.median)}.`,
         ]),
-    `Other programs used up to ${(disturbed.usage?.others ?? 0).toFixed(1)} of ${availableParallelism()} processors meanwhile. They spoil rates and times, and CPU per million least.`,
+    `Other processes used up to ${(disturbed.usage?.others ?? 0).toFixed(1)} of ${availableParallelism()} cores. This affects throughput and latency more than CPU per million ops.`,
   ];
 }
 
-/** Functions by their own share of the leader's time. */
 export function profileLine({ text, lines }: LoadProfile): string {
   const shares = lines.map(({ name, share }) => `${name} ${percent(share)}`);
-  return `Where Muster's leader spent its time, "${text}": ${shares.join(', ')}.`;
+  return `CPU profile of the Muster leader, "${text}": ${shares.join(', ')}.`;
 }
 
 export function figure(value: number): string {
@@ -76,17 +74,17 @@ export function figure(value: number): string {
 
 function obstacle({ metric, usage, busyShare, muster, zookeeper }: ResultRow): string {
   if (metrics[metric].unit === 'MB') {
-    const beside = zookeeper === null ? '' : `, one of ZooKeeper ${figure(zookeeper.median)} MB`;
-    return `A member holds ${figure(muster.median)} MB${beside}.`;
+    const beside = zookeeper === null ? '' : ` (ZooKeeper: ${figure(zookeeper.median)} MB)`;
+    return `A member uses ${figure(muster.median)} MB${beside}.`;
   }
-  const busy = `This machine was ${percent(busyShare)} busy`;
+  const busy = `CPU utilization was ${percent(busyShare)}`;
   const cause =
     busyShare > busyShareMin
-      ? 'processor time was the limit'
-      : 'the limit was waiting: for the disk, for timers, for other members';
+      ? 'CPU-bound'
+      : 'limited by disk, timers or other members';
   if (usage === null) return `${busy}: ${cause}.`;
   const { members, generator, others } = usage;
-  const shares = `the members had ${members.toFixed(1)} processors, the load generator ${generator.toFixed(1)}, other programs ${others.toFixed(1)}`;
+  const shares = `cores: members ${members.toFixed(1)}, load generator ${generator.toFixed(1)}, other processes ${others.toFixed(1)}`;
   return `${busy} (${shares}): ${cause}.`;
 }
 

@@ -1,4 +1,4 @@
-/** Apache ZooKeeper for the bench: Debian's packages, three Java processes, the timing of its sample configuration. */
+/** The Apache ZooKeeper benchmark engine: three Java processes from Debian's packages. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { unreachable } from '../../base/assert.ts';
 import {
@@ -9,12 +9,12 @@ import {
 } from '../../client/testing/apache.ts';
 import { cannotHave, type Engine, type Ensemble, type FaultKind, type PreparedEnsemble } from './engine.ts';
 
-/** zoo_sample.cfg: 2 s ticks, ten to connect, five to fall behind. */
+/** tickTime, initLimit and syncLimit match zoo_sample.cfg. */
 const tickMs = 2_000;
 const configuration = [
   'initLimit=10',
   'syncLimit=5',
-  // Thousands of clients take minutes.
+  // Opening thousands of sessions takes minutes.
   'maxSessionTimeout=600000',
 ];
 const pollMs = 20;
@@ -26,7 +26,7 @@ async function prepare(): Promise<PreparedEnsemble> {
   const apache = await prepareApacheEnsemble({ members: 3, tickMs, configuration });
   return {
     launch: async () => {
-      // Whether they came up shows in `untilHealthy`.
+      // `untilHealthy` detects startup failures.
       void Promise.allSettled(apache.servers.map((server) => server.start()));
       return ensembleOf(apache);
     },
@@ -37,7 +37,7 @@ async function prepare(): Promise<PreparedEnsemble> {
 function ensembleOf({ servers }: ApacheEnsemble): Ensemble {
   const serverOf = (member: number): ApacheServer => {
     const server = servers[member - 1];
-    if (server === undefined) throw new Error(`there is no server ${member}`);
+    if (server === undefined) throw new Error(`unknown server ${member}`);
     return server;
   };
   return {

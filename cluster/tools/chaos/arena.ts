@@ -1,4 +1,4 @@
-/** What faults act on: the ensemble, and a way to tell. */
+/** The ensemble and reporting callbacks shared by all faults in a chaos run. */
 import type { MemberView } from '../../api/ensemble.ts';
 import type { Supervisor } from '../../app/supervisor.ts';
 import { assert } from '../../base/assert.ts';
@@ -9,15 +9,13 @@ export interface Arena {
   readonly supervisor: Supervisor;
   readonly members: readonly number[];
   readonly budget: FaultBudget;
-  /** One line of what happens. */
   readonly tell: (line: string) => void;
-  /** Something that no fault explains. */
+  /** Reports a problem that no injected fault explains. This fails the run. */
   readonly complain: (what: string) => void;
-  /** What came of damage to a disk, for the report. */
   readonly healed: (how: 'unharmed' | 'repaired' | 'refusedAndReplaced') => void;
 }
 
-/** One strike: who is hit, and the randomness that is its own. */
+/** The targets of one fault injection, and its independent random stream. */
 export interface Strike {
   readonly victims: readonly number[];
   readonly random: SeededRandom;

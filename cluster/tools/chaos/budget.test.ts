@@ -7,8 +7,8 @@ const spared = { random, majority: 'spared' } as const;
 const unheard = () => undefined;
 const risked = { random, majority: 'risked' } as const;
 
-describe('the budget of faults', () => {
-  it('leaves a majority undisturbed where it must', () => {
+describe('FaultBudget', () => {
+  it('keeps a quorum unaffected when required', () => {
     const budget = new FaultBudget([1, 2, 3, 4, 5], unheard);
     const taken = budget.take(2, spared) ?? [];
     expect(new Set(taken).size).toBe(2);
@@ -17,14 +17,14 @@ describe('the budget of faults', () => {
     expect(budget.take(1, spared)).toHaveLength(1);
   });
 
-  it('takes whom it finds where the majority may be risked, and nobody twice', () => {
+  it('selects only the remaining members when quorum loss is allowed', () => {
     const budget = new FaultBudget([1, 2, 3], unheard);
     const [first] = budget.take(1, spared) ?? [];
     expect([first, ...(budget.take(3, risked) ?? [])].sort()).toEqual([1, 2, 3]);
     expect(budget.take(1, risked)).toBeNull();
   });
 
-  it('says when no majority is left undisturbed, and when there is one again', () => {
+  it('reports when a fault-free quorum is lost and restored', () => {
     const heard: string[] = [];
     const budget = new FaultBudget([1, 2, 3], (majority) => heard.push(majority));
     budget.take(1, spared);
@@ -33,7 +33,7 @@ describe('the budget of faults', () => {
     expect(heard).toEqual(['undisturbed', 'disturbed', 'undisturbed']);
   });
 
-  it('never has more than a minority of the disks damaged', () => {
+  it('limits disk damage to a minority', () => {
     const budget = new FaultBudget([1, 2, 3, 4, 5], unheard);
     budget.damage(1);
     expect(budget.mayDamage).toBe(true);

@@ -1,7 +1,6 @@
 /**
- * Which members may be struck next. A majority is left undisturbed, but for faults that are meant to stop
- * the ensemble for a while; and never are more than a minority of the disks damaged, whatever else happens:
- * that is what the promise not to lose a write asks for.
+ * Limits which members may be affected at once. A quorum stays fault-free unless a fault is meant to cause an
+ * outage. At most a minority of disks is ever damaged, because the durability guarantee depends on that.
  */
 import { assert } from '../../base/assert.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
@@ -13,7 +12,7 @@ export class FaultBudget {
 
   readonly #told: (majority: 'undisturbed' | 'disturbed') => void;
 
-  /** `told` hears after each change whether a majority is left. */
+  /** `onChange` reports after every change whether a fault-free quorum remains. */
   constructor(members: readonly number[], told: (majority: 'undisturbed' | 'disturbed') => void) {
     this.#members = members;
     this.#told = told;
@@ -23,14 +22,14 @@ export class FaultBudget {
     return Math.floor((this.#members.length - 1) / 2);
   }
 
-  /** Members under a fault now. */
+  /** Members with an active fault. */
   get disturbed(): ReadonlySet<number> {
     return this.#disturbed;
   }
 
   /**
-   * Takes `count` undisturbed members, or none: null. `majority`: `spared` when enough must be left to
-   * serve; `risked` when not, then fewer are taken when there are no more.
+   * Reserves `count` unaffected members. With 'spared', returns null if that would leave no quorum. With
+   * 'risked', reserves as many as are available, and returns null only if there are none.
    */
   take(
     count: number,
@@ -52,13 +51,12 @@ export class FaultBudget {
     return this.#damaged.size < this.#minority;
   }
 
-  /** The disk of a member that was taken lost something, until `repaired`. */
+  /** The member's disk counts as damaged until `markRepaired`. */
   damage(member: number): void {
     assert(this.mayDamage || this.#damaged.has(member), 'more than a minority of the disks would be damaged');
     this.#damaged.add(member);
   }
 
-  /** The member holds everything again. */
   repaired(member: number): void {
     this.#damaged.delete(member);
   }

@@ -1,6 +1,6 @@
 /**
- * Damages a member's files and starts it again. Either it works, having repaired itself where anything it needs
- * was hit, or it stops with an error that says what is wrong; then it is replaced.
+ * Damages a member's files and restarts it. The member must either serve again, repairing itself if
+ * necessary, or exit with a specific error, in which case it is replaced.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SeededRandom } from '../../base/seeded-random.ts';
@@ -9,10 +9,10 @@ import { heal, inject, type Wanted } from './inject.ts';
 import { replaceMember } from './replace.ts';
 
 const pollMs = 50;
-/** From its start to having everything again, faults on other members included. */
+/** Allows for concurrent faults on other members. */
 const repairTimeoutMs = 60_000;
 
-/** The member comes back as a part of the strike's end. */
+/** The member is restarted when the fault is healed. */
 export function damage(
   wanted: (random: SeededRandom) => Wanted,
 ): (arena: Arena, strike: Strike) => Promise<() => Promise<void>> {
@@ -25,7 +25,7 @@ export function damage(
     const record = arena.supervisor.faults.list().find((one) => one.id === struck);
     for (const { what } of record?.done ?? []) arena.tell(`member ${id}: ${what}`);
     return async () => {
-      // A disk that lies has done no harm until the power fails; what it held back is lost then.
+      // Writes with an ignored fsync are lost only at a power failure, which the kill simulates.
       if (fault.kind === 'lieAboutSync') {
         await arena.supervisor.operate(id, 'kill');
         if (struck !== null) await heal(arena, struck);
@@ -63,10 +63,10 @@ async function refused(arena: Arena, id: number): Promise<void> {
   const { process } = memberOf(arena, id);
   const reason = process.kind === 'crashed' ? process.reason : null;
   if (reason === null) {
-    arena.complain(`member ${id} ended without an error that says why, after its files were damaged`);
+    arena.complain(`member ${id} exited without an error message after its files were damaged`);
     return;
   }
-  arena.tell(`member ${id} refuses its files: ${reason}`);
+  arena.tell(`member ${id} rejected its data directory: ${reason}`);
   await replaceMember(arena, id);
   arena.budget.repaired(id);
   arena.healed('refusedAndReplaced');

@@ -1,4 +1,4 @@
-/** What can happen to a live ensemble: how often, to whom, for how long, and its exact undo. */
+/** The faults of a chaos run, with their frequency, targets and duration. */
 
 import type { ActionRequest } from '../../api/changes.ts';
 import { crashPoint } from '../../api/faults.ts';
@@ -34,19 +34,18 @@ export const faultKinds = [
 export type FaultKind = (typeof faultKinds)[number];
 
 export interface Fault {
-  /** How often it is drawn, against the others. */
+  /** Relative selection probability. */
   readonly weight: number;
-  /** How many members it takes, of `members`. */
   readonly victims: (random: SeededRandom, members: number) => number;
-  /** Chance, 0 to 1, that it strikes without regard for what is left: less than a majority, it may be. */
+  /** Probability that the fault is allowed to cause quorum loss. */
   readonly risk: number;
   /**
-   * `links` and `membership`: one at a time, since two cuts can leave nobody a majority, and changes wait for each other.
-   * `disk` and `membership`: no more than a minority's disks at a time.
+   * Only one `links` fault runs at a time, because two can leave no quorum. `membership` changes are
+   * serialized too. `disk` and `membership` faults together affect at most a minority.
    */
   readonly touches: 'process' | 'links' | 'disk' | 'membership';
   readonly lastsMs: { readonly min: number; readonly max: number };
-  /** Breaks something; the result mends it. */
+  /** Injects the fault and returns a function that heals it. */
   readonly strike: (arena: Arena, strike: Strike) => Promise<() => Promise<void>>;
 }
 
@@ -64,7 +63,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     lastsMs: { min: 0, max: 1_500 },
     strike: injected(() => ({ kind: 'kill' })),
   },
-  /** Everything dies at once, as when the power fails. */
+  /** Kills all members at once, like a power failure. */
   blackout: {
     weight: 1,
     victims: (_, members) => members,
@@ -105,7 +104,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     lastsMs: { min: 300, max: 4_000 },
     strike: injected((random) => ({ kind: 'cutOneWay', direction: random.pick(['to', 'from']) })),
   },
-  /** Each hears its two neighbours alone: a majority for every member, the same for no two. */
+  /** Each member reaches only its two neighbours, so each sees a different majority. */
   ring: {
     weight: 3,
     victims: minority,
@@ -151,7 +150,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
       everyMs: random.between({ min: 50, max: 1_000 }),
     })),
   },
-  /** Nobody may rely on the time of day. */
+  /** Correctness must not depend on wall-clock time. */
   clock: {
     weight: 5,
     victims: some,
@@ -261,9 +260,9 @@ async function replace(arena: Arena, { victims }: Strike): Promise<() => Promise
   return nothingToMend;
 }
 
-/** Where other faults strike it may well not happen: that is no finding. */
+/** Concurrent faults may make the action fail, so a failure is only logged. */
 async function ask(arena: Arena, request: ActionRequest): Promise<() => Promise<void>> {
   const done = await arena.supervisor.act(request);
-  if (!done.ok) arena.tell(`${request.kind} did not happen: ${done.error.what}`);
+  if (!done.ok) arena.tell(`${request.kind} failed: ${done.error.what}`);
   return nothingToMend;
 }

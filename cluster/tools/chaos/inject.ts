@@ -3,10 +3,10 @@ import { type Fault, faultRequest } from '../../api/faults.ts';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { Arena, Strike } from './arena.ts';
 
-/** What is left out of a fault has its default. */
+/** Omitted parameters take their defaults. */
 export type Wanted = { readonly kind: Fault['kind'] } & Readonly<Record<string, unknown>>;
 
-/** A strike that injects a fault, and heals it in the end; at the victims, unless it names another target. */
+/** `target` overrides the selected victims. */
 export function injected(
   wanted: (random: SeededRandom) => Wanted,
   target: string | null = null,
@@ -19,7 +19,7 @@ export function injected(
   };
 }
 
-/** The fault's id; null when it could not be injected, which is a finding. */
+/** Returns the fault's id. On failure, reports a problem and returns null. */
 export async function inject(
   arena: Arena,
   wanted: { readonly fault: Wanted; readonly target: string },
@@ -30,9 +30,9 @@ export async function inject(
   return null;
 }
 
-/** Null: everything. What resists is a finding. */
+/** Heals one fault, or all if `id` is null, and reports any that remain. */
 export async function heal(arena: Arena, id: string | null): Promise<void> {
   const healed = await arena.supervisor.faults.heal(id);
   if (!healed.ok) arena.complain(`heal: ${healed.error.what}`);
-  else for (const { id: fault, reason } of healed.value.stuck) arena.complain(`${fault} is stuck: ${reason}`);
+  else for (const { id: fault, reason } of healed.value.stuck) arena.complain(`cannot heal ${fault}: ${reason}`);
 }

@@ -1,18 +1,17 @@
-/** Strikes at random moments, each fault for its time, several at once as far as the budget allows. */
+/** Injects faults at random times, concurrently as far as the fault budget allows. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SeededRandom } from '../../base/seeded-random.ts';
 import type { Arena } from './arena.ts';
 import { type Fault, type FaultKind, faultKinds, faults } from './faults.ts';
 
 export class Nemesis {
-  /** Strikes so far. */
   readonly counts: Record<FaultKind, number>;
   readonly #arena: Arena;
   readonly #random: SeededRandom;
   readonly #kinds: readonly FaultKind[];
   readonly #everyMs: number;
   readonly #underWay = new Set<Promise<void>>();
-  /** What only one fault at a time may touch. */
+  /** Exclusive scopes that have an active fault. */
   readonly #taken = new Set<Fault['touches']>();
   #number = 0;
 
@@ -20,7 +19,7 @@ export class Nemesis {
     readonly arena: Arena;
     readonly random: SeededRandom;
     readonly kinds: readonly FaultKind[];
-    /** Mean time between strikes. */
+    /** Mean time between faults. */
     readonly everyMs: number;
   }) {
     this.#arena = options.arena;
@@ -30,7 +29,7 @@ export class Nemesis {
     this.counts = Object.fromEntries(faultKinds.map((kind) => [kind, 0])) as Record<FaultKind, number>;
   }
 
-  /** Strikes for so long, or until it is called off, then waits until everything is mended. */
+  /** Injects faults until the time is up or the run is aborted, then waits until all are healed. */
   async rage(durationMs: number, calledOff: Promise<void>): Promise<void> {
     let isOver = false;
     const over = Promise.race([calledOff, sleep(durationMs, undefined, { ref: false })]).then(() => {
@@ -48,6 +47,7 @@ export class Nemesis {
     const kind = this.#random.pick(deck);
     const fault = faults[kind];
     this.#number += 1;
+    // The label seeds the random stream: changing it changes every saved seed.
     const random = this.#random.fork(`strike ${this.#number}`);
     if (this.#taken.has(fault.touches)) return;
     const damages = fault.touches === 'disk' || fault.touches === 'membership';
@@ -76,6 +76,6 @@ export class Nemesis {
     await mend();
     this.#taken.delete(fault.touches);
     budget.release(strike.victims);
-    tell(`${kind} ${strike.victims.join(',')} is over`);
+    tell(`${kind} ${strike.victims.join(',')} healed`);
   }
 }

@@ -1,23 +1,23 @@
-/** Replaces a member as an operator would, and goes on with it when faults get in the way. */
+/** Replaces a member as an operator would, resuming the change if faults interrupt it. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Arena } from './arena.ts';
 
 const pollMs = 100;
-/** Elections, a snapshot and the log, while other members are struck. */
+/** Allows for elections, snapshot transfer and catch-up under concurrent faults. */
 const replaceTimeoutMs = 120_000;
 
-/** Settles when the member is a voter again, under a new incarnation, or has been too long about it. */
+/** Resolves when the new incarnation is a voter, or after reporting a timeout. */
 export async function replaceMember(arena: Arena, id: number): Promise<void> {
   const { changes } = arena.supervisor;
   let ours: string | null = null;
-  let why = 'it was never begun';
+  let why = 'not started';
   for (const startedMs = performance.now(); performance.now() - startedMs < replaceTimeoutMs; ) {
     const { current, unfinished } = changes;
     if (current !== null && current.id === ours && current.state === 'done') {
-      arena.tell(`member ${id} is replaced`);
+      arena.tell(`member ${id} replaced`);
       return;
     }
-    if (current?.state === 'running') why = `it is in step ${current.step}`;
+    if (current?.state === 'running') why = `still in step ${current.step}`;
     else if (unfinished !== null) changes.resume();
     else {
       const begun = changes.begin({ kind: 'replace', member: id });

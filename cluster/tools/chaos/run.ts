@@ -1,4 +1,4 @@
-/** A real ensemble under load and under faults; then everything heals, and every promise is looked at. */
+/** Runs a real ensemble under load and random faults, then heals it and checks the invariants. */
 
 import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '../../api/workload.ts';
 import { createSupervisor } from '../../app/create-supervisor.ts';
@@ -13,14 +13,14 @@ import { type Availability, ServiceClock } from './service.ts';
 import { listen, type Told } from './told.ts';
 import { type Finding, verify } from './verify.ts';
 
-/** Often enough that members that were away need snapshots. */
+/** Frequent compaction forces lagging members to install snapshots. */
 const snapshots = {
   everyEntries: 2_000,
   everyBytes: 16 * 1024 * 1024,
   kept: 3,
   logEntriesKept: 500,
 };
-/** The faults are the point, not the speed. */
+/** A light load, because throughput is not under test. */
 const load: Partial<WorkloadRequest> = { clients: 16, operationsPerSecond: 300, deadlineMs: 5_000 };
 const readyTimeoutMs = 20_000;
 const never = new Promise<void>(() => undefined);
@@ -29,16 +29,15 @@ export interface ChaosOptions {
   readonly members: number;
   readonly durationMs: number;
   readonly kinds: readonly FaultKind[];
-  /** Mean time between strikes. */
+  /** Mean time between faults. */
   readonly everyMs: number;
-  /** What clients do meanwhile. */
   readonly profile?: WorkloadProfile;
   readonly dataFolder: string;
   readonly memberModule: string;
   readonly tell: (line: string) => void;
-  /** Ends the faults before their time: what was promised so far is looked at all the same. */
+  /** Stops fault injection early. The invariants are still checked. */
   readonly calledOff?: Promise<void>;
-  /** The ensemble runs: for who must end it at once. */
+  /** Gives the caller the supervisor, for an immediate shutdown. */
   readonly started?: (supervisor: Supervisor) => void;
 }
 
@@ -47,18 +46,16 @@ export interface ChaosReport {
   readonly members: number;
   readonly seconds: number;
   readonly faults: Readonly<Record<FaultKind, number>>;
-  /** Members whose files were damaged, by what came of it. */
+  /** Number of file damage faults per outcome. */
   readonly damage: Readonly<Record<'unharmed' | 'repaired' | 'refusedAndReplaced', number>>;
-  /** What the members told of themselves meanwhile, by kind. */
   readonly events: Readonly<Told>;
   readonly writes: { readonly acknowledged: number; readonly unknown: number; readonly refused: number };
   readonly operations: number;
   readonly availability: Availability;
-  /** One for each promise. */
   readonly findings: readonly Finding[];
 }
 
-/** Founds an ensemble in `dataFolder`, which must be new, and ends it. */
+/** Bootstraps an ensemble in `dataFolder`, which must be new, and stops it afterwards. */
 export async function runChaos(options: ChaosOptions): Promise<ChaosReport> {
   const started = await createSupervisor({
     dataFolder: options.dataFolder,
@@ -115,7 +112,6 @@ async function rageAndVerify(options: ChaosOptions, supervisor: Supervisor): Pro
   };
 }
 
-/** A clock that the workload's seconds go by. */
 function feel(supervisor: Supervisor): ServiceClock {
   const clock = new ServiceClock(Date.now);
   let last = supervisor.workload.view().seconds.at(-1);
@@ -127,7 +123,6 @@ function feel(supervisor: Supervisor): ServiceClock {
   return clock;
 }
 
-/** An arena, and what it is told, collected. */
 function createArena(
   supervisor: Supervisor,
   { tell, clock }: { readonly tell: (line: string) => void; readonly clock: ServiceClock },
@@ -145,7 +140,7 @@ function createArena(
     budget: new FaultBudget(members, (majority) => clock.majority(majority)),
     tell,
     complain: (what) => {
-      tell(`NOT EXPECTED: ${what}`);
+      tell(`UNEXPECTED: ${what}`);
       complaints.push(what);
     },
     healed: (how) => {

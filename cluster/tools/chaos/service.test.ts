@@ -3,7 +3,7 @@ import { ServiceClock } from './service.ts';
 
 const tally = { failed: 0, unknown: 0, p50Ms: null, p99Ms: null, p999Ms: null };
 
-it('tells the longest gap, and how much of one no fault excuses', () => {
+it('reports the longest write gap, overall and with a fault-free quorum', () => {
   let nowMs = 1_000;
   const clock = new ServiceClock(() => nowMs);
   const felt = (ok: number, fromMs: number, toMs: number) =>

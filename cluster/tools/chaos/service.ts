@@ -1,4 +1,4 @@
-/** How long writes were not served during a run, as the workload felt it, and how much of that no fault excuses. */
+/** Tracks write availability as seen by the workload, overall and while a quorum is fault-free. */
 import type { WorkloadSecond } from '../../api/workload.ts';
 
 interface Span {
@@ -7,13 +7,13 @@ interface Span {
 }
 
 export interface Availability {
-  /** Longest time between two acknowledged writes, milliseconds. */
+  /** Longest time between two acknowledged writes. */
   readonly longestGapMs: number;
-  /** When it began, milliseconds after the start. */
+  /** Start of that gap, relative to the start of the run. */
   readonly longestGapAtMs: number;
-  /** The longest while a majority was under no fault. */
+  /** Longest gap while a quorum was fault-free. */
   readonly longestGapWithMajorityMs: number;
-  /** Seconds in which a write was acknowledged, of all. */
+  /** Number of seconds with at least one acknowledged write. */
   readonly servedSeconds: number;
   readonly seconds: number;
 }
@@ -21,14 +21,14 @@ export interface Availability {
 export class ServiceClock {
   readonly #nowMs: () => number;
   readonly #startedMs: number;
-  /** When a majority was under no fault; the last span may not have ended. */
+  /** Intervals with a fault-free quorum. The last one may be open-ended. */
   readonly #peace: { readonly fromMs: number; toMs: number }[];
   #longest: Span = { fromMs: 0, toMs: 0 };
   #longestInPeaceMs = 0;
   #served = 0;
   #seconds = 0;
 
-  /** Begins now. `nowMs`: wall time, as the workload's. */
+  /** `nowMs` must return wall-clock time, to match the workload's timestamps. */
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
     this.#startedMs = nowMs();
@@ -36,7 +36,6 @@ export class ServiceClock {
     this.#peace = [{ fromMs: this.#startedMs, toMs: Number.POSITIVE_INFINITY }];
   }
 
-  /** Says whether a majority is under no fault from now on. */
   majority(is: 'undisturbed' | 'disturbed'): void {
     const last = this.#peace.at(-1);
     const isPeace = last?.toMs === Number.POSITIVE_INFINITY;
@@ -45,7 +44,6 @@ export class ServiceClock {
     if (is === 'disturbed' && isPeace && last !== undefined) last.toMs = this.#nowMs();
   }
 
-  /** A second is over. */
   felt({ writes, gap }: Pick<WorkloadSecond, 'writes' | 'gap'>): void {
     this.#seconds += 1;
     if (writes.ok > 0) this.#served += 1;

@@ -1,4 +1,4 @@
-/** A run's report for people. */
+/** Formats a chaos report for the terminal. */
 import type { ChaosReport } from './run.ts';
 
 export function reportTable(report: ChaosReport): string {
@@ -13,13 +13,13 @@ export function reportTable(report: ChaosReport): string {
     ...rows(struck.map(([kind, count]) => [kind, String(count)])),
     'damaged files',
     ...rows([
-      ['changed nothing that mattered', String(damage.unharmed)],
-      ['repaired from the others', String(damage.repaired)],
-      ['refused by name, and replaced', String(damage.refusedAndReplaced)],
+      ['no repair needed', String(damage.unharmed)],
+      ['repaired from peers', String(damage.repaired)],
+      ['startup refused, member replaced', String(damage.refusedAndReplaced)],
     ]),
-    'told by the members',
+    'member events',
     ...rows(Object.entries(report.events).map(([kind, count]) => [kind, String(count)])),
-    'service',
+    'availability',
     ...rows([
       ['operations', String(report.operations)],
       ['writes', `${writes.acknowledged} acknowledged, ${writes.unknown} unknown, ${writes.refused} refused`],
@@ -27,13 +27,13 @@ export function reportTable(report: ChaosReport): string {
         'longest time without a write',
         `${availability.longestGapMs.toFixed(0)} ms, at ${(availability.longestGapAtMs / 1_000).toFixed(1)} s`,
       ],
-      ['longest with a majority in peace', `${availability.longestGapWithMajorityMs.toFixed(0)} ms`],
+      ['longest with a fault-free quorum', `${availability.longestGapWithMajorityMs.toFixed(0)} ms`],
       [
         'seconds with a write',
         `${availability.servedSeconds} of ${availability.seconds} (${served.toFixed(1)} %)`,
       ],
     ]),
-    'promises',
-    ...rows(findings.map(({ promise, wrong }) => [promise, wrong === null ? 'kept' : `BROKEN: ${wrong}`])),
+    'invariants',
+    ...rows(findings.map(({ promise, wrong }) => [promise, wrong === null ? 'passed' : `FAILED: ${wrong}`])),
   ].join('\n');
 }

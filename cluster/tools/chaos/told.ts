@@ -1,4 +1,4 @@
-/** What the members tell of themselves during a run, counted; some of it no fault explains. */
+/** Counts member events during a chaos run and reports those that no fault explains. */
 import type { TimelineEvent } from '../../api/timeline.ts';
 import type { Arena } from './arena.ts';
 
@@ -21,7 +21,6 @@ const toldKinds = [
 
 export type Told = Record<(typeof toldKinds)[number], number>;
 
-/** Counts from now on. */
 export function listen(arena: Arena): Readonly<Told> {
   const counts = Object.fromEntries(toldKinds.map((kind) => [kind, 0])) as Told;
   arena.supervisor.onEvent(({ kind, member, facts }) => {

@@ -1,4 +1,4 @@
-/** After the faults: everything is healed, and what was promised is compared with what is there. */
+/** Heals all faults at the end of a chaos run and checks the invariants. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EnsembleView } from '../../api/ensemble.ts';
 import type { WorkloadVerdict } from '../../api/workload.ts';
@@ -9,37 +9,37 @@ import { heal } from './inject.ts';
 const settleTimeoutMs = 60_000;
 const pollMs = 50;
 
-/** A promise, and what is wrong with it; null: it was kept. */
+/** In the JSON report, `promise` names the invariant and `wrong` describes the violation, if any. */
 export interface Finding {
   readonly promise: string;
   readonly wrong: DisplayText | null;
 }
 
-/** Heals everything first. `complaints`: what happened meanwhile that no fault explains. */
+/** `problems` lists the unexpected events of the run. */
 export async function verify(arena: Arena, complaints: readonly string[]): Promise<readonly Finding[]> {
   await heal(arena, null);
   await arena.supervisor.untilHealthy(settleTimeoutMs);
   const judged = await arena.supervisor.workload.stop();
   const settled = await untilSettled(arena);
   return [
-    { promise: 'everything works again', wrong: settled },
+    { promise: 'the ensemble recovers', wrong: settled },
     ...(judged.ok
       ? [
-          { promise: 'no write lost, doubled or unasked', wrong: writesWrong(judged.value) },
+          { promise: 'no lost, duplicate, phantom writes', wrong: writesWrong(judged.value) },
           { promise: 'the history is linearizable', wrong: historyWrong(judged.value) },
           { promise: 'sessions, watches, locks', wrong: judged.value.broken[0] ?? null },
         ]
-      : [{ promise: 'the workload can be judged', wrong: judged.error.what }]),
-    { promise: 'equal stores at an equal index', wrong: digestsWrong(arena.supervisor.view()) },
-    { promise: 'the members are the voters', wrong: membershipWrong(arena) },
+      : [{ promise: 'the workload can be verified', wrong: judged.error.what }]),
+    { promise: 'store digests match', wrong: digestsWrong(arena.supervisor.view()) },
+    { promise: 'all members are voters', wrong: membershipWrong(arena) },
     {
-      promise: 'nothing that faults do not explain',
+      promise: 'no unexpected events',
       wrong: complaints.length === 0 ? null : complaints.join('; '),
     },
   ];
 }
 
-/** Waits until all members work and have applied the same. */
+/** Waits until all members are healthy and at the same applied index. Returns a message on timeout. */
 async function untilSettled(arena: Arena): Promise<string | null> {
   for (const startedMs = performance.now(); performance.now() - startedMs < settleTimeoutMs; ) {
     const view = arena.supervisor.view();
@@ -49,14 +49,14 @@ async function untilSettled(arena: Arena): Promise<string | null> {
   }
   const { health, members } = arena.supervisor.view();
   const reports = members.map(({ id, process, report }) => `${id} ${process.kind} ${report?.applied}`);
-  return `not after ${settleTimeoutMs / 1_000} s: ${JSON.stringify(health.reasons)}; ${reports.join(', ')}`;
+  return `timed out after ${settleTimeoutMs / 1_000} s: ${JSON.stringify(health.reasons)}; ${reports.join(', ')}`;
 }
 
 function writesWrong(verdict: WorkloadVerdict): string | null {
   const { lost, lostCount, phantom, duplicate, unread, unjudged } = verdict;
   if (unread.length > 0) return `not every member could be read: ${unread.join('; ')}`;
   if (lostCount + phantom + duplicate === 0)
-    return unjudged === 0 ? null : `nobody knows what became of ${unjudged} acknowledged writes`;
+    return unjudged === 0 ? null : `${unjudged} acknowledged writes could not be verified`;
   return `${JSON.stringify({ lostCount, phantom, duplicate })}, such as ${JSON.stringify(lost[0] ?? null)}`;
 }
 
@@ -67,7 +67,7 @@ function historyWrong({ linearizability: { verdict, summary } }: WorkloadVerdict
 function digestsWrong({ members }: EnsembleView): string | null {
   const known = new Map<number, { readonly id: number; readonly digest: string }>();
   for (const { id, report } of members) {
-    if (report === null) return `member ${id} says nothing`;
+    if (report === null) return `member ${id} is unresponsive`;
     const other = known.get(report.applied) ?? { id, digest: report.digest };
     if (other.digest !== report.digest) return `members ${other.id} and ${id} differ at ${report.applied}`;
     known.set(report.applied, other);
@@ -80,7 +80,7 @@ function membershipWrong({ supervisor, members }: Arena): string | null {
     const voters = report?.membership.voters.map((seat) => seat.id).join(',');
     const others = (report?.membership.learners.length ?? 0) + (report?.membership.outgoing.length ?? 0);
     if (voters !== members.join(',') || others > 0)
-      return `member ${id} knows voters ${voters} and ${others} others`;
+      return `member ${id} reports voters ${voters} and ${others} learners or outgoing voters`;
   }
   return null;
 }

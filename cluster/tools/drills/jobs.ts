@@ -1,4 +1,4 @@
-/** What `npm run drills` does: a run for each scripted operator of each drill. */
+/** The jobs of `npm run drills`: one run per drill and scripted operator. */
 import type { Drill } from '../../drill/drill-file.ts';
 
 export const jobKinds = ['reference', 'wrong', 'autopilot'] as const;
@@ -7,11 +7,11 @@ export type JobKind = (typeof jobKinds)[number];
 export interface Job {
   readonly kind: JobKind;
   readonly drill: Drill;
-  /** As `drill run --operator` has it. */
+  /** A value for `drill run --operator`. */
   readonly operator: string;
 }
 
-/** First every reference, then every wrong way, then the autopilot. */
+/** Returns the jobs grouped in the order of `kinds`. */
 export function jobsOf(drills: readonly Drill[], kinds: readonly JobKind[]): readonly Job[] {
   return kinds.flatMap((kind) =>
     drills.flatMap((drill) => operatorsOf(drill, kind).map((operator) => ({ kind, drill, operator }))),

@@ -1,4 +1,4 @@
-/** The table that `npm run drills` prints, a row as each run ends. */
+/** Formats the result table of `npm run drills`. */
 import { spanText } from '../../base/span-text.ts';
 import { spanOrDash } from '../../cli/drill/words.ts';
 import type { JobResult } from './run-jobs.ts';
@@ -6,7 +6,7 @@ import type { JobResult } from './run-jobs.ts';
 const columns = [
   ['drill', 6],
   ['operator', 30],
-  ['as it should be', 17],
+  ['as expected', 17],
   ['score', 7],
   ['recovered', 11],
   ['lost', 20],
@@ -31,7 +31,7 @@ export function rowOf({ job, report, deviations, tookMs }: JobResult): string {
 
 function lossText(report: JobResult['report']): string {
   if (report === null) return '-';
-  if (report.loss === null) return 'not judged';
+  if (report.loss === null) return 'not checked';
   const { lost, unavoidable } = report.loss;
   return lost === 0 ? '0' : `${lost} of ${unavoidable} allowed`;
 }

@@ -1,4 +1,4 @@
-/** Runs scripted drills, several at once, and says of each whether it came out as its drill says. */
+/** Runs scripted drills concurrently and compares each outcome with the drill's expectations. */
 import { performance } from 'node:perf_hooks';
 import type { DrillReport } from '../../api/drill-report.ts';
 import { durationMs } from '../../drill/duration.ts';
@@ -8,9 +8,8 @@ import type { Job } from './jobs.ts';
 
 export interface JobResult {
   readonly job: Job;
-  /** Null: it never began, or Muster broke. */
+  /** Null if the drill did not start or hit an internal error. */
   readonly report: DrillReport | null;
-  /** What is not as the drill says. */
   readonly deviations: readonly string[];
   readonly tookMs: number;
 }
@@ -23,17 +22,17 @@ export interface RunJobsOptions {
   readonly tell: (result: JobResult) => void;
 }
 
-/** Founding, steady state, debriefing and judging take no longer than this beside the drill's own limit. */
+/** Allowance beyond the drill's time limit for bootstrap, steady state, debrief and scoring. */
 const besidesMs = 240_000;
 
-/** In the order of the list, as places become free. */
+/** Starts jobs in list order and returns results in completion order. */
 export async function runJobs(jobs: readonly Job[], options: RunJobsOptions): Promise<readonly JobResult[]> {
   const waiting = [...jobs];
   const results: JobResult[] = [];
   const work = async (): Promise<void> => {
     for (let job = waiting.shift(); job !== undefined && !options.calledOff(); job = waiting.shift()) {
       const first = await runJob(job, options);
-      // Where nothing was broken yet, nothing is said about the drill: the machine was too busy to begin.
+      // Retry once if no fault was injected, which indicates that the machine was too busy for the setup.
       const isUntried = (first.report?.injectedAtMs ?? null) === null;
       const result = isUntried && !options.calledOff() ? await runJob(job, options) : first;
       results.push(result);
@@ -64,12 +63,12 @@ async function runJob(job: Job, { service, holdMs }: RunJobsOptions): Promise<Jo
   });
   if (!begun.ok) return ended(null, [`${begun.error.what} ${begun.error.meaning}`]);
   const { run, report } = begun.value;
-  const timer = setTimeout(() => run.abort('It hung.'), durationMs(drill.limit) + besidesMs);
+  const timer = setTimeout(() => run.abort('The run timed out.'), durationMs(drill.limit) + besidesMs);
   try {
     const judged = await report;
     return ended(judged, deviations(drill, judged));
   } catch (defect) {
-    return ended(null, [`Muster broke: ${String(defect)}`]);
+    return ended(null, [`Internal error: ${String(defect)}`]);
   } finally {
     clearTimeout(timer);
   }

@@ -1,23 +1,19 @@
-/** Spreads runs over worker threads, one seed at a time each, so that a slow seed holds up nobody. */
+/** Distributes simulator runs over worker threads one seed at a time, so that a slow seed delays no others. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { noFaults } from '../../sim/fault-kinds.ts';
 import type { RunFailure, RunOutcome } from '../../sim/outcome.ts';
 import type { RunRequest } from '../../sim/request.ts';
 
-/** What a run that does not end is said to break. It is not run again: nothing would come of it. */
+/** The invariant name reported for a run that hangs. Such a run is not repeated for shrinking. */
 export const hang = 'ends';
 
-/** A run of 20,000 ticks takes about a second; this is far beyond it even on a busy machine. */
+/** A run of 20,000 ticks takes about a second, so only a hang reaches this timeout. */
 const runMs = 600_000;
 
-/** Asks a worker to run this, or to end. */
 export type WorkerTask = { readonly kind: 'run'; readonly request: RunRequest } | { readonly kind: 'end' };
 
-/**
- * Runs every request and tells of each outcome as it comes. `program`: the file that workers execute;
- * it answers each `WorkerTask` to run with its `RunOutcome`.
- */
+/** `program` is the worker script. It must reply to each 'run' task with a `RunOutcome`. */
 export async function runAll(
   requests: readonly RunRequest[],
   options: {
@@ -51,7 +47,7 @@ async function drain(
   }
 }
 
-/** Null: no answer in time. */
+/** Returns null on timeout. */
 async function runOn(worker: Worker, request: RunRequest): Promise<RunOutcome | null> {
   const deadline = AbortSignal.timeout(runMs);
   worker.postMessage({ kind: 'run', request } satisfies WorkerTask);
@@ -65,6 +61,6 @@ async function runOn(worker: Worker, request: RunRequest): Promise<RunOutcome | 
 }
 
 function hangOf(request: RunRequest): RunFailure {
-  const message = `no end after ${runMs / 1_000} s`;
+  const message = `timed out after ${runMs / 1_000} s`;
   return { request, checker: hang, message, stack: message, virtualMs: 0, faults: noFaults() };
 }

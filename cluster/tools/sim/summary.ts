@@ -1,9 +1,9 @@
-/** What a batch of runs says on the terminal. */
+/** Formats simulator results for the terminal. */
 import { type FaultCounts, type FaultKind, faultKinds, noFaults } from '../../sim/fault-kinds.ts';
 import type { RunFailure, RunReport } from '../../sim/outcome.ts';
 import { replayArguments } from '../../sim/shrink.ts';
 
-/** From so many runs on, each kind of fault must have occurred. */
+/** A batch of at least this size must exercise every fault kind. */
 const runsForEveryFault = 200;
 
 export class Summary {
@@ -11,7 +11,7 @@ export class Summary {
   #virtualMs = 0;
   #elections = 0;
   #acknowledged = 0;
-  /** Histories that are linearizable; the others of runs that passed were too wide to decide. */
+  /** Histories proved linearizable. In the other passing runs, the check was inconclusive. */
   #histories = 0;
   readonly #faults: FaultCounts = noFaults();
   readonly #failures: RunFailure[] = [];
@@ -31,7 +31,7 @@ export class Summary {
     this.#count(failure.faults);
   }
 
-  /** True when every run passed, and enough of them had every kind of fault. */
+  /** Whether every run passed and fault coverage was sufficient. */
   get good(): boolean {
     return this.#failures.length === 0 && this.#missing.length === 0;
   }
@@ -49,7 +49,6 @@ export class Summary {
     return lines.join('\n');
   }
 
-  /** Kinds that did not happen although there were runs enough for each. */
   get #missing(): readonly FaultKind[] {
     if (this.#passed + this.#failures.length < runsForEveryFault) return [];
     return faultKinds.filter((kind) => this.#faults[kind] === 0);
@@ -60,22 +59,21 @@ export class Summary {
   }
 }
 
-/** One run that passed. */
 export function describeReport({ seed, options, faults, frames, ...report }: RunReport): string {
   const told = faultKinds.filter((kind) => faults[kind] > 0).map((kind) => `${kind} ${faults[kind]}`);
   return [
     `seed ${seed}: ${options.members} members, ${options.clients} clients; ${told.length === 0 ? 'no faults' : told.join(', ')}`,
-    `  frames lost ${frames.lost}, doubled ${frames.doubled}, cut ${frames.cut}; ${report.elections} elections, ${report.entries} entries, ${report.writes.acknowledged} of ${report.writes.tried} writes acknowledged; trace ${report.traceHash} (${report.traceLines} lines)`,
+    `  frames lost ${frames.lost}, duplicated ${frames.doubled}, cut ${frames.cut}; ${report.elections} elections, ${report.entries} entries, ${report.writes.acknowledged} of ${report.writes.tried} writes acknowledged; trace ${report.traceHash} (${report.traceLines} lines)`,
   ].join('\n');
 }
 
-/** One run that failed, with the way to see it again. */
+/** Includes the commands that reproduce the failure. */
 export function describeFailure(failure: RunFailure, smallest: RunFailure, traceFile: string): string {
   return [
     `seed ${failure.request.seed} FAILED after ${(failure.virtualMs / 1_000).toFixed(2)} virtual s: ${failure.message}`,
     smallest.stack,
-    `again:    npm run sim -- ${replayArguments(failure.request)}`,
-    `smallest: npm run sim -- ${replayArguments(smallest.request)}`,
-    `trace of the smallest: ${traceFile}`,
+    `replay:    npm run sim -- ${replayArguments(failure.request)}`,
+    `minimized: npm run sim -- ${replayArguments(smallest.request)}`,
+    `minimized trace: ${traceFile}`,
   ].join('\n');
 }

@@ -1,25 +1,24 @@
-/** English messages: check. */
+/** English messages for linearizability results and workload invariant violations. */
 import { defineMessages } from '../message.ts';
 
 export const checkMessages = defineMessages('check', {
-  noOrderExplains: 'no order explains {text} by process {process} ({place}){key}: {states}.',
-  on: ' on {key}',
-  thereTooMany: 'there are too many possible states to list',
-  possibleStatesBefore: 'possible states before its return include {states}',
-  linearizable: '{what} are linearizable.',
-  noAnswerWithin: 'no answer within {facts} s; give it more time',
-  tooManyWays: 'too many ways to follow at once; record shorter histories or fewer clients per object',
-  whetherLinearizableUnknown: 'Whether {what} are linearizable is unknown: {why}.',
-  thereAfterSession: '{key} was there after session {owner} had ended',
-  stillThereAnd: '{path} is still there, and session {owner} has ended',
-  tookWriteWith:
-    '{key} took a write of {process} with token {token} at {zxid}, after one with token {before}',
-  shownAsThough: '{process} was shown {key} as of {zxid}, though it knew of {known}',
-  whatWrittenAt: 'what was written at {zxid}',
-  wroteAtAnd: '{process} wrote {key} at {zxid}, and was then shown {what}',
-  accountsInHeld: 'the accounts in {folder} held {sum} together instead of {due}',
-  accountsInHold: 'the accounts in {folder} hold {left} together at the end instead of {due}',
-  andHoldDifferent: '{one} and {other} hold different znodes, such as {example}',
-  watchedSinceAnd:
-    '{process} watched the {of} of {key} since {since} and knew of {known}, but was not told of the change at {missed}',
+  operationCount: { one: '{count} operation', other: '{count} operations' },
+  objectCount: { one: '{count} object', other: '{count} objects' },
+  linearizable: { one: '{count} operation on {objects} is linearizable.', other: '{count} operations on {objects} are linearizable.' },
+  timeLimit: 'The linearizability check of {operations} on {objects} timed out after {seconds} s. Increase the time budget.',
+  memoryLimit: 'The linearizability check of {operations} on {objects} reached its memory limit. Use a shorter history or fewer clients per object.',
+  notLinearizable: 'no order explains {operation} by process {process} ({location}): {states}.',
+  keyNotLinearizable: 'no order explains {operation} by process {process} ({location}) on {key}: {states}.',
+  tooManyStates: 'there are too many possible states to list',
+  possibleStates: 'possible states before its return include {states}',
+  ephemeralSeen: 'ephemeral znode {key} was seen after session {owner} ended',
+  ephemeralRemains: 'ephemeral znode {path} still exists although session {owner} has ended',
+  staleFencingToken: '{key} accepted fencing token {token} from {process} at zxid {zxid}, after token {previousToken}',
+  nonMonotonicRead: '{process} read {key} at zxid {zxid} after seeing zxid {seenZxid}',
+  staleAfterWrite: '{process} wrote {key} at zxid {zxid}, then read the older value from zxid {readZxid}',
+  missingAfterWrite: '{process} wrote {key} at zxid {zxid}, then found it missing',
+  wrongBalance: 'the total balance in {folder} was {total}, expected {expected}',
+  wrongFinalBalance: 'the final total balance in {folder} is {total}, expected {expected}',
+  membersDiffer: '{first} and {second} have different znodes, such as {example}',
+  missedWatchEvent: '{process} watched the {target} of {key} from zxid {since} and saw zxid {seenZxid}, but was not notified of the change at {missed}',
 });

@@ -22,33 +22,33 @@ function draw(written: Value): string {
   return drawFailure(judged.value.failure, 'h & co');
 }
 
-describe('the picture of a failure', () => {
-  it('needs nothing from anywhere', () => {
+describe('counterexample page', () => {
+  it('loads no external resources', () => {
     expect(draw(1)).not.toMatch(/https?:|src=|href=|url\(|@import|<script/);
   });
 
-  it('has a lane for each process and marks what fits no order', () => {
+  it('draws a lane per process and highlights the violating operation', () => {
     const page = draw(1);
     expect([...page.matchAll(/class="lane"/g)].length).toBe(3);
     expect(page.match(/class="bar culprit"[^>]*><title>([^\n]*)/)?.[1]).toBe('process c: read nothing');
     expect(page).toContain('class="bar none open"');
   });
 
-  it('says the same in words', () => {
+  it('includes a text version of the timeline', () => {
     const page = draw(1);
     expect(page).toMatch(
       /Before the first of these operations: <code>7<.code>, <code>nothing<.code>, <code>anything else<.code>/,
     );
-    expect(page).toMatch(/When nothing went on: <code>1<\/code>/);
-    expect(page).toContain('<td>read nothing</td><td>completed</td><td>fits no order</td>');
+    expect(page).toMatch(/At the violation: <code>1<\/code>/);
+    expect(page).toContain('<td>read nothing</td><td>completed</td><td>cannot be linearized</td>');
     expect(page).toContain('<ol><li>process &lt;a&gt;: write 1</li></ol>');
   });
 
-  it('is light or dark as the reader is', () => {
+  it('supports dark mode', () => {
     expect(draw(1)).toContain('@media (prefers-color-scheme:dark)');
   });
 
-  it('shows recorded text as text', () => {
+  it('escapes recorded values', () => {
     expect(draw('</title><script>alert(1)</script>')).not.toContain('<script>');
   });
 });

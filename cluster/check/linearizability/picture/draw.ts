@@ -1,11 +1,10 @@
-/** A failure as one self-contained page: a lane for each process, a bar for each operation, and the same in words. */
+/** Renders a counterexample as a self-contained HTML page with a timeline and a text version. */
 import { escapedHtml } from '../../../base/html.ts';
 import type { DisplayText } from '../../../base/i18n/message.ts';
 import type { Failure, ShownOperation } from '../failure.ts';
 import { layOut, type PlacedBar, type PlacedLane } from './layout.ts';
 import { pageStyle, timelineStyle } from './style.ts';
 
-/** The page as HTML. `title` names the history. */
 export function drawFailure(failure: Failure, title: string): string {
   const heading = `Not linearizable: ${title}${failure.key === null ? '' : `, ${failure.key}`}`;
   return `<!doctype html>
@@ -20,21 +19,21 @@ export function drawFailure(failure: Failure, title: string): string {
 <h1>${escapedHtml(heading)}</h1>
 <p class="summary">${escapedHtml(sentence(failure.summary))}</p>
 <div class="scroll">${timeline(failure)}</div>
-<p class="legend"><span class="key effect"></span> has a place in the longest order found, its number says which
- <span class="key none"></span> has none <span class="key culprit"></span> fits no order
+<p class="legend"><span class="key effect"></span> linearized, numbered in order
+ <span class="key none"></span> not linearized <span class="key culprit"></span> cannot be linearized
  <span class="key open"></span> outcome unknown, or still open: it may take effect at any later time, or never</p>
 <h2>Possible states</h2>
-<p>Before the first of these operations: ${list(failure.statesBefore)}. When nothing went on: ${failure.statesAtFailure.length === 0 ? 'too many to list' : list(failure.statesAtFailure)}.</p>
-<h2>The longest order found</h2>
+<p>Before the first of these operations: ${list(failure.statesBefore)}. At the violation: ${failure.statesAtFailure.length === 0 ? 'too many to list' : list(failure.statesAtFailure)}.</p>
+<h2>Longest partial linearization</h2>
 ${orderInWords(failure)}
-<h2>All operations shown</h2>
+<h2>Operations</h2>
 ${table(failure)}
 </body>
 </html>
 `;
 }
 
-/** The timeline alone, as an SVG that stands anywhere. */
+/** Renders only the timeline, as a standalone SVG. */
 export function drawTimeline(failure: Failure): string {
   return timeline(failure).replace(
     /<svg([^>]*)>/,
@@ -68,10 +67,10 @@ function details(operation: ShownOperation, place: number): string {
       ? ''
       : `, ${calledMs.toFixed(3)} ms to ${returnedMs.toFixed(3)} ms (${(returnedMs - calledMs).toFixed(3)} ms)`;
   const fate = operation.isCulprit
-    ? 'fits no order'
+    ? 'cannot be linearized'
     : place === -1
-      ? 'has no place in the order'
-      : `takes effect as number ${place + 1}`;
+      ? 'not linearized'
+      : `linearized at position ${place + 1}`;
   return `process ${process}: ${text}\n${outcomeOf(operation)}${times}\n${operation.place}\n${fate}`;
 }
 
@@ -79,7 +78,7 @@ const outcomeOf = ({ returnedAt }: ShownOperation): string =>
   returnedAt === null ? 'open or unknown' : 'completed';
 
 function orderInWords({ order, window }: Failure): string {
-  if (order.length === 0) return '<p>None: not even one operation could take effect.</p>';
+  if (order.length === 0) return '<p>No operation could be linearized.</p>';
   const items = order.map((at) => window[at]).filter((operation) => operation !== undefined);
   return `<ol>${items.map(({ process, text }) => `<li>${escapedHtml(`process ${process}: ${text}`)}</li>`).join('')}</ol>`;
 }
@@ -91,12 +90,12 @@ function table({ window, order }: Failure): string {
       operation.process,
       operation.text,
       outcomeOf(operation),
-      operation.isCulprit ? 'fits no order' : place === -1 ? '–' : String(place + 1),
+      operation.isCulprit ? 'cannot be linearized' : place === -1 ? '–' : String(place + 1),
       operation.place,
     ];
     return `<tr${operation.isCulprit ? ' class="culprit"' : ''}>${cells.map((cell) => `<td>${escapedHtml(cell)}</td>`).join('')}</tr>`;
   });
-  const heads = ['process', 'operation', 'outcome', 'place in the order', 'recorded at'];
+  const heads = ['process', 'operation', 'outcome', 'position', 'source'];
   return `<table><thead><tr>${heads.map((head) => `<th scope="col">${head}</th>`).join('')}</tr></thead><tbody>
 ${rows.join('\n')}
 </tbody></table>`;

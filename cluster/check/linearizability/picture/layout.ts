@@ -1,9 +1,9 @@
-/** Where bars and lanes of a timeline go: by the order of calls and returns, since clocks would crowd or stretch them. */
+/** Lays out the timeline by event order. Timestamps would make the bars too uneven to read. */
 import type { Failure, ShownOperation } from '../failure.ts';
 
 export interface PlacedLane {
   readonly process: string;
-  /** Top of its bars. */
+  /** Top edge of the lane's bars. */
   readonly y: number;
   readonly middle: number;
 }
@@ -16,7 +16,6 @@ export interface PlacedBar {
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  /** It has no end. */
   readonly isOpen: boolean;
 }
 
@@ -30,7 +29,7 @@ export interface Layout {
 const barHeight = 26;
 const laneHeight = 58;
 const margin = 24;
-/** A character of the bars' font, and the least a bar is wide. */
+/** Pixels per character of a bar's label. */
 const characterWidth = 7.2;
 const stepWidth = 34;
 
@@ -52,7 +51,7 @@ export function layOut({ window }: Failure): Layout {
   return { lanes, bars, width, height: margin + processes.length * laneHeight + margin };
 }
 
-/** A place for each event, far enough from the one before that every bar holds its text. */
+/** Maps each event index to an x coordinate, leaving enough space for every bar's label. */
 function positions(window: readonly ShownOperation[]): ReadonlyMap<number, number> {
   const callOf = new Map<number, ShownOperation>();
   const events = new Set<number>();

@@ -1,4 +1,4 @@
-/** The look of the page and of the timeline, light and dark, with nothing fetched from anywhere. */
+/** Light and dark styles for the counterexample page and timeline. */
 
 const light =
   '--text:#1b1f24;--soft:#57606a;--page:#fff;--line:#d0d7de;--effect:#dbeafe;--effect-line:#1d4ed8;--none:#eef0f2;--none-line:#6e7781;--culprit:#fee2e2;--culprit-line:#b91c1c';
@@ -13,7 +13,7 @@ const drawing = `
 .failure .culprit rect{fill:var(--culprit);stroke:var(--culprit-line);stroke-width:2.5}.failure .open rect{stroke-dasharray:5 4}
 `;
 
-/** For the timeline alone: it touches nothing around it. */
+/** Scoped to `.failure`, so the SVG can be embedded in another page. */
 export const timelineStyle = `.failure{${light}}@media (prefers-color-scheme:dark){.failure{${dark}}}${drawing}`;
 
 export const pageStyle = `

@@ -1,4 +1,4 @@
-/** The definition of linearizability, tried out: every order of every choice of operations. For tests, up to 8 operations. */
+/** Test oracle: checks linearizability by trying every order. Practical for up to 8 operations. */
 import { impossible } from '../../models/model.ts';
 import { isReturn, operationOf, type Problem } from '../problem.ts';
 
@@ -13,7 +13,7 @@ export function isLinearizableByDefinition(problem: Problem): boolean {
     if (left.every((operation) => optional[operation])) return true;
     return left.some((operation) => {
       const others = left.filter((other) => other !== operation);
-      // Nothing that returned before this one was called may come after it; what is left out returns never.
+      // Real-time order: an operation cannot precede one that returned before it was called.
       if (others.some((other) => (returnedAt[other] as number) < (calledAt[operation] as number)))
         return false;
       const next = automaton.step(state, operation);

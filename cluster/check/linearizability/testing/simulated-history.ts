@@ -1,4 +1,4 @@
-/** Histories of an object that is linearizable by construction: clients call, the object acts at one instant, they return. */
+/** Generates histories that are linearizable by construction, by applying each operation atomically. */
 import type { EventType, HistoryEvent, Value } from '../../history.ts';
 import type { ModelName } from '../../models/model.ts';
 
@@ -6,12 +6,12 @@ export interface SimulatedHistory {
   readonly model: ModelName;
   readonly processes: number;
   readonly operations: number;
-  /** Distinct values written, chosen at random; 0: every write has its own. */
+  /** Number of distinct values to write. With 0, every write has a unique value. */
   readonly values: number;
   readonly keys: number;
-  /** Share of operations whose outcome stays unknown. */
+  /** Fraction of operations with an unknown outcome. */
   readonly unknown: number;
-  /** Operations to choose from; the model's own by default. */
+  /** Overrides the model's default operation mix. */
   readonly only?: readonly string[];
   /** Uniform in [0, 1). */
   readonly random: () => number;
@@ -27,7 +27,7 @@ interface Call {
   applied: boolean;
 }
 
-/** A small generator of uniform numbers (mulberry32). */
+/** The mulberry32 generator. */
 export function randomOf(seed: number): () => number {
   let state = seed | 0;
   return () => {
@@ -113,7 +113,6 @@ function inputOf(f: string, value: () => number, version: number): Value {
   }
 }
 
-/** The object acts: at this instant, and on all it holds. */
 function act(objects: Map<string, Value>, call: Call): void {
   call.applied = true;
   const { f, key, input } = call;

@@ -1,11 +1,11 @@
-/** Histories for the tests of the judges, operation by operation. */
+/** History builders for the workload checker tests. */
 import type { HistoryEvent, Value } from '../../history.ts';
 import { type Operation, pairOperations } from '../../history-operations.ts';
 import { valueWith } from '../values.ts';
 
 type Answer = 'ok' | 'fail' | 'info';
 
-/** Operations one after the other, each taking a millisecond: `zxid` is its number, from 1. */
+/** Sequential operations, one per millisecond, with zxids counting from 1. */
 export class ScriptedHistory {
   readonly events: HistoryEvent[] = [];
   #zxid = 0;
@@ -28,7 +28,7 @@ export class ScriptedHistory {
     return this.#add({ f: 'getData', key, value: null }, 'ok', value);
   }
 
-  /** A new leader: transactions go on in the next term. */
+  /** Starts the next term. */
   elect(): this {
     this.#zxid = (Math.floor(this.#zxid / 2 ** 32) + 1) * 2 ** 32;
     return this;
@@ -51,7 +51,7 @@ export class ScriptedHistory {
   }
 }
 
-/** Znodes as a member holds them, by path: the serials of their values. `zxid`: what left them so. */
+/** Builds a member's final state from a map of paths to serials. */
 export function holding(serials: Readonly<Record<string, string>>, zxid = Number.MAX_SAFE_INTEGER) {
   return Object.entries(serials).map(([path, serial]) => {
     return { path, data: valueWith(serial, {}), owner: 0, zxid };

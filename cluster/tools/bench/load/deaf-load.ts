@@ -1,4 +1,4 @@
-/** Clients that never read their sockets, and one beside them that must not notice. */
+/** Measures one client's latency while other clients send requests and never read the responses. */
 import type { DeafLoad, LoadResult } from './load-plan.ts';
 import { LoadSession } from './load-session.ts';
 import { requestFeed } from './request-feed.ts';

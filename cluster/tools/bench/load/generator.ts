@@ -1,10 +1,10 @@
-/** The load generator's process, seen from the bench. */
+/** Starts and controls the load generator process. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { startInstantServer } from './instant-server.ts';
 import type { LoadAnswer, LoadPlan, LoadResult } from './load-plan.ts';
 
-/** Beyond any load of the bench on a slow machine. */
+/** Long enough for any load on a slow machine. */
 export const loadTimeoutMs = 300_000;
 const instantRequests = 500_000;
 
@@ -17,7 +17,7 @@ export interface LoadGenerator {
 export function startGenerator(module: string): LoadGenerator {
   const child = fork(module, [], { execArgv: [], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
   const gone: Promise<[LoadAnswer]> = once(child, 'exit').then(() => [
-    { kind: 'failed', what: 'the generator has ended' },
+    { kind: 'failed', what: 'the generator exited' },
   ]);
   return {
     run: async (plan) => {
@@ -26,7 +26,7 @@ export function startGenerator(module: string): LoadGenerator {
       child.send(plan);
       const [answer]: LoadAnswer[] = await answered;
       if (answer?.kind === 'done') return answer.result;
-      throw new Error(`the load of ${plan.kind} failed: ${answer?.what ?? 'no answer'}`);
+      throw new Error(`the ${plan.kind} load failed: ${answer?.what ?? 'no response'}`);
     },
     stop: () => {
       child.kill();
@@ -34,7 +34,7 @@ export function startGenerator(module: string): LoadGenerator {
   };
 }
 
-/** Answers per second that a generator takes from a server that does nothing; ends the generator. */
+/** Measures the generator's maximum responses per second against a no-op server, then stops the generator. */
 export async function instantRate(generator: LoadGenerator): Promise<number> {
   const server = await startInstantServer();
   try {

@@ -1,4 +1,4 @@
-/** A server that answers everything at once, with nothing: what the load generator could do at most. */
+/** A server that returns a fixed response immediately, for measuring the load generator's own limit. */
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { ReplyScanner } from './reply-scanner.ts';
@@ -8,10 +8,10 @@ const hello = Buffer.alloc(4 + 20);
 hello.writeInt32BE(20, 0);
 hello.writeInt32BE(30_000, 8);
 
-/** A closeSession: length, xid and opcode. It comes alone, after the last answer. */
+/** Length, xid and opcode. The request arrives in its own chunk after the last response. */
 const goodbyeBytes = 4 + 8;
 
-/** Length, then xid, zxid and no error, then what a small value and its Stat take. */
+/** Reply header, data length, 100 bytes of data and a Stat. */
 const bodyBytes = 16 + 4 + 100 + 68;
 const answer = Buffer.alloc(4 + bodyBytes);
 answer.writeInt32BE(bodyBytes, 0);
@@ -34,7 +34,7 @@ export async function startInstantServer(): Promise<{ readonly port: number; rea
 }
 
 function serve(socket: Socket): void {
-  // Requests have their length in front as answers have: what cuts the one cuts the other.
+  // Requests are length-prefixed like replies, so the same scanner can count them.
   const scanner = new ReplyScanner();
   socket.once('data', () => {
     socket.write(hello);

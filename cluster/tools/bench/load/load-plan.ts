@@ -1,28 +1,27 @@
-/** What the load generator is asked to do, and what it answers: messages between two processes. */
+/** IPC messages between the benchmark runner and the load generator. */
 
-/** Requests of one kind over a few sessions, each with some under way. */
 export const loadOperations = ['create', 'set', 'get', 'exists', 'mix', 'multi', 'list'] as const;
 export type LoadOperation = (typeof loadOperations)[number];
 
-/** A fill is a multi that creates a znode and 99 below it. */
+/** A fill is a multi that creates a znode and 99 children. */
 export const znodesPerFill = 100;
 
 export interface RequestLoad {
   readonly kind: 'requests';
-  /** Client ports on this machine; sessions take them in turn. */
+  /** Local client ports, assigned to sessions round-robin. */
   readonly ports: readonly number[];
   readonly sessions: number;
   readonly inFlightPerSession: number;
   readonly valueBytes: number;
   readonly operation: LoadOperation | 'fill';
-  /** Over all sessions: both engines do the same work, however long it takes them. */
+  /** Total across all sessions. A fixed count gives both engines the same work. */
   readonly requests: number;
-  /** Exists already. Creates go below it; everything else uses its children `key-0` … */
+  /** An existing parent znode. Creates add children to it; other operations use `key-0`, `key-1`, … */
   readonly folder: string;
   readonly keys: number;
 }
 
-/** Sessions that are opened and closed at once. */
+/** Opens sessions and closes them immediately. */
 export interface SessionLoad {
   readonly kind: 'sessions';
   readonly ports: readonly number[];
@@ -30,24 +29,24 @@ export interface SessionLoad {
   readonly parallel: number;
 }
 
-/** Sessions that all watch the same znodes, each of which is then written to: the latencies are those of the events. */
+/** Measures notification latency when all sessions watch the same znodes. */
 export interface WatchLoad {
   readonly kind: 'watches';
   readonly ports: readonly number[];
   readonly sessions: number;
-  /** Its children `key-0` … are watched. */
+  /** The parent of the watched znodes `key-0`, `key-1`, … */
   readonly folder: string;
   readonly keys: number;
   readonly rounds: number;
 }
 
-/** Sessions that ask and never read the answers: the latencies are those of a session beside them that does. */
+/** Measures the latency of one normal session while `sessions` others never read their responses. */
 export interface DeafLoad {
   readonly kind: 'deaf';
   readonly port: number;
   readonly sessions: number;
   readonly requestsEach: number;
-  /** Has a child `key-0`, whose data they ask for. */
+  /** The stalled sessions request the data of its child `key-0`. */
   readonly folder: string;
   readonly neighbourRequests: number;
 }
@@ -55,13 +54,13 @@ export interface DeafLoad {
 export type LoadPlan = RequestLoad | SessionLoad | WatchLoad | DeafLoad;
 
 export interface LoadResult {
-  /** Requests, sessions or events, as the plan says. */
+  /** Number of requests, sessions or events, depending on the plan. */
   readonly count: number;
   readonly elapsedMs: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly p999Ms: number;
-  /** User and system time of the generator's process meanwhile. */
+  /** User and system CPU time of the generator. */
   readonly processorMs: number;
 }
 

@@ -1,15 +1,15 @@
-/** One session that keeps a number of requests under way. */
+/** A session that keeps a fixed number of requests in flight. */
 import type { Socket } from 'node:net';
 import { ReplyScanner } from './reply-scanner.ts';
 import type { RequestFeed } from './request-feed.ts';
 
-/** Beyond every pause of a working server. */
+/** Longer than any pause of a healthy server. */
 const silenceMaxMs = 30_000;
 
 export interface LoadSessionOptions {
   readonly feed: RequestFeed;
   readonly inFlight: number;
-  /** Asked before each request; false: no more of them. */
+  /** Called before each request. Returns false to stop sending. */
   readonly takeOne: () => boolean;
   readonly answered: (latencyMs: number) => void;
 }
@@ -18,7 +18,7 @@ export class LoadSession {
   readonly #socket: Socket;
   readonly #options: LoadSessionOptions;
   readonly #scanner = new ReplyScanner();
-  /** When each request under way was sent; replies come in the order of the requests. */
+  /** Ring buffer of send times. Replies arrive in request order. */
   readonly #sentAtMs: Float64Array;
   #sent = 0;
   #answered = 0;
@@ -35,7 +35,7 @@ export class LoadSession {
     return this.#scanner.errors;
   }
 
-  /** Done when `takeOne` has said no and every request is answered; fails when the connection ends. */
+  /** Resolves when no requests remain and all replies have arrived. Rejects on disconnect or timeout. */
   async run(): Promise<void> {
     const read = (chunk: Buffer): void => this.#read(chunk);
     let lose: () => void = () => undefined;
@@ -45,7 +45,7 @@ export class LoadSession {
       this.#socket.on('data', read).on('close', lose);
       this.#socket.setTimeout(silenceMaxMs, () => reject(new Error(this.#silence())));
       this.#send(this.#options.inFlight);
-      // Others may have taken every request.
+      // Other sessions may already have claimed every request.
       if (this.#sent === 0) resolve();
     });
     this.#socket.setTimeout(0);
@@ -54,7 +54,7 @@ export class LoadSession {
 
   #silence(): string {
     const waiting = this.#sent - this.#answered;
-    return `the server on port ${this.#socket.remotePort} left ${waiting} requests unanswered for ${silenceMaxMs} ms, the first after ${this.#answered} answers`;
+    return `no response from port ${this.#socket.remotePort} for ${silenceMaxMs} ms (${waiting} requests pending, ${this.#answered} completed)`;
   }
 
   #read(chunk: Buffer): void {
@@ -69,7 +69,7 @@ export class LoadSession {
     if (this.#answered === this.#sent) this.#finish();
   }
 
-  /** All that is sent at one moment is one write. */
+  /** Batches the requests into one socket write. */
   #send(count: number): void {
     const { feed, takeOne } = this.#options;
     const bytes = Buffer.allocUnsafe(count * feed.frameBytesMax);

@@ -10,7 +10,7 @@ function reply({ errorCode, bodyBytes }: { readonly errorCode: number; readonly 
 }
 
 describe('ReplyScanner', () => {
-  it('counts replies and errors however the stream is cut', () => {
+  it('counts replies and errors for any chunk size', () => {
     const replies = fc.array(
       fc.record({ errorCode: fc.constantFrom(0, 0, -101), bodyBytes: fc.nat({ max: 40 }) }),
     );

@@ -1,4 +1,4 @@
-/** Counts the replies in a stream and looks at their error codes; nothing else of them is read or kept. */
+/** Counts the replies and errors in a stream without decoding their bodies. */
 
 /** Length, xid, zxid and error code. */
 const headerBytes = 20;
@@ -6,14 +6,14 @@ const lengthBytes = 4;
 const errorOffset = 16;
 
 export class ReplyScanner {
-  /** The beginning of a reply whose header is not complete. */
+  /** Buffers a header that spans chunks. */
   readonly #header = Buffer.alloc(headerBytes);
   #headerLength = 0;
-  /** Bytes of the current reply that are still to come. */
+  /** Remaining bytes of the current reply. */
   #bodyBytes = 0;
   errors = 0;
 
-  /** How many replies ended in `chunk`. */
+  /** Returns the number of replies completed by `chunk`. */
   push(chunk: Buffer): number {
     let ended = 0;
     let at = 0;
@@ -38,7 +38,7 @@ export class ReplyScanner {
     return ended;
   }
 
-  /** 1 when the header is all of the reply. */
+  /** Returns 1 if the reply has no body and is therefore complete. */
   #begin(bytes: Buffer, at: number): 0 | 1 {
     this.#bodyBytes = bytes.readInt32BE(at) + lengthBytes - headerBytes;
     if (bytes.readInt32BE(at + errorOffset) !== 0) this.errors += 1;

@@ -4,7 +4,7 @@ import { requestFeed } from './request-feed.ts';
 
 const lengthBytes = 4;
 
-/** What a server reads of the requests `xids` of one session, in short. */
+/** Generates one request per xid and summarizes its decoded form. */
 function requests(plan: Parameters<typeof requestFeed>[0], xids: readonly number[]): readonly string[] {
   const feed = requestFeed(plan, 3);
   return xids.map((xid) => {
@@ -17,8 +17,8 @@ function requests(plan: Parameters<typeof requestFeed>[0], xids: readonly number
   });
 }
 
-describe('the requests of a load', () => {
-  it('create each znode once', () => {
+describe('requestFeed', () => {
+  it('gives each create a unique path', () => {
     const plan = { operation: 'create', valueBytes: 1, folder: '/load', keys: 0 } as const;
     expect(requests(plan, [1, 1_234_567_890])).toEqual([
       '1 create /load/0003-0000000001',
@@ -26,7 +26,7 @@ describe('the requests of a load', () => {
     ]);
   });
 
-  it('write one time in ten in the mix', () => {
+  it('generates 10% writes in the mixed load', () => {
     const plan = { operation: 'mix', valueBytes: 1, folder: '/load', keys: 20 } as const;
     const all = requests(
       plan,

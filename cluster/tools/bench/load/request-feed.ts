@@ -1,15 +1,15 @@
 /**
- * The requests of one session, encoded before the clock starts: sending one is a copy and a new xid.
- * A generator that encodes while it measures would measure itself.
+ * Pre-encodes a session's requests so that encoding is not measured. Sending copies a frame and patches its
+ * xid.
  */
 import { openAcl } from '../../../zk/acl.ts';
 import type { ClientRequest } from '../../../zk/requests.ts';
 import { type RequestLoad, znodesPerFill } from './load-plan.ts';
 import { encodeRequest } from './session-socket.ts';
 
-/** Of ten requests of the mix, one writes. */
+/** The mixed load has one write per this many requests. */
 const mixPeriod = 10;
-/** Digits in the path of a create, counted up for each. */
+/** Width of the counter that makes created paths unique. */
 const createDigits = 10;
 const xidOffset = 4;
 const ascii0 = 0x30;
@@ -17,13 +17,12 @@ const ascii0 = 0x30;
 type FeedPlan = Pick<RequestLoad, 'operation' | 'valueBytes' | 'folder' | 'keys'>;
 
 export interface RequestFeed {
-  /** No request is longer. */
   readonly frameBytesMax: number;
-  /** Writes the next request with `xid` at `at`; gives the place behind it. */
+  /** Writes the next request at offset `at` and returns the end offset. */
   write(target: Buffer, at: number, xid: number): number;
 }
 
-/** `session` tells the feeds of one plan apart. */
+/** `session` is the session's index in the plan. */
 export function requestFeed(plan: FeedPlan, session: number): RequestFeed {
   const frames = requestsOf(plan, session).map(encodeRequest);
   const digitsEnds = plan.operation === 'create' || plan.operation === 'fill' ? endsOfDigits(frames[0]) : [];
@@ -43,7 +42,7 @@ export function requestFeed(plan: FeedPlan, session: number): RequestFeed {
 function requestsOf(plan: FeedPlan, session: number): readonly ClientRequest[] {
   const data = new Uint8Array(plan.valueBytes).fill(0x78);
   const paths = Array.from({ length: plan.keys }, (_, at) => `${plan.folder}/key-${at}`);
-  // Sessions begin at different znodes.
+  // Each session starts at a different znode.
   const turned = [...paths.slice(session % plan.keys), ...paths.slice(0, session % plan.keys)];
   const set = (path: string) => ({ kind: 'setData', path, data, version: -1 }) as const;
   const create = (path: string) =>
@@ -75,7 +74,7 @@ function requestsOf(plan: FeedPlan, session: number): readonly ClientRequest[] {
     case 'list':
       return [{ kind: 'getChildren', path: plan.folder, watch: false, withStat: false }];
     default:
-      throw new Error(`no such load: ${plan.operation satisfies never}`);
+      throw new Error(`unknown load: ${plan.operation satisfies never}`);
   }
 }
 
@@ -83,7 +82,7 @@ function createPath({ folder }: FeedPlan, session: number): string {
   return `${folder}/${String(session).padStart(4, '0')}-${'0'.repeat(createDigits)}`;
 }
 
-/** Behind every place in which the path of a create has its digits. */
+/** The end offset of each path counter in the frame. */
 function endsOfDigits(frame: Uint8Array | undefined): readonly number[] {
   const digits = '0'.repeat(createDigits);
   const text = Buffer.from(frame ?? []).toString('latin1');
@@ -93,7 +92,7 @@ function endsOfDigits(frame: Uint8Array | undefined): readonly number[] {
   return ends;
 }
 
-/** Decimal digits of `value` that end before `end`. */
+/** Writes `value` in decimal, right-aligned to `end`. */
 function writeDigits(target: Buffer, end: number, value: number): void {
   let rest = value;
   for (let at = end - 1; rest > 0; at -= 1) {

@@ -1,4 +1,4 @@
-/** Carries out a load plan in this process. */
+/** Executes a load plan in this process. */
 import type { Socket } from 'node:net';
 import { unreachable } from '../../../base/assert.ts';
 import { runDeaf } from './deaf-load.ts';
@@ -49,7 +49,7 @@ async function runRequests(plan: RequestLoad): Promise<LoadResult> {
   });
   await Promise.all(sockets.map((socket: Socket) => closeSession(socket)));
   const errors = sessions.reduce((sum, session) => sum + session.errors, 0);
-  if (errors > 0) throw new Error(`${errors} of ${plan.requests} requests were answered with an error`);
+  if (errors > 0) throw new Error(`${errors} of ${plan.requests} requests failed`);
   return watch.result();
 }
 

@@ -1,4 +1,4 @@
-/** A ZooKeeper session on a bare socket: the handshake and the end of it. */
+/** Opens and closes ZooKeeper sessions on raw sockets. */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { ByteWriter } from '../../../base/bytes.ts';
@@ -11,29 +11,29 @@ import { appendRequest } from '../../../zk/wire/request-client.ts';
 const sessionTimeoutMs = 300_000;
 const openTimeoutMs = 60_000;
 const closeTimeoutMs = 30_000;
-/** Linux answers on all of 127.0.0.0/8: an address for each so many sessions keeps ports and limits out of the way. */
+/** Linux routes all of 127.0.0.0/8 to loopback. Several source addresses avoid port and per-address limits. */
 const sessionsPerAddress = 900;
 const timeoutOffset = 8;
 
-/** Done when the server has opened the session; `ordinal` counts the sessions of one load. */
+/** Resolves after the handshake. `ordinal` is the session's index in the load. */
 export async function openSession(port: number, ordinal: number): Promise<Socket> {
   const from = process.platform === 'linux' ? 1 + Math.floor(ordinal / sessionsPerAddress) : 1;
   const socket = connect({ host: '127.0.0.1', port, localAddress: `127.0.0.${from}`, noDelay: true });
   await once(socket, 'connect');
-  // Whoever uses it is told by `close`, which follows.
+  // Callers handle the `close` event that follows an error.
   socket.on('error', () => undefined);
   const hello = { lastZxidSeen: zxid(0), timeoutMs: sessionTimeoutMs, session: noSession };
   socket.write(encodeConnectRequest(hello));
-  // The answer is one small packet, and nothing follows it unasked.
+  // The response is one small packet, and the server sends nothing else until the next request.
   const [answer]: Buffer[] = await once(socket, 'data', { signal: AbortSignal.timeout(openTimeoutMs) });
   if ((answer?.readInt32BE(timeoutOffset) ?? 0) <= 0) throw new Error('a server refused the session');
   return socket;
 }
 
-/** Ends the session, not just the connection: nothing is left to expire. */
+/** Sends closeSession, so that no session is left to expire later. */
 export async function closeSession(socket: Socket): Promise<void> {
   const closed = once(socket, 'close', { signal: AbortSignal.timeout(closeTimeoutMs) });
-  // Nobody reads the answer, but the end of the stream comes after it.
+  // The response must be drained before the stream can end.
   socket.resume();
   socket.write(encodeRequest({ kind: 'closeSession' }));
   await closed;
@@ -45,7 +45,7 @@ export function encodeRequest(request: ClientRequest): Uint8Array {
   return writer.finish();
 }
 
-/** Does `once` for 0, 1, … `count - 1`, so many at a time. */
+/** Runs `task` for each index below `count`, at most `parallel` at a time. */
 export async function inParallel(
   { count, parallel }: { readonly count: number; readonly parallel: number },
   once: (at: number) => Promise<void>,

@@ -1,4 +1,4 @@
-/** Times of one load and what the generator itself used meanwhile. */
+/** Records the latencies, elapsed time and generator CPU time of a load. */
 import { percentile } from '../samples.ts';
 import type { LoadResult } from './load-plan.ts';
 
@@ -17,7 +17,6 @@ export class Stopwatch {
     this.#count += 1;
   }
 
-  /** Only what happens within `work` counts. */
   async during(work: () => Promise<void>): Promise<void> {
     const before = process.cpuUsage();
     const begunMs = performance.now();

@@ -1,4 +1,4 @@
-/** Many sessions watch the same znodes; a write to one tells them all. */
+/** Measures watch fan-out: one write notifies many sessions. */
 import type { Socket } from 'node:net';
 import type { LoadResult, WatchLoad } from './load-plan.ts';
 import { ReplyScanner } from './reply-scanner.ts';
@@ -37,7 +37,7 @@ export async function runWatches({ ports, sessions, folder, keys, rounds }: Watc
   return watch.result();
 }
 
-/** Sessions of which only the packets that they receive are counted. */
+/** A group of sessions that only counts incoming packets. */
 class Crowd {
   readonly #sockets: Socket[] = [];
   #received: () => void = () => undefined;
@@ -55,17 +55,16 @@ class Crowd {
     });
   }
 
-  /** From every session. */
   send(bytes: Uint8Array): void {
     for (const socket of this.#sockets) socket.write(bytes);
   }
 
-  /** Done when so many have come from now on, over all sessions; fails when one is lost. */
+  /** Resolves after `count` more packets across all sessions. Rejects on disconnect or timeout. */
   packets(count: number, each: () => void): Promise<void> {
     return new Promise((resolve, reject) => {
       let left = count;
       const late = setTimeout(
-        () => reject(new Error(`${left} of ${count} answers or events did not come in time`)),
+        () => reject(new Error(`timed out waiting for ${left} of ${count} responses or events`)),
         packetsTimeoutMs,
       );
       this.#lost = () => reject(new Error('a server closed the connection of a watcher'));

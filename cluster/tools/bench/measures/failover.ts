@@ -1,19 +1,18 @@
-/** How long nothing can be written: at a start, and after the leader has failed. */
+/** Measures write unavailability at startup and after a leader failure. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type FaultKind, faultKinds } from '../engine.ts';
 import type { Measure, Subject } from '../measure.ts';
 import { type Reading, subjects } from '../rows.ts';
 import { createFirst, openBenchClient, startWriteStream } from './write-stream.ts';
 
-/** Writes before the fault, so that connection and code are warm. */
 const warmUpMs = 200;
-/** Writes after the fault, in which late disconnects would show. */
+/** Writing continues this long after the failover to catch late disconnects. */
 const aftermathMs = 200;
-/** ZooKeeper needs 10 s to give up a frozen leader: it gets fewer runs of that. */
+/** ZooKeeper takes 10 s to detect a paused leader, so it gets fewer runs. */
 const slowPauseRunsMax = 3;
 const idleMs = 6_000;
 
-/** From the start of the processes of a fresh ensemble to the first acknowledged write. */
+/** Time from launching a fresh ensemble to the first acknowledged write. */
 export const coldStartMeasure: Measure = {
   name: 'cold',
   text: subjects.cold,
@@ -46,7 +45,7 @@ export const faultMeasures: readonly Measure[] = faultKinds.map((fault) => ({
   once: async (subject) => ({ readings: await failover(subject, fault) }),
 }));
 
-/** The leader fails under a client of the other members; everything is repaired afterwards. */
+/** Fails the leader while a client writes through a follower, then restores the ensemble. */
 async function failover({ running }: Subject, fault: FaultKind): Promise<readonly Reading[]> {
   const ensemble = await running();
   const leader = await ensemble.leader();
@@ -79,7 +78,7 @@ export const idleFaultMeasures: readonly Measure[] = (['kill', 'pause'] as const
     const leader = await ensemble.leader();
     const client = openBenchClient(ensemble.connect(ensemble.members.filter((member) => member !== leader)));
     await createFirst(client, `/before-${fault}-${run}`);
-    // Each run meets another phase of the heartbeat interval.
+    // Vary the phase relative to the heartbeat interval.
     await sleep(idleMs + 37 * run);
     const faultMs = performance.now();
     const injected = ensemble.inject(fault, leader);

@@ -1,13 +1,13 @@
-/** Znodes for a load, made before the clock starts. */
+/** Creates the znodes for a load before measurement starts. */
 import type { Ensemble } from '../engine.ts';
 import { createFirst, openBenchClient } from './write-stream.ts';
 
-/** Creates under way at once: a client takes no more than some thousands. */
+/** Keeps concurrent creates within the client's limit on pending requests. */
 const slice = 5_000;
 
 let folders = 0;
 
-/** A znode that no load has used, with so many children. */
+/** Creates a unique znode with `keys` children and returns its path. */
 export async function freshFolder(ensemble: Ensemble, keys: number): Promise<string> {
   folders += 1;
   const folder = `/load-${folders}`;
@@ -24,7 +24,7 @@ export async function freshFolder(ensemble: Ensemble, keys: number): Promise<str
   return folder;
 }
 
-/** A member that has not seen the folder would refuse requests below it. */
+/** A lagging member would fail reads with noNode. */
 async function untilCaughtUp(server: string, path: string): Promise<void> {
   const client = openBenchClient(server);
   const synced = await client.sync(path);

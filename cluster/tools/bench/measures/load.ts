@@ -1,4 +1,4 @@
-/** Throughput under the reference load: 12 sessions with 32 requests each under way. */
+/** Throughput and latency benchmarks. The reference load is 12 sessions with 32 requests in flight each. */
 import { type LoadOperation, type LoadPlan, loadOperations } from '../load/load-plan.ts';
 import type { Measure, RunReadings, Subject } from '../measure.ts';
 import { type Metric, subjects } from '../rows.ts';
@@ -9,9 +9,9 @@ const valueBytes = 100;
 
 interface Load {
   readonly text: string;
-  /** Usual number of them; about four seconds for ZooKeeper on two cores. */
+  /** Sized to take ZooKeeper about four seconds on two cores. */
   readonly requests: number;
-  /** Znodes there are beforehand. */
+  /** Number of znodes created in advance. */
   readonly keys: number;
 }
 
@@ -25,7 +25,7 @@ const loads: Readonly<Record<LoadOperation, Load>> = {
   list: { text: 'list of 10,000 children', requests: 2_000, keys: 10_000 },
 };
 
-/** From so little of the work on, there are fewer znodes too. */
+/** Below this scale factor, the number of znodes is scaled down too. */
 const keysShareMin = 0.1;
 
 export const loadMeasures: readonly Measure[] = loadOperations.map((operation) => ({
@@ -55,7 +55,7 @@ async function underLoad(subject: Subject, operation: LoadOperation): Promise<Ru
 
 const singleRequests = 2_000;
 
-/** One session, one request at a time, each run at another member: leader and followers count alike. */
+/** Latency of sequential requests. Runs rotate through the members to cover both leader and followers. */
 export const singleMeasure: Measure = {
   name: 'single',
   text: 'one request at a time',

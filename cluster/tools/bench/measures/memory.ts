@@ -7,7 +7,7 @@ import { residentBytes } from './resident-memory.ts';
 
 const settleMs = 2_000;
 
-/** Of a fresh ensemble: it must come before every load. */
+/** Must run before any load, while the ensemble is fresh. */
 export const idleMemoryMeasure = memoryMeasure('idle', subjects.idle);
 export const loadedMemoryMeasure = memoryMeasure('loaded', subjects.loaded);
 

@@ -1,4 +1,4 @@
-/** How long a member keeps a client waiting while it does something else, on a machine that others use too. */
+/** Measures how long background work delays a member's responses. */
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -8,8 +8,8 @@ import { closeSession, encodeRequest, openSession } from '../load/session-socket
 const periodMs = 1;
 
 /**
- * The longest wait for an answer until `work` has settled. Time in which the member or this process was
- * ready to run and had no processor is taken off: that is the machine, not the member.
+ * Returns the longest response time in milliseconds until `work` settles. Run-queue time of the member and
+ * this process is subtracted to exclude other load on the machine.
  */
 export async function longestPause(
   { port, pid }: { readonly port: number; readonly pid: number },
@@ -36,8 +36,8 @@ export async function longestPause(
   return longestMs;
 }
 
-/** Linux: the second number of `schedstat` is what a thread has waited for a processor. */
-function waitedMs(pids: readonly number[]): number {
+/** The second field of Linux's `schedstat` is the thread's run-queue time in nanoseconds. */
+export function waitedMs(pids: readonly number[]): number {
   if (process.platform !== 'linux') return 0;
   return pids.reduce(
     (sum, pid) =>

@@ -1,16 +1,15 @@
-/** What processes hold in memory, as Linux tells it. */
+/** Reads the resident memory of processes from Linux's /proc. */
 import { readFileSync } from 'node:fs';
 
 const bytesPerKibibyte = 1_024;
 const samplePeriodMs = 100;
 
-/** VmRSS. */
 export function residentBytes(pid: number): number {
   const kibibytes = /^VmRSS:\s+(\d+) kB/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
   return Number(kibibytes) * bytesPerKibibyte;
 }
 
-/** By how much the one of these that grew most has grown at most during `work`. */
+/** Measures the peak RSS growth of any one of the processes during `work`. */
 export async function growthDuring<Value>(
   pids: readonly number[],
   work: () => Promise<Value>,

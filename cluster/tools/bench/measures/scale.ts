@@ -1,4 +1,4 @@
-/** Much of everything at once: what it costs a member, and that none is lost. */
+/** Scale benchmarks: measure resource use under extreme loads and check that every member survives. */
 import type { Ensemble } from '../engine.ts';
 import { type LoadPlan, type LoadResult, znodesPerFill } from '../load/load-plan.ts';
 import type { Measure, Subject } from '../measure.ts';
@@ -8,12 +8,12 @@ import { longestPause } from './pause-probe.ts';
 import { growthDuring } from './resident-memory.ts';
 import { createFirst, openBenchClient } from './write-stream.ts';
 
-/** 1 MiB with its path: as much as `jute.maxbuffer` lets through. */
+/** Leaves space for the path within the 1 MiB limit of `jute.maxbuffer`. */
 const valueBytesMax = 1_048_000;
 
 interface Crowd {
   readonly name: string;
-  /** Usual number of what there is much of. */
+  /** Default number of connections, watches, znodes or requests. */
   readonly count: number;
   readonly text: (count: number) => string;
   readonly once: (given: Given) => Promise<readonly Value[]>;
@@ -22,9 +22,9 @@ interface Crowd {
 interface Given {
   readonly ensemble: Ensemble;
   readonly ports: readonly number[];
-  /** Of a subject's own `count`. */
+  /** The scenario's `count` after scaling. */
   readonly count: number;
-  /** Runs a load and tells by how much a member grew meanwhile. */
+  /** Runs a load and measures the peak memory growth of a member. */
   readonly load: (plan: LoadPlan) => Promise<{ readonly value: LoadResult; readonly grownBytes: number }>;
 }
 
@@ -94,7 +94,7 @@ const crowds: readonly Crowd[] = [
   {
     name: 'deaf',
     count: 100,
-    text: (count) => `a client beside ${count} that never read`,
+    text: (count) => `one client alongside ${count} stalled clients`,
     once: async ({ ensemble, ports, count, load }) => {
       const folder = await freshFolder(ensemble, 1);
       const client = openBenchClient(ensemble.connect(ensemble.members));
@@ -143,7 +143,7 @@ const crowds: readonly Crowd[] = [
   },
 ];
 
-/** Only Muster: ZooKeeper is not held to these. */
+/** These run only on Muster. */
 export const scaleMeasures: readonly Measure[] = crowds.map(({ name, count, text, once }) => ({
   name,
   text: text(count),
@@ -166,10 +166,10 @@ export const scaleMeasures: readonly Measure[] = crowds.map(({ name, count, text
   },
 }));
 
-/** How long a member takes to come back with all that the measures before have left. */
+/** Restart time with all the data from the preceding benchmarks. */
 export const restartMeasure: Measure = {
   name: 'restart',
-  text: 'killed member back with all of it',
+  text: 'member restart with all data',
   warmUp: false,
   runsMax: (engine) => (engine === 'muster' ? 1 : 0),
   once: async ({ running }: Subject) => {
@@ -184,7 +184,7 @@ export const restartMeasure: Measure = {
   },
 };
 
-/** Members that are not the processes they were, or through which nobody can write. */
+/** Counts members whose process has exited. Throws if a member does not accept writes. */
 async function membersLost(ensemble: Ensemble, pids: readonly number[]): Promise<number> {
   await ensemble.untilHealthy();
   const now = ensemble.pids();

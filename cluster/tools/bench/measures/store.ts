@@ -1,4 +1,4 @@
-/** The store alone, without processes and disks: a large tree filled, written to, saved and loaded. */
+/** Benchmarks the in-memory store with a large tree, without member processes or disk I/O. */
 import type { Measure } from '../measure.ts';
 import { subjects } from '../rows.ts';
 import { benchStore } from '../store/store-bench.ts';
@@ -7,14 +7,14 @@ const znodes = 1_000_000;
 
 export const storeMeasure: Measure = {
   name: 'store',
-  text: 'the store alone',
+  text: 'in-memory store',
   warmUp: false,
   runsMax: (engine) => (engine === 'muster' ? 1 : 0),
   once: async ({ share }) => {
     const count = Math.ceil(znodes * share);
     const result = await benchStore({ znodes: count, dataBytes: 100, childrenPerParent: 1_000 });
     const { image, load, bytesPerZnode, createsPerSecond, setsPerSecond } = result;
-    if (!load.digestAsExpected) throw new Error('the digest of the loaded tree is not that of the saved one');
+    if (!load.digestAsExpected) throw new Error('digest mismatch after loading the snapshot');
     const tree = `store of ${count.toLocaleString('en')} znodes`;
     return {
       readings: [

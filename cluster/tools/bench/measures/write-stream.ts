@@ -1,26 +1,25 @@
-/** A client that writes back to back, one write at a time, and remembers what happened to it. */
+/** A client that writes sequentially without pause and counts errors and disconnects. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createZkClient, type ZkClient } from '../../../client/client.ts';
 
-/** Beyond ZooKeeper's slowest failover, so that the measure ends with a write and not with a deadline. */
+/** Longer than ZooKeeper's slowest failover, so that a measurement does not end in a timeout. */
 const requestTimeoutMs = 40_000;
 const sessionTimeoutMs = 30_000;
 const firstWriteTimeoutMs = 60_000;
-/** A client that comes back at once, so that the pause measured is the servers'. */
+/** Reconnect quickly so that client backoff does not inflate the measurement. */
 const retryDelayMaxMs = 20;
 const value = new Uint8Array(100);
 
 export interface StreamOutcome {
   readonly writes: number;
-  /** Writes answered with an error, or not at all. */
+  /** Writes that failed or got no response. */
   readonly errors: number;
   readonly disconnects: number;
 }
 
 export interface WriteStream {
-  /** When the first write that was sent at or after `fromMs` was acknowledged (`performance.now`); fails after 60 s. */
+  /** Returns the `performance.now` time of the first acknowledgement of a write sent at or after `fromMs`. */
   firstWriteSentAfter(fromMs: number): Promise<number>;
-  /** Ends the client. */
   stop(): Promise<StreamOutcome>;
 }
 
@@ -28,13 +27,12 @@ export function openBenchClient(servers: string): ZkClient {
   return createZkClient({ servers, sessionTimeoutMs, requestTimeoutMs, retryDelayMaxMs, onExpiry: 'renew' });
 }
 
-/** Creates `path`, once that works, and gives its client. */
 export async function createFirst(client: ZkClient, path: string): Promise<void> {
   const created = await client.create({ path, data: value });
   if (!created.ok && created.error.code !== 'nodeExists') throw new Error(String(created.error.what));
 }
 
-/** Starts writing to one znode; done after the first acknowledged write. */
+/** Starts writing to one znode. Resolves after the first acknowledged write. */
 export async function startWriteStream(servers: string): Promise<WriteStream> {
   const path = '/bench-failover';
   const client = openBenchClient(servers);

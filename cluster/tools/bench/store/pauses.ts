@@ -1,18 +1,18 @@
-/** How long the event loop was kept from other work, turn by turn: what a client would have waited. */
-import { readFileSync } from 'node:fs';
+/** Measures how long each turn blocks the event loop, and so how long a client would wait. */
+import { waitedMs } from '../measures/pause-probe.ts';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
 export interface Pauses {
   readonly turns: number;
   readonly totalMs: number;
   readonly longestMs: number;
-  /** The longest that a turn would have taken with a processor for itself, as far as the system tells. */
+  /** The longest turn excluding time spent waiting for a CPU, where the OS reports that. */
   readonly longestOwnMs: number;
-  /** As `longestOwnMs`: all but one of a hundred turns were shorter. */
+  /** The 99th percentile, with the same exclusion. */
   readonly p99OwnMs: number;
 }
 
-/** Runs `turn` until it answers false, letting the event loop go on in between. */
+/** Calls `turn` until it returns false, yielding to the event loop between calls. */
 export async function measurePauses(turn: (count: number) => boolean): Promise<Pauses> {
   const turnsMs: number[] = [];
   const ownMs: number[] = [];
@@ -24,7 +24,7 @@ export async function measurePauses(turn: (count: number) => boolean): Promise<P
     const now = timesMs();
     const wallMs = now.wall - last.wall;
     turnsMs.push(wallMs);
-    // Two upper bounds: this thread's turn without its waits, and all threads' work in it.
+    // Both are upper bounds: wall time minus run-queue time, and the CPU time of all threads.
     ownMs.push(Math.min(wallMs - (now.waited - last.waited), now.worked - last.worked));
     last = now;
   }
@@ -43,20 +43,13 @@ function percentile(values: readonly number[], share: number): number {
 
 interface Times {
   readonly wall: number;
-  /** This thread was ready to run, and something else had the processor. 0 where it is not known. */
+  /** Run-queue time of this thread, or 0 if unavailable. */
   readonly waited: number;
-  /** All threads of this process had a processor. */
+  /** CPU time of all threads in this process. */
   readonly worked: number;
 }
 
 function timesMs(): Times {
   const { user, system } = process.cpuUsage();
-  return { wall: performance.now(), waited: waitedMs(), worked: (user + system) / 1e3 };
-}
-
-/** Linux: the second number of `schedstat`. */
-function waitedMs(): number {
-  if (process.platform !== 'linux') return 0;
-  const waitedNs = readFileSync(`/proc/self/task/${process.pid}/schedstat`, 'latin1').split(' ')[1];
-  return Number(waitedNs) / 1e6;
+  return { wall: performance.now(), waited: waitedMs([process.pid]), worked: (user + system) / 1e3 };
 }

@@ -1,4 +1,4 @@
-/** What a large tree costs: to fill, to write to, to take an image of while it is written to, and to load. */
+/** Measures filling a large tree, writing to it, snapshotting it under writes and loading the snapshot. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -14,20 +14,20 @@ export interface StoreBenchOptions {
 }
 
 export interface StoreBenchResult {
-  /** Of the process, per znode, heap and buffers together. */
+  /** Includes heap and external buffers. */
   readonly bytesPerZnode: number;
   readonly createsPerSecond: number;
   readonly setsPerSecond: number;
-  /** With an image under way, whose work is taken off. */
+  /** Event loop pauses while a snapshot is taken under writes. */
   readonly image: Pauses & { readonly bytes: number; readonly writesMeanwhile: number };
   readonly load: Pauses & { readonly digestAsExpected: boolean };
 }
 
 const fillSlice = 256;
-/** Writes applied between two slices of the image: about as many as a busy member commits at once. */
+/** Writes applied between snapshot slices: roughly one commit batch of a busy member. */
 const writesPerSlice = 32;
 const imageSlice = 500;
-/** Loaded in one turn. */
+/** Bytes loaded per event loop turn. */
 const loadSliceBytes = 64 * 1024;
 const rateCount = 100_000;
 
@@ -48,7 +48,7 @@ export async function benchStore(options: StoreBenchOptions): Promise<StoreBench
   return { bytesPerZnode, createsPerSecond, setsPerSecond, image, load };
 }
 
-/** The path of the n-th znode below its parent. */
+/** Maps a znode's index to its path. */
 class Paths {
   readonly #childrenPerParent: number;
 
@@ -56,7 +56,7 @@ class Paths {
     this.#childrenPerParent = childrenPerParent;
   }
 
-  /** Not null where a new parent is needed first. */
+  /** Returns the parent's path if this znode is its first child, otherwise null. */
   parentBefore(at: number): string | null {
     return at % this.#childrenPerParent === 0 ? this.#parent(at) : null;
   }
@@ -71,7 +71,7 @@ class Paths {
 }
 
 async function fillTree(feed: StoreFeed, paths: Paths, znodes: number): Promise<void> {
-  // Room for the creates of the rate as well.
+  // Also create the parents for the create-rate measurement.
   const parents = znodes + rateCount;
   const folders: Entry[] = [];
   for (let at = 0; at < parents; at += 1) {
@@ -87,7 +87,7 @@ async function fillTree(feed: StoreFeed, paths: Paths, znodes: number): Promise<
   }
 }
 
-/** Entries applied per second, the time to make them not counted. */
+/** Entries applied per second, excluding the time to encode them. */
 function rateOf(feed: StoreFeed, make: (at: number) => Entry): number {
   let spentMs = 0;
   for (let at = 0; at < rateCount; at += 1_000) {
@@ -146,12 +146,12 @@ function slicesOf(bytes: Uint8Array, lengthMax: number): readonly Uint8Array[] {
   );
 }
 
-/** Far apart for neighbours, and each of `count` once in `count` steps. */
+/** Permutes the indexes with a prime stride to avoid sequential access. */
 function spread(at: number, count: number): number {
   return (at * 7_919) % count;
 }
 
-/** Collects all garbage, and answers the bytes still in use. */
+/** Returns a function that forces garbage collection and reports the bytes in use. */
 function garbageCollector(): () => number {
   setFlagsFromString('--expose-gc');
   const collect: () => void = runInNewContext('gc');

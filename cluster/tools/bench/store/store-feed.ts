@@ -1,4 +1,4 @@
-/** Entries for a store as a leader would propose them: one session writes. */
+/** Generates log entries for a store, as a leader would for a single session. */
 
 import type { Entry } from '../../../base/entry.ts';
 import { incarnation, logIndex, memberId, type SessionId, sessionId, term } from '../../../base/ids.ts';
@@ -43,7 +43,7 @@ export class StoreFeed {
     return this.#write({ kind: 'delete', path, version: -1 });
   }
 
-  /** Applies them in order; a refused one would make the measurement worthless. */
+  /** Throws if an entry is rejected, which would invalidate the measurement. */
   apply(entries: readonly Entry[]): void {
     for (const entry of entries) {
       const answer = this.#store.apply(entry).command?.answer;

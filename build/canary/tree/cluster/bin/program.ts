@@ -1,2 +1,2 @@
-// A program for the others to import.
+// Import target for the layer check fixtures.
 export const name = 'program';

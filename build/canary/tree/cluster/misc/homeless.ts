@@ -1,2 +1,2 @@
-// Broken on purpose: no layer holds this folder.
-export const homeless = true;
+// Deliberate violation: this folder is not in the layer table.
+export const value = true;

@@ -1,4 +1,4 @@
-// Broken on purpose: a pure folder reads the disk.
+// Deliberate violation: a pure layer imports a Node module.
 import { readFileSync } from 'node:fs';
 
 export const text = readFileSync('/etc/hostname', 'utf8');

@@ -1,4 +1,4 @@
-// Broken on purpose: a pure folder uses a package.
+// Deliberate violation: imports a package that its layer does not allow.
 import { z } from 'zod';
 
 export const schema = z.string();

@@ -1,4 +1,4 @@
-// Broken on purpose: the product leans on a part of the tests.
+// Deliberate violation: product code imports test code.
 import { fake } from './testing/fake.ts';
 
-export const borrowed = fake;
+export const imported = fake;

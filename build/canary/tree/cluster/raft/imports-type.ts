@@ -1,2 +1,2 @@
-// Broken on purpose: a forbidden import hidden in a type.
-export type Borrowed = typeof import('../wal/segment.ts').segment;
+// Deliberate violation: a forbidden type import.
+export type Imported = typeof import('../wal/segment.ts').segment;

@@ -1,4 +1,4 @@
-// Broken on purpose: consensus reaches into the log on disk.
+// Deliberate violation: raft imports wal.
 import { segment } from '../wal/segment.ts';
 
-export const borrowed = segment;
+export const imported = segment;

@@ -1,2 +1,2 @@
-// Broken on purpose: a pure folder talks to the terminal.
+// Deliberate violation: a pure layer logs to the console.
 console.log('hello');

@@ -1,4 +1,4 @@
-// Broken on purpose: a test that never runs.
+// Deliberate violation: a skipped test.
 import { it } from 'vitest';
 
 it.skip('never runs', () => undefined);

@@ -1,2 +1,2 @@
-// Broken on purpose: a pure folder throws dice that no seed replays.
-export const dice = Math.random();
+// Deliberate violation: a pure layer uses unseeded randomness.
+export const value = Math.random();

@@ -1,2 +1,2 @@
-// Broken on purpose: a pure folder reads the clock.
+// Deliberate violation: a pure layer uses Date.
 export const now = new Date();

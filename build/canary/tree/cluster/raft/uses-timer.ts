@@ -1,2 +1,2 @@
-// Broken on purpose: a pure folder waits.
+// Deliberate violation: a pure layer uses setTimeout.
 setTimeout(() => undefined, 1);

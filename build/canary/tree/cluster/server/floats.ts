@@ -1,4 +1,4 @@
-// Broken on purpose: nobody hears of this failure.
+// Deliberate violation: a floating promise.
 async function work(): Promise<void> {
   await Promise.resolve();
 }

@@ -1,4 +1,4 @@
-// Broken on purpose: a program is imported.
+// Deliberate violation: imports an entry point.
 import { name } from '../bin/program.ts';
 
-export const borrowed = name;
+export const imported = name;

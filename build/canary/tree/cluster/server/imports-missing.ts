@@ -1,2 +1,2 @@
-// Broken on purpose: there is no such file.
+// Deliberate violation: re-exports a missing file.
 export * from './missing.ts';

@@ -1,2 +1,2 @@
-// Broken on purpose: a type that checks nothing.
+// Deliberate violation: explicit `any`.
 export const anything: any = 1;

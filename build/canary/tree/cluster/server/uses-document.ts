@@ -1,2 +1,2 @@
-// Broken on purpose: a Node folder touches the page.
+// Deliberate violation: Node code uses the DOM.
 export const title = document.title;

@@ -1,2 +1,2 @@
-// A file for the others to import.
+// Import target for the layer check fixtures.
 export const segment = 1;

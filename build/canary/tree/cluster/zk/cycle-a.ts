@@ -1,4 +1,4 @@
-// Broken on purpose: half of a circle.
+// Deliberate violation: an import cycle with cycle-b.ts.
 import { b } from './cycle-b.ts';
 
 export const a = (): number => b();

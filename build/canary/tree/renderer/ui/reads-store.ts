@@ -1,4 +1,4 @@
-// Broken on purpose: a widget knows the store.
+// Deliberate violation: a UI component imports the store.
 import { store } from '../store/store.ts';
 
-export const borrowed = store;
+export const imported = store;

@@ -1,2 +1,2 @@
-// Broken on purpose: the console counts on Node.
+// Deliberate violation: renderer code uses a Node global.
 export const bytes = Buffer.from('x');

@@ -1,2 +1,2 @@
-// A part of the tests for the others to import.
+// Import target for the layer check fixtures.
 export const fake = 1;
