@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
 
 /** Write `a` is acknowledged, `r` is rejected and `t` has no response. */
@@ -22,8 +23,8 @@ describe('AcknowledgedWrites', () => {
     ['a duplicated write', ['a', 't', 't'], 'exactly once'],
     ['a write that was never sent', ['a', 'x'], 'no phantom'],
     ['a rejected write that was applied', ['a', 'r'], 'no phantom'],
-  ])('detects %s', (_what, found, promise) => {
-    expect(() => writes().verify('member 1', found)).toThrow(expect.objectContaining({ promise }));
+  ])('detects %s', (_what, found, invariant) => {
+    expect(() => writes().verify('member 1', found)).toThrow(violationOf(invariant));
   });
 
   it('allows loss, but not phantom writes, after a forced recovery', () => {
@@ -31,7 +32,7 @@ describe('AcknowledgedWrites', () => {
     made.mayBeLost('a');
     made.mayBeLost('r');
     made.verify('member 1', []);
-    expect(() => made.verify('member 1', ['r'])).toThrow(expect.objectContaining({ promise: 'no phantom' }));
+    expect(() => made.verify('member 1', ['r'])).toThrow(violationOf('no phantom'));
   });
 
   it('rejects duplicate serials', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { logIndex, type MemberId, memberId } from '../base/ids.ts';
 import { CommittedIsDurable } from './committed-is-durable.ts';
 
@@ -14,7 +15,7 @@ function commit(
   return () => new CommittedIsDurable().committed(memberId(1), logIndex(5), { voters, outgoing, holds });
 }
 
-const broken = expect.objectContaining({ promise: 'committed is durable' });
+const broken = violationOf('committed is durable');
 
 describe('CommittedIsDurable', () => {
   it('accepts an entry stored on a quorum of each active configuration', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { zxid } from '../base/ids.ts';
 import { CommittedOnly } from './committed-only.ts';
 
@@ -15,7 +16,7 @@ describe('CommittedOnly', () => {
 
   it('detects a response with an uncommitted zxid', () => {
     const told = () => checker.told('client', { zxid: zxid(6), committed: zxid(5) });
-    expect(told).toThrow(expect.objectContaining({ promise: 'CommittedOnly' }));
+    expect(told).toThrow(violationOf('CommittedOnly'));
   });
 
   it.each([
@@ -25,6 +26,6 @@ describe('CommittedOnly', () => {
     ['a read that misses an existing znode', null, { data: 'a', version: 1 }],
   ])('detects %s', (_what, shown, stood) => {
     const showed = () => checker.showed('client', { ...at, shown, stood });
-    expect(showed).toThrow(expect.objectContaining({ promise: 'reads show the log' }));
+    expect(showed).toThrow(violationOf('reads show the log'));
   });
 });

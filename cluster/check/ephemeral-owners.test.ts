@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { sessionId } from '../base/ids.ts';
 import { EphemeralOwners } from './ephemeral-owners.ts';
 
@@ -25,7 +26,7 @@ describe('EphemeralOwners', () => {
   });
 
   it('detects an ephemeral that outlives its session, as seen by the store or the client', () => {
-    const survived = expect.objectContaining({ promise: 'ephemerals go with their session' });
+    const survived = violationOf('ephemerals go with their session');
     expect(() => checker().verify(new Map([['/e', one]]), new Set([two]), 'underWay')).toThrow(survived);
     const told = checker();
     told.ended(one);
@@ -34,7 +35,7 @@ describe('EphemeralOwners', () => {
 
   it('detects a missing ephemeral of a live session', () => {
     expect(() => checker().verify(new Map(), new Set([one]), 'underWay')).toThrow(
-      expect.objectContaining({ promise: 'ephemerals stay with their session' }),
+      violationOf('ephemerals stay with their session'),
     );
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { LastingWatches, type LoggedEvent } from './lasting-watches.ts';
 
 /** `/x` is created at zxid 10, its child is created and set at 20, and both are deleted at 30. */
@@ -12,7 +13,6 @@ const log: readonly LoggedEvent[] = [
   { zxid: 30, kind: 'nodeChildrenChanged', path: '/x' },
   { zxid: 30, kind: 'nodeDeleted', path: '/x' },
 ];
-const breaks = (promise: string) => expect.objectContaining({ promise });
 const persistent = { mode: 'persistent', path: '/x' } as const;
 const recursive = { mode: 'persistentRecursive', path: '/x' } as const;
 
@@ -26,7 +26,7 @@ describe('PersistentWatches', () => {
     expect(watches.told('nodeDataChanged', '/x/y')).toBe(true);
     expect(watches.told('nodeCreated', '/other')).toBe(false);
     watches.answered(29);
-    expect(() => watches.answered(30)).toThrow(breaks('watches are not missed'));
+    expect(() => watches.answered(30)).toThrow(violationOf('watches are not missed'));
     watches.told('nodeDeleted', '/x/y');
     watches.told('nodeChildrenChanged', '/x');
     watches.told('nodeDeleted', '/x');
@@ -37,8 +37,8 @@ describe('PersistentWatches', () => {
     const watches = new LastingWatches('client', () => log);
     watches.left({ ...recursive, zxid: 10 });
     watches.told('nodeCreated', '/x/y');
-    expect(() => watches.told('nodeCreated', '/x/y')).toThrow(breaks('watches tell what happened'));
-    expect(() => watches.told('nodeDeleted', '/x')).toThrow(breaks('watches tell what happened'));
+    expect(() => watches.told('nodeCreated', '/x/y')).toThrow(violationOf('watches tell what happened'));
+    expect(() => watches.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
   });
 
   it('expects no events for changes made while disconnected', () => {
@@ -56,9 +56,9 @@ describe('PersistentWatches', () => {
     watches.left({ ...persistent, zxid: 10 });
     watches.removed(persistent, true);
     watches.removed(persistent, false);
-    expect(() => watches.removed(persistent, true)).toThrow(breaks('watches last until they are removed'));
+    expect(() => watches.removed(persistent, true)).toThrow(violationOf('watches last until they are removed'));
     watches.left({ ...persistent, zxid: 10 });
-    expect(() => watches.removed(persistent, false)).toThrow(breaks('watches last until they are removed'));
+    expect(() => watches.removed(persistent, false)).toThrow(violationOf('watches last until they are removed'));
     watches.left({ ...persistent, zxid: 10 });
     watches.ended();
     watches.answered(30);

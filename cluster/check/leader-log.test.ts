@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { logIndex, memberId, term } from '../base/ids.ts';
 import { LeaderLog } from './leader-log.ts';
 
@@ -25,7 +26,7 @@ describe("LeaderLog", () => {
   ])('detects %s', (_what, step) => {
     const checker = new LeaderLog();
     checker.led(one, leads(5, null));
-    expect(() => checker.led(one, step)).toThrow(expect.objectContaining({ promise: 'leader append-only' }));
+    expect(() => checker.led(one, step)).toThrow(violationOf('leader append-only'));
   });
 
   it('accepts a leader that stores or has compacted the committed entry', () => {
@@ -45,6 +46,6 @@ describe("LeaderLog", () => {
         { term: term(3), last: logIndex(last) },
         { index: logIndex(4), term: term(2), held },
       );
-    expect(elected).toThrow(expect.objectContaining({ promise: 'leader completeness' }));
+    expect(elected).toThrow(violationOf('leader completeness'));
   });
 });

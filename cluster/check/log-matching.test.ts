@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import type { Entry } from '../base/entry.ts';
 import { logIndex, memberId, term } from '../base/ids.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
@@ -30,6 +31,6 @@ describe('LogMatching', () => {
     ['different preceding terms', [entry(2, 1, 'b')], 0],
   ])('detects %s', (_what, entries, before) => {
     const wrote = () => checker().wrote(two, { entries, termBefore: term(before) });
-    expect(wrote).toThrow(expect.objectContaining({ promise: 'LogMatching' }));
+    expect(wrote).toThrow(violationOf('LogMatching'));
   });
 });

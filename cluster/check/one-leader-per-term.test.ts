@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { memberId, term } from '../base/ids.ts';
 import { OneLeaderPerTerm } from './one-leader-per-term.ts';
 
@@ -20,6 +21,6 @@ describe('OneLeaderPerTerm', () => {
     checker.observe(one, { role: 'leader', term: term(1) });
     checker.observe(one, { role: 'leader', term: term(2) });
     const second = () => checker.observe(two, { role: 'leader', term: term(1) });
-    expect(second).toThrow(expect.objectContaining({ promise: 'OneLeaderPerTerm' }));
+    expect(second).toThrow(violationOf('OneLeaderPerTerm'));
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { zxid } from '../base/ids.ts';
 import { RealTimeOrder } from './real-time-order.ts';
 
@@ -18,10 +19,10 @@ describe('RealTimeOrder', () => {
     order.told(zxid(3));
     const begun = order.begin();
     expect(() => order.wrote('client', { zxid: zxid(5), begun })).toThrow(
-      expect.objectContaining({ promise: 'writes in real time' }),
+      violationOf('writes in real time'),
     );
     expect(() => order.readBehindSync('client', { zxid: zxid(4), begun })).toThrow(
-      expect.objectContaining({ promise: 'sync reads the newest' }),
+      violationOf('sync reads the newest'),
     );
   });
 });

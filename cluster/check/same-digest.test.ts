@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { logIndex } from '../base/ids.ts';
 import { SameDigest } from './same-digest.ts';
 
@@ -18,7 +19,7 @@ describe('SameDigest', () => {
       const checker = new SameDigest();
       checker.observe(one, { applied: logIndex(3), digest: 'a' });
       const other = () => checker.observe(member, { applied: logIndex(3), digest: 'b' });
-      expect(other).toThrow(expect.objectContaining({ promise: 'same digest' }));
+      expect(other).toThrow(violationOf('same digest'));
     }
   });
 });

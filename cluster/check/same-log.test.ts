@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import type { Entry } from '../base/entry.ts';
 import { logIndex, memberId, term } from '../base/ids.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
@@ -29,7 +30,7 @@ function logOf(...entries: readonly string[]): {
   };
 }
 
-const broken = expect.objectContaining({ promise: 'same log' });
+const broken = violationOf('same log');
 
 describe('SameLog', () => {
   it('accepts a lagging member with the same entries', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { SequenceRises } from './sequence-rises.ts';
 
 describe('IncreasingSequence', () => {
@@ -13,7 +14,7 @@ describe('IncreasingSequence', () => {
     const sequence = new SequenceRises();
     sequence.created('/a', '/a/x-0000000007');
     expect(() => sequence.created('/a', `/a/z-${number}`)).toThrow(
-      expect.objectContaining({ promise: 'sequence rises' }),
+      violationOf('sequence rises'),
     );
   });
 });

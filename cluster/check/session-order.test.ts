@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { zxid } from '../base/ids.ts';
 import { SessionOrder } from './session-order.ts';
 
@@ -16,7 +17,7 @@ describe('SessionOrder', () => {
     const order = new SessionOrder('client');
     order.answered(2, zxid(5));
     expect(() => order.answered(ordinal, zxid(5))).toThrow(
-      expect.objectContaining({ promise: 'answers in order' }),
+      violationOf('answers in order'),
     );
   });
 
@@ -25,7 +26,7 @@ describe('SessionOrder', () => {
     order.answered(1, zxid(5));
     order.reconnected();
     expect(() => order.answered(1, zxid(4))).toThrow(
-      expect.objectContaining({ promise: 'zxid never falls' }),
+      violationOf('zxid never falls'),
     );
   });
 });

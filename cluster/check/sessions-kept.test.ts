@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { sessionId, term } from '../base/ids.ts';
 import { SessionsKept } from './sessions-kept.ts';
 
@@ -17,7 +18,7 @@ describe('sessions', () => {
 
   it('detects expiry less than a timeout after the election', () => {
     expect(() => checker().expired(sessionId(1), { term: term(2), atMs: 13_800 })).toThrow(
-      expect.objectContaining({ promise: 'sessions are kept' }),
+      violationOf('sessions are kept'),
     );
   });
 });

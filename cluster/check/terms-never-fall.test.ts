@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { incarnation, term } from '../base/ids.ts';
 import { TermsNeverFall } from './terms-never-fall.ts';
 
@@ -18,7 +19,7 @@ describe('terms', () => {
     terms.promised(one, term(5));
     terms.promised(one, term(3));
     expect(() => terms.observe(one, term(4))).toThrow(
-      expect.objectContaining({ promise: 'terms never fall' }),
+      violationOf('terms never fall'),
     );
   });
 });

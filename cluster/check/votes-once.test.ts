@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { incarnation, memberId, term } from '../base/ids.ts';
 import { VotesOnce } from './votes-once.ts';
 
@@ -18,7 +19,7 @@ describe('votes', () => {
     const votes = new VotesOnce();
     votes.voted(directory, vote(1, 2));
     expect(() => votes.voted(directory, vote(1, 3))).toThrow(
-      expect.objectContaining({ promise: 'one vote a term' }),
+      violationOf('one vote a term'),
     );
   });
 });

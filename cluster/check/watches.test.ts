@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { type Change, SessionWatches } from './watches.ts';
 
 /** `/x` is created at zxid 10, set at 20 and deleted at 30. */
@@ -29,7 +30,6 @@ const left = (table: 'data' | 'child', path: string, zxid: number, onAbsent = fa
   zxid,
   onAbsent,
 });
-const breaks = (promise: string) => expect.objectContaining({ promise });
 
 describe('SessionWatches', () => {
   it('accepts one event per watch before any newer response', () => {
@@ -48,7 +48,7 @@ describe('SessionWatches', () => {
     session.left(left('data', '/x', 25));
     session.left(left('child', '/x', 25));
     session.told('nodeDeleted', '/x');
-    expect(() => session.told('nodeDeleted', '/x')).toThrow(breaks('watches fire once'));
+    expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
   });
 
   it('accepts a single event for a one-time and a persistent watch', () => {
@@ -62,20 +62,20 @@ describe('SessionWatches', () => {
   it('detects a missed event', () => {
     const session = watches();
     session.left(left('data', '/x', 12));
-    expect(() => session.answered(20)).toThrow(breaks('watches are not missed'));
+    expect(() => session.answered(20)).toThrow(violationOf('watches are not missed'));
   });
 
   it('detects an event without a watch or without a change', () => {
-    expect(() => watches().told('nodeDeleted', '/x')).toThrow(breaks('watches fire once'));
+    expect(() => watches().told('nodeDeleted', '/x')).toThrow(violationOf('watches fire once'));
     const session = watches();
     session.left(left('data', '/x', 31));
-    expect(() => session.told('nodeDeleted', '/x')).toThrow(breaks('watches tell what happened'));
+    expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
   });
 
   it('requires the first change, except after a reconnect', () => {
     const session = watches();
     session.left(left('data', '/x', 12));
-    expect(() => session.told('nodeDeleted', '/x')).toThrow(breaks('watches tell what happened'));
+    expect(() => session.told('nodeDeleted', '/x')).toThrow(violationOf('watches tell what happened'));
     const back = watches();
     back.left(left('data', '/x', 12));
     expect(back.leaveAgain()).toMatchObject({ data: ['/x'], exist: [], child: [] });
@@ -95,7 +95,7 @@ describe('SessionWatches', () => {
     const session = watches();
     session.left(left('child', '/', 12));
     session.leaveAgain();
-    expect(() => session.leftAgain(30)).toThrow(breaks('watches are not missed'));
+    expect(() => session.leftAgain(30)).toThrow(violationOf('watches are not missed'));
   });
 
   it('clears watches when the session ends', () => {

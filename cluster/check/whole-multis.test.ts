@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { violationOf } from './testing/violation.ts';
 import { WholeMultis } from './whole-multis.ts';
 
 describe('AtomicMultis', () => {
@@ -12,7 +13,7 @@ describe('AtomicMultis', () => {
 
   it('detects a partially applied multi', () => {
     expect(() => multis.verify('the log', new Set(['b']))).toThrow(
-      expect.objectContaining({ promise: 'multi is atomic' }),
+      violationOf('multi is atomic'),
     );
   });
 });

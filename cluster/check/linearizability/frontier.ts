@@ -35,7 +35,7 @@ export interface FrontierOptions {
   readonly outlook: Outlook;
   readonly limits: FrontierLimits;
   /** Whether to prune configurations that cannot satisfy later operations. */
-  readonly lookAhead: boolean;
+  readonly prune: boolean;
 }
 
 export interface Moment {
@@ -75,11 +75,11 @@ export class Frontier {
   #calledSince: number[] = [];
   limits: FrontierLimits;
 
-  constructor(problem: Problem, { outlook, limits, lookAhead }: FrontierOptions) {
+  constructor(problem: Problem, { outlook, limits, prune }: FrontierOptions) {
     this.#problem = problem;
     this.#outlook = outlook;
     this.limits = limits;
-    this.#moves = new Moves(problem, { outlook, lookAhead });
+    this.#moves = new Moves(problem, { outlook, prune });
     this.#open = new OpenOperations(problem, outlook);
     const none = this.#open.state.reads;
     this.#configurations = [...new Set(problem.initials)].map((state) => {

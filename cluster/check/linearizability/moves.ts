@@ -22,12 +22,12 @@ export interface Move {
 export class Moves {
   readonly #problem: Problem;
   readonly #outlook: Outlook;
-  readonly #lookAhead: boolean;
+  readonly #prune: boolean;
 
-  constructor(problem: Problem, options: { readonly outlook: Outlook; readonly lookAhead: boolean }) {
+  constructor(problem: Problem, options: { readonly outlook: Outlook; readonly prune: boolean }) {
     this.#problem = problem;
     this.#outlook = options.outlook;
-    this.#lookAhead = options.lookAhead;
+    this.#prune = options.prune;
   }
 
   /** Returns null if the operation is impossible or makes a required state unreachable. */
@@ -85,7 +85,7 @@ export class Moves {
 
   /** Whether the overwritten `state` is still required although no remaining operation can produce it. */
   #isLost(state: number, after: Configuration, open: OpenState, at: number): boolean {
-    if (!this.#lookAhead || this.#outlook.isSuppliedAfter(state, at)) return false;
+    if (!this.#prune || this.#outlook.isSuppliedAfter(state, at)) return false;
     if (!this.#isNeeded(state, after, open, at)) return false;
     const { automaton } = this.#problem;
     for (const [slot, operation] of open.operationAt) {

@@ -19,7 +19,7 @@ export interface SearchBounds {
   /** Whether to try proving a violation from a window when the full history is too wide. Defaults to true. */
   readonly partsToo?: boolean;
   /** If false, the search stops only at the first non-linearizable prefix, never in anticipation of it. */
-  readonly lookAhead?: boolean;
+  readonly prune?: boolean;
 }
 
 /** A point at which no required operation is open, with the possible states there. */
@@ -72,7 +72,7 @@ class Search {
     this.#frontier = new Frontier(problem, {
       outlook: new Outlook(problem),
       limits: limitsOf(this.#retreat.width),
-      lookAhead: bounds.lookAhead ?? true,
+      prune: bounds.prune ?? true,
     });
   }
 

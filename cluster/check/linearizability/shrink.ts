@@ -70,7 +70,7 @@ function firstThat(low: number, high: number, does: (at: number) => boolean): nu
 
 /** Repeats the search without lookahead to list all possible states at the violation. */
 function withReason(small: SmallFailure, isOver: () => boolean): SmallFailure {
-  const finding = search(small.window.problem, { isOver, widthMax, partsToo: false, lookAhead: false });
+  const finding = search(small.window.problem, { isOver, widthMax, partsToo: false, prune: false });
   if (finding.kind === 'stuck') return { ...small, finding };
   // A search with lookahead stops early, so its states belong to an earlier event.
   return { ...small, finding: { ...small.finding, before: [] } };

@@ -18,7 +18,7 @@ type FeedPlan = Pick<RequestLoad, 'operation' | 'valueBytes' | 'folder' | 'keys'
 
 export interface RequestFeed {
   readonly frameBytesMax: number;
-  /** Writes the next request at offset `at` and returns the end offset. */
+  /** Writes the next request at `offset` and returns the end offset. */
   write(target: Buffer, at: number, xid: number): number;
 }
 
